@@ -95,12 +95,10 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
       ...pastOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
     };
   });
-  const sentinelVersion = sentinelVersionOf(topology) ?? versions.usual;
-  const sentinels = members.sentinels.map((_, i) => ({
-    name: sentinelName(i),
-    ...places.get(sentinelName(i)),
-    ...(sentinelVersion !== versions.usual && { version: sentinelVersion }),
-  }));
+  const told = sentinelVersionOf(topology) ?? versions.usual;
+  const own = told !== versions.usual && { version: told };
+  const names = members.sentinels.map((_, i) => sentinelName(i));
+  const sentinels = names.map((name) => ({ name, ...places.get(name), ...own }));
   const config = parseConfig({
     deployment,
     version: versions.usual,
