@@ -96,7 +96,7 @@ export function versionsOf(topology: Topology, { servers }: Members, gaps: Assum
   };
 }
 
-/** Of sentinels that differ, the one counts that may refuse a forced failover (Q7). */
+/** If the sentinels differ, all get the version that may refuse a forced failover (Q7). */
 export function sentinelVersionOf({ sentinelReleases = [] }: Topology): Version | undefined {
   const told = sentinelReleases
     .flatMap((text) => parseRelease(text) ?? [])
