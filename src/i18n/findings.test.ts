@@ -96,6 +96,7 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
   ],
   priorityZero: barred,
   unsynced: barred,
+  emptySuccessor: [true, false].map((isCluster) => ({ master: 'n4', stopped: ['n1'], isCluster })),
   emptyReplica: [true, false].map((isOlder) => ({ replica: 'n4', master: 'n1', isOlder })),
   cannotCopy: (['version', 'masterauth', 'tls'] as const).map((why) => ({
     servers: ['n4'],

@@ -162,6 +162,7 @@ export type SettingFinding =
   | 'noFailover'
   | 'priorityZero'
   | 'emptyReplica'
+  | 'emptySuccessor'
   | 'cannotCopy'
   | 'outOfMemory'
   | 'refusesWrites'

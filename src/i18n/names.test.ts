@@ -13,7 +13,7 @@ const files = import.meta.glob(
 const fillings = [1, 3, 4].map((figure) => ({ name: `n${figure}`, figure }));
 /** These take a whole audit, and verdict.test.ts gives them real ones. */
 const ofAudits =
-  /\/(?:verdict|rulings|recovery|symptoms|losses|assumptions|assumedVersion|unsimulated|twoDeployments)\.ts|yours\.(?:verdict|unsimulated|from|ifLost|remedy|remedyNow|lossesCaveat|lost|lossName|result|restartResult|reason|basis|ignored|noModel|centre)$/;
+  /\/(?:verdict|rulings|recovery|emptySuccessor|symptoms|losses|assumptions|assumedVersion|unsimulated|twoDeployments)\.ts|yours\.(?:verdict|unsimulated|from|ifLost|remedy|remedyNow|lossesCaveat|lost|lossName|result|restartResult|reason|basis|ignored|noModel|centre)$/;
 /** What is said of a finding or a fix depends on all of it: src/analysis tests it with whole ones. */
 const functions = Object.entries(files)
   .flatMap(([path, exported]) => [...functionsIn(exported, path)])

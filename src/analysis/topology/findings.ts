@@ -7,6 +7,7 @@ import type { Model } from '../audit/model';
 import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
 import type { Finding, FindingType, Severity } from './findingsData';
 import { cannotCopy } from './rules/copies';
+import { afterEmptySuccessor, emptySuccessors } from './rules/emptySuccessor';
 import { besideLastCopy } from './rules/lastCopy';
 import { lostAddresses } from './rules/lostAddresses';
 import * as masters from './rules/masters';
@@ -28,6 +29,7 @@ export type * from './findingsData';
 
 /** In the order in which findings of one severity are listed. */
 const rules: readonly Rule[] = [
+  emptySuccessors,
   replicas.emptyReplicas,
   masters.failedMasters,
   lostAddresses,
@@ -90,7 +92,7 @@ export function findingsOf(model: Model): readonly Finding[] {
   const { managed } = model.topology;
   const usual = managed
     ? ofProvider(found, managed)
-    : loneNodesOnce(explainedOnce(afterRepair(besideMigrations(found, facts))));
+    : loneNodesOnce(explainedOnce(afterRepair(besideMigrations(afterEmptySuccessor(found), facts))));
   const lastCopy = lastCopyIn(model.topology);
   const all = lastCopy
     ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]

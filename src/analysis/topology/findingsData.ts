@@ -175,6 +175,8 @@ export interface FindingData {
   };
   /** It has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
   readonly emptyReplica: { readonly replica: string; readonly master: string; readonly isOlder: boolean };
+  /** A running master with few or no keys. `stopped` would copy it. */
+  readonly emptySuccessor: { readonly master: string; readonly stopped: Names; readonly isCluster: boolean };
   /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
   readonly cannotCopy: {
     readonly servers: Names;

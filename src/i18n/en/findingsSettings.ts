@@ -1,6 +1,7 @@
 // English: the findings about settings.
 // The data of each finding is described in src/analysis/topology/findingsData.ts.
 import type { SettingFinding, TextsOf } from '../findings';
+import { emptySuccessor } from './emptySuccessor';
 import { names } from './fix';
 import { count, number } from './format';
 import { lastCopy } from './lastCopy';
@@ -43,6 +44,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
       'Set the value back to no once it shows master_link_status:up and has the keys.',
     ].join(' '),
   }),
+  emptySuccessor,
   cannotCopy: ({ servers, masters, why }) => ({
     title: {
       version: `${names(servers)} may be unable to read the snapshots of ${masters.length > 0 ? names(masters) : 'a replica'}: the versions differ`,

@@ -78,7 +78,7 @@ function missing(what: Missing): string {
         ? rejoin(what.names)
         : `First send CLUSTER REPLICATE to ${names(what.names)}, with the id of a master that lacks a replica, which may be enough. That replaces the data there, so check DBSIZE and save what you need.`;
     case 'repair':
-      return `Bring back ${names(what.names)} first, which may be enough: servers that are down or not in sync are not counted.`;
+      return `Bring back ${names(what.names)} first, as the findings say. That may be enough: servers that are down or not in sync are not counted.`;
   }
 }
 

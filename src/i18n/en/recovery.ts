@@ -44,7 +44,7 @@ export const countFirst = (replicas: string): string =>
 
 /** R27. Before the start of a dead master whose replicas may have been emptied by a full copy. */
 export const copyUnread = (replicas: string): string =>
-  `Before you start or stop any server, copy the dump.rdb of ${replicas} aside: on an empty replica it may hold the newest data, and the next full copy overwrites it. If the replica’s log says “Can't handle RDB format version”, keep the master stopped, restart the replica from that file as the master’s version, and paste the output again.`;
+  `Before you start or stop any server, copy the dump.rdb of ${replicas} aside: on an empty replica it may hold the newest data, and the next full copy overwrites it. If the replica’s log says “Can't handle RDB format version”, keep the master stopped, restart the replica from that file as the master’s version (with appendonly no, or it loads its old AOF), and paste the output again.`;
 
 /** Before a promotion in advice that names no replica. */
 export const checkReplicas =

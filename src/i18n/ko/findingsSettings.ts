@@ -1,6 +1,7 @@
 // Korean: the findings about settings.
 // The data of each finding is described in src/analysis/topology/findingsData.ts.
 import type { SettingFinding, TextsOf } from '../findings';
+import { emptySuccessor } from './emptySuccessor';
 import { names } from './fix';
 import { number } from './format';
 import { lastCopy } from './lastCopy';
@@ -42,6 +43,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
       'master_link_status:up 표시가 나오고 키가 채워지면 설정을 no 값으로 되돌리세요.',
     ].join(' '),
   }),
+  emptySuccessor,
   cannotCopy: ({ servers, masters, why }) => ({
     title: {
       version: `${names(servers)}에서 버전이 다른 ${masters.length > 0 ? names(masters) : '레플리카'}의 스냅샷을 읽지 못할 수 있음`,

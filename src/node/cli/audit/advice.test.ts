@@ -107,3 +107,12 @@ test('an old replica is restarted from its unread copy before its dead master ma
     /RDB format version.*keep the master stopped, restart the replica from that file.*Otherwise start 21203/,
   );
 });
+
+test.each([
+  ['empty-successor-sentinel', '21210', '21211'],
+  ['empty-successor-cluster', '21250', '21253'],
+])('%s: the old master stays stopped while its successor is empty', (name, master, old) => {
+  const [first, ...others] = audit(name).todos;
+  expect(first).toContain(`Copy aside the data files of ${old} and the dump.rdb of ${master}`);
+  expect(others.join(' ')).not.toMatch(new RegExp(`Start (it|${old}) again`));
+});
