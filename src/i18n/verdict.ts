@@ -212,6 +212,14 @@ export const missingMaster = ({ model }: Audit): readonly string[] =>
     missesMaster ? `${sentinelName(index)} (${ip}:${port})` : [],
   );
 
+/** The real target of a move, where the ruling has a stand-in for it. `name` is null if no text lists that node. */
+export function lostTarget({ model }: Audit, { slot, masters, other }: Audit['now'] & { rule: 'openSlot' }) {
+  const { servers } = model.topology;
+  const targets = servers.flatMap(({ migrating }) => migrating.filter((open) => open.slot === slot));
+  if (targets.length === 0 || targets.some((open) => [other, ...masters].includes(open.other))) return null;
+  return { name: servers.find(({ name }) => targets.some((open) => open.other === name))?.name ?? null };
+}
+
 /** A shard that is lost whole, if starting its master is part of the advice: the one with the most at stake. */
 export function deadShard({ layout }: Audit, ruling: Audit['now'], names: readonly string[] = []) {
   const all = recoveryShare(ruling) === 'whole' ? replicaFilesOf(layout, names) : [];

@@ -179,6 +179,15 @@ function accepts({ input, names }: Assumption, value: string): boolean {
   }
 }
 
+/** Nobody can tell anything about a server that only the model has. */
+export const withoutStandIn = (all: readonly Assumption[], standIn?: string): readonly Assumption[] =>
+  all.flatMap((one) => {
+    const names = one.names.filter((name) => name !== standIn);
+    if (names.length === one.names.length) return one;
+    const ask = one.ask && one.ask.on === standIn ? { ...one.ask, on: names[0] ?? null } : one.ask;
+    return names.length > 0 ? { ...one, names, ask } : [];
+  });
+
 export const command = (line: string, on: string | null = null): Step => ({ on, argv: line.split(' ') });
 
 /** Slots without an owner may only seem so: the text is a saved file, leaves out dead servers, or is of a node that is joining. */

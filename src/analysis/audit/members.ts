@@ -13,6 +13,8 @@ export interface Members {
   readonly servers: readonly Server[];
   readonly sentinels: readonly Sentinel[];
   readonly ignored: readonly IgnoredFact[];
+  /** One of `servers` that is in no text: it stands in for the lost target of a move. */
+  readonly standIn?: string | undefined;
 }
 
 const LAST_SLOT = 16_383;
@@ -38,9 +40,11 @@ function ofCluster(topology: Topology, gaps: Assumptions): Members {
     const master = server.role === 'replica' ? topOf(server, known) : null;
     return { ...server, master, slots: master === null ? (slotsOf.get(server.name) ?? []) : [] };
   });
+  const servers = withLostTarget(placed);
   return {
     deployment: 'cluster',
-    servers: withEpochs(inOrder(withLostTarget(placed)), gaps),
+    servers: withEpochs(inOrder(servers), gaps),
+    standIn: servers.find(({ name }) => !known.has(name))?.name,
     sentinels: [],
     ignored: [
       ...all.filter(isLeftover).map(({ name }) => ({ what: 'server', name }) as const),

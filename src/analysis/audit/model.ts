@@ -4,7 +4,7 @@ import { isConfigError, parseConfig, wrongInWorld } from '../../engine';
 import type { Config, ConfigError } from '../../engine';
 import type { IgnoredFact, SourceName, Topology } from '../topology';
 import type { Cli } from '../topology/findingsData';
-import { collectAssumptions } from './assumptions';
+import { collectAssumptions, withoutStandIn } from './assumptions';
 import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
 import { cliOf, stepWithCli } from './cli';
 import { assumeEarlier } from './earlier';
@@ -117,7 +117,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
     config,
     topology,
     answers,
-    assumptions: withCli(gaps.all, cliOf({ config, topology })),
+    assumptions: withCli(withoutStandIn(gaps.all, members.standIn), cliOf({ config, topology })),
     wrongAnswers: [...gaps.wrong, ...unknownIn(answers, gaps, places)],
     ignored: [...members.ignored, ...settings.ignored, ...topology.ignored],
   };

@@ -9,6 +9,7 @@ import {
   deadShard,
   emptyHeirs,
   heirless,
+  lostTarget,
   mayStartOlder,
   missingMaster,
   recoveryShare,
@@ -95,6 +96,16 @@ function withoutAddress({ model }: Audit): string {
     : 'such a master is never marked as failed or replaced.';
 }
 
+function openSlot(audit: Audit, ruling: Ruling & { rule: 'openSlot' }): string {
+  const target = lostTarget(audit, ruling);
+  if (!target)
+    return `Slot ${ruling.slot} is being moved, and ${ruling.other} goes on waiting for ${few(ruling.masters)}, even after a failover.`;
+  const to = target.name
+    ? `${target.name}, which is no master any more`
+    : 'a node that the text does not list';
+  return `${ruling.other} is still moving slot ${ruling.slot} to ${to}.`;
+}
+
 export function because(audit: Audit, ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
@@ -130,7 +141,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'unowned':
       return `${counted(ruling.slots, 'slot has', 'slots have')} no owner${ruling.all ? ', and full coverage is required' : ''}.`;
     case 'openSlot':
-      return `Slot ${ruling.slot} is being moved, and ${ruling.other} goes on waiting for ${few(ruling.masters)}, even after a failover.`;
+      return openSlot(audit, ruling);
     case 'refusing':
       return refusing(ruling);
   }

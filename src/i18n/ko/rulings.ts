@@ -10,6 +10,7 @@ import {
   deadShard,
   emptyHeirs,
   heirless,
+  lostTarget,
   mayStartOlder,
   missingMaster,
   recoveryShare,
@@ -97,6 +98,16 @@ function withoutAddress({ model }: Audit): string {
     : '주소가 없어 FAIL로 확정되지 않고 페일오버도 일어나지 않습니다.';
 }
 
+function openSlot(audit: Audit, ruling: Ruling & { rule: 'openSlot' }): string {
+  const target = lostTarget(audit, ruling);
+  if (!target)
+    return `${ruling.slot}번 슬롯이 이동 중이어서 ${josa(ruling.other, '이/가')} 페일오버 뒤에도 ${josa(few(ruling.masters), '을/를')} 기다립니다.`;
+  const why = target.name
+    ? `대상인 ${josa(target.name, '은/는')} 이제 마스터가 아닙니다`
+    : '대상 노드가 붙여 넣은 내용에 없습니다';
+  return `${josa(ruling.other, '이/가')} 아직 ${ruling.slot}번 슬롯을 옮기는 중인데, ${why}.`;
+}
+
 export function because(audit: Audit, ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
@@ -135,7 +146,7 @@ export function because(audit: Audit, ruling: Ruling): string {
     case 'unowned':
       return `슬롯 ${number(ruling.slots)}개에 담당 마스터가 없습니다.${ruling.all ? ' 모든 슬롯이 있어야 동작하는 설정입니다.' : ''}`;
     case 'openSlot':
-      return `${ruling.slot}번 슬롯이 이동 중이어서 ${josa(ruling.other, '이/가')} 페일오버 뒤에도 ${josa(few(ruling.masters), '을/를')} 기다립니다.`;
+      return openSlot(audit, ruling);
     case 'refusing':
       return refusing(ruling);
   }
