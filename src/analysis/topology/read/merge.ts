@@ -87,6 +87,7 @@ function join(known: Sighting, seen: Sighting): Sighting {
     role: first.role ?? second.role,
     master: first.role === 'master' ? null : (first.master ?? second.master),
     slots: first.slots ?? second.slots,
+    ...((first.slots ? first : second).isOwnerGuessed && { isOwnerGuessed: true }),
     epoch: first.epoch ?? second.epoch,
     // A server that has printed one of the texts runs, whoever cannot reach it.
     state: hasAnswered && (worse === 'unreachable' || worse === 'fail?') ? 'ok' : worse,
@@ -108,6 +109,7 @@ function join(known: Sighting, seen: Sighting): Sighting {
 /** A reply is newer than a file, and a server knows best about itself. Of others, the one with the later epoch is right. */
 function outweighs(seen: Sighting, known: Sighting): boolean {
   if (seen.isSaved !== known.isSaved) return known.isSaved;
+  if (seen.isOwn === known.isOwn && seen.isOwnerGuessed !== known.isOwnerGuessed) return !seen.isOwnerGuessed;
   return seen.isOwn === known.isOwn ? (seen.epoch ?? 0) > (known.epoch ?? Infinity) : seen.isOwn;
 }
 
@@ -121,6 +123,7 @@ function union(known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): r
 
 function isContrary(known: Sighting, seen: Sighting): boolean {
   const isOtherRole = known.role !== null && seen.role !== null && known.role !== seen.role;
+  if (known.isOwnerGuessed ?? seen.isOwnerGuessed) return isOtherRole;
   const isOtherRange =
     known.slots !== null && seen.slots !== null && known.slots.join() !== seen.slots.join();
   const [one, other] = [known.master, seen.master];

@@ -23,14 +23,17 @@ export function readShard(words: readonly Word[], at: number): Taken | null {
   if (!hasSlots && nodes.length === 0) return null;
   const ranges = rangesOf(numbers.values);
   const masters = nodes.filter(({ role }) => role === 'master');
-  const owner = masters.find(({ state }) => state === 'ok') ?? masters[0];
+  // A replaced master stays online until it is marked as failed. Its successor has got at least as far.
+  const online = masters.filter(({ state }) => state === 'ok');
+  const owner = online.toSorted((a, b) => (b.offset ?? 0) - (a.offset ?? 0))[0] ?? masters[0];
   const found: Finding[] = nodes.map((node) => {
     const master = node.role === 'replica' && owner?.id ? { id: owner.id } : null;
     const slots = hasSlots ? (node === owner ? (ranges ?? []) : []) : null;
     // A replica with offset 0 is called loading, also if its master has never written anything.
     const link = owner?.offset === 0 && owner.state === 'ok' ? null : node.link;
     const mayBeLoading = link !== node.link && master !== null;
-    return { type: 'server', seen: { ...node, master, slots, link, ...(mayBeLoading && { mayBeLoading }) } };
+    const seen = { ...node, master, slots, link, ...(mayBeLoading && { mayBeLoading }) };
+    return { type: 'server', seen: online.length > 1 ? { ...seen, isOwnerGuessed: true } : seen };
   });
   if (!ranges) found.push({ type: 'unread', line, why: 'slots' });
   return { next, found: [{ type: 'source', source: 'CLUSTER SHARDS' }, { type: 'cluster' }, ...found] };

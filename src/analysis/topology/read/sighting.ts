@@ -35,6 +35,8 @@ export interface Sighting {
   readonly failoverFlag?: 'promoted' | 'attaching';
   /** Only in CLUSTER SHARDS: a replica is called loading, and its master has written nothing yet. */
   readonly mayBeLoading?: true;
+  /** Only in CLUSTER SHARDS: the shard has several online masters, so whose slots and replicas they are is a guess. */
+  readonly isOwnerGuessed?: true;
   /** Only in CLUSTER NODES: the flag `noaddr`, which `state` hides behind `fail`. */
   readonly hasNoAddress?: true;
   /** Only in CLUSTER NODES: a replica with `-` for its master. */
