@@ -29,11 +29,14 @@ test.each([6, 52])('rules and trials agree with whole runs, seed %i', (seed) => 
   expect(counts.get('crash')).toBeGreaterThan(1);
 });
 
-test.each([1, 2, 3, 4, 92, 257])('recovery advice brings the service back with its data, seed %i', (seed) => {
-  const counts = new Map<string, number>();
-  expect(checkRecovery(seed, counts)).toEqual([]);
-  expect(counts.size).toBeGreaterThan(0);
-});
+test.each([1, 2, 3, 4, 92, 214, 257])(
+  'recovery advice brings the service back with its data, seed %i',
+  (seed) => {
+    const counts = new Map<string, number>();
+    expect(checkRecovery(seed, counts)).toEqual([]);
+    expect(counts.size).toBeGreaterThan(0);
+  },
+);
 
 test('half way through an upgrade, the advice leaves no replica empty', () => {
   const counts = new Map<string, number>();
@@ -53,7 +56,7 @@ test.each([1, 2, 3, 4, 241])('a replica that was restarted with its data is not 
   expect(counts.get('findings')).toBeGreaterThan(0);
 });
 
-test.each([2, 4, 6, 205])(
+test.each([2, 4, 6, 205, 214])(
   'the files of a dead replica are not wiped by its empty master, seed %i',
   (seed) => {
     const counts = new Map<string, number>();

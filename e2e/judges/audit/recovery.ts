@@ -163,7 +163,7 @@ function recover(seed: number, before: TrueWorld, counts: Map<string, number>, i
   for (const name of lost) act(damage, `${fault} ${name}`);
   wait(damage, oneOf(chance, [0.5, 8, 8, 25]));
   const after = frozen(damage, chance);
-  const outage = { seed, after, had: keysIn(after), fault };
+  const outage = { seed, after, had: keysIn(after), fault, isTold };
   return followAll(
     outage,
     allAdvice(before, after, lost, WHOLE, isTold ? askAll(after, 'INFO server') : '', isTold),
@@ -288,6 +288,8 @@ interface Outage {
   /** The keys that must be there in the end. */
   readonly had: ReadonlySet<string>;
   readonly fault: string;
+  /** The texts have INFO server of every running server. */
+  readonly isTold?: boolean;
 }
 
 function followAgain(scene: Scene, chance: Chance, place: string): void {
@@ -309,11 +311,15 @@ function emptyIn({ simulation }: Scene): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** No text has the version of a dead server, so a replica that it empties must be repaired by the advice on the next text. */
-function leftEmpty(scene: Scene, after: TrueWorld): boolean {
+/**
+ * No text has the version of a dead server, so a replica that it empties must be repaired by the advice on the next text.
+ * `mustWarn`: a server that the advice starts must not end empty at all.
+ */
+function leftEmpty(scene: Scene, after: TrueWorld, mustWarn: boolean): boolean {
   const empty = emptyIn(scene);
   if (empty.length === 0) return false;
-  if (after.survey.nodes.some(({ name, process }) => process !== 'up' && empty.includes(name))) return true;
+  const started = after.survey.nodes.filter(({ process }) => process !== 'up');
+  if (mustWarn && started.some(({ name }) => empty.includes(name))) return true;
   const now = frozen(scene, after.chance);
   const model = modelIn(now, WHOLE, askAll(now, 'INFO'));
   scene.simulation.restore(now.present);
@@ -326,7 +332,7 @@ function leftEmpty(scene: Scene, after: TrueWorld): boolean {
 }
 
 function followAll(
-  { seed, after, had, fault }: Outage,
+  { seed, after, had, fault, isTold = false }: Outage,
   said: ReadonlyMap<string, readonly Advice[]>,
   counts: Map<string, number>,
 ): readonly Finding[] {
@@ -347,7 +353,9 @@ function followAll(
     const gone = isWarned ? [] : [...had].filter((key) => !has.has(key));
     if (had.size > 0) counts.set(place, (counts.get(place) ?? 0) + 1);
     simulation.restore(end.present);
-    if (isServed && gone.length === 0 && !leftEmpty(scene, after)) return [];
+    // A healthy text without versions is taken to have one version, and its assumptions say so.
+    const mustWarn = isTold || place !== 'what-if row';
+    if (isServed && gone.length === 0 && !leftEmpty(scene, after, mustWarn)) return [];
     const kind = `recovery/${place}/${gone.length > 0 ? 'keys are lost' : isServed ? 'a replica stays empty' : 'still down'}`;
     return { kind, transcript: [`# seed ${seed}: ${text}`, ...scene.lines, ''].join('\n') };
   });

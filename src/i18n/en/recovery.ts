@@ -107,7 +107,16 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   }[why];
   if (!recovery || why === 'suspected' || why === 'managed') return { todo: usual };
   if (!promotesFirst(recovery))
-    return { todo: why === 'forbidden' ? usual : sentences(checkFiles(master), usual) };
+    return {
+      todo:
+        why === 'forbidden'
+          ? usual
+          : sentences(
+              checkFiles(master),
+              usual,
+              `After a promotion, ${master} returns as a replica: upgrade it first if its successor has a newer version.`,
+            ),
+    };
   const promote =
     why === 'noMajority'
       ? `Check from another host that it is dead: if it still runs, writes to it are lost. Then promote first: this makes ${heir} the master without a vote.`

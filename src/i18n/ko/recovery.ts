@@ -103,7 +103,16 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
   }[why];
   if (!recovery || why === 'suspected' || why === 'managed') return { todo: usual };
   if (!promotesFirst(recovery))
-    return { todo: why === 'forbidden' ? usual : sentences(checkFiles(master), usual) };
+    return {
+      todo:
+        why === 'forbidden'
+          ? usual
+          : sentences(
+              checkFiles(master),
+              usual,
+              `승격 뒤에는 ${josa(master, '이/가')} 레플리카로 복귀하므로, 새 마스터의 버전이 더 높으면 먼저 업그레이드하세요.`,
+            ),
+    };
   const promote =
     why === 'noMajority'
       ? `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다. 장애가 맞다면 먼저 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격하세요.`
