@@ -96,6 +96,7 @@ export function correctionOf(world: TrueWorld, model: Model, assumption: Assumpt
     case 'down-after-milliseconds':
     case 'failover-timeout':
       return value(config[key]);
+    case 'master-version':
     case 'version': {
       const [first = '', ...others] = new Set(world.survey.nodes.map(({ version }) => version));
       return others.length > 0 ? { paste: 'INFO server' } : value(first);

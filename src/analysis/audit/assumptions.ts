@@ -75,6 +75,8 @@ export type AssumptionKey =
   | 'epochs'
   /** The version of `names`, or of all servers, where no text gives their release. */
   | 'version'
+  /** The same of masters with an older replica that is empty and has no link, as after a copy that it could not read. */
+  | 'master-version'
   /** The value lists releases that are not simulated. They follow the nearest `rules`. */
   | 'release'
   /** The value is the eviction policy. Eviction is not simulated, so memory has no limit. */
@@ -98,7 +100,7 @@ export interface Assumption {
   /** The output that was asked for is there, and does not tell. */
   readonly isUntold?: true;
   /** Of `version`: what speaks for the value, if anything does. */
-  readonly by?: VersionSign['by'] | 'others';
+  readonly by?: VersionSign['by'] | 'others' | 'someOthers';
   /** Of `release`: for each one in the value. */
   readonly rules?: readonly Version[];
   /** Other likely values. If one of them changes the verdict, the gap decides it. */

@@ -26,13 +26,17 @@ interface Known {
   readonly assumptions: readonly {
     readonly key: string;
     readonly value: string;
+    readonly names: readonly string[];
     readonly isAnswered: boolean;
   }[];
 }
 
 /** By its own text, or by the answer about the servers without one. */
-function releaseOf({ assumptions }: Known, { version }: Server): Release | null {
-  const answer = assumptions.find(({ key, isAnswered }) => key === 'version' && isAnswered);
+function releaseOf({ assumptions }: Known, { name, version }: Server): Release | null {
+  const own = assumptions.find(({ key, names }) => key === 'master-version' && names.includes(name));
+  const answer = (own ? [own] : assumptions.filter(({ key }) => key === 'version')).find(
+    (one) => one.isAnswered,
+  );
   return releaseIn(version) ?? (answer ? parseRelease(answer.value) : null);
 }
 
@@ -43,8 +47,11 @@ function releasesIn(known: Known): readonly Release[] {
   const { topology } = known;
   const told = found.get(topology) ?? distinct(topology.servers.map(({ version }) => releaseIn(version)));
   found.set(topology, told);
-  const open = topology.servers.find(({ version }) => version === null);
-  return distinct([...told, open ? releaseOf(known, open) : null]);
+  const answers = known.assumptions.filter(
+    ({ key, isAnswered }) => isAnswered && (key === 'version' || key === 'master-version'),
+  );
+  const isOpen = topology.servers.some(({ version }) => version === null);
+  return distinct([...told, ...(isOpen ? answers.map(({ value }) => parseRelease(value)) : [])]);
 }
 
 const distinct = (all: readonly (Release | null)[]): readonly Release[] => [

@@ -85,6 +85,7 @@ export function hideNames(
     ...(topology.areSentinelsHeard !== undefined && { areSentinelsHeard: topology.areSentinelsHeard }),
     ...(topology.earlier && { earlier: topology.earlier }),
     ...(versionSign && { versionSign: { by: versionSign.by, release: plainRelease(versionSign.release) } }),
+    ...(topology.unreadFormat !== undefined && { unreadFormat: topology.unreadFormat }),
     read: topology.read,
     unread: topology.unread.map(({ line, why }) => ({ line, why, text: HIDDEN })),
   };

@@ -74,7 +74,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
   assumeEarlier(topology, gaps);
   const members = membersOf(topology, gaps);
   const { deployment } = members;
-  const versions = versionsOf(topology, members, gaps);
+  const versions = versionsOf(topology, members, answers, gaps);
   if (isLeftOut(versions, members)) return { why: 'mixedProducts' };
   const health = healthOf(topology, members, gaps);
   const settings = settingsOf(topology, { members, health, versions }, gaps);

@@ -12,8 +12,9 @@ import {
 import type { Version } from '../../engine/versions';
 import type { Topology } from '../topology';
 import { command } from './assumptions';
-import type { Assumption, Assumptions } from './assumptions';
+import type { Answers, Assumption, Assumptions } from './assumptions';
 import type { Members } from './members';
+import { assumeNewerMasters } from './newerMasters';
 import { plainRelease, releaseIn } from './releases';
 
 export interface ModelVersions {
@@ -45,13 +46,22 @@ function likelyIn(
   told: readonly string[],
 ): { readonly release: string } & Pick<Assumption, 'by'> {
   const other = mostCommon(told.filter(isNumbered)) ?? mostCommon(told);
-  if (other !== undefined) return { release: other, by: 'others' };
+  const differ = new Set(told.filter(isNumbered).map(nameOf)).size > 1;
+  if (other !== undefined) return { release: other, by: differ ? 'someOthers' : 'others' };
   return versionSign ? { release: versionSign.release || 'Redis', by: versionSign.by } : { release: '' };
 }
 
-export function versionsOf(topology: Topology, { servers }: Members, gaps: Assumptions): ModelVersions {
+export function versionsOf(
+  topology: Topology,
+  { servers }: Members,
+  answers: Answers,
+  gaps: Assumptions,
+): ModelVersions {
   const told = servers.flatMap(({ version }) => (releaseIn(version) ? plainRelease(version) : []));
-  const open = servers.filter(({ version }) => !isNumbered(version));
+  // An answer about all servers without a release holds for these masters, too.
+  const newer =
+    'version' in answers && !('master-version' in answers) ? null : assumeNewerMasters(topology, gaps);
+  const open = servers.filter(({ name, version }) => !isNumbered(version) && !newer?.names.includes(name));
   const { release, by } = likelyIn(topology, told);
   const reported = told.flatMap((text) => releaseIn(text) ?? []);
   const likely = parseRelease(release);
@@ -70,7 +80,8 @@ export function versionsOf(topology: Topology, { servers }: Members, gaps: Assum
           ask: command('INFO server', names[0]),
         });
   const isAnswered = gaps.all.some((one) => one.key === 'version' && one.isAnswered);
-  const texts = servers.map(({ version }) => {
+  const texts = servers.map(({ name, version }) => {
+    if (newer?.names.includes(name)) return nameOf(newer.version);
     if (isNumbered(version)) return plainRelease(version);
     return isAnswered ? nameOf(chosen) : plainRelease(version) || release || DEFAULT_VERSION;
   });

@@ -48,6 +48,8 @@ export interface Topology {
   readonly versionSign?: VersionSign;
   /** What the sentinels run, by their own INFO. */
   readonly sentinelReleases?: readonly string[];
+  /** The RDB format that a server could not read, by its log. */
+  readonly unreadFormat?: number;
   readonly symptoms: readonly Symptom[];
   /** The provider that runs these servers, if names, ports or fields show one. */
   readonly managed: ManagedService | null;

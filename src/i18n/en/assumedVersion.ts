@@ -5,6 +5,7 @@ import { list } from './format';
 
 const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
   others: '',
+  someOthers: ', like others whose version is known. The known versions differ, so this may be wrong',
   image: ', going by the image',
   program: ', going by the version in the text',
   words: ', since the text has Valkey’s words',
@@ -13,7 +14,10 @@ const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
   shardIds: ', since the text has shard ids, which Redis 7.0 lacks',
 };
 
-export function assumedVersion({ value, names, by, isAnswered }: Assumption): string {
+const emptyReplica =
+  ', since an older replica is empty and has no link, as after a copy that it could not read';
+
+export function assumedVersion({ key, value, names, by, isAnswered }: Assumption): string {
   const who =
     names.length === 0
       ? 'The servers follow'
@@ -26,7 +30,8 @@ export function assumedVersion({ value, names, by, isAnswered }: Assumption): st
       : by === 'others' && names.length > 0
         ? ', like others whose version is known'
         : reasons[by];
-  return `${who} the rules of ${versionName(versionFor(value))}${reason}.`;
+  const sign = key === 'master-version' && !isAnswered ? emptyReplica : '';
+  return `${who} the rules of ${versionName(versionFor(value))}${reason}${sign}.`;
 }
 
 export const nearestRules = ({ value, rules = [] }: Assumption): string =>

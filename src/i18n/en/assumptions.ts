@@ -72,6 +72,8 @@ function leftOpen(one: Assumption): string | null {
       return one.isGuess
         ? `The older output of ${value} still holds, although a later text shows a change.`
         : `What you pasted earlier (${value}) still holds, unless a later text says otherwise.`;
+    case 'master-version':
+      return assumedVersion(one);
     case 'moved-pods':
       return 'Pods have new IP addresses, so the output of kubectl get pods is out of date. They are still on the same hosts.';
     default:

@@ -5,6 +5,7 @@ import { list } from './format';
 
 const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
   others: '',
+  someOthers: '(버전을 확인한 서버 기준). 서버마다 버전이 달라 실제와 다를 수 있습니다',
   image: '(이미지 기준)',
   program: '(텍스트에 적힌 버전 기준)',
   words: '(텍스트에 Valkey 용어가 있음)',
@@ -13,12 +14,16 @@ const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
   shardIds: '(Redis 7.0에 없는 샤드 ID가 있음)',
 };
 
-export function assumedVersion({ value, names, by, isAnswered }: Assumption): string {
+const emptyReplica =
+  ' 버전이 낮은 레플리카가 비어 있고 연결도 끊겨 있어, 마스터의 RDB를 읽지 못한 것으로 보입니다.';
+
+export function assumedVersion({ key, value, names, by, isAnswered }: Assumption): string {
   const who =
     names.length === 0 ? '서버가' : names.length > 4 ? `서버 ${names.length}대가` : `${list(names)} 서버가`;
   const reason =
     isAnswered || !by ? '' : by === 'others' && names.length > 0 ? '(버전을 확인한 서버 기준)' : reasons[by];
-  return `${who} ${versionName(versionFor(value))} 규칙을 따릅니다${reason}.`;
+  const sign = key === 'master-version' && !isAnswered ? emptyReplica : '';
+  return `${who} ${versionName(versionFor(value))} 규칙을 따릅니다${reason}.${sign}`;
 }
 
 export const nearestRules = ({ value, rules = [] }: Assumption): string =>

@@ -20,6 +20,7 @@ const valkeyWords = /\bvalkey|,availability-zone=|^\[OK\] \d+ keys in \d+ primar
 /** Fields of CLUSTER INFO, and open slots on a replica's own line (M8). */
 const valkeyFields = /^cluster_voting_nodes_p?fail:| myself,slave\b.* \[\d{1,5}-[<>]-/;
 const redisFields = /^cluster_slot_migration_\w+:/;
+const unreadable = /Can't handle RDB format version (\d{1,3})\b/;
 
 interface Named extends VersionSign {
   readonly line: number;
@@ -74,7 +75,7 @@ export function versionSignIn(
   lines: readonly Line[],
   found: readonly Finding[],
   named: readonly Named[],
-): Pick<Topology, 'versionSign' | 'sentinelReleases'> {
+): Pick<Topology, 'versionSign' | 'sentinelReleases' | 'unreadFormat'> {
   const has = (pattern: RegExp): boolean => lines.some(({ text }) => pattern.test(text.slice(0, LONGEST)));
   const hasRead = (wanted: SourceName): boolean =>
     allOf(found, 'source').some(({ source }) => source === wanted);
@@ -95,5 +96,10 @@ export function versionSignIn(
     has(/,shard-id=/) && { by: 'shardIds', release: '' },
   ];
   const versionSign = signs.find(Boolean);
-  return { ...(versionSign && { versionSign }), ...(ofSentinel !== undefined && { sentinelReleases }) };
+  const format = lines.flatMap(({ text }) => unreadable.exec(text.slice(0, LONGEST))?.[1] ?? []).at(-1);
+  return {
+    ...(versionSign && { versionSign }),
+    ...(ofSentinel !== undefined && { sentinelReleases }),
+    ...(format !== undefined && { unreadFormat: Number(format) }),
+  };
 }

@@ -26,7 +26,8 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
   const guesses = open.filter(({ isGuess }) => isGuess);
   // No verdict depends on these, but every time does.
   const timeouts = open.filter(
-    ({ key }) => key === 'cluster-node-timeout' || key === 'down-after-milliseconds' || key === 'version',
+    ({ key, input }) =>
+      key === 'cluster-node-timeout' || key === 'down-after-milliseconds' || input.type === 'version',
   );
   const { managed } = model.topology;
   const { stopped } = model;

@@ -26,7 +26,7 @@ export function Answer({ assumption }: { readonly assumption: Assumption }) {
           <option value="no">{texts.no}</option>
         </select>
       )}
-      {input.type === 'version' && <VersionSelect aria-labelledby={id} value={value} />}
+      {input.type === 'version' && <VersionSelect about={key} aria-labelledby={id} value={value} />}
       {input.type === 'number' && (
         <TypedField
           aria-labelledby={id}

@@ -5,9 +5,9 @@ import { versionFor, versionName, versions } from '../../../engine/versions';
 import { answer } from '../../store/yours';
 import { useWords } from '../../ui/words';
 
-export function VersionSelect(props: ComponentProps<'select'>) {
+export function VersionSelect({ about, ...props }: ComponentProps<'select'> & { readonly about: string }) {
   return (
-    <select {...props} onChange={({ target }) => answer('version', target.value)}>
+    <select {...props} onChange={({ target }) => answer(about, target.value)}>
       {versions.map((version) => (
         <option key={version} value={version}>
           {versionName(version)}
@@ -26,7 +26,7 @@ export function YourVersion({ audit: { model } }: { readonly audit: Audit }) {
       {near && <p className="muted yours-small">{texts.assumption(near)}</p>}
       {open?.names.length === 0 && (
         <label className="yours-version muted yours-small">
-          {texts.whichVersion} <VersionSelect value={versionFor(open.value)} />
+          {texts.whichVersion} <VersionSelect about={open.key} value={versionFor(open.value)} />
         </label>
       )}
     </>
