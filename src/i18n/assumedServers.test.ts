@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { modelOf } from '../analysis/audit';
 import type { Model } from '../analysis/audit';
 import { traitsIn } from '../analysis/audit/layout';
-import { id } from '../analysis/topology/testdata/reading';
+import { id, watchedMaster } from '../analysis/topology/testdata/reading';
 import { yours } from './en/yours';
 import { audited } from './testdata/audited';
 
@@ -50,4 +50,25 @@ test('without such a sign, the assumption says that the versions differ', () => 
   const { model } = audited(upgrading('8.8.0', keys));
   expect(formatOf(model)).toBe(10);
   expect(said(model)).toMatch(/Redis 7\.0, like others .* The known versions differ, so this may be wrong/);
+});
+
+const refused = (ip: string, port = 6379): string =>
+  `$ redis-cli -h ${ip} -p ${port} info\nCould not connect to Redis at ${ip}:${port}: Connection refused`;
+const counting = (replicas: number): string => watchedMaster('m', '10.0.0.1', { 'num-slaves': replicas });
+
+test('a server that refuses the connection is the replica that the sentinels only count', () => {
+  const { model } = audited(counting(1), refused('10.0.0.2'));
+  expect(model.config.servers.map(({ name }) => name).slice(0, 3)).toEqual(['10.0.0.1', '10.0.0.2', 's1']);
+  expect(model.stopped).toEqual(['10.0.0.2']);
+  expect(said(model)).toMatch(/10\.0\.0\.2 refused the connection, and is among the replicas/);
+});
+
+test.each([
+  ['no replica is missing', [counting(0), refused('10.0.0.2')]],
+  ['more refuse than are missing', [counting(1), refused('10.0.0.2'), refused('10.0.0.3')]],
+  ['it may be a sentinel', [counting(1), refused('10.0.0.2', 26_379)]],
+  ['it is the host of the shell', [counting(1), refused('127.0.0.1')]],
+])('it is not, if %s', (_, texts) => {
+  const { servers, symptoms } = audited(...texts).model.topology;
+  expect([servers.length, symptoms[0]?.kind]).toEqual([1, 'noConnection']);
 });

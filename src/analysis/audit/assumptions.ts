@@ -59,6 +59,8 @@ export type AssumptionKey =
   | 'same-sentinels'
   /** The format leaves out servers that are down. There are no others, and the slots and masters of `names` are inferred. */
   | 'unlisted'
+  /** `names` have refused a connection, and are replicas that the sentinels count and no text lists. */
+  | 'refused'
   /** What is missing or damaged in the text changes nothing. The value is the kind of symptom that shows the gap, or `damaged`. */
   | 'complete'
   /** The value lists settings that the model does not use, and that can stop service or a failover. They do not. */

@@ -127,6 +127,7 @@ function hideServer(server: Server, hiding: Hiding): Server {
     state: server.state,
     ...(server.hasNoAddress && { hasNoAddress: true }),
     ...(server.isMasterForgotten && { isMasterForgotten: true }),
+    ...(server.isOnlyRefused && { isOnlyRefused: true }),
     migrating: server.migrating.map(hideSlot),
     importing: server.importing.map(hideSlot),
     offset: server.offset,

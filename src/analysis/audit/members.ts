@@ -164,7 +164,20 @@ function countMoved({ earlier, read }: Topology, others: readonly Server[], list
   return rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
 }
 
+function assumeRefused({ servers, watched }: Topology, gaps: Assumptions): void {
+  const names = servers.filter(({ isOnlyRefused }) => isOnlyRefused).map(({ name }) => name);
+  if (watched && names.length > 0)
+    gaps.assume({
+      key: 'refused',
+      value: '',
+      names,
+      isGuess: true,
+      ask: command(`SENTINEL replicas ${watched.name}`),
+    });
+}
+
 function ofGroup(topology: Topology, gaps: Assumptions): Members {
+  assumeRefused(topology, gaps);
   const { servers: all, watched, read } = topology;
   const known = new Map(all.map((server) => [server.name, server]));
   const roots = all.filter((server) => server.role === 'master' || topOf(server, known) === null);

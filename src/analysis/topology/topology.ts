@@ -140,6 +140,8 @@ export interface Server extends Placement {
   readonly hasNoAddress?: true;
   /** One node names its master, and another does not know that master. */
   readonly isMasterForgotten?: true;
+  /** Only a refused connection names it. It is taken for a replica that the sentinels count. */
+  readonly isOnlyRefused?: true;
   /** Open slots: the server gives them to another one, or gets them. `other` is a name, an id that no server has, or `?`. */
   readonly migrating: readonly OpenSlot[];
   readonly importing: readonly OpenSlot[];

@@ -72,6 +72,8 @@ function leftOpen(one: Assumption): string | null {
       return one.isGuess
         ? `The older output of ${value} still holds, although a later text shows a change.`
         : `What you pasted earlier (${value}) still holds, unless a later text says otherwise.`;
+    case 'refused':
+      return `${few(one.names)} refused the connection, and ${one.names.length === 1 ? 'is' : 'are'} among the replicas that the sentinels count.`;
     case 'master-version':
       return assumedVersion(one);
     case 'moved-pods':

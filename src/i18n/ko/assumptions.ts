@@ -56,6 +56,8 @@ function leftOpen(one: Assumption): string | null {
       return one.isGuess
         ? `나중에 붙여 넣은 내용에서 상태가 바뀌었지만 이전 ${value} 출력도 아직 유효하다고 봅니다.`
         : `앞서 붙여 넣은 ${value} 출력은 나중 내용과 어긋나지 않는 한 아직 유효합니다.`;
+    case 'refused':
+      return `연결을 거부한 ${few(one.names)} 서버는 센티널이 집계한 레플리카에 속한다고 봅니다.`;
     case 'master-version':
       return assumedVersion(one);
     case 'moved-pods':

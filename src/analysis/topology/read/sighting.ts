@@ -41,6 +41,8 @@ export interface Sighting {
   readonly hasNoAddress?: true;
   /** Only in CLUSTER NODES: a replica with `-` for its master. */
   readonly isMasterForgotten?: true;
+  /** Only in a failed connection: it is taken for a replica that the sentinels count. */
+  readonly isOnlyRefused?: true;
   readonly migrating: readonly SeenOpenSlot[];
   readonly importing: readonly SeenOpenSlot[];
   readonly offset: number | null;

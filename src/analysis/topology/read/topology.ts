@@ -15,7 +15,6 @@ import type { Line } from './lines';
 import { withMissingLinks } from './links';
 import { managedBy } from './managed';
 import { isOfLoneNode } from './loneNodes';
-import { merge } from './merge';
 import type { Merged } from './merge';
 import { migrationsIn } from './migrations';
 import { withInfos } from './owners';
@@ -25,6 +24,7 @@ import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './p
 import type { FindPod } from './placement';
 import { recalledIn, recalledReplicas } from './recalled';
 import { withRefusals } from './refusals';
+import { mergeWithRefused } from './refusedReplicas';
 import { withReplicasOnce } from './replicaAliases';
 import { findingsIn } from './scan';
 import { hideSecrets } from './secrets';
@@ -87,18 +87,23 @@ function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topo
   };
 }
 
-function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
-  const pods = onNodes(
+const podsIn = (found: readonly Finding[]): readonly Pod[] =>
+  onNodes(
     allOf(found, 'pod').map(({ pod }) => pod),
     allOf(found, 'kubeNode').map(({ node }) => node),
   );
+
+function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+  const pods = podsIn(found);
   const findPod = podFinder(pods);
   const { sightings, strangers } = withInfos(found, findPod);
   const once = withReplicasOnce(found, withOneAddress(found, chooseGroup(found, sightings)), findPod);
   const group = withReportedRole(once.group);
   const recalled = recalledIn(lines);
   const unlisted = recalledReplicas(recalled, found, group);
-  const merged = merge([...group.sightings, ...unlisted.sightings]);
+  const sentinels = sentinelsOf(found, group, lines);
+  const all = [...group.sightings, ...unlisted.sightings];
+  const merged = mergeWithRefused(all, { lines, group, sentinels, findPod });
   const count = merged.servers.length;
   if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
   const locate = directoryOf(merged.servers, findPod);
@@ -112,7 +117,6 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const named = namedVersions(lines, locate);
   const listed = withImages(serversOf(merged, facts, serverPods, silent), named);
   const servers = withMissingLinks(withRefusals(listed, facts, infos), facts.infos);
-  const sentinels = sentinelsOf(found, group, lines);
   const sentinelPods = podsOfSentinels(sentinels, pods, group);
   const master = watchedMaster(group, merged, servers);
   const witnesses = { views: viewsIn(found), merged, servers, serverPods, pods };
@@ -260,6 +264,7 @@ function serversOf(
     state: seen.state,
     ...(seen.hasNoAddress && seen.state === 'fail' && { hasNoAddress: true }),
     ...(seen.isMasterForgotten && seen.master && { isMasterForgotten: true }),
+    ...(seen.isOnlyRefused && { isOnlyRefused: true }),
     migrating: named(seen.migrating),
     importing: named(seen.importing),
     offset: seen.offset,
