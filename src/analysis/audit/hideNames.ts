@@ -86,6 +86,7 @@ export function hideNames(
     ...(topology.earlier && { earlier: topology.earlier }),
     ...(versionSign && { versionSign: { by: versionSign.by, release: plainRelease(versionSign.release) } }),
     ...(topology.unreadFormat !== undefined && { unreadFormat: topology.unreadFormat }),
+    ...(topology.sentinelReleases && { sentinelReleases: topology.sentinelReleases.map(plainRelease) }),
     read: topology.read,
     unread: topology.unread.map(({ line, why }) => ({ line, why, text: HIDDEN })),
   };

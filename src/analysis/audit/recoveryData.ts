@@ -10,6 +10,9 @@ export type Persistence = (typeof persistences)[number];
  */
 export type Promotion = 'automatic' | 'takeover' | 'force' | 'sentinel' | 'priority' | 'manual' | 'monitor';
 
+/** How many of the running sentinels have their version in the texts. */
+export type SentinelsTold = 'none' | 'some' | 'all';
+
 /** A lost master whose replicas are all lost too, and may have files with more data than it has. */
 export interface ReplicaFiles {
   readonly master: string;

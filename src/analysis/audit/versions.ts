@@ -15,6 +15,7 @@ import { command } from './assumptions';
 import type { Answers, Assumption, Assumptions } from './assumptions';
 import type { Members } from './members';
 import { assumeNewerMasters } from './newerMasters';
+import type { SentinelsTold } from './recoveryData';
 import { plainRelease, releaseIn } from './releases';
 
 export interface ModelVersions {
@@ -113,6 +114,11 @@ export function sentinelVersionOf({ sentinelReleases = [] }: Topology): Version 
     .flatMap((text) => parseRelease(text) ?? [])
     .map((one) => nearestBeside(one, []));
   return told.find((version) => traitsOf({ version }).failoverMarksDown) ?? told[0];
+}
+
+export function sentinelsToldIn({ sentinelReleases = [], sentinels }: Topology): SentinelsTold {
+  if (sentinelReleases.length === 0) return 'none';
+  return sentinelReleases.length < sentinels.filter(({ isDown }) => !isDown).length ? 'some' : 'all';
 }
 
 /** Each alternative costs a model of its own. The rules of the versions differ only about slots that are being moved. */

@@ -5,6 +5,7 @@ import { isMixed } from '../audit/copying';
 import { addressOf, sentinelAddress } from '../audit/members';
 import type { Model } from '../audit/model';
 import { failoverUnderWay, lastCopyIn, promotionIn } from '../audit/symptoms';
+import { sentinelsToldIn } from '../audit/versions';
 import type { Finding, FindingType, Severity } from './findingsData';
 import { cannotCopy } from './rules/copies';
 import { afterEmptySuccessor, emptySuccessors } from './rules/emptySuccessor';
@@ -99,11 +100,13 @@ export function findingsOf(model: Model): readonly Finding[] {
     : usual;
   const cli = cliOf(model);
   const differ = isMixed(model);
+  const sentinelsTold = sentinelsToldIn(model.topology);
   return order
     .flatMap((severity) => all.filter((one) => one.severity === severity))
     .map((one) => ({
       ...one,
       ...(differ && isAttaching(one) && { isMixed: true as const }),
+      ...(one.type === 'masterDown' && sentinelsTold !== 'none' && { sentinelsTold }),
       ...(cli !== 'redis-cli' && { cli }),
       mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
     }));

@@ -1,7 +1,7 @@
 // What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that fix it.
 // Boundary: types only. The rules are in rules/, the words in src/i18n.
 import type { Obstacle } from '../audit/copying';
-import type { Recovery, ReplicaFiles } from '../audit/recoveryData';
+import type { Recovery, ReplicaFiles, SentinelsTold } from '../audit/recoveryData';
 import type { Migration } from './migration';
 import type { Abstention, ManagedService, Range, Refusal, Symptom } from './topology';
 
@@ -307,6 +307,8 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly isMixed?: true;
     /** The client that its texts name, if it is not redis-cli. */
     readonly cli?: Cli;
+    /** Of a dead master, if a sentinel has told its version. */
+    readonly sentinelsTold?: SentinelsTold;
     /** Its commands only ask; the promotion depends on the answers. */
     readonly check?: PromotionCheck;
   } & FindingData[T];

@@ -46,7 +46,7 @@ export interface Topology {
   readonly earlier?: Earlier;
   /** Speaks for the servers without a `version`. */
   readonly versionSign?: VersionSign;
-  /** What the sentinels run, by their own INFO. */
+  /** What the sentinels run: one for each whose INFO is there. */
   readonly sentinelReleases?: readonly string[];
   /** The RDB format that a server could not read, by its log. */
   readonly unreadFormat?: number;

@@ -16,14 +16,18 @@ import {
   tellSentinels,
 } from './recovery';
 
-function promote({ command, replicas }: PromotionCheck): string {
+function promote({ command, replicas }: PromotionCheck, { sentinelsTold }: LostMaster): string {
   const best =
     replicas.length === 1
       ? replicas[0]
       : 'the one with the highest slave_repl_offset (or the most keys, if one has restarted from its AOF)';
   if (command.startsWith('SENTINEL')) {
     const others = replicas.length === 1 ? '' : ' and to 0 on the others (until it is the master)';
-    return `Otherwise set replica-priority to 100 on ${best}${others}, and wait 10 s. Pick a running sentinel, ${stillNamed}, then send it ${command}. ${notOnValkey} ${inProgress}`;
+    return sentences(
+      `Otherwise set replica-priority to 100 on ${best}${others}, and wait 10 s. Pick a running sentinel, ${stillNamed}, then send it ${command}.`,
+      notOnValkey(sentinelsTold),
+      inProgress,
+    );
   }
   const point = command.startsWith('REPLICAOF') ? ', and point the other replicas and the clients at it' : '';
   return `Otherwise send ${command} to ${best}${point}.`;
@@ -85,7 +89,7 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
       unread,
       `If ${isOne ? 'it is' : 'all are'} empty or far behind${reached}, promote nothing: ${restore} instead.`,
       command.endsWith('TAKEOVER') && barStale,
-      promote(check),
+      promote(check, finding),
       finding.type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && tellSentinels,
       finding.type === 'lostAddress'
         ? 'Then read again, and remove the old id.'

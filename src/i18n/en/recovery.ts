@@ -1,6 +1,12 @@
 // English: in which order to promote a replica and to start a lost master, so that the data is kept.
 import { promotesFirst } from '../../analysis/audit/recovery';
-import type { Persistence, Promotion, Recovery, ReplicaFiles } from '../../analysis/audit/recoveryData';
+import type {
+  Persistence,
+  Promotion,
+  Recovery,
+  ReplicaFiles,
+  SentinelsTold,
+} from '../../analysis/audit/recoveryData';
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
 import { names } from './fix';
@@ -55,8 +61,18 @@ export const stillNamed =
   'check that SENTINEL get-master-addr-by-name on that sentinel still names the dead master';
 export const inProgress = 'If it answers INPROG, wait, and check again before you repeat it.';
 /** The version may be only assumed. */
-export const notOnValkey = 'If the sentinels are Valkey, do not send it: add their INFO server to the text.';
-const forced = `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${notOnValkey} ${inProgress}`;
+export const notOnValkey = (told: SentinelsTold = 'none'): string =>
+  ({
+    none: 'If the sentinels are Valkey, do not send it: add their INFO server to the text.',
+    some: 'Send it only to a sentinel whose INFO is in the text: the others may be Valkey.',
+    all: '',
+  })[told];
+const forced = (told: SentinelsTold): string =>
+  sentences(
+    `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes.`,
+    notOnValkey(told),
+    inProgress,
+  );
 const tooEarly = 'NOGOODSLAVE can mean that they have not seen it yet.';
 const byHand = 'REPLICAOF NO ONE on it. Point the other replicas';
 const whenListed = 'Start the lost servers again only when CLUSTER NODES shows the new masters.';
@@ -73,15 +89,15 @@ export const tellSentinels =
 export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `Start ${master} again only after it has been replaced. ${upgradeFirst}`;
 
-export const promotions: Readonly<Record<Promotion, string>> = {
+export const promotions = (told: SentinelsTold): Readonly<Record<Promotion, string>> => ({
   automatic: 'Start the lost servers again only after the failover, to be ready for the next loss.',
   takeover: `${first} CLUSTER FAILOVER TAKEOVER on that replica of each lost master. ${whenListed}`,
   force: `${first} CLUSTER FAILOVER FORCE on that replica of each lost master that is not replaced. ${whenListed}`,
-  sentinel: `${first} ${forced} ${whenNamed}`,
-  priority: `${first} set its replica-priority to 100, wait 10 s for the sentinels to see that, ${forced} ${tooEarly} ${whenNamed}`,
+  sentinel: `${first} ${forced(told)} ${whenNamed}`,
+  priority: `${first} set its replica-priority to 100, wait 10 s for the sentinels to see that, ${forced(told)} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand} and the clients at it. ${asReplica}`,
   monitor: `${first} ${byHand} at it. ${tellSentinels} ${asReplica}`,
-};
+});
 
 export const barStale =
   'A takeover can restore the majority, and other shards then elect at once: if other masters are dead, too, first set cluster-replica-no-failover yes on their replicas that are empty or behind, until all are replaced.';
@@ -156,7 +172,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
         isManual
           ? `Check from another host that it is dead, then send REPLICAOF NO ONE to ${replicas[0]}, and point the other replicas and the clients at it.`
           : `Check from another host that it is dead: if it still runs, writes to it are lost. Unless the sentinels replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}.`,
-        !isManual && notOnValkey,
+        !isManual && notOnValkey(finding.sentinelsTold),
         pause,
       ),
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
@@ -169,7 +185,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
       (mend.length > 0
         ? `If the sentinels do not replace it by themselves, this makes one sentinel do it, without a vote. First ${stillNamed}, and from another host that it is dead: if it still runs, writes to it are lost.`
         : `If it is dead for good, send REPLICAOF NO ONE to ${replicas[0]}.`),
-    !isManual && notOnValkey,
+    !isManual && notOnValkey(finding.sentinelsTold),
     pause,
     cannotForce && tell,
   );

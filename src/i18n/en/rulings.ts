@@ -3,6 +3,7 @@ import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { failsOldIds } from '../../analysis/audit/keyHolders';
 import { canForceLate } from '../../analysis/audit/layout';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
+import { sentinelsToldIn } from '../../analysis/audit/versions';
 import { versionName } from '../../engine/versions';
 import {
   deadInLoss,
@@ -172,7 +173,10 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
         ruling.voters === 'masters'
           ? 'CLUSTER FAILOVER TAKEOVER on that replica of each lost master.'
           : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
-            ? `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes. ${notOnValkey}`
+            ? sentences(
+                `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes.`,
+                notOnValkey(sentinelsToldIn(audit.model.topology)),
+              )
             : 'REPLICAOF NO ONE on it. Then point the other replicas and the clients at it.'
       }`;
     case 'noReplica':
@@ -212,11 +216,11 @@ type Cases = readonly { readonly names: Names }[];
 const present: Cases = [{ names: [] }];
 
 /** What must come before a lost master is started. '' if no replica's data is at stake. */
-export function beforeStart({ layout }: Audit, cases = present): string {
+export function beforeStart({ layout, model }: Audit, cases = present): string {
   const recovery = recoveryOfCases(layout, cases);
   if (!recovery) return '';
   return promotesFirst(recovery)
-    ? `${keepStopped(recovery)} ${promotions[recovery.promotion]}`
+    ? `${keepStopped(recovery)} ${promotions(sentinelsToldIn(model.topology))[recovery.promotion]}`
     : checkFiles();
 }
 

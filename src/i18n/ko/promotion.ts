@@ -17,11 +17,15 @@ import {
   tellSentinels,
 } from './recovery';
 
-function promote({ command, replicas }: PromotionCheck): string {
+function promote({ command, replicas }: PromotionCheck, { sentinelsTold }: LostMaster): string {
   const best = replicas.length === 1 ? '그 레플리카' : 'slave_repl_offset 값이 가장 큰 레플리카';
   if (command.startsWith('SENTINEL')) {
     const others = replicas.length === 1 ? '' : ', 나머지는 승격이 끝날 때까지 0으로';
-    return `데이터가 있다면 ${best}의 replica-priority를 100으로${others} 바꾸고 10초 기다리세요. 실행 중인 센티널에서 ${stillNamed} 맞다면 그 센티널에서 ${command} 명령을 실행하세요. ${notOnValkey} ${inProgress}`;
+    return sentences(
+      `데이터가 있다면 ${best}의 replica-priority를 100으로${others} 바꾸고 10초 기다리세요. 실행 중인 센티널에서 ${stillNamed} 맞다면 그 센티널에서 ${command} 명령을 실행하세요.`,
+      notOnValkey(sentinelsTold),
+      inProgress,
+    );
   }
   const point = command.startsWith('REPLICAOF')
     ? '고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하'
@@ -79,7 +83,7 @@ export function beforePromotion(finding: LostMaster, check: PromotionCheck): ToD
       unread,
       `${isOne ? '' : '모두 '}비어 있거나 크게 뒤처져 있다면${reached} 승격하지 말고 ${restore}`,
       command.endsWith('TAKEOVER') && barStale,
-      promote(check),
+      promote(check, finding),
       !isOne && 'AOF로 재시작한 레플리카는 오프셋이 없으므로, 그때는 DBSIZE로 비교하세요.',
       finding.type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && tellSentinels,
       finding.type === 'lostAddress'

@@ -1,6 +1,12 @@
 // Korean: in which order to promote a replica and to start a lost master, so that the data is kept.
 import { promotesFirst } from '../../analysis/audit/recovery';
-import type { Persistence, Promotion, Recovery, ReplicaFiles } from '../../analysis/audit/recoveryData';
+import type {
+  Persistence,
+  Promotion,
+  Recovery,
+  ReplicaFiles,
+  SentinelsTold,
+} from '../../analysis/audit/recoveryData';
 import { josa } from '../josa';
 import type { Finding } from '../../analysis/topology/findings';
 import type { ToDo } from '../findings';
@@ -52,8 +58,18 @@ export const checkReplicas =
 const first = `다른 호스트에서도 장애인지 확인한 뒤 ${checkReplicas}`;
 export const stillNamed = 'SENTINEL get-master-addr-by-name 결과가 아직 종료된 마스터인지 먼저 확인하세요.';
 export const inProgress = 'INPROG 오류가 나오면 잠시 기다렸다가 주소부터 다시 확인하세요.';
-export const notOnValkey = '센티널이 Valkey라면 실행하지 말고, 센티널의 INFO server 출력을 추가하세요.';
-const forced = `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${notOnValkey} ${inProgress}`;
+export const notOnValkey = (told: SentinelsTold = 'none'): string =>
+  ({
+    none: '센티널이 Valkey라면 실행하지 말고, 센티널의 INFO server 출력을 추가하세요.',
+    some: 'INFO 출력을 붙여 넣은 센티널에서만 실행하세요. 나머지는 Valkey일 수 있습니다.',
+    all: '',
+  })[told];
+const forced = (told: SentinelsTold): string =>
+  sentences(
+    `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`,
+    notOnValkey(told),
+    inProgress,
+  );
 const tooEarly = 'NOGOODSLAVE 오류가 나오면 아직 반영되지 않았을 수 있습니다.';
 const byHand = '그 레플리카에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카';
 const whenListed = '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.';
@@ -69,15 +85,15 @@ export const tellSentinels =
 export const startAfter = (master: string, isManual: boolean): string =>
   isManual ? asReplica : `${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요. ${upgradeFirst}`;
 
-export const promotions: Readonly<Record<Promotion, string>> = {
+export const promotions = (told: SentinelsTold): Readonly<Record<Promotion, string>> => ({
   automatic: '페일오버가 끝난 뒤에 다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
   takeover: `${first} 종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하면 됩니다. ${whenListed}`,
   force: `${first} 교체되지 않은 마스터마다 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다. ${whenListed}`,
-  sentinel: `${first} ${forced} ${whenNamed}`,
-  priority: `${first} 레플리카의 replica-priority를 100으로 바꾸고 센티널에 반영되도록 10초 기다리세요. 그다음 ${forced} ${tooEarly} ${whenNamed}`,
+  sentinel: `${first} ${forced(told)} ${whenNamed}`,
+  priority: `${first} 레플리카의 replica-priority를 100으로 바꾸고 센티널에 반영되도록 10초 기다리세요. 그다음 ${forced(told)} ${tooEarly} ${whenNamed}`,
   manual: `${first} ${byHand}와 클라이언트가 그 서버에 접속하게 하세요. ${asReplica}`,
   monitor: `${first} ${byHand}가 그 서버를 복제하게 하세요. ${tellSentinels} ${asReplica}`,
-};
+});
 
 export const barStale =
   'TAKEOVER로 과반수가 회복되면 다른 샤드에서 곧바로 선거가 열립니다. 종료된 마스터가 더 있다면, 비어 있거나 뒤처진 레플리카에 먼저 cluster-replica-no-failover yes를 설정하고 모두 교체된 뒤 되돌리세요.';
@@ -153,7 +169,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
         isManual
           ? `다른 호스트에서도 장애인지 확인한 뒤 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.`
           : `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다. 센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작하세요. 명령을 실행할 센티널에서 ${stillNamed}`,
-        !isManual && notOnValkey,
+        !isManual && notOnValkey(finding.sentinelsTold),
         pause,
       ),
       afterwards: sentences(!isManual && inProgress, tell, startAfter(master, isManual)),
@@ -167,7 +183,7 @@ export function masterDownToDo(finding: Finding<'masterDown'>): ToDo {
       (mend.length > 0
         ? `센티널이 자동으로 페일오버하지 않으면 아래 명령으로 투표 없이 시작할 수 있습니다. 명령을 실행할 센티널에서 ${stillNamed} 다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이라면 그쪽에 쓴 데이터는 유실됩니다.`
         : `복구할 수 없다면 ${replicas[0]}에서 REPLICAOF NO ONE 명령을 실행하세요.`),
-    !isManual && notOnValkey,
+    !isManual && notOnValkey(finding.sentinelsTold),
     pause,
     cannotForce && tell,
   );

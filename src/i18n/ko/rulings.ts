@@ -3,6 +3,7 @@ import type { Audit, Barrier, Loss, Ruling } from '../../analysis/audit';
 import { failsOldIds } from '../../analysis/audit/keyHolders';
 import { canForceLate } from '../../analysis/audit/layout';
 import { promotesFirst, recoveryOfCases } from '../../analysis/audit/recovery';
+import { sentinelsToldIn } from '../../analysis/audit/versions';
 import { versionName } from '../../engine/versions';
 import { josa } from '../josa';
 import {
@@ -177,7 +178,10 @@ function usualToDo(audit: Audit, ruling: Ruling): string {
         ruling.voters === 'masters'
           ? '종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
           : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
-            ? `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다. ${notOnValkey}`
+            ? sentences(
+                `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`,
+                notOnValkey(sentinelsToldIn(audit.model.topology)),
+              )
             : '그 레플리카에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
       }`;
     case 'noReplica':
@@ -217,11 +221,11 @@ type Cases = readonly { readonly names: Names }[];
 const present: Cases = [{ names: [] }];
 
 /** What must come before a lost master is started. '' if no replica's data is at stake. */
-export function beforeStart({ layout }: Audit, cases = present): string {
+export function beforeStart({ layout, model }: Audit, cases = present): string {
   const recovery = recoveryOfCases(layout, cases);
   if (!recovery) return '';
   return promotesFirst(recovery)
-    ? `${keepStopped(recovery)} ${promotions[recovery.promotion]}`
+    ? `${keepStopped(recovery)} ${promotions(sentinelsToldIn(model.topology))[recovery.promotion]}`
     : checkFiles();
 }
 

@@ -70,6 +70,17 @@ function signOfSettings(found: readonly Finding[]): VersionSign | null {
   return newer.length > 0 ? { by: 'settings', release: '' } : null;
 }
 
+/** INFOs that neither a run id nor a prompt tells apart count as one. */
+function releasesOfSentinels(found: readonly Finding[]): readonly string[] {
+  const told = allOf(found, 'info').flatMap(({ info }) => {
+    const release = isOfSentinel(info) && versionIn(info);
+    return release
+      ? [[`${info.fields.get('run_id') ?? JSON.stringify(info.owner)} ${release}`, release] as const]
+      : [];
+  });
+  return [...new Map(told).values()];
+}
+
 /** For the servers whose own version is unknown. The surest sign wins, and of several images the first. */
 export function versionSignIn(
   lines: readonly Line[],
@@ -81,9 +92,7 @@ export function versionSignIn(
     allOf(found, 'source').some(({ source }) => source === wanted);
   const first = named.find(({ server }) => server === undefined);
   const settings = signOfSettings(found);
-  const sentinelReleases = allOf(found, 'info').flatMap(
-    ({ info }) => (isOfSentinel(info) && versionIn(info)) || [],
-  );
+  const sentinelReleases = releasesOfSentinels(found);
   const [ofSentinel] = sentinelReleases;
   const signs: readonly (VersionSign | false | null | undefined)[] = [
     ofSentinel !== undefined && { by: 'program', release: ofSentinel },
