@@ -143,7 +143,10 @@ function allAdvice(
 function serves(simulation: Simulation): boolean {
   if (simulation.config.deployment !== 'replication') return simulation.isServed();
   const running = simulation.survey().nodes.filter(({ process }) => process === 'up');
-  const [master, ...rivals] = running.filter(({ role, linkUp }) => role === 'master' || !linkUp);
+  const empty = emptyIn({ simulation }); // these follow the right master, and leftEmpty judges them
+  const [master, ...rivals] = running.filter(
+    ({ name, role, linkUp }) => role === 'master' || (!linkUp && !empty.includes(name)),
+  );
   return master?.role === 'master' && rivals.length === 0;
 }
 
@@ -304,7 +307,7 @@ function followAgain(scene: Scene, chance: Chance, place: string): void {
 }
 
 /** Running replicas that have none of the keys of their running master. */
-function emptyIn({ simulation }: Scene): readonly string[] {
+function emptyIn({ simulation }: Pick<Scene, 'simulation'>): readonly string[] {
   const running = simulation.survey().nodes.filter(({ process }) => process === 'up');
   return running
     .filter(({ keys, master }) => keys === 0 && running.some((one) => one.name === master && one.keys > 0))
