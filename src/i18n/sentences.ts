@@ -2,3 +2,11 @@
 
 export const sentences = (...parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
+
+const MOST_IN_PARAGRAPH = 3;
+
+/** Long advice is read while typing, so it comes one sentence at a time. Short advice stays one paragraph. */
+export function stepsOf(advice: string): readonly string[] {
+  const all = advice.split(/(?<=\.) /);
+  return all.length > MOST_IN_PARAGRAPH ? all : [advice];
+}

@@ -10,7 +10,7 @@ const printed = async (name: string): Promise<string> =>
 test('the warning is printed once, before the command', async () => {
   const text = await printed('dead-without-disk');
   expect(text.match(/Do not start/g)).toHaveLength(1);
-  expect(text).toMatch(/Failing now.*\n.*\n +Do not start/);
+  expect(text).toMatch(/Failing now.*\n.*\n +- Do not start/);
 });
 
 test.each([
@@ -36,4 +36,17 @@ test.each([
 ])('a lone master on port %i is named %s', (port, name) => {
   const text = `127.0.0.1:${port}> INFO replication\n# Replication\nrole:master\nconnected_slaves:0\n`;
   expect(reportedIn([{ name: 'info.txt', text }], {}).model.config.servers).toMatchObject([{ name }]);
+});
+
+test('long advice is printed one sentence a line, and stays one text in JSON', async () => {
+  const file = join(import.meta.dirname, 'testdata/dead-without-disk.txt');
+  const { out } = await hashslot(['audit', file, '--runs', '0', '--json']);
+  const { findings } = JSON.parse(out) as { findings: { todo: string }[] };
+  const steps =
+    (await printed('dead-without-disk'))
+      .match(/(?:^ {4}- .*\n)+/m)?.[0]
+      .trimEnd()
+      .split('\n') ?? [];
+  expect(steps.length).toBeGreaterThan(3);
+  expect(steps.map((step) => step.slice('    - '.length)).join(' ')).toBe(findings[0]?.todo);
 });

@@ -2,6 +2,7 @@
 import { findings as words } from '../../../i18n/en/findings';
 import { yours } from '../../../i18n/en/yours';
 import { noFindingsText } from '../../../i18n/findings';
+import { stepsOf } from '../../../i18n/sentences';
 import { ignoredInShort, printStep } from '../reported/remarks';
 import type { Report } from './report';
 
@@ -69,12 +70,17 @@ function lossLines({ losses }: Report): Lines {
   ];
 }
 
+function adviceLines(advice: string): Lines {
+  const steps = stepsOf(advice);
+  return steps.length > 1 ? steps.map((step) => `- ${step}`) : steps;
+}
+
 function findingLines({ findings, placed, verdict }: Report): Lines {
   if (findings.length === 0) return [noFindingsText(words, placed)];
   const once = (text: string): string => (verdict.text.includes(text) ? '' : text);
   return findings.flatMap(({ label, title, text, todo, commands }) => [
     `${label}: ${title}`,
-    ...indent([once(text), once(todo), ...indent(commands.map(printStep))]),
+    ...indent([once(text), ...adviceLines(once(todo)), ...indent(commands.map(printStep))]),
   ]);
 }
 

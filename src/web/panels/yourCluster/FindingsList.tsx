@@ -4,6 +4,7 @@ import type { Audit } from '../../../analysis/audit';
 import { findingsOf } from '../../../analysis/topology/findings';
 import { findingParts, noFindingsText, urgencyOf } from '../../../i18n/findings';
 import { useWords } from '../../ui/words';
+import { Advice } from './Advice';
 import { Commands } from './Commands';
 
 export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: Audit }) {
@@ -22,9 +23,9 @@ export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: A
               <span className="unseen">{texts.severities[urgencyOf(finding)]}</span>
               <p>{cost}</p>
               <p className="muted">{rule}</p>
-              <p>{todo}</p>
+              <Advice text={todo} />
               <Commands steps={finding.mend} />
-              {afterwards && <p>{afterwards}</p>}
+              {afterwards && <Advice text={afterwards} />}
             </li>
           );
         })}

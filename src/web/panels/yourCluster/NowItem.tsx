@@ -4,6 +4,7 @@ import type { Audit, Verdict } from '../../../analysis/audit';
 import { findingsOf } from '../../../analysis/topology/findings';
 import { findingParts } from '../../../i18n/findings';
 import { useWords } from '../../ui/words';
+import { Advice } from './Advice';
 import { Commands } from './Commands';
 
 const troubled: readonly Verdict['type'][] = [
@@ -37,9 +38,9 @@ export function NowItem({ audit }: { readonly audit: Audit }) {
           return (
             <div key={title} className="yours-more">
               <p>{title}</p>
-              <p className="yours-small">{todo}</p>
+              <Advice className="yours-small" text={todo} />
               <Commands steps={finding.mend} />
-              {afterwards && <p className="yours-small">{afterwards}</p>}
+              {afterwards && <Advice className="yours-small" text={afterwards} />}
             </div>
           );
         })}

@@ -1,0 +1,14 @@
+// What to do about a finding: a paragraph, or a list if it is long.
+import { stepsOf } from '../../../i18n/sentences';
+
+export function Advice({ text, className = '' }: { readonly text: string; readonly className?: string }) {
+  const steps = stepsOf(text);
+  if (steps.length === 1) return <p className={className}>{text}</p>;
+  return (
+    <ul className={`yours-advice ${className}`}>
+      {steps.map((step, i) => (
+        <li key={steps.slice(0, i + 1).join()}>{step} </li>
+      ))}
+    </ul>
+  );
+}
