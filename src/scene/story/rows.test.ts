@@ -20,6 +20,20 @@ describe('rows', () => {
       { note: { process: 'n3' }, times: 1, others: ['n5', 'n6'] },
     ]);
   });
+  test.each([
+    { process: 'n1', type: 'copyUnreadable', master: 'n4', format: 11, dropped: true },
+    { process: 'n4', type: 'outputLimitReached', replica: 'n1' },
+  ])('count the attempts at a full copy that end with $type', (end) => {
+    const attempts = [1, 3, 5].flatMap((n) => [
+      note(n, 'n1', { type: 'fullResync', master: 'n4', bytes: 100 + n }),
+      note(n + 1, end.process, end),
+    ]);
+    expect(rowsOf([...attempts, note(7, 'n1', { type: 'fullResync', master: 'n5' })])).toMatchObject([
+      { note: { n: 1 }, times: 3 },
+      { note: { n: 2 }, times: 3 },
+      { note: { n: 7 }, times: 1 },
+    ]);
+  });
   test('begin anew after something of weight', () => {
     const killed = note(2, 'n2', { type: 'killed' });
     expect(rowsOf([refused(1), killed, refused(3)])).toHaveLength(3);

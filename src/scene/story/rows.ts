@@ -11,7 +11,10 @@ export interface Row {
   readonly others: readonly string[];
 }
 
-/** Rows, the oldest first. What every node does in turn, and what clients repeat while a slot is unserved, is shown once. */
+/**
+ * Rows, the oldest first. What every node does in turn, what clients repeat while a slot is unserved, and a replica's attempts
+ * at a full copy are shown once.
+ */
 export function rowsOf(notes: readonly Note[]): readonly Row[] {
   const rows: Row[] = [];
   let open = new Map<string, number>();
@@ -69,6 +72,12 @@ function foldKey(note: Note): string | null {
     case 'slotTableUpdated':
     case 'gaveUp':
       return `${note.type} ${note.process}`;
+    case 'fullResync':
+      return `${note.type} ${note.process} ${note.master}`;
+    case 'copyUnreadable':
+      return `${note.type} ${note.process} ${note.master} ${note.format} ${note.dropped}`;
+    case 'outputLimitReached':
+      return `${note.type} ${note.process} ${note.replica} ${note.limit}`;
     case 'writeLost':
       return `${note.type} ${note.by} ${note.why}`;
     default:
