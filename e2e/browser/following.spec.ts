@@ -26,4 +26,13 @@ for (const [width, height] of [
     await expect(page.locator('.headline')).toContainText('n7 has stopped');
     await expect(acts.getByText('Kill n2')).toBeInViewport({ ratio: 1 });
   });
+
+  test(`at ${width} x ${height} the story follows when the chapter of a reshard moves to its end`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openPage(page, '?scenario=reshard&compare=atomic-migration&t=3.9s&speed=1');
+    await expect(page.locator('#story')).toContainText('n3 answers: moved to n2');
+    await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });
+  });
 }

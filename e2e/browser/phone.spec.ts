@@ -66,3 +66,29 @@ for (const address of ['?autoplay=no', '?lesson=failover'])
     await page.locator('.play').click({ trial: true });
     await page.locator('[data-node="n2"]').click({ trial: true });
   });
+
+/** The chapters that are whole between the tabs and the lower edge. */
+const chaptersInSight = (page: Page): Promise<number> =>
+  page.locator('.chapter').evaluateAll((chapters) => {
+    const edge = document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0;
+    return chapters
+      .map((chapter) => chapter.getBoundingClientRect())
+      .filter(({ top, bottom }) => top > edge - 1 && bottom < innerHeight + 1).length;
+  });
+
+for (const more of ['', '&version=valkey&compare=redis-8.8'])
+  test(`the drawer gives its room to the story${more}`, async ({ page }) => {
+    await openPage(page, `?scenario=partition&t=25s&autoplay=no${more}`);
+    const heal = page.locator('.next-acts button').first();
+    const expectInSight = async (chapters: number) => {
+      await expect.poll(() => chaptersInSight(page)).toBeGreaterThanOrEqual(chapters);
+      await expect(heal).toBeInViewport({ ratio: 1 });
+    };
+    await expect(heal).toContainText('Heal');
+    await page.locator('.grip').click();
+    await expectInSight(3);
+    await page.locator('.grip').click();
+    await expectInSight(1);
+    await expect(page.getByRole('textbox')).toBeVisible();
+    await page.getByRole('tab', { name: 'Details' }).click({ trial: true });
+  });

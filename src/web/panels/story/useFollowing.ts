@@ -60,6 +60,12 @@ function overshootOf(story: HTMLElement, scroller: Element): number {
   return above + whyHiddenOf(story, scroller) > 0 ? 0 : above;
 }
 
+/** A drawer that is pulled up would fill with what comes after the story. This is the way back to its earlier chapters, px. */
+function backOf(story: HTMLElement, scroller: Element): number {
+  const hidden = story.getBoundingClientRect().bottom - scroller.getBoundingClientRect().bottom;
+  return Math.min(0, toWholeChapter(story, ceilingOf(story, scroller), hidden));
+}
+
 export function useFollowing(): RefObject<HTMLDivElement | null> {
   const story = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -68,6 +74,7 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     let follows = true;
     let [place, height] = [0, 0];
     let ownPlace = -1; // where the page has scrolled to
+    let room = Infinity; // the height of what scrolls
     let lastWhy: Element | null = null;
     const look = ({ target }: Event) => {
       if (!(target instanceof Element && target.contains(current))) return;
@@ -91,16 +98,20 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
       const why = current.querySelector(WHY_SLOT);
       if (hidden <= 0 || (why && why !== lastWhy)) follows = true;
       lastWhy = why;
+      const isPulledUp = scroller?.matches('.panels') === true && scroller.clientHeight > room;
+      room = scroller?.clientHeight ?? Infinity;
       if (!scroller || !follows) return;
       // The button that the page has scrolled to may go away, and would leave a small panel blank.
       const isOwn = scroller.scrollTop <= ownPlace;
-      const by = hidden > 0 ? hidden : isOwn ? -overshootOf(current, scroller) : 0;
+      const back = isPulledUp ? backOf(current, scroller) : -overshootOf(current, scroller);
+      const by = hidden > 0 ? hidden : isOwn ? back : 0;
       if (by === 0) return;
       scroller.scrollBy({ top: by });
       ownPlace = place = scroller.scrollTop;
     });
     // What appears below the panel makes it shorter.
-    for (const box of [current, current.closest('.panel')]) if (box) grown.observe(box);
+    for (const box of [current, current.closest('.panel'), current.closest('.panels')])
+      if (box) grown.observe(box);
     current.addEventListener('click', read);
     document.addEventListener('scroll', look, { capture: true, passive: true });
     return () => {
