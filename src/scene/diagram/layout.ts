@@ -3,7 +3,7 @@
 import { isLabName } from '../../engine/names';
 import { clearOfCorner, reservedCorner, takenCorner } from './corner';
 import { normal, polar } from './geometry';
-import type { Circle, Geometry } from './geometry';
+import type { Circle, Geometry, Point } from './geometry';
 import { placeLabels } from './labels';
 import type { Label, Space, Surroundings } from './labels';
 import { isLong } from './marks';
@@ -83,15 +83,26 @@ function fit({ angles, width, height, deployment }: LayoutRequest, master: numbe
   return { ring, shift: { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 } };
 }
 
+const sizesOf = (nodes: readonly NodeView[]): Sizes => (nodes.length >= dotsFrom ? dots : usual);
+
+/** On a small stage, nodes keep the size that their names need, if their neighbours leave room. */
+const shareOf = (extent: number, master: number): number =>
+  Math.min(extent, Math.max(1, leastMaster / master));
+
 function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
-  const { nodes, angles, width, height } = request;
-  const sizes = nodes.length >= dotsFrom ? dots : usual;
+  const { nodes, angles } = request;
+  const sizes = sizesOf(nodes);
   const extent = spaceOf(nodes, angles, sizes);
   const wanted = fit(request, sizes.master * Math.min(1, extent), pad).ring;
-  // On a small stage, nodes keep the size that their names need, if their neighbours leave room.
-  const share = Math.min(extent, Math.max(1, leastMaster / (wanted * shrunk * sizes.master)));
+  const share = shareOf(extent, wanted * shrunk * sizes.master);
   const { ring: most, shift } = fit(request, Math.max(leastEdge, sizes.master * share), pad);
-  const ring = most * shrunk;
+  return geometryAt(request, most * shrunk, share, shift);
+}
+
+/** `share` scales the nodes, and `shift` is the middle of the drawing, in radii of the ring. */
+function geometryAt(request: LayoutRequest, ring: number, share: number, shift: Point): Geometry {
+  const { nodes, width, height } = request;
+  const sizes = sizesOf(nodes);
   return {
     x: width / 2 - shift.x * ring,
     y: height / 2 - shift.y * ring,
@@ -104,6 +115,16 @@ function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
     replicaRadius: ring * sizes.replica * share,
     client: Math.max(ring * 0.273, Math.min(46, ring * 0.405)),
   };
+}
+
+/** The same picture with a ring of at most this radius. Nodes keep the size that their names need. */
+export function limited(request: LayoutRequest, sized: Sized, ring: number): Sized {
+  const { nodes, angles, width, height } = request;
+  const { x, y, ring: own } = sized.geometry;
+  if (own <= ring) return sized;
+  const share = shareOf(spaceOf(nodes, angles, sizesOf(nodes)), ring * sizesOf(nodes).master);
+  const shift = { x: (width / 2 - x) / own, y: (height / 2 - y) / own };
+  return { ...sized, geometry: geometryAt(request, ring, share, shift) };
 }
 
 /** The circles that a node covers, with its crown if there are crowns. */

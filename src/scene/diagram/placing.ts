@@ -1,6 +1,6 @@
 // Remembers the layout, and computes it again only for another world, another stage or another master. Boundary: no DOM.
 import type { Space } from './labels';
-import { crowdFrom, layout, sizing } from './layout';
+import { crowdFrom, layout, limited, sizing } from './layout';
 import type { Layout, LayoutRequest } from './layout';
 import { isLong, shownName } from './marks';
 import { clusterAngles, groupAngles, homesOf, reachTo } from './seating';
@@ -137,7 +137,7 @@ export function place(
   { width, height }: StageSize,
   measure: Measure,
 ): Layout {
-  const { nodes, ring, selection, settings, deployment } = input;
+  const { nodes, ring, selection, settings, deployment, largestRing = Infinity } = input;
   const before = placing.input;
   const stage = `${width}x${height} ${settings.theme === 'projector'} ${input.texts.stage}`;
   const isSame =
@@ -146,6 +146,7 @@ export function place(
     before.playing === input.playing &&
     before.selection === selection &&
     before.whatIf === input.whatIf &&
+    before.largestRing === input.largestRing &&
     placing.stage === stage;
   if (isSame && placing.layout) return placing.layout;
   takeSeats(placing, input);
@@ -166,9 +167,10 @@ export function place(
   const masters = nodes.map((node) =>
     hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
   );
-  const seated = `${masters.join('')} ${request.notable.join()}`;
+  const radius = Math.min(largestRing, placing.sized.geometry.ring);
+  const seated = `${masters.join('')} ${request.notable.join()} ${radius}`;
   if (seated !== placing.seated) placing.layout = null;
   placing.seated = seated;
   placing.input = input;
-  return (placing.layout ??= layout(request, placing.sized));
+  return (placing.layout ??= layout(request, limited(request, placing.sized, radius)));
 }

@@ -60,6 +60,8 @@ export interface StageInput {
   readonly whatIf?: WhatIf | null;
   /** A student is to find the fault, so no node has a sign for its condition. */
   readonly hidesConditions?: boolean;
+  /** The ring's radius is at most this, px: that of a compared world. */
+  readonly largestRing?: number;
   /** The followed key. */
   readonly key?: StageKey | null;
   readonly settings: StageSettings;

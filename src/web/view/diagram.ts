@@ -36,6 +36,8 @@ interface DiagramOptions {
   readonly onMessage?: (message: PickedMessage) => void;
   /** Nodes and labels have moved, so boxes beside them have to follow (see spot.ts). */
   readonly onLayout?: (layout: Layout & Pick<Places, 'shown'>) => void;
+  /** The radius that the ring would have without `largestRing`, px. */
+  readonly onFit?: (ring: number, input: StageInput) => void;
 }
 
 interface Diagram {
@@ -84,6 +86,7 @@ function draw(running: Running, now: StageInput): void {
   const shown = shownIn(scene, letters);
   if (moved || JSON.stringify(shown) !== JSON.stringify(before && shownIn(before, letters)))
     running.options.onLayout?.({ ...layout, shown });
+  if (moved && running.placing.sized) running.options.onFit?.(running.placing.sized.geometry.ring, now);
 }
 
 function drawPicture(running: Running, picture: Scene, brush: Brush): void {

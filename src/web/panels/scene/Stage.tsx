@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
 import { controls } from '../../store';
 import type { Latest, RunStores, State } from '../../store';
+import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
@@ -20,13 +21,13 @@ export const isReduced = (motion: State['settings']['motion']): boolean =>
   motion === 'reduced' || (motion === 'auto' && calmer.matches);
 
 function inputFrom(
-  { state }: RunStores,
+  stores: RunStores,
   latest: Latest,
   words: Catalogue,
   texts: StageTexts,
   generation: number,
 ): StageInput {
-  const now = state.getState();
+  const now = stores.state.getState();
   const input = stageInputOf(now, latest, {
     texts,
     generation,
@@ -34,8 +35,12 @@ function inputFrom(
   });
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
-  return { ...input, key, hidesConditions: useStepScene.getState().isStoryHidden };
+  const largestRing = ringBeside(stores, input.deployment);
+  return { ...input, key, largestRing, hidesConditions: useStepScene.getState().isStoryHidden };
 }
+
+/** What changes the picture without a new frame. */
+const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'foundSlot', 'settings'] as const;
 
 interface Props {
   readonly looks: boolean;
@@ -60,6 +65,7 @@ export function Stage({ looks, onLayout, onPress }: Props) {
         onPress(name);
       },
       onLayout,
+      onFit: (ring, { deployment }) => setRing(stores, { ring, deployment }),
       ...(looks && { onMessage: lookAt }),
     });
     const { frames, state } = stores;
@@ -68,22 +74,22 @@ export function Stage({ looks, onLayout, onPress }: Props) {
       if (latest.reset) generation++;
       diagram.update(inputFrom(stores, latest, words, texts, generation));
     });
-    const stopChoices = state.subscribe((now, before) => {
+    const drawAgain = () => {
       const latest = frames.current();
-      const same =
-        now.selection === before.selection &&
-        now.highlight === before.highlight &&
-        now.belief === before.belief &&
-        now.disputed === before.disputed &&
-        now.verdict === before.verdict &&
-        now.foundSlot === before.foundSlot &&
-        now.settings === before.settings;
+      if (latest) diagram.update(inputFrom(stores, latest, words, texts, generation));
+    };
+    const stopChoices = state.subscribe((now, before) => {
       if (now.as !== before.as) generation++; // moving messages belong to another process's view
-      if (latest && !same) diagram.update(inputFrom(stores, latest, words, texts, generation));
+      if (choices.some((choice) => now[choice] !== before[choice])) drawAgain();
+    });
+    const stopRings = rings.subscribe((now, before) => {
+      if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
     });
     return () => {
       stop();
       stopChoices();
+      stopRings();
+      setRing(stores, null);
       diagram.destroy();
     };
   }, [words, texts, stores, looks, onLayout, onPress]);
