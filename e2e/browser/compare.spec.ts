@@ -97,3 +97,30 @@ for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'val
     for (const n1 of [node(page, 'n1').first(), other(page).locator('[data-node="n1"]')])
       await expect(n1).toHaveAttribute('data-slots', '100-5460');
   });
+
+for (const address of [
+  'scenario=partition&version=valkey&compare=redis-8.8&t=25s',
+  'scenario=reshard&compare=atomic-migration&t=3s', // only one has a box below it
+])
+  test(`both rings have the same size: ${address}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await openPage(page, `?${address}&autoplay=no`);
+    const roads = page.locator('.hs-road');
+    const radii = () =>
+      roads.evaluateAll((all) => all.map((road) => Number(road.getAttribute('r')).toFixed(1)));
+    await expect(roads).toHaveCount(2);
+    await expect(page.locator('.progress, .compare-why')).toBeVisible();
+    await expect.poll(async () => new Set(await radii()).size).toBe(1);
+  });
+
+test('a reshard and an atomic migration both end with their result', async ({ page }) => {
+  await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
+  const done = 'Done: 1 slot and 12 keys moved';
+  await expect(page.locator('.progress strong')).toHaveText([done, done]);
+  await other(page).getByRole('button', { name: 'Commands' }).click();
+  await expect(other(page).locator('.progress code')).toHaveText(
+    'redis-cli -p 7001 CLUSTER MIGRATION IMPORT 15997 15997',
+  );
+  await other(page).getByRole('button', { name: 'Close' }).click();
+  await expect(page.locator('.progress')).toHaveCount(1);
+});

@@ -33,7 +33,7 @@ import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
 import { countOpen } from '../../openMarks';
-import { progress, progressKinds } from './progress';
+import { migrated, progress, progressKinds } from './progress';
 import { FEW_SLOTS, SLOTS, isAtWork, isEnd, ownersIn } from './truth';
 
 const SECOND = 1_000_000;
@@ -246,6 +246,6 @@ export const gestures: ClaimJudge = {
   statements(screen) {
     const { look } = screen;
     const context = offerContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] });
-    return [...progress(screen, context), ...drags(screen, context)];
+    return [...progress(screen, context), ...migrated(screen), ...drags(screen, context)];
   },
 };

@@ -4,6 +4,7 @@ import { answer } from '../../../../src/engine/insight';
 import { versionName } from '../../../../src/engine/versions';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { openSlotAt } from '../../../../src/scene/offers/gestures';
+import { migratedIn } from '../../../../src/scene/offers/migrated';
 import type { OfferContext } from '../../../../src/scene/offers/offer';
 import { pausedText, reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
 import { countOpen } from '../../openMarks';
@@ -114,6 +115,30 @@ const endNotes = (screen: Screen, seen: Reshard, context: OfferContext): readonl
       check: () => whyFalse,
     };
   });
+
+/** The result of a migration without the operator. A target remembers its tasks until it restarts. */
+export function migrated({ run }: Screen): readonly Statement[] {
+  const said = migratedIn(run.notes);
+  if (!said) return [];
+  const { cluster, isUp } = truthOf(run.simulation);
+  const isKept = (name: string): boolean =>
+    isUp(name) &&
+    !run.notes.some((note) => note.n > said.n && note.process === name && note.type === 'restarted');
+  function check(): string | null {
+    if (!said?.moves.every(({ to }) => isKept(to))) return null;
+    const completed = said.moves.flatMap(
+      ({ to, endedAt }) =>
+        cluster(to).migrations?.past.filter(
+          ({ end, phase, changedAt }) => end === 'target' && phase === 'completed' && changedAt === endedAt,
+        ) ?? [],
+    );
+    const slots = [...new Set(completed)]
+      .flatMap(({ ranges }) => ranges)
+      .reduce((all, [first, last]) => all + last - first + 1, 0);
+    return slots === said.slots ? null : `the targets have taken ${slots} slots`;
+  }
+  return [{ kind: 'progress', text: (words) => words.gestures.ended.done(said.slots, said.keys), check }];
+}
 
 export function progress(screen: Screen, context: OfferContext): readonly Statement[] {
   const { simulation, notes } = screen.run;

@@ -7,9 +7,10 @@ import { nextOffers } from '../../../../src/scene/offers/next';
 import { operate } from '../../../../src/scene/offers/offer';
 import { pausedText, reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
 import { typedMove } from '../../../../src/scene/offers/typed';
+import type { Screen } from '../../screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';
-import { progress } from './progress';
+import { migrated, progress } from './progress';
 
 const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);
 
@@ -64,6 +65,34 @@ test('Stop ends the client, and not the atomic move', () => {
   });
   expect(said()).toMatch(/^valkey-cli stopped; 1,000 slots and \d+ keys moved \/ .* does not cancel/);
   expect(judged).toEqual(['progress', 'goesOn']);
+});
+
+const resultOf = (screen: Screen) => migrated(screen).map(({ text, check }) => check() ?? text(en));
+
+test.each([
+  ['run for=1s', false],
+  ['run for=1s; node n2 CLUSTER MIGRATION CANCEL ALL; run for=9s', false],
+  ['run for=9s', true],
+  ['run for=1s; kill n1; run for=15s', true],
+])('a migration that a server was told to begin has a result once it has succeeded: %s', (then, isDone) => {
+  const begun = `${world} version=redis-8.8 rdb-key-save-delay=50000; node n2 CLUSTER MIGRATION IMPORT 0 999 2000 2000`;
+  const [before, after] = [screenAfter(`${begun}; run for=1us`), screenAfter(`${begun}; ${then}`)];
+  const keysIn = ({ run }: Screen): number => run.simulation.survey().nodes[1]?.keys ?? 0;
+  const gained = keysIn(after) - keysIn(before);
+  expect(resultOf(after)).toEqual(isDone ? [`Done: 1,001 slots and ${gained} keys moved`] : []);
+});
+
+test('the migrations of one command have one result, and those of the operator none beside its own', () => {
+  const screen = screenAfter(valkey);
+  const { simulation } = screen.run;
+  const [, second, third] = contextOf(simulation).servers;
+  const line = `CLUSTER MIGRATESLOTS SLOTSRANGE 1000 1009 NODE ${second?.id} SLOTSRANGE 2000 2499 NODE ${third?.id}`;
+  simulation.act({ type: 'command', id: 'n1', argv: line.split(' ') });
+  wait(simulation, 6);
+  expect(resultOf(screen)).toEqual([expect.stringMatching(/^Done: 510 slots and \d+ keys moved$/)]);
+  moveAtomically(simulation);
+  wait(simulation, 6);
+  expect(resultOf(screen)).toEqual([]);
 });
 
 test('the keys that a target still hides are not in its label', () => {

@@ -1,19 +1,22 @@
-// A box in a free corner of the stage, or below it: how far a reshard or a moved replica has come, and the commands that were sent.
-// It stays until it is closed, or until the next action after its end.
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+// A box in a free corner of the stage, or below it: how far a reshard or a moved replica has come, or what an atomic migration
+// has moved, and the commands that were sent. It stays until it is closed, or until the next action after its end.
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
 import { freeCorner } from '../../../scene/diagram/spot';
 import { isBareNow } from '../../../scene/offers/gestures';
+import { migratedIn, migrationLines } from '../../../scene/offers/migrated';
+import type { Migrated } from '../../../scene/offers/migrated';
 import { serverNamed } from '../../../scene/offers/offer';
 import { pausedText, replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
 import { typedMove } from '../../../scene/offers/typed';
-import { controls, useLive, useStore } from '../../store';
+import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
 import { focusNextSteps, focusPlay, isByKeyboard } from '../../ui/focus';
 import { useLook } from '../../ui/look';
+import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { outcome, tell } from '../act/gesturing';
@@ -138,6 +141,26 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
   );
 }
 
+function MigratedBox({ layout, migrated }: { readonly layout: Layout; readonly migrated: Migrated }) {
+  const text = useWords().gestures.ended.done(migrated.slots, migrated.keys);
+  const context = useOfferContext();
+  const [isClosed, close] = useState(false);
+  if (isClosed) return null;
+  return (
+    <Box
+      layout={layout}
+      text={text}
+      spoken={text}
+      notes={[]}
+      commands={migrationLines(migrated, context).map((line) => (
+        <Command key={line} line={line} />
+      ))}
+      onStop={null}
+      onClose={() => close(true)}
+    />
+  );
+}
+
 function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved: MovedReplica }) {
   const { gestures: texts, slotless } = useWords();
   const { offer, line, former, undoing, at } = moved;
@@ -171,18 +194,26 @@ function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved
   );
 }
 
+/** The world beside the page's own takes no orders, so it shows only how a move has ended. */
 export function Progress({ layout }: { readonly layout: Layout }) {
+  const isOwn = useRunStores() === front;
   const presenting = useStore((state) => state.presenting);
   const replica = useZustand(outcome, (state) => state.replica);
-  const run = useStore((state) => state.run?.number);
-  const actions = useStore(({ strip }) => strip.actions);
-  const last = useLive(({ at }) => actions.findLast((each) => each.at <= at));
+  const run = useRunState((state) => state.run?.number);
+  const actions = useRunState(({ strip }) => strip.actions);
+  const notes = useRunState((state) => state.notes);
+  const last = useRunLive(({ at }) => actions.findLast((each) => each.at <= at));
   const isOperated = actions.some(({ action }) => action.type === 'operate');
   const seen = useLook(isOperated ? { kind: 'reshard' } : null);
+  const migrated = useMemo(() => migratedIn(notes), [notes]);
   const isLast = (moved: MovedReplica): boolean =>
     moved.run === run && JSON.stringify(last?.action) === JSON.stringify(moved.offer.actions.at(-1));
+  const isNews = ({ endedAt }: Reshard | Migrated): boolean =>
+    endedAt === null ? isOwn : !last || last.at <= endedAt;
   if (presenting) return null;
-  if (replica && isLast(replica)) return <ReplicaBox key={replica.line} layout={layout} moved={replica} />;
-  if (!seen || (last && last.at > (seen.endedAt ?? Infinity))) return null;
-  return <ReshardBox key={`${run} ${seen.n}`} layout={layout} seen={seen} />;
+  if (isOwn && replica && isLast(replica))
+    return <ReplicaBox key={replica.line} layout={layout} moved={replica} />;
+  if (seen && isNews(seen)) return <ReshardBox key={`${run} ${seen.n}`} layout={layout} seen={seen} />;
+  if (!migrated || !isNews(migrated)) return null;
+  return <MigratedBox key={`${run} ${migrated.n}`} layout={layout} migrated={migrated} />;
 }

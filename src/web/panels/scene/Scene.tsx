@@ -5,7 +5,7 @@ import type { QueryProblem } from '../../../runs/share/query';
 import { hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
 import { Sentence } from '../story/Sentence';
-import { useRunState } from '../../ui/runStores';
+import { useRunState, useRunStores } from '../../ui/runStores';
 import { AllowedActions } from '../act/AllowedActions';
 import { Growing } from '../gestures/Growing';
 import { Progress } from '../gestures/Progress';
@@ -16,7 +16,7 @@ import { Stage } from './Stage';
 import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
-import { useStore } from '../../store';
+import { beside, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
 import { KeyField } from '../key/KeyField';
 
@@ -76,6 +76,7 @@ export function Scene(props: Props) {
     if (scene) setFirstWidth(scene.clientWidth);
   }, []);
   const { pressed, close, onPress } = usePressed();
+  const isBeside = useRunStores() === beside;
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
@@ -114,7 +115,7 @@ export function Scene(props: Props) {
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
         )}
       </div>
-      {acts === true && !isJudged && layout && <Progress layout={layout} />}
+      {(acts === true || (isBeside && !view)) && !isJudged && layout && <Progress layout={layout} />}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} />}
     </div>
