@@ -92,3 +92,11 @@ for (const more of ['', '&version=valkey&compare=redis-8.8'])
     await expect(page.getByRole('textbox')).toBeVisible();
     await page.getByRole('tab', { name: 'Details' }).click({ trial: true });
   });
+
+test('above an open drawer, no button covers the headline of a compared world', async ({ page }) => {
+  await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
+  await expect(page.locator('.prompt')).toHaveText('Kill n1');
+  await page.locator('.grip').click();
+  await expect(page.locator('.prompt')).toBeHidden();
+  await expect(page.locator('.next-acts').getByText('Kill n1')).toBeInViewport({ ratio: 1 });
+});
