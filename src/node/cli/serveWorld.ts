@@ -31,17 +31,23 @@ export function servedWorldIn({ values, lists }: Arguments): ServedWorld {
     throw new UsageError('--assume needs --servers with the output of real servers');
   if (input === null) return { options: {}, damage: [], remarks: [] };
   // Here --zones is the number of zones, a setting of the world.
-  const world = isReported ? ofReported(input, answersIn({ lists, values: new Map() })) : ofTranscript(input);
+  const world = isReported
+    ? ofReported(input, answersIn({ lists, values: new Map() }), values.has('version'))
+    : ofTranscript(input);
   return { ...world, remarks: world.remarks.map((remark) => `${input.name}: ${remark}`) };
 }
 
-function ofReported(input: Input, answers: Readonly<Record<string, string>>): ServedWorld {
+function ofReported(
+  input: Input,
+  answers: Readonly<Record<string, string>>,
+  isVersionSet: boolean,
+): ServedWorld {
   const reported = reportedIn([input], answers);
   const { model } = reported;
   return {
     options: optionsOf(model.config),
     damage: damageOf(model),
-    remarks: remarksOn(reported, auditOf(model)),
+    remarks: remarksOn(reported, auditOf(model), isVersionSet),
   };
 }
 

@@ -18,7 +18,8 @@ export const isTroubledNow = ({ type }: Verdict): boolean =>
   type === 'unreached' ||
   type === 'twoMasters';
 
-export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
+/** `isVersionSet`: an option gives the run a version, so the rules of the text are not those of the result. */
+export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false): readonly string[] {
   const { model, verdict, deciding } = audit;
   const { title, line } = yours.verdict(audit);
   const unread = unreadLines(reported);
@@ -32,6 +33,10 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
   const { managed } = model.topology;
   const { stopped } = model;
   const missing = unsimulatedIn(audit).filter(({ what }) => what !== 'managed');
+  const rules = [
+    ...(isVersionSet ? [] : [yours.rules(rulesOf(model))]),
+    ...model.assumptions.flatMap(aboutRules),
+  ];
   return [
     ...(isTroubledNow(verdict) || verdict.type === 'unexplained' ? [`${title}. ${line}`] : []),
     ...(stopped.length > 0 ? [`Down from the start: ${stopped.join(', ')}`] : []),
@@ -44,7 +49,7 @@ export function remarksOn(reported: Reported, audit: Audit): readonly string[] {
     ...unread.slice(0, MOST_LINES),
     ...(unread.length > MOST_LINES ? [`${unread.length - MOST_LINES} more lines are left out`] : []),
     ...ignoredInShort(model.ignored).map((facts) => `Ignored. ${facts}`),
-    [yours.rules(rulesOf(model)), ...model.assumptions.flatMap(aboutRules)].join(' '),
+    ...(rules.length > 0 ? [rules.join(' ')] : []),
   ];
 }
 

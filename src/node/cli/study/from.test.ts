@@ -145,3 +145,11 @@ test('a default that only one version has does not stop --vary version; a chosen
   expect(varied('0').blocks).toHaveLength(2);
   expect(() => varied('1000')).toThrow('replica-full-sync-buffer-limit=1000: not a parameter of Valkey 9.1');
 });
+
+test('the rules of the text are not named where an option sets the version', () => {
+  const reported = reportedIn([{ name: 'nodes.txt', text: HEALTHY }], {});
+  const said = (isVersionSet: boolean) =>
+    remarksOn(reported, auditOf(reported.model), isVersionSet).join('\n');
+  expect(said(false)).toContain('By the rules of Redis 7.0');
+  expect(said(true)).not.toContain('By the rules of');
+});

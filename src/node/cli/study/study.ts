@@ -78,10 +78,15 @@ async function readFrom(source: string, { args, limits }: StudyOptions): Promise
   const { name, model } = reported;
   const audit = auditOf(model);
   const say = (lines: readonly string[]): void => warn(lines.map((line) => `${name}: ${line}`));
-  const remarks = remarksOn(reported, audit);
+  const vary = args.lists.get('vary') ?? [];
+  const remarks = remarksOn(
+    reported,
+    audit,
+    vary.some((one) => one.startsWith('version=')),
+  );
   say(remarks);
   const lose = (args.values.get('lose') ?? '').split(',').flatMap((word) => word.trim() || []);
-  const trial = { fault, lost: chooseLost(audit, fault, lose), vary: args.lists.get('vary') ?? [] };
+  const trial = { fault, lost: chooseLost(audit, fault, lose), vary };
   const blocks = blocksFrom(name, model, trial);
   if (trial.lost.some((one) => !lose.includes(one))) say([`--lose means ${trial.lost.join(', ')}`]);
   if (blocks.every(({ load }) => load === null) && limits.some(({ quantity }) => quantity === 'lost'))
