@@ -34,7 +34,7 @@ export function isTooOld(server: Server, topology: Topology): boolean {
 
 /**
  * A replica without a link has no keys, and its master has some. A failover does not ask for data. Where the
- * master's keys are not counted, the offset 1 shows that the replica has dropped its data for a full copy.
+ * master's keys are not counted, the offset 1 shows that the replica has dropped its data for a full copy. CLUSTER SHARDS calls that 0.
  */
 export function isEmptied(replica: Server, topology: Topology): boolean {
   const { master, usage, link, linkDownSeconds, offset } = replica;
@@ -43,7 +43,8 @@ export function isEmptied(replica: Server, topology: Topology): boolean {
   if (topology.deployment === 'sentinel' && (linkDownSeconds ?? -1) < 0) return false;
   if (linkDownSeconds === -1 && settingOf(replica, topology, FACTOR) !== '0') return false;
   const keys = topology.servers.find(({ name }) => name === master)?.usage?.keys;
-  return keys === undefined ? offset === 1 : keys > 0;
+  const hasDropped = offset === 1 || (offset === 0 && (linkDownSeconds ?? -1) >= 0);
+  return keys === undefined ? hasDropped : keys > 0;
 }
 
 /** Sentinels pass over a replica whose link broke more than ten times down-after-milliseconds before they flagged the master. */

@@ -2,6 +2,7 @@
 // Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
 import { underWayIn } from '../../topology/migration';
 import { verdictOf } from '../audit';
+import { emptySuccessorsIn } from '../emptySuccessors';
 import { judge, stops } from '../judge';
 import { masterlessIn } from '../keyHolders';
 import { directiveOf, layoutOf, minReplicasOf } from '../layout';
@@ -47,6 +48,8 @@ export function planFix(model: Model): Fix {
   const domains = failureDomains(model);
   const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
   if (today.fatal.size === 0) return { ...nothing, outcome: 'needless' };
+  // Any plan would start the stopped server that may have the last copy.
+  if (emptySuccessorsIn(model, layout).length > 0) return { ...nothing, outcome: 'down' };
   const wanted = bestPlan(today, layout, domains, () => true);
   const failing = obstaclesTo(model, wanted.steps);
   const isSafe = (steps: readonly FixStep[]): boolean => obstaclesTo(model, steps).length === 0;

@@ -116,3 +116,16 @@ test.each([
   expect(first).toContain(`Copy aside the data files of ${old} and the dump.rdb of ${master}`);
   expect(others.join(' ')).not.toMatch(new RegExp(`Start (it|${old}) again`));
 });
+
+test.each(['empty-successor-sentinel', 'empty-successor-cluster'])(
+  '%s: no fix brings the old master back',
+  (name) => {
+    expect(planFix(audit(name).model)).toMatchObject({ outcome: 'down', missing: [] });
+  },
+);
+
+test('an emptied replica is known for one when its own CLUSTER SHARDS gives it the offset 0', () => {
+  const { model, todos } = audit('emptied-replica-live');
+  expect(model.emptyReplicas).toEqual(['21411']);
+  expect(todos[0]).not.toMatch(/^Wait/);
+});
