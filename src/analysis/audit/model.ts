@@ -48,6 +48,7 @@ export type NoModel =
       readonly isAlone?: true;
       /** Its memory is full, and it may have no key to evict. */
       readonly isFull?: true;
+      readonly partial?: NonNullable<Topology['partial']>;
     }
   /** CLUSTER NODES lacks the line of this replica's master. */
   | { readonly why: 'missingMaster'; readonly replica: string }
@@ -64,10 +65,8 @@ const placing: readonly SourceName[] = [
 ];
 
 export function modelOf(topology: Topology, answers: Answers = {}): Model | NoModel {
-  const missing = missingSource(topology);
+  const missing = missingSource(topology) ?? missingMasters(topology);
   if (missing) return missing;
-  const replica = orphanIn(topology);
-  if (replica !== undefined) return { why: 'missingMaster', replica };
   const gaps = collectAssumptions(answers);
   assumeComplete(topology, gaps);
   assumeHarmless(topology, gaps);
@@ -175,3 +174,10 @@ export const assumedSettingsOf = ({ assumptions }: Model): readonly string[] =>
   assumptions
     .filter(({ value, isAnswered }) => value !== '' && !isAnswered)
     .flatMap(({ key }) => settingsBehind[key] ?? key);
+
+function missingMasters(topology: Topology): NoModel | null {
+  const replica = orphanIn(topology);
+  if (replica !== undefined) return { why: 'missingMaster', replica };
+  const { partial, read } = topology;
+  return partial ? { why: 'incomplete', read, paste: 'CLUSTER NODES', partial } : null;
+}

@@ -51,6 +51,7 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   sameReplica: 'gap',
   missingMaster: 'gap',
   missingSelf: 'gap',
+  untitledInfo: 'gap',
 };
 
 export const symptomIn = ({ symptoms }: Topology, weight: Weight): Symptom | undefined =>
@@ -95,7 +96,8 @@ export function assumeComplete(topology: Topology, gaps: Assumptions): void {
       gaps.assume({ key: 'complete', value: 'unowned', isGuess: true, ask: command('CLUSTER INFO') });
     return;
   }
-  const ask = topology.deployment === 'cluster' ? command('CLUSTER NODES') : null;
+  const ask =
+    topology.deployment === 'cluster' && gap?.kind !== 'untitledInfo' ? command('CLUSTER NODES') : null;
   gaps.assume({ key: 'complete', value: gap?.kind ?? 'damaged', isGuess: true, ask });
 }
 

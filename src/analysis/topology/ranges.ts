@@ -11,3 +11,14 @@ export function rangesOf(slots: readonly number[]): readonly Range[] {
   }
   return ranges;
 }
+
+/** In order, each slot once. After CLUSTER SHARDS, Valkey prints the ranges of a master that it has left out there once more. */
+export function withoutRepeats(all: readonly Range[]): readonly Range[] {
+  const ranges: [number, number][] = [];
+  for (const [first, last] of all.toSorted(([one], [other]) => one - other)) {
+    const before = ranges.at(-1);
+    if (before && first <= before[1]) before[1] = Math.max(before[1], last);
+    else ranges.push([first, last]);
+  }
+  return ranges;
+}

@@ -39,6 +39,8 @@ export interface Topology {
   readonly settings: Settings;
   /** What CLUSTER INFO says; `fail` if any of them does. */
   readonly clusterState: 'ok' | 'fail' | null;
+  /** This list lacks masters, whose slots only seem to have no owner. */
+  readonly partial?: 'CLUSTER NODES' | 'CLUSTER SHARDS';
   readonly partition?: Partition;
   readonly migrations?: readonly Migration[];
   /** Each sentinel has answered, or CKQUORUM counts them all as usable. False if the only lists of sentinels are empty. */
@@ -232,6 +234,7 @@ export interface Symptom {
     | 'loopback'
     | 'log'
     | 'unplacedInfo'
+    | 'untitledInfo'
     | 'noConnection'
     | 'clientCutOff'
     | 'suspicion'

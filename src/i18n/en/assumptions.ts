@@ -119,11 +119,7 @@ function assumption(one: Assumption): string {
         names.length > 0 && `The slots of ${few(names)} are inferred.`,
       );
     case 'complete':
-      if (value === 'sameReplica')
-        return 'Replicas that one text has by name and another by IP address are the same ones, in the order of the texts.';
-      if (value === 'unowned')
-        return 'The list of servers is complete, although the slots of a whole master are missing. Was it cut off?';
-      return `${value === 'count' ? 'The counts of CLUSTER INFO do not match the listed servers' : value === 'damaged' ? 'Some lines are damaged' : 'CLUSTER NODES is incomplete'}. What is missing changes nothing.`;
+      return assumedComplete(value);
     case 'harmless':
       return `These can stop service or a failover, are not simulated, and are assumed to do no harm: ${value}.`;
     case 'saved':
@@ -143,6 +139,16 @@ function assumption(one: Assumption): string {
   }
 }
 
+function assumedComplete(value: string): string {
+  if (value === 'sameReplica')
+    return 'Replicas that one text has by name and another by IP address are the same ones, in the order of the texts.';
+  if (value === 'untitledInfo')
+    return 'An INFO cannot be matched to one server, and is assumed to change nothing. Write the address of its server above each INFO, such as === 10.0.0.1:6379 ===.';
+  if (value === 'unowned')
+    return 'The list of servers is complete, although the slots of a whole master are missing. Was it cut off?';
+  return `${value === 'count' ? 'The counts of CLUSTER INFO do not match the listed servers' : value === 'damaged' ? 'Some lines are damaged' : 'CLUSTER NODES is incomplete'}. What is missing changes nothing.`;
+}
+
 const kinds: Readonly<Record<IgnoredFact['what'], string>> = {
   field: 'Fields that change no result',
   setting: 'Settings that are not simulated',
@@ -153,6 +159,13 @@ const kinds: Readonly<Record<IgnoredFact['what'], string>> = {
   claim: 'Claims to slots that another master holds',
 };
 
+const partialLists = {
+  'CLUSTER NODES':
+    'The output of CLUSTER NODES is incomplete: CLUSTER INFO counts more nodes and more slots. Add all of the output of CLUSTER NODES.',
+  'CLUSTER SHARDS':
+    'The output of CLUSTER SHARDS is incomplete: it lacks the masters of some slots. During an upgrade, Valkey can leave out masters that still run Redis 7.0. Add the output of CLUSTER NODES.',
+};
+
 export const assumptions: AssumptionTexts = {
   assumption,
   ignored: (facts) => byKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
@@ -161,9 +174,11 @@ export const assumptions: AssumptionTexts = {
       ? `This node knows no other node and has no slots: it is new, was reset, or has lost its nodes.conf. It says nothing about your cluster, so assign it no slots. Use the output of ${refusal.paste} from another node.`
       : refusal.why === 'missingMaster'
         ? `The text is incomplete: the line of the master of ${refusal.replica} is missing or damaged. Add all of the output of CLUSTER NODES.`
-        : refusal.why === 'incomplete'
-          ? `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`
-          : refusal.why === 'mixedProducts'
-            ? 'This cluster has both Redis 8 and Valkey, which is left out: the two misread each other’s heartbeats, and clients may be sent to wrong addresses. Run one of them on all nodes.'
-            : `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`,
+        : refusal.why === 'incomplete' && refusal.partial
+          ? partialLists[refusal.partial]
+          : refusal.why === 'incomplete'
+            ? `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`
+            : refusal.why === 'mixedProducts'
+              ? 'This cluster has both Redis 8 and Valkey, which is left out: the two misread each other’s heartbeats, and clients may be sent to wrong addresses. Run one of them on all nodes.'
+              : `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`,
 };

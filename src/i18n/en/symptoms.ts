@@ -102,6 +102,7 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
 };
 
 const askAgain = 'Paste CLUSTER NODES from that same server.';
+const askTitles = 'Write the address of its server above each INFO, such as === 10.0.0.1:6379 ===.';
 const askInfo = 'Paste INFO from that server, with its prompt.';
 const askMasters =
   'The name is wrong, or that sentinel does not watch this master. Paste its SENTINEL masters.';
@@ -218,6 +219,12 @@ const refusedWith = (sign: string): string =>
 const noConnection = (name: string) =>
   [`A connection to ${name} failed`, 'Check that server, then paste new output without the error.'] as const;
 
+function unplacedInfo(sign: string): readonly [shown: string, todo: string] {
+  if (sign === '') return ['An INFO cannot be matched to one server', askTitles];
+  if (sign.includes(':')) return ['By its INFO, an unnamed replica is not in sync', askTitles];
+  return [`By its INFO, an unnamed server ${refusedWith(sign)}`, askInfo];
+}
+
 /** What the text shows, without a full stop, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
   if (isHazard(kind)) return hazardTexts[kind](sign, name);
@@ -238,8 +245,9 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return loopback(name);
     case 'log':
       return [`A log shows “${sign}”`, 'If that is over, paste new output of the servers without the log.'];
+    case 'untitledInfo':
     case 'unplacedInfo':
-      return [`By its INFO, an unnamed server ${refusedWith(sign)}`, askInfo];
+      return unplacedInfo(sign);
     case 'noConnection':
       return noConnection(name);
     case 'clientCutOff':

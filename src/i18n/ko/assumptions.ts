@@ -104,11 +104,7 @@ function assumption(one: Assumption): string {
         names.length > 0 && `${few(names)}의 슬롯은 추정한 값입니다.`,
       );
     case 'complete':
-      if (value === 'sameReplica')
-        return '이름으로 나온 레플리카와 IP 주소로 나온 레플리카를 나온 순서대로 같은 서버로 봅니다.';
-      if (value === 'unowned')
-        return '마스터 1대 분량의 슬롯이 없지만 서버 목록은 온전하다고 봅니다. 목록이 잘리지 않았는지 확인하세요.';
-      return `${value === 'count' ? 'CLUSTER INFO의 노드 수가 목록과 다릅니다' : value === 'damaged' ? '손상된 줄이 있습니다' : 'CLUSTER NODES 출력에 빠진 줄이 있습니다'}. 빠진 내용은 결과에 영향을 주지 않습니다.`;
+      return assumedComplete(value);
     case 'harmless':
       return `서비스나 페일오버를 막을 수 있지만 시뮬레이션하지 않는 항목(${value})은 문제가 없다고 봅니다.`;
     case 'saved':
@@ -128,6 +124,16 @@ function assumption(one: Assumption): string {
   }
 }
 
+function assumedComplete(value: string): string {
+  if (value === 'sameReplica')
+    return '이름으로 나온 레플리카와 IP 주소로 나온 레플리카를 나온 순서대로 같은 서버로 봅니다.';
+  if (value === 'untitledInfo')
+    return '어느 서버의 출력인지 알 수 없는 INFO는 결과에 영향이 없다고 봅니다. 각 INFO 위에 === 10.0.0.1:6379 === 형식으로 서버 주소를 적으세요.';
+  if (value === 'unowned')
+    return '마스터 1대 분량의 슬롯이 없지만 서버 목록은 온전하다고 봅니다. 목록이 잘리지 않았는지 확인하세요.';
+  return `${value === 'count' ? 'CLUSTER INFO의 노드 수가 목록과 다릅니다' : value === 'damaged' ? '손상된 줄이 있습니다' : 'CLUSTER NODES 출력에 빠진 줄이 있습니다'}. 빠진 내용은 결과에 영향을 주지 않습니다.`;
+}
+
 const kinds: Readonly<Record<IgnoredFact['what'], string>> = {
   field: '결과에 영향이 없는 필드',
   setting: '시뮬레이션하지 않는 설정',
@@ -138,6 +144,13 @@ const kinds: Readonly<Record<IgnoredFact['what'], string>> = {
   claim: '다른 마스터의 슬롯을 가진 것으로 표시된 노드',
 };
 
+const partialLists = {
+  'CLUSTER NODES':
+    'CLUSTER NODES 출력이 불완전합니다. CLUSTER INFO에 나온 노드와 슬롯이 더 많습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.',
+  'CLUSTER SHARDS':
+    'CLUSTER SHARDS 출력이 불완전합니다. 일부 슬롯의 마스터가 빠져 있습니다. 업그레이드 중에는 Valkey 출력에서 Redis 7.0 마스터가 빠질 수 있습니다. CLUSTER NODES 출력을 추가하세요.',
+};
+
 export const assumptions: AssumptionTexts = {
   assumption,
   ignored: (facts) => byKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
@@ -146,9 +159,11 @@ export const assumptions: AssumptionTexts = {
       ? `이 노드에는 다른 노드 정보도 슬롯도 없습니다. 새 노드이거나, 초기화됐거나, nodes.conf 파일이 사라진 경우입니다. 이 출력으로는 클러스터 상태를 알 수 없으니 슬롯을 할당하지 말고 다른 노드의 ${refusal.paste} 출력을 붙여 넣으세요.`
       : refusal.why === 'missingMaster'
         ? `내용이 불완전합니다. ${refusal.replica}의 마스터 줄이 없거나 손상됐습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.`
-        : refusal.why === 'incomplete'
-          ? `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`
-          : refusal.why === 'mixedProducts'
-            ? 'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다. 서로의 하트비트를 잘못 해석해 클라이언트가 엉뚱한 주소로 리다이렉트될 수 있습니다. 모든 노드를 한쪽으로 통일하세요.'
-            : `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`,
+        : refusal.why === 'incomplete' && refusal.partial
+          ? partialLists[refusal.partial]
+          : refusal.why === 'incomplete'
+            ? `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`
+            : refusal.why === 'mixedProducts'
+              ? 'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다. 서로의 하트비트를 잘못 해석해 클라이언트가 엉뚱한 주소로 리다이렉트될 수 있습니다. 모든 노드를 한쪽으로 통일하세요.'
+              : `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`,
 };

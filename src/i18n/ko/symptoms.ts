@@ -104,6 +104,7 @@ export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
 };
 
 const askAgain = '같은 노드의 CLUSTER NODES 출력을 붙여 넣으세요.';
+const askTitles = '각 INFO 위에 === 10.0.0.1:6379 === 형식으로 서버 주소를 적으세요.';
 const askInfo = '그 서버의 INFO 출력을 프롬프트와 함께 붙여 넣으세요.';
 const askAll = 'CLUSTER NODES 출력 전체를 붙여 넣으세요.';
 const askMasters =
@@ -214,6 +215,12 @@ const loopback = (name: string) =>
     'sentinel monitor, replicaof, replica-announce-ip 또는 cluster-announce-ip에 모든 호스트에서 접속할 수 있는 주소를 설정하세요.',
   ] as const;
 
+function unplacedInfo(sign: string): readonly [shown: string, todo: string] {
+  if (sign === '') return ['어느 서버의 출력인지 알 수 없는 INFO', askTitles];
+  if (sign.includes(':')) return ['어느 레플리카인지 알 수 없는 INFO에 동기화 안 됨 표시', askTitles];
+  return [`어느 서버인지 알 수 없는 INFO에 ${sign} 상태 표시`, askInfo];
+}
+
 /** What the text shows, as a noun phrase, and how to learn more. */
 export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
   if (isHazard(kind)) return hazardTexts[kind](sign, name);
@@ -234,8 +241,9 @@ export function symptomText({ kind, sign, name }: Symptom): readonly [shown: str
       return loopback(name);
     case 'log':
       return [`로그에 “${sign}” 기록`, '이미 해결된 문제라면 로그를 빼고 서버의 새 출력을 붙여 넣으세요.'];
+    case 'untitledInfo':
     case 'unplacedInfo':
-      return [`어느 서버인지 알 수 없는 INFO에 ${sign} 상태 표시`, askInfo];
+      return unplacedInfo(sign);
     case 'noConnection':
       return [`${name} 연결 실패`, '그 서버를 확인한 뒤 오류가 없는 새 출력을 붙여 넣으세요.'];
     case 'clientCutOff':

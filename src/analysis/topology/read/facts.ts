@@ -6,9 +6,10 @@ import type { OwnFacts } from './infoFacts';
 import type { Merged } from './merge';
 import { markOf } from './owners';
 import type { Recalled } from './recalled';
-import { allOf } from './sighting';
+import { allOf, toPort } from './sighting';
 import type { Finding, Info, Owner, Sighting } from './sighting';
 import type { IgnoredFact, Settings } from '../topology';
+import { listedMaster, namedMaster } from './untitled';
 
 export interface Facts {
   /** The server behind a prompt, also where only its other outputs tell. */
@@ -118,8 +119,8 @@ function serversOf(infos: readonly Info[], merged: Merged, locate: Locate) {
     const isAsked = ofServers.length === 1 || !info.fields.has('role');
     const index =
       merged.find({ runId: markOf(info) }) ??
-      locate(info.owner) ??
-      (isAsked && info.fields.has('role') && fits(info, merged.servers[asked]) ? asked : undefined);
+      locate(info.owner ?? portIn(info)) ??
+      (isAsked && info.fields.has('role') && fits(info, merged.servers[asked], merged) ? asked : undefined);
     if (index !== undefined) ofInfo.set(info, index);
     if (info.fields.has('role')) note(info.owner, index ?? null);
   }
@@ -133,8 +134,20 @@ function serversOf(infos: readonly Info[], merged: Merged, locate: Locate) {
   return { ofInfo, ofOwner };
 }
 
-const fits = (info: Info, server: Sighting | undefined): boolean =>
+/** INFO server alone has only its port to tell whose it is. */
+function portIn({ fields }: Info): Owner | null {
+  const port = fields.has('role') ? null : toPort(fields.get('tcp_port'));
+  return port === null ? null : { host: 'localhost', port };
+}
+
+function hasOtherMaster(info: Info, server: Sighting | undefined, merged: Merged): boolean {
+  const [named, listed] = [namedMaster(info, merged), listedMaster(server, merged)];
+  return named !== undefined && listed !== undefined && named !== listed;
+}
+
+const fits = (info: Info, server: Sighting | undefined, merged: Merged): boolean =>
   server !== undefined &&
+  !hasOtherMaster(info, server, merged) &&
   isOfMaster(info) === (server.role === 'master') &&
   (info.fields.get('tcp_port') ?? String(server.port)) === String(server.port);
 

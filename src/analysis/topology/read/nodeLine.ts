@@ -1,5 +1,6 @@
 // One line of CLUSTER NODES: id address flags master ping-sent pong-received epoch link slots…
 // Source: redis-facts 1.11 and the lines of Redis 3 to 8. Boundary: a whole line; nodes.ts joins broken ones.
+import { withoutRepeats } from '../ranges';
 import { isHost, isId, isIp, isMask, sighting, toCount, toPort, toRange } from './sighting';
 import type { SeenOpenSlot, Sighting } from './sighting';
 import type { Range, Server, UnreadReason } from '../topology';
@@ -119,7 +120,7 @@ export function readNodeLine(line: number, words: readonly string[]): ReadNode {
     id,
     role: isReplica ? 'replica' : 'master',
     master: isId(masterId) ? { id: masterId } : null,
-    slots: ranges,
+    slots: withoutRepeats(ranges),
     epoch: toCount(epoch),
     state: flags.includes('noaddr') && isGhost ? 'noaddr' : stateOf(flags, link === 'connected'),
     ...(flags.includes('noaddr') && { hasNoAddress: true }),

@@ -8,6 +8,7 @@ import type { FindPod } from './placement';
 import { allOf, isIp, isLocal, sighting, toCount, toPort } from './sighting';
 import type { Finding, Info, Place, Reference, Sighting } from './sighting';
 import type { IgnoredFact } from '../topology';
+import { placesOfUntitled } from './untitled';
 
 const isSame = (one: Place, other: Place): boolean => one.host === other.host && one.port === other.port;
 
@@ -22,9 +23,13 @@ export function withInfos(
   const infos = allOf(found, 'info').flatMap(({ info }) => (info.fields.has('role') ? [info] : []));
   if (infos.length === 0) return { sightings: others, strangers: [] };
   const known = knownOf(infos, others, findPod);
-  const seen = infos.flatMap((info) => ofServer(info, known));
-  if (!known.hasIds) return { sightings: [...others, ...seen], strangers: [] };
-  const { find, servers } = merge(others);
+  if (!known.hasIds)
+    return { sightings: [...others, ...infos.flatMap((info) => ofServer(info, known))], strangers: [] };
+  const table = merge(others);
+  const { find, servers } = table;
+  const inferred = placesOfUntitled(infos, titledIn(infos, known), table);
+  const placeOf = (info: Info) => known.placeOf(info) ?? inferred.get(info) ?? null;
+  const seen = infos.flatMap((info) => ofServer(info, { ...known, placeOf }));
   // The INFO of a replica still has the address that its master has lost.
   const withListedMaster = (one: Sighting): Sighting => {
     const master = servers[find({ host: one.host, port: one.port }) ?? -1]?.master;
@@ -38,6 +43,16 @@ export function withInfos(
     ),
   };
 }
+
+/** A title with the IP address of another machine counts even if no node has it. */
+const titledIn = (infos: readonly Info[], known: Known): ReadonlyMap<Info, Place> =>
+  new Map(
+    infos.flatMap((info) => {
+      const title = titleOf(info, known);
+      const place = known.placeOf(info) ?? (title && isIp(title.host) && !isLocal(title.host) ? title : null);
+      return place ? [[info, place] as const] : [];
+    }),
+  );
 
 function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: FindPod): Known {
   const named = infos.flatMap((info) => [...replicasIn(info), ...masterOf(info)]);

@@ -1,6 +1,7 @@
 // CLUSTER SHARDS and CLUSTER SLOTS: ranges of slots, each with the servers that have them.
 // Boundary: from the words of a reply; words.ts makes them.
 import { afterGaps, readPairs } from './pairs';
+import { withoutRepeats } from '../ranges';
 import { isRecordName, isRelevantParameter } from './replyNames';
 import { isHost, isId, sighting, toCount, toPort, toRange } from './sighting';
 import type { Finding, Sighting, Taken } from './sighting';
@@ -55,7 +56,7 @@ function rangesOf(numbers: readonly string[]): readonly Range[] | null {
   const ranges = firsts
     .map((first, i) => toRange(first, numbers[2 * i + 1]))
     .filter((range) => range !== null);
-  return ranges.length === firsts.length ? ranges : null;
+  return ranges.length === firsts.length ? withoutRepeats(ranges) : null;
 }
 
 function nodesFrom(words: readonly Word[], at: number): { next: number; nodes: readonly Sighting[] } {

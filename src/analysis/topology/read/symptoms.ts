@@ -3,7 +3,7 @@
 import { viewsIn } from './clusterViews';
 import type { Locate } from './directory';
 import { errorReplies, loggedTrouble } from './errors';
-import { isOfMaster, refusalIn } from './infoFacts';
+import { isOfMaster, linkIn, refusalIn } from './infoFacts';
 import type { Line } from './lines';
 import { isOfLoneNode, loneNodesIn } from './loneNodes';
 import { keyspaceJoiner, mayEvictNothing } from './memory';
@@ -42,6 +42,7 @@ export function symptomsOf(known: Known, evidence: Evidence): readonly Symptom[]
     loadingReplicas(known, evidence.found),
     loggedTrouble(evidence.lines),
     missingLines(known, evidence.found),
+    leftOver(known, evidence),
   ].flatMap((symptoms) => symptoms.slice(0, MOST_SYMPTOMS));
 }
 
@@ -126,6 +127,24 @@ function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): re
     .filter((info) => (isOfMaster(info) || !info.fields.has('role')) && mayEvictNothing(withKeyspace(info)))
     .map(({ line }): Symptom => ({ kind: 'fullMemory', line, sign: '', name: '' }));
   return [...refusing, ...full];
+}
+
+/** INFOs that fit several servers or none. A broken link is news unless the other texts show why, or show one as well. */
+function leftOver({ deployment, servers }: Known, { unplaced, locate }: Evidence): readonly Symptom[] {
+  return unplaced.flatMap((info): readonly Symptom[] => {
+    const { line, fields } = info;
+    if (!fields.has('role')) return [];
+    const master =
+      servers[
+        locate({ host: fields.get('master_host') ?? '', port: toCount(fields.get('master_port')) }) ?? -1
+      ];
+    const isShown =
+      (master && master.state !== 'ok') ||
+      servers.some((one) => one.link === 'down' && (!master || one.master === master.name));
+    if (!isOfMaster(info) && linkIn(info) === 'down' && !isShown)
+      return [{ kind: 'unplacedInfo', line, sign: 'master_link_status:down', name: '' }];
+    return deployment === 'cluster' ? [{ kind: 'untitledInfo', line, sign: '', name: '' }] : [];
+  });
 }
 
 const noConnection =

@@ -18,6 +18,7 @@ import { isOfLoneNode } from './loneNodes';
 import type { Merged } from './merge';
 import { migrationsIn } from './migrations';
 import { withInfos } from './owners';
+import { partialIn } from './partialLists';
 import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
 import { earlierIn, withLaterHealth } from './pastes';
 import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './placement';
@@ -149,7 +150,8 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
   const more = { servers: withKeyCounts(known, facts, found), ...earlierIn(found, lines, unlisted.sources) };
   symptoms.push(...lastCopiesIn(known, facts, found));
-  return withHazards({ ...known, ...more, symptoms }, { ...evidence, infos: facts.infos });
+  const whole = { ...known, ...more, ...partialIn(known, infos), symptoms };
+  return withHazards(whole, { ...evidence, infos: facts.infos });
 }
 
 /** A failed connection shows that a process is dead, or is a symptom. */
