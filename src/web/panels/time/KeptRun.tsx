@@ -1,10 +1,27 @@
 // Offers the run that was left, in this visit or the last one, for as long as a person may want it back.
 import { useEffect } from 'react';
+import { versionedIn } from '../../../engine/config';
+import { versionNames } from '../../../engine/versions';
+import type { KeptRun as Kept } from '../../../runs/share/kept';
 import { presetNamed } from '../../../runs/share/presets';
 import { useWords } from '../../ui/words';
 import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
 import { discard, goOn, keepRuns, offer } from './keeping';
+
+/** The versions with which its servers began, and those that they were given later. */
+function versionsOf({ config, branches, beside }: Kept): string {
+  const started = branches
+    .flatMap(({ own }) => own)
+    .flatMap(({ action }) =>
+      (action.type === 'restart' || action.type === 'add') && action.version
+        ? [{ version: action.version }]
+        : [],
+    );
+  const own = versionNames([...versionedIn(config), ...started]);
+  const other = beside ? versionsOf(beside) : own;
+  return other === own ? own : `${own} / ${other}`;
+}
 
 export function KeptRun() {
   const { labels, time: texts } = useWords();
@@ -21,7 +38,13 @@ export function KeptRun() {
       <button type="button" className="quiet" aria-label={texts.discard} onClick={discard}>
         ✕
       </button>
-      <p>{texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at))}</p>
+      <p>
+        <span>{versionsOf(kept)}</span>
+        <span className="kept-run">
+          {' · '}
+          {texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at))}
+        </span>
+      </p>
     </aside>
   );
 }

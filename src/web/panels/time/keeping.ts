@@ -15,9 +15,34 @@ import { discardText, keepText, keptTexts } from './storage';
 const EVERY_MS = 1000;
 /** After so long in another run with actions, the first run is offered no more. */
 const OFFERED_FOR_MS = 60_000;
+const MOST_LEFT = 8;
 
 /** The run that can be opened again. */
 export const offer = createStore<KeptRun | null>(() => null);
+
+/** The runs that were left in this visit, one for each world and version. The latest is first. */
+const left = { runs: [] as readonly KeptRun[] };
+
+type World = Pick<KeptRun, 'config' | 'seed'>;
+
+const isSameWorld = (a: World, b: World): boolean =>
+  a.seed === b.seed && JSON.stringify(a.config) === JSON.stringify(b.config);
+
+function remember(run: KeptRun): void {
+  left.runs = [run, ...left.runs.filter((other) => !isSameWorld(other, run))].slice(0, MOST_LEFT);
+  offer.setState(run, true);
+}
+
+function forget(run: KeptRun | null): void {
+  left.runs = left.runs.filter((other) => other !== run);
+  offer.setState(null, true);
+}
+
+/** A world that starts over is offered its own run rather than the latest one. */
+function offerOwnRun({ run, opened }: State): void {
+  const own = run && !opened?.world.branches && left.runs.find((other) => isSameWorld(other, run));
+  if (own) offer.setState(own, true);
+}
 
 /** The first that is a run: one that is damaged counts as none. */
 function findKept(): KeptRun | null {
@@ -29,7 +54,7 @@ function findKept(): KeptRun | null {
 }
 
 export function discard(): void {
-  offer.setState(null, true);
+  forget(offer.getState());
   if (!hasActed(useStore.getState())) discardText(); // else the present run is saved there
 }
 
@@ -66,17 +91,19 @@ export function keepRuns(): () => void {
     if (kept.actedMs > OFFERED_FOR_MS && offer.getState()) offer.setState(null, true);
   }
 
-  offer.setState(start.isWithSavedRun ? null : findKept(), true);
+  const found = start.isWithSavedRun ? null : findKept();
+  left.runs = found ? [found] : [];
+  offer.setState(found, true);
   const timer = setInterval(pass, EVERY_MS);
   const onLeave = (): void => keep(runOf(useStore.getState()));
   addEventListener('pagehide', onLeave);
   const unsubscribe = useStore.subscribe((state, before) => {
-    if (!before.run || state.run?.number === before.run.number) return;
+    if (state.run?.number === before.run?.number) return;
     kept.actedMs = 0;
-    const left = runOf(before);
-    if (!left) return;
-    keep(left);
-    offer.setState(left, true);
+    const run = before.run && runOf(before);
+    keep(run);
+    if (run) remember(run);
+    offerOwnRun(state);
   });
   return () => {
     clearInterval(timer);
@@ -95,7 +122,8 @@ export const openingOf = ({ config, seed, at, preset, current, given, branches }
 });
 
 export function goOn(kept: KeptRun): void {
-  offer.setState(null, true); // the present run is offered instead, if it has actions
+  forget(kept);
+  offer.setState(left.runs[0] ?? null, true); // the present run is offered instead, if it has actions
   const { speed, director } = useStore.getState();
   const other = kept.beside && openingOf({ ...kept.beside, at: kept.at });
   controls.openAt({ playing: false, speed, director }, openingOf(kept), other);
