@@ -45,6 +45,7 @@ export interface ShareTexts {
     readonly run: string;
     readonly field: string;
     readonly numbered: string;
+    readonly withoutRun: string;
     readonly long: string;
   };
   readonly file: {

@@ -75,6 +75,7 @@ export const share: ShareTexts = {
     lesson: 'The lesson',
     run: 'This run, without the lesson',
     field: 'Link to this lesson',
+    withoutRun: 'The link opens the lesson at its first step. It does not contain this run.',
     numbered: 'Students must enter their number first',
     long: 'Some programs cut links of more than 8,000 characters. The Markdown file is safer.',
   },

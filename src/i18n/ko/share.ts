@@ -70,6 +70,7 @@ export const share: ShareTexts = {
     lesson: '레슨',
     run: '레슨 없이 이 실행만',
     field: '이 레슨의 링크',
+    withoutRun: '링크를 열면 레슨의 첫 단계부터 시작합니다. 지금의 실행은 링크에 포함되지 않습니다.',
     numbered: '학생이 번호를 입력해야 시작',
     long: '8,000자가 넘는 링크는 일부 프로그램에서 잘릴 수 있습니다. Markdown 파일로 공유하는 편이 안전합니다.',
   },

@@ -35,6 +35,7 @@ export function LessonLink({ id, copying }: { readonly id: string; readonly copy
         </label>
         <span className="muted">{link.length(address.length)}</span>
       </div>
+      <p className="muted">{lesson.withoutRun}</p>
       {isLocal(location.href) && <p className="share-warning">{local}</p>}
       {address.length > limits.comfortable && <p className="notice">{lesson.long}</p>}
     </section>

@@ -102,10 +102,21 @@ function TextPart({
   );
 }
 
+interface LinkChoice {
+  /** The link leads to the lesson, not to the run. */
+  readonly isLesson: boolean;
+  readonly setLesson: (isLesson: boolean) => void;
+}
+
 /** In a lesson, the link leads to the lesson, unless the person has left a built-in one to try something. */
-function Links(parts: PartProps) {
+function useLinkChoice(): LinkChoice {
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
   const [isLesson, setLesson] = useState(place !== null && (isLessonLink(place.id) || !place.isFree));
+  return { isLesson, setLesson };
+}
+
+function Links({ isLesson, setLesson, ...parts }: PartProps & LinkChoice) {
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
   const { what, lesson, run } = parts.texts.lesson;
   if (!place) return <LinkPart {...parts} />;
   return (
@@ -127,9 +138,10 @@ function Links(parts: PartProps) {
 interface WaysProps extends PartProps {
   readonly isNamed: boolean;
   readonly isJudged: boolean;
+  readonly link: LinkChoice;
 }
 
-function Ways({ isNamed, isJudged, ...parts }: WaysProps) {
+function Ways({ isNamed, isJudged, link, ...parts }: WaysProps) {
   const { run, texts, copying } = parts;
   const [choices, setChoices] = useState(() => firstChoices(run));
   const choose = (change: Partial<Choices>): void => setChoices({ ...choices, ...change });
@@ -137,7 +149,11 @@ function Ways({ isNamed, isJudged, ...parts }: WaysProps) {
   return (
     <>
       <Preview now={run.at} figures={figures} choices={choices} choose={choose} />
-      {isJudged ? <VerdictLink run={run} isNamed={isNamed} copying={copying} /> : <Links {...parts} />}
+      {isJudged ? (
+        <VerdictLink run={run} isNamed={isNamed} copying={copying} />
+      ) : (
+        <Links {...parts} {...link} />
+      )}
       <Outcome copying={copying} texts={texts} />
       <PicturePart run={run} figures={figures} choices={choices} choose={choose} copying={copying} />
       <EmbedPart run={run} still={figures.still} choices={choices} copying={copying} />
@@ -153,6 +169,8 @@ export function ShareDialog() {
   const [isNamed, setNamed] = useState(false);
   const { isOwn, shared } = useShared(isNamed);
   const isJudged = useStore(({ verdict }) => verdict !== null);
+  const link = useLinkChoice();
+  const isRunLinked = !isJudged && !link.isLesson;
   const run = shared?.run;
   const parts = shared && { run: shared.run, shared, texts, copying };
   return (
@@ -165,11 +183,11 @@ export function ShareDialog() {
         </label>
       )}
       {/* A link, a code or a picture with names must not stay while the one without is made. */}
-      {parts && <Ways key={`${isNamed}`} {...parts} isNamed={isNamed} isJudged={isJudged} />}
-      {run && !isJudged && (
+      {parts && <Ways key={`${isNamed}`} {...parts} isNamed={isNamed} isJudged={isJudged} link={link} />}
+      {run && isRunLinked && (
         <p className="muted share-what">{texts.what(clock(run.at), run.timeline.length, run.seed)}</p>
       )}
-      {run?.hash && !isJudged && <p className="muted share-hash">{texts.hash(run.hash, run.rules)}</p>}
+      {run?.hash && isRunLinked && <p className="muted share-hash">{texts.hash(run.hash, run.rules)}</p>}
     </DialogFrame>
   );
 }
