@@ -102,6 +102,16 @@ test('two versions stand side by side in step, with their first difference and w
   await expect(other).toHaveCount(0);
 });
 
+test('two compared branches are still told apart after a reload @long', async ({ page }) => {
+  await failedOver(page);
+  await otherVersion(page);
+  await button(page, '2 branches').click();
+  await button(page, 'Compare with “The first run”').click();
+  await expect(page).toHaveURL(/#/);
+  await page.reload();
+  await expect(page.locator('.main .world-name')).toContainText([/Kill n2 at 0:0[23]/, 'Without “Kill n2”']);
+});
+
 test('everything is done by keyboard: undo, redo, events and steps both ways, tenths', async ({ page }) => {
   await failedOver(page);
   const before = await toldAtRest(page);

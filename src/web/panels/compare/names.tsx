@@ -1,10 +1,13 @@
 // The names of two worlds: a branch by its own name, the same world with another setting by that setting, others by what
 // they are.
+import { versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
 import { versionsOfRun } from '../../ui/RunVersion';
+import { clockText } from '../../ui/clock';
 import { useWords } from '../../ui/words';
+import { actionText } from '../time/actionText';
 import { useBranchName } from '../time/compared';
 import { worldName } from '../worlds/world';
 
@@ -17,12 +20,32 @@ export function useWorldName(stores: RunStores): string {
   return own === other ? name : `${stores === front ? own : other} · ${name}`;
 }
 
+/** Two branches are two runs of one world when they come from an address. Each is named by its first action that differs. */
+function useNameByAction(stores: RunStores): string | null {
+  const words = useWords();
+  const otherStores = stores === front ? beside : front;
+  const own = useStateOf(stores, ({ strip }) => strip.actions);
+  const other = useStateOf(otherStores, ({ strip }) => strip.actions);
+  const [a, b] = [useStateOf(front, ({ run }) => run), useStateOf(beside, ({ run }) => run)];
+  const opened = useStateOf(front, (state) => state.opened);
+  if (!a || !b || !opened?.other || JSON.stringify(a.config) !== JSON.stringify(b.config)) return null;
+  if (versionOfWorld(opened.world) !== versionOfWorld(opened.other)) return null;
+  const firstOnlyIn = (actions: typeof own, rest: typeof own) => {
+    const known = new Set(rest.map(({ at, action }) => JSON.stringify([at, action])));
+    return actions.find(({ at, action }) => !known.has(JSON.stringify([at, action])));
+  };
+  const [done, missing] = [firstOnlyIn(own, other), firstOnlyIn(other, own)];
+  if (done) return words.time.branch(actionText(words, done.action), clockText(done.at));
+  return missing ? words.time.without(actionText(words, missing.action)) : null;
+}
+
 function useNameWithoutVersion(stores: RunStores): string {
   const words = useWords();
   const texts = words.compare;
   const own = useStateOf(front, (state) => state.run);
   const other = useStateOf(beside, (state) => state.run);
   const branch = useBranchName(stores === front ? 'own' : 'other');
+  const byAction = useNameByAction(stores);
   const variant = stores === beside && own && other ? variantBetween(own.config, other.config) : null;
   // The timeout of a pasted deployment is any number, so each side says its own.
   const isPasted = own && other && own.config.servers.length > 0 && other.config.servers.length > 0;
@@ -32,7 +55,9 @@ function useNameWithoutVersion(stores: RunStores): string {
       branch ??
       `${timeout} ${(stores === front ? own : other).config[timeout].toLocaleString(words.language)} ms`
     );
-  return branch ?? (variant ? texts.variants[variant] : worldName(words, stores === front ? own : other));
+  const isAlike = worldName(words, own) === worldName(words, other);
+  const name = (isAlike ? byAction : null) ?? worldName(words, stores === front ? own : other);
+  return branch ?? (variant ? texts.variants[variant] : name);
 }
 
 export const Letter = ({ of }: { readonly of: RunStores }) => (
