@@ -177,6 +177,7 @@ export interface TroubleTexts {
   /** An invalid value in the address, which counts as not given. */
   /** The address names a release that is not simulated. */
   readonly nearestVersion: (given: string, version: string) => string;
+  readonly ignoredVersion: (version: string) => string;
   readonly newerVersion: (given: string, version: string) => string;
   readonly valueFellBack: (error: ConfigError) => string;
 }

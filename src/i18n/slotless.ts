@@ -39,6 +39,10 @@ export interface SlotlessLabels {
   /** The accessible name of the button; `name` is the present world. */
   readonly choose: (name: string) => string;
   readonly keeps: string;
+  /** Below the choice of a version: what it does, and why some cannot be chosen. */
+  readonly version: Readonly<Record<'startsOver' | 'lesson' | 'upgrade' | 'atomic', string>> & {
+    readonly changed: (actions: number, version: string) => string;
+  };
   readonly presets: string;
   /** What each tool is for. */
   readonly tools: Readonly<

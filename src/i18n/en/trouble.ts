@@ -49,6 +49,8 @@ export const trouble: TroubleTexts = {
   },
   actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
   configRefused: ({ field, value, allowed }) => `${field} cannot be ${value}. Allowed: ${allowed}.`,
+  ignoredVersion: (version) =>
+    `The version in the address (${version}) is ignored: a shared run or a lesson keeps its own.`,
   newerVersion: (given, version) =>
     `This scenario needs a newer version than “${given}”, so it uses ${version}.`,
   nearestVersion: (given, version) =>

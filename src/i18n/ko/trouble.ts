@@ -69,6 +69,8 @@ export const trouble: TroubleTexts = {
   },
   actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
   configRefused,
+  ignoredVersion: (version) =>
+    `공유된 실행과 레슨은 원래 버전을 유지하므로 주소에 지정한 ${version} 버전은 적용하지 않습니다.`,
   newerVersion: (given, version) =>
     `이 시나리오에는 “${given}”보다 새 버전이 필요해 ${version} 버전을 사용합니다.`,
   nearestVersion: (given, version) =>

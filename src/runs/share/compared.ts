@@ -67,17 +67,31 @@ export function versionsOfPreset({ preset: name, config, timeline }: Scripted): 
 export const versionOfWorld = (world: Scripted): Version =>
   versionsOfPreset(world).at(-1) ?? (world.config as Partial<Config>).version ?? DEFAULT_VERSION;
 
-/** The same world on another version. A preset gets its script for that version. */
+/** A server that the action starts as a version of its own gets this one. */
+function startingAs(timed: TimedAction, version: Version): TimedAction {
+  const { action } = timed;
+  const isOther =
+    (action.type === 'restart' || action.type === 'add') && (action.version ?? version) !== version;
+  return isOther ? { ...timed, action: { ...action, version } } : timed;
+}
+
+/**
+ * The same world on another version, also for the servers that its actions start: Redis 8.8 and Valkey cannot share a cluster.
+ * A preset gets its script for that version.
+ */
 export function onVersion<World extends Scripted>(world: World, version: Version): World {
   const config = world.config as Partial<Config>;
   const preset = presetNamed(world.preset ?? '');
   const [present] = versionsOfPreset(world);
-  if (!preset || !present) return { ...world, config: withVersion(config, version) };
+  const actionsFrom = (first: number) =>
+    world.timeline.slice(first).map((timed) => startingAs(timed, version));
+  if (!preset || !present)
+    return { ...world, config: withVersion(config, version), timeline: actionsFrom(0) };
   const [before, after] = [versioned(preset, present), versioned(preset, version)];
   return {
     ...world,
     config: withVersion(config, after.config.version ?? DEFAULT_VERSION),
-    timeline: [...after.timeline, ...world.timeline.slice(before.timeline.length)],
+    timeline: [...after.timeline, ...actionsFrom(before.timeline.length)],
   };
 }
 

@@ -78,6 +78,8 @@ export interface QueryProblem {
   readonly nearest?: Version;
   /** The scenario does not run on that version, and has this one. */
   readonly instead?: Version;
+  /** The address asks for this version, but its link or lesson has its own. */
+  readonly ignored?: Version;
 }
 
 const oneOf =

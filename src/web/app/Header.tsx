@@ -2,7 +2,7 @@
 import { controls, panelOf, useStore } from '../store';
 import { PopoverButton } from '../ui/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
-import { Share, WorldButton, Yours } from './headButtons';
+import { Share, VersionButton, WorldButton, Yours } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
 
@@ -16,6 +16,7 @@ export function Header() {
       </h1>
       <WorldButton />
       <RunVersion />
+      <VersionButton />
       <div className="header-end">
         <button
           type="button"

@@ -26,6 +26,21 @@ export function WorldButton() {
   );
 }
 
+/** On a phone it lies over the logo and the version, in place of the world's button. */
+export function VersionButton() {
+  const { labels } = useWords();
+  const { open } = useDialogs();
+  return (
+    <button
+      type="button"
+      className="version-door"
+      aria-label={labels.page.version}
+      aria-haspopup="dialog"
+      onClick={() => open('worlds')}
+    />
+  );
+}
+
 export function Yours() {
   const { labels } = useWords();
   const isOpen = useStore(({ settings }) => panelOf(settings) === 'yours');

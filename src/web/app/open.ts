@@ -14,7 +14,7 @@ import { startEngine } from '../../worker/start';
 import { follow as followAddress } from '../panels/share/address';
 import { arrive } from '../panels/share/opening';
 import type { Arrival } from '../panels/share/opening';
-import { dress, isLink, isOtherAddress, startOf } from '../ui/address';
+import { dress, isLink, isOtherAddress, problemsOf, startOf } from '../ui/address';
 import type { FirstRun } from '../ui/address';
 import { lessons } from '../ui/lessons';
 import { resume } from './resume';
@@ -74,7 +74,8 @@ export async function openFrom(
     await Promise.resolve(started)
       .then(() => showYours(isResumed))
       .catch(whenMissing('yours'));
-  return { first, fallen: query.problems, refusal: null, query };
+  if (query.version && query.lesson !== null) await started?.catch(() => undefined); // a missing lesson is reported elsewhere
+  return { first, fallen: problemsOf(query, hash), refusal: null, query };
 }
 
 /** After a reload. The address has neither the names of a person's own cluster nor its verdict. */

@@ -5,7 +5,7 @@ import { presetNamed } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { controls, useStore } from '../store';
-import { dress, isLink, startOf } from '../ui/address';
+import { dress, isLink, problemsOf, startOf } from '../ui/address';
 import type { FirstRun } from '../ui/address';
 import { begin } from './open';
 import type { Arrive, Opened } from './open';
@@ -29,7 +29,7 @@ export async function reopen(
     show(arrived?.start ?? (await startOf(query, 'one')));
     arrived?.follow();
   }
-  return { first, fallen: query.problems, refusal: null, query };
+  return { first, fallen: problemsOf(query, hash), refusal: null, query };
 }
 
 const isSameWorld = (a: Query, b: Query): boolean =>

@@ -3,11 +3,11 @@ import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/co
 import type { Config, ConfigError } from '../../engine/config';
 import { wrongInWorld } from '../../engine/directives';
 import type { Version } from '../../engine/versions';
-import { onVersion } from '../../runs/share/compared';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { createPump } from '../../worker/pump';
 import type { PumpClock } from '../../worker/pump';
 import type { Remote } from '../../worker/remote';
+import { clusterIn } from './acting';
 import { homeOf, panelOf, withPanel } from './panel';
 import { answered, forgetAllBut } from './look';
 import { receive } from './receive';
@@ -16,6 +16,8 @@ import type { Opening } from './session';
 import type { State } from './state';
 import { beside, emptyRun, front, useStore } from './stores';
 import { followForLesson, tellFollowed } from './following';
+import { chosenVersion, openingOn } from './version';
+import { yoursEntries } from './yoursKept';
 
 export interface Start {
   readonly remote: Remote;
@@ -133,15 +135,18 @@ function onPage(config: unknown): Readonly<Record<string, unknown>> {
   return { ...given, parameters: { 'enable-debug-command': 'local', ...parameters } };
 }
 
+/** The version that another world takes over from this one. */
+export function nextVersion(): Version | undefined {
+  const state = useStore.getState();
+  return chosenVersion(state) ?? state.run?.config.version;
+}
+
 /** Opens a preset by name, on the present version unless it names one. False when there is none of that name. */
 export function openPreset(name: string): boolean {
   const preset = presetNamed(name);
   if (!preset) return false;
   endLesson();
-  open({
-    ...versioned(preset, preset.config.version ?? useStore.getState().run?.config.version),
-    preset: name,
-  });
+  open({ ...versioned(preset, preset.config.version ?? nextVersion()), preset: name });
   return true;
 }
 
@@ -173,7 +178,10 @@ export function openAs(version: Version): ConfigError | null {
   if (!present) return null;
   const { lesson: _, ...opening } = present;
   endLesson();
-  return open(onVersion(opening, version));
+  const world = openingOn(opening, version, clusterIn(front));
+  const entry = yoursEntries.get(opening.timeline);
+  if (entry) yoursEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
+  return open(world);
 }
 
 /** The present run as it was opened. */

@@ -67,18 +67,18 @@ export function Problem() {
 export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { trouble } = useWords();
   const [closed, setClosed] = useState<readonly string[]>([]);
+  function textOf(problem: QueryProblem): string {
+    const { value, ignored, instead, nearest } = problem;
+    if (ignored) return trouble.ignoredVersion(versionName(ignored));
+    if (instead) return trouble.newerVersion(value, versionName(instead));
+    return nearest ? trouble.nearestVersion(value, versionName(nearest)) : trouble.valueFellBack(problem);
+  }
   return fallen
     .filter(({ field }) => !closed.includes(field))
     .map((problem) => (
       <Notice
         key={problem.field}
-        text={
-          problem.instead
-            ? trouble.newerVersion(problem.value, versionName(problem.instead))
-            : problem.nearest
-              ? trouble.nearestVersion(problem.value, versionName(problem.nearest))
-              : trouble.valueFellBack(problem)
-        }
+        text={textOf(problem)}
         onClose={() => setClosed([...closed, problem.field])}
       />
     ));

@@ -1,7 +1,7 @@
 // What the address of the page says: the run, and how the page is shown. Boundary: opens nothing.
-import { otherWorld } from '../../runs/share/compared';
+import { otherWorld, versionOfWorld } from '../../runs/share/compared';
 import { firstPresets, preloaded, presetNamed, versioned } from '../../runs/share/presets';
-import type { Query } from '../../runs/share/query';
+import type { Query, QueryProblem } from '../../runs/share/query';
 import { controls, later, whenMissing, useStore } from '../store';
 import { lessons } from './lessons';
 import type { Opening, Start } from '../store';
@@ -29,6 +29,15 @@ export function dress({ theme, lang, present, lesson, follow, view }: Query): vo
     presenting: present ?? false,
     view: view === 'sequence' ? view : 'ring',
   });
+}
+
+/** What is wrong with the query, once its run is open. A link or a lesson keeps its own version. */
+export function problemsOf({ problems, version }: Query, hash: string): readonly QueryProblem[] {
+  const world = useStore.getState().opened?.world;
+  if (!version || !world || !(isLink(hash) || world.lesson) || versionOfWorld(world) === version)
+    return problems;
+  const others = problems.filter(({ field }) => field !== 'version');
+  return [...others, { field: 'version', value: version, allowed: '', ignored: version }];
 }
 
 export type FirstRun = Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };

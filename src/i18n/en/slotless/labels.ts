@@ -26,6 +26,14 @@ export const labels: SlotlessLabels = {
   },
   choose: (name) => `Choose what runs: ${name}`,
   keeps: 'Changing the deployment keeps version, seed and workload.',
+  version: {
+    startsOver: 'Another version starts the run over; “Back to your run” brings back what you did.',
+    lesson: 'A lesson keeps its version. Choose a scenario first, and then a version.',
+    upgrade: 'This scenario begins on Redis 7.0. Choose the version that it upgrades to.',
+    atomic: 'This scenario needs atomic migration, which Redis 7.0 does not have.',
+    changed: (actions, version) =>
+      `${count(actions, 'action of this run was', 'actions of this run were')} changed to fit ${version}.`,
+  },
   presets: 'Scenarios',
   tools: {
     terminal: 'redis-cli, on any server',

@@ -25,6 +25,14 @@ export const labels: SlotlessLabels = {
   },
   choose: (name) => `구성 선택(현재 ${name})`,
   keeps: '구성을 바꿔도 버전, 시드, 부하는 그대로입니다.',
+  version: {
+    startsOver:
+      '버전을 바꾸면 실행을 새로 시작합니다. 지금까지의 조작은 “이전 실행으로 돌아가기”로 다시 열 수 있습니다.',
+    lesson: '레슨의 버전은 바꿀 수 없습니다. 시나리오를 먼저 고른 뒤 버전을 선택하세요.',
+    upgrade: '이 시나리오는 Redis 7.0에서 시작합니다. 업그레이드할 버전을 선택하세요.',
+    atomic: '이 시나리오에는 원자적 슬롯 마이그레이션이 필요한데, Redis 7.0에는 이 기능이 없습니다.',
+    changed: (actions, version) => `이 실행의 조작 ${actions}개를 ${version}에 맞게 바꿨습니다.`,
+  },
   presets: '시나리오',
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',

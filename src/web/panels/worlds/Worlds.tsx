@@ -1,17 +1,13 @@
 // All worlds in one place: the version, four deployments with what each survives, every preset, and a form.
-import { useState } from 'react';
-import { isConfigError, parseConfig, versionedIn } from '../../../engine/config';
-import type { Config, ConfigError } from '../../../engine/config';
-import { versionName, versions, versionsAmong } from '../../../engine/versions';
 import { deployments } from '../../../i18n';
 import type { Deployment, PresetName } from '../../../i18n';
-import { versionsOfPreset } from '../../../runs/share/compared';
 import { deploymentOf, presets } from '../../../runs/share/presets';
 import { controls, useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { deployed } from './deployed';
+import { VersionChoice } from './VersionChoice';
 
 /** Closes the dialog by the element itself, so that the focus returns. */
 const leave = (from: Element): void => from.closest('dialog')?.close();
@@ -46,7 +42,8 @@ function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
         type="button"
         aria-pressed={running === deployment}
         onClick={(event) => {
-          const opening = running === deployment ? null : deployed(deployment, useStore.getState());
+          const opening =
+            running === deployment ? null : deployed(deployment, useStore.getState(), controls.nextVersion());
           if (opening) controls.open(opening);
           leave(event.currentTarget);
         }}
@@ -65,49 +62,12 @@ function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
   );
 }
 
-/** The dialog stays open, so that a scenario can be chosen next. In a mixed world none is checked. */
-function VersionChoice() {
-  const { labels, trouble } = useWords();
-  const world = useStore(({ opened }) => opened?.world);
-  const [refused, setRefused] = useState<ConfigError | null>(null);
-  const config = parseConfig({ ...(world?.config as Partial<Config>) });
-  const listed = isConfigError(config) ? '' : versionsAmong(versionedIn(config)).join();
-  const present = (world && versionsOfPreset(world).at(-1)) ?? listed;
-  return (
-    <fieldset className="world-versions">
-      <legend>{labels.page.version}</legend>
-      {versions.map((version) => (
-        <label key={version}>
-          <input
-            type="radio"
-            name="version"
-            value={version}
-            checked={version === present}
-            onChange={() => {
-              const error = controls.openAs(version);
-              if (error) controls.dismissProblem();
-              setRefused(error);
-            }}
-          />
-          {versionName(version)}
-        </label>
-      ))}
-      {refused && (
-        <p className="refused" role="alert">
-          {trouble.configRefused(refused)}
-        </p>
-      )}
-    </fieldset>
-  );
-}
-
 export function WorldsDialog() {
   const { slotless } = useWords();
   const { open } = useDialogs();
   return (
     <DialogFrame title={slotless.labels.worlds} wide>
       <VersionChoice />
-      <p className="muted">{slotless.labels.keeps}</p>
       <div className="worlds">
         {deployments.map((deployment) => (
           <WorldChoice key={deployment} deployment={deployment} />

@@ -1,6 +1,7 @@
 // Another deployment in place of the present one: its first preset, with the same version, seed and workload. Pure.
 import { parseConfig } from '../../../engine/config';
 import type { Config } from '../../../engine/config';
+import type { Version } from '../../../engine/versions';
 import type { Deployment } from '../../../i18n';
 import { firstPresets, presetNamed, versioned, workOf } from '../../../runs/share/presets';
 import type { Note, Opening, RunInfo } from '../../store';
@@ -10,9 +11,9 @@ interface Running {
   readonly notes: readonly Note[];
 }
 
-export function deployed(deployment: Deployment, { run, notes }: Running): Opening | null {
+export function deployed(deployment: Deployment, { run, notes }: Running, version?: Version): Opening | null {
   const first = presetNamed(firstPresets[deployment]);
-  const preset = first && versioned(first, run?.config.version);
+  const preset = first && versioned(first, version);
   if (!preset || !run || run.config.lab) return preset && { ...preset, preset: preset.name };
   const usual = workOf(parseConfig(preset.config) as Config); // a preset's configuration is valid
   const work = { ...workOf(run.config), ...workSince(notes) };

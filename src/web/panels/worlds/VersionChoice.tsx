@@ -1,0 +1,59 @@
+// The version in the world's menu, and what choosing another one does. The dialog stays open, so that a scenario can be chosen next.
+import { useState } from 'react';
+import type { ConfigError } from '../../../engine/config';
+import { versionName, versions } from '../../../engine/versions';
+import type { Version } from '../../../engine/versions';
+import { presetNamed, runsOn } from '../../../runs/share/presets';
+import { controls, homeOf, useStore } from '../../store';
+import { changedActions, chosenVersion } from '../../store/version';
+import { useWords } from '../../ui/words';
+
+export function VersionChoice() {
+  const { labels, slotless, trouble } = useWords();
+  const { keeps, version: texts } = slotless.labels;
+  const world = useStore(({ opened }) => opened?.world);
+  const present = useStore(chosenVersion);
+  const [refused, setRefused] = useState<ConfigError | null>(null);
+  const [changed, setChanged] = useState(0);
+  const preset = presetNamed(world?.preset ?? '');
+  const isInLesson = homeOf(world) === 'lesson';
+  const limit = preset?.isUpgrade ? texts.upgrade : preset?.isAtomic && texts.atomic;
+
+  function choose(version: Version): void {
+    const error = controls.openAs(version);
+    if (error) controls.dismissProblem();
+    setRefused(error);
+    const now = controls.opened();
+    setChanged(world && now && !error ? changedActions(world, now) : 0);
+  }
+
+  return (
+    <>
+      <fieldset className="world-versions" aria-describedby="version-help">
+        <legend>{labels.page.version}</legend>
+        {versions.map((version) => (
+          <label key={version}>
+            <input
+              type="radio"
+              name="version"
+              value={version}
+              checked={version === present}
+              disabled={isInLesson || !runsOn(preset, version)}
+              onChange={() => choose(version)}
+            />
+            {versionName(version)}
+          </label>
+        ))}
+        {refused && (
+          <p className="refused" role="alert">
+            {trouble.configRefused(refused)}
+          </p>
+        )}
+        {changed > 0 && present && <p role="alert">{texts.changed(changed, versionName(present))}</p>}
+      </fieldset>
+      <p className="muted" id="version-help">
+        {isInLesson ? texts.lesson : [limit, texts.startsOver, keeps].filter(Boolean).join(' ')}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,43 @@
+// The version that the world's menu has checked, and the same world on another one. Pure.
+import { isConfigError, parseConfig, versionedIn } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { versionsAmong } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import { onVersion, versionsOfPreset } from '../../runs/share/compared';
+import { presetNamed } from '../../runs/share/presets';
+import { translated } from '../../scene/offers/translation';
+import type { Cluster } from '../../scene/offers/translation';
+import type { Opening } from './session';
+import type { State } from './state';
+
+/** The version that all servers have now, or to which the scenario upgrades them. Null in a mixed world. */
+export function chosenVersion({ opened, nodes }: Pick<State, 'opened' | 'nodes'>): Version | null {
+  if (!opened) return null;
+  const { world } = opened;
+  const goal = presetNamed(world.preset ?? '')?.isUpgrade && versionsOfPreset(world).at(-1);
+  if (goal) return goal;
+  const config = parseConfig({ ...(world.config as Partial<Config>) });
+  if (isConfigError(config)) return null;
+  const [first = null, second] = versionsAmong(nodes.length > 0 ? nodes : versionedIn(config));
+  return second ? null : first;
+}
+
+/** Its actions are in the words of that version. `own` is the running cluster, if the world is one. */
+export function openingOn(opening: Opening, version: Version, own: Cluster | null): Opening {
+  const world = onVersion(opening, version);
+  if (!own) return world;
+  const other = { version, servers: own.servers.map((node) => ({ ...node, version })), notes: [] };
+  const timeline = world.timeline.map((timed) => ({
+    ...timed,
+    action: translated(timed.action, own, other, timed.at),
+  }));
+  return { ...world, timeline };
+}
+
+/** How many actions differ. Those of a scenario do not count: it has a script for each version. */
+export function changedActions(before: Opening, after: Opening): number {
+  const script = versionsOfPreset(before).length > 0 ? presetNamed(before.preset ?? '')?.timeline : null;
+  return before.timeline.filter(
+    (timed, i) => i >= (script?.length ?? 0) && JSON.stringify(timed) !== JSON.stringify(after.timeline[i]),
+  ).length;
+}
