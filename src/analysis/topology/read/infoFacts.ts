@@ -109,10 +109,12 @@ const ownFields: ReadonlySet<string> = new Set([
 ]);
 const deploymentFields: ReadonlySet<string> = new Set(ofDeployment.split(' '));
 
-/** Of an unknown server, only the version and the settings that all may share are used. */
+/** Of an unknown server, only the version, the link and the settings that all may share are used. */
 export function unusedFields({ fields }: Info, whose: 'server' | 'sentinel' | 'unknown'): readonly string[] {
   const isOwnUsed = (name: string): boolean =>
-    whose === 'server' || (whose === 'unknown' && /_version$|^maxmemory|^aof_/.test(name));
+    whose === 'server' ||
+    (whose === 'unknown' &&
+      /_version$|^maxmemory|^aof_|^master_(?:link_status|sync_in_progress)$/.test(name));
   return [...fields.keys()].filter(
     (name) =>
       !deploymentFields.has(name) &&

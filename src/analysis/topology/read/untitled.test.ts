@@ -50,6 +50,7 @@ test.each([2, 5])('a broken link of one of two replicas is a doubt; node %i was 
   const texts = [nodes(myself), replicaInfo('10.0.0.3', 'down')];
   expect(links(...texts)).toEqual({});
   expect(kinds(...texts)).toContain('unplacedInfo');
+  expect(pasted(...texts).ignored).toEqual([]);
 });
 
 test('any other INFO that fits several nodes makes the verdict a guess', () => {
