@@ -65,11 +65,11 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
 /** The last run that has reached its first instant, and who waits for the next one. */
 const arrivals = { run: 0, waiting: [] as (() => void)[] };
 
-/** Resolves when the run on the page has reached the instant at which it was opened. */
+/** The run on the page has reached the instant at which it was opened. */
+export const hasArrived = (): boolean => !session.front || session.front.run === arrivals.run;
+
 export const arrival = (): Promise<void> =>
-  !session.front || session.front.run === arrivals.run
-    ? Promise.resolve()
-    : new Promise((resolve) => void arrivals.waiting.push(resolve));
+  hasArrived() ? Promise.resolve() : new Promise((resolve) => void arrivals.waiting.push(resolve));
 
 /** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
 export function open(opening: Opening): ConfigError | null {

@@ -8,6 +8,7 @@ import { RULES, isSameRun } from '../../../runs/share/rules';
 import { beside, controls, frames, homeOf, useStore } from '../../store';
 import type { Opening, State } from '../../store';
 import { keptRunOf } from '../../store/handOver';
+import { hasArrived } from '../../store/opening';
 import { hasActed } from './acted';
 import { createStore } from 'zustand';
 import { discardText, keepText, keptTexts } from './storage';
@@ -84,8 +85,15 @@ export function keepRuns(): () => void {
     if (text !== null && text !== kept.text && keepText(text)) kept.text = text;
   }
 
+  // A run that is still on the way to its saved instant would be saved with an earlier one.
+  function present(): KeptRun | null {
+    const state = useStore.getState();
+    const run = runOf(state);
+    return run && !hasArrived() && run.at < (state.opened?.world.from ?? 0) ? null : run;
+  }
+
   function pass(): void {
-    const run = runOf(useStore.getState());
+    const run = present();
     keep(run);
     if (run) kept.actedMs += EVERY_MS;
     if (kept.actedMs > OFFERED_FOR_MS && offer.getState()) offer.setState(null, true);
@@ -95,7 +103,7 @@ export function keepRuns(): () => void {
   left.runs = found ? [found] : [];
   offer.setState(found, true);
   const timer = setInterval(pass, EVERY_MS);
-  const onLeave = (): void => keep(runOf(useStore.getState()));
+  const onLeave = (): void => keep(present());
   addEventListener('pagehide', onLeave);
   const unsubscribe = useStore.subscribe((state, before) => {
     if (state.run?.number === before.run?.number) return;
