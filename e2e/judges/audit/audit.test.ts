@@ -29,7 +29,7 @@ test.each([6, 52])('rules and trials agree with whole runs, seed %i', (seed) => 
   expect(counts.get('crash')).toBeGreaterThan(1);
 });
 
-test.each([1, 2, 3, 4, 92, 214, 257, 283])(
+test.each([1, 2, 3, 4, 92, 214, 218, 257, 283])(
   'recovery advice brings the service back with its data, seed %i',
   (seed) => {
     const counts = new Map<string, number>();

@@ -198,7 +198,10 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
   [/^(?!Otherwise).*CLUSTER FAILOVER FORCE on/, (scene) => onHeirs(scene, 'CLUSTER FAILOVER FORCE')],
   [
     /send it SENTINEL FAILOVER/,
-    (scene) => send(scene, sentinelsOf(scene).find(isUp)?.name ?? '', 'SENTINEL FAILOVER mymaster'),
+    (scene, sentence) => {
+      if (sentence.includes('still names the dead master') && leaderOf(scene)) return;
+      send(scene, sentinelsOf(scene).find(isUp)?.name ?? '', 'SENTINEL FAILOVER mymaster');
+    },
   ],
   [/If it answers INPROG/, repeatFailover],
   [/REPLICAOF NO ONE/, promoteByHand],
