@@ -28,7 +28,9 @@ export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false
   // No verdict depends on these, but every time does.
   const timeouts = open.filter(
     ({ key, input }) =>
-      key === 'cluster-node-timeout' || key === 'down-after-milliseconds' || input.type === 'version',
+      key === 'cluster-node-timeout' ||
+      key === 'down-after-milliseconds' ||
+      (input.type === 'version' && !isVersionSet),
   );
   const { managed } = model.topology;
   const { stopped } = model;

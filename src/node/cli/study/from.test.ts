@@ -151,5 +151,5 @@ test('the rules of the text are not named where an option sets the version', () 
   const said = (isVersionSet: boolean) =>
     remarksOn(reported, auditOf(reported.model), isVersionSet).join('\n');
   expect(said(false)).toContain('By the rules of Redis 7.0');
-  expect(said(true)).not.toContain('By the rules of');
+  expect(said(true)).not.toContain('the rules of');
 });
