@@ -107,3 +107,24 @@ test('the link to a lesson is not called the same run @long', async ({ page }) =
   await page.getByRole('radio', { name: 'This run, without the lesson' }).check();
   await expect(page.getByText('to the bit')).toBeVisible();
 });
+
+test('in a comparison, the version is that of world A, and world B stays', async ({ page }) => {
+  await openPage(page, '?scenario=partition&compare=valkey-9.1&autoplay=no');
+  await expect(page.locator('.whose')).toBeVisible();
+  await page.locator('.header > .world-door').click();
+  await version(page, 'Redis 8.8').check();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('main')).toContainText('Redis 8.8');
+  await expect(page.locator('main')).toContainText('Valkey 9.1');
+  await expect(page.locator('.whose')).toBeVisible();
+});
+
+test('on a phone, the offer of a kept run does not cover the choice of A or B', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await openPage(page, '?scenario=three-masters');
+  await killN1(page);
+  await openPage(page, '?scenario=upgrade&compare=redis-8.8&autoplay=no&t=10s');
+  await expect(page.locator('.whose')).toBeVisible();
+  const [offer, choice] = [await back(page).boundingBox(), await page.locator('.whose').boundingBox()];
+  expect(offer?.y).toBeGreaterThanOrEqual((choice?.y ?? NaN) + (choice?.height ?? 0));
+});

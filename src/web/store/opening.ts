@@ -172,7 +172,7 @@ export function newSeed(): void {
   restartAs(({ lesson: _, ...opening }) => ({ ...opening, seed }));
 }
 
-/** The same world and seed, with that version for every server and sentinel. */
+/** The same world and seed, with that version for every server and sentinel. A world that it is compared with stays. */
 export function openAs(version: Version): ConfigError | null {
   const present = opened();
   if (!present) return null;
@@ -181,7 +181,10 @@ export function openAs(version: Version): ConfigError | null {
   const world = openingOn(opening, version, clusterIn(front));
   const entry = yoursEntries.get(opening.timeline);
   if (entry) yoursEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
-  return open(world);
+  const other = useStore.getState().compared === null ? session.beside?.opening : null;
+  const refused = open(world);
+  if (other && !refused) openBeside({ ...anew(other), from: world.from });
+  return refused;
 }
 
 /** The present run as it was opened. */

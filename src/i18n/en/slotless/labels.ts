@@ -27,7 +27,8 @@ export const labels: SlotlessLabels = {
   choose: (name) => `Choose what runs: ${name}`,
   keeps: 'Changing the deployment keeps version, seed and workload.',
   version: {
-    startsOver: 'Another version starts the run over; “Back to your run” brings back what you did.',
+    startsOver:
+      'Another version makes a new run. If you have acted in this one, “Back to your run” brings it back.',
     lesson: 'A lesson keeps its version. Choose a scenario first, and then a version.',
     upgrade: 'This scenario begins on Redis 7.0. Choose the version that it upgrades to.',
     atomic: 'This scenario needs atomic migration, which Redis 7.0 does not have.',
