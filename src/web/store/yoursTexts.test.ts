@@ -24,12 +24,8 @@ function after(earlier: readonly string[], later: string, answers: Answers = {})
 test('the INFO of a listed replica is added, also under the name of its pod or a loopback prompt', () => {
   for (const host of ['10.42.0.4', 'redis-3', '127.0.0.1']) {
     const { effect, servers } = after([nodes, pods], replicaInfo.replace('10.42.0.4', host));
-    // Nothing tells which server is behind a loopback prompt.
-    expect([effect, servers.length, servers[3]?.link]).toEqual([
-      'added',
-      6,
-      host === '127.0.0.1' ? null : 'up',
-    ]);
+    // Behind a loopback prompt, it is known as the only replica of its master.
+    expect([effect, servers.length, servers[3]?.link]).toEqual(['added', 6, 'up']);
   }
 });
 
