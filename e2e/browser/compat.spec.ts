@@ -29,6 +29,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     'cursor: grab',
     'resize',
   ],
+  'it turns off scroll anchoring, which a browser without it does not do': ['overflow-anchor'],
   'without them, lines and printed pages break elsewhere': ['text-wrap', '@page', 'break-after: avoid'],
 };
 
