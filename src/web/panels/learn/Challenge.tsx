@@ -60,7 +60,7 @@ export function Challenge(props: Props) {
     <>
       <Goal {...props} />
       {!isTypedFirst && pressed}
-      <StepTerminal follows={follows} />
+      <StepTerminal follows={follows} isSolved={stepState.isReached} />
       {isTypedFirst && pressed}
       <div className="hints" aria-live="polite">
         {challenge.hints.slice(0, stepState.hints).map((hint) => (

@@ -1,5 +1,5 @@
 // The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/solution';
 import { openingLine } from '../../../runs/rediscli';
@@ -75,13 +75,19 @@ function Skip() {
   );
 }
 
-/** The answer to a line, and any remark on it, come into sight. */
-function useEndInSight(lines: number) {
+/** The answer to a line, and any remark on it, come into sight; but not over the news that this line has solved the task. */
+function useEndInSight(lines: number, isSolved: boolean) {
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  const wasSolvedBefore = useRef(false);
+  const follow = useEffectEvent(() => {
+    if (isSolved && !wasSolvedBefore.current) return;
     if (box.current?.contains(document.activeElement)) inSight(box.current);
-  }, [lines]);
-  return box;
+  });
+  useEffect(() => follow(), [lines]);
+  const onLine = (): void => {
+    wasSolvedBefore.current = isSolved;
+  };
+  return { box, onLine };
 }
 
 interface Props {
@@ -89,9 +95,10 @@ interface Props {
   readonly follows?: boolean;
   /** It only shows what the lesson types. */
   readonly isReadOnly?: boolean;
+  readonly isSolved?: boolean;
 }
 
-export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
+export function StepTerminal({ follows = false, isReadOnly = false, isSolved = false }: Props) {
   const { labels, learn, terminal } = useWords();
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useScreens(useRunStores());
@@ -102,7 +109,7 @@ export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
     screens.find(({ name, closed }) => !closed && !isClientName(name)) ?? nextWindow(screens, null, false);
-  const box = useEndInSight(screen.keys);
+  const { box, onLine } = useEndInSight(screen.keys, isSolved);
   const isShell = screen.prompt === '$ ' || screen.prompt === null;
   const interrupt = (): void => controls.interrupt(screen.name);
   const type = (text: string): void => {
@@ -112,6 +119,7 @@ export function StepTerminal({ follows = false, isReadOnly = false }: Props) {
     if (screen.prompt === null && isInVain) interrupt(); // a machine without power never refuses the connection
     asked.current = to?.name;
     target.choose(chosen);
+    onLine();
     const line = to ? `${openingLine(to, chosen === ANY)} ${text.trim()}` : text;
     controls.type(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };
