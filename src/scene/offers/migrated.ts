@@ -8,6 +8,7 @@ import type { OfferContext } from './offer';
 import { typedLine } from './typed';
 
 type Start = NoteOf<'slotMigrationStarted'>;
+type Step = NoteOf<'slotSnapshotBegun' | 'slotsTakenOver' | 'slotMigrationFailed'>;
 
 interface Move {
   readonly from: string;
@@ -15,12 +16,15 @@ interface Move {
   readonly ranges: readonly (readonly [first: number, last: number])[];
   readonly keys: number;
   readonly endedAt: number;
+  readonly isDone: boolean;
 }
 
 export interface Migrated {
   /** The number of the note with which it began. */
   readonly n: number;
   readonly endedAt: number;
+  readonly state: 'done' | 'failed';
+  /** Those that have a new owner. */
   readonly slots: number;
   /** Those of the snapshots, as the operator's box counts them. */
   readonly keys: number;
@@ -29,26 +33,32 @@ export interface Migrated {
 
 const isStart = (note: Note): note is Start => note.type === 'slotMigrationStarted';
 
+const isStep = (note: Note): note is Step =>
+  note.type === 'slotSnapshotBegun' || note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed';
+
 function rangeOf(word: string): Move['ranges'][number] {
   const [first = 0, last = first] = word.split('-').map(Number);
   return [first, last];
 }
 
-/** Null until the target has the slots. After a failure it may try again, also with another source. */
-function moveOf({ n, slots, to }: Start, notes: readonly Note[]): Move | null {
-  let keys = 0;
-  for (const note of notes) {
-    if (note.type !== 'slotSnapshotBegun' && note.type !== 'slotsTakenOver') continue;
-    if (note.n < n || note.slots !== slots || note.to !== to) continue;
-    if (note.type === 'slotSnapshotBegun') keys = note.keys;
-    else return { from: note.from, to, ranges: slots.split(',').map(rangeOf), keys, endedAt: note.at };
-  }
-  return null;
+/** Null until the target has the slots, or has given up. After a failure it may try again, also with another source. */
+function moveOf(start: Start, notes: readonly Note[]): Move | null {
+  const { n, slots, to } = start;
+  const own = notes.filter(isStep).filter((note) => note.n > n && note.slots === slots && note.to === to);
+  const handover = own.find(({ type }) => type === 'slotsTakenOver');
+  const failures = own.filter((note) => note.type === 'slotMigrationFailed');
+  const lastWord = failures.findLast(({ process }) => process === start.process) ?? failures.at(-1);
+  const end = handover ?? (lastWord?.retries === false && own.at(-1)?.type === lastWord.type && lastWord);
+  if (!end) return null;
+  const snapshots = own.filter((note) => note.type === 'slotSnapshotBegun');
+  const keys = snapshots.findLast((note) => note.n < end.n)?.keys ?? 0;
+  const ranges = slots.split(',').map(rangeOf);
+  return { from: end.from, to, ranges, keys, endedAt: end.at, isDone: end === handover };
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
-/** Null until all migrations of the latest command have succeeded. On Valkey, one command can begin several. */
+/** Null until all migrations of the latest command have ended. On Valkey, one command can begin several. */
 export function migratedIn(notes: readonly Note[]): Migrated | null {
   const last = notes.findLast(isStart);
   const command = last?.causes[0];
@@ -58,11 +68,13 @@ export function migratedIn(notes: readonly Note[]): Migrated | null {
     .filter(({ at, process }) => at === last.at && process === last.process);
   const moves = starts.flatMap((start) => moveOf(start, notes) ?? []);
   if (moves.length < starts.length) return null;
+  const done = moves.filter(({ isDone }) => isDone);
   return {
     n: last.n,
+    state: done.length === moves.length ? 'done' : 'failed',
     endedAt: Math.max(...moves.map(({ endedAt }) => endedAt)),
-    slots: sum(moves.flatMap(({ ranges }) => ranges.map(([first, end]) => end - first + 1))),
-    keys: sum(moves.map(({ keys }) => keys)),
+    slots: sum(done.flatMap(({ ranges }) => ranges.map(([first, end]) => end - first + 1))),
+    keys: sum(done.map(({ keys }) => keys)),
     moves,
   };
 }

@@ -137,7 +137,9 @@ export function migrated({ run }: Screen): readonly Statement[] {
       .reduce((all, [first, last]) => all + last - first + 1, 0);
     return slots === said.slots ? null : `the targets have taken ${slots} slots`;
   }
-  return [{ kind: 'progress', text: (words) => words.gestures.ended.done(said.slots, said.keys), check }];
+  return [
+    { kind: 'progress', text: (words) => words.gestures.ended[said.state](said.slots, said.keys), check },
+  ];
 }
 
 export function progress(screen: Screen, context: OfferContext): readonly Statement[] {

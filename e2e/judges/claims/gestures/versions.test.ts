@@ -70,16 +70,22 @@ test('Stop ends the client, and not the atomic move', () => {
 const resultOf = (screen: Screen) => migrated(screen).map(({ text, check }) => check() ?? text(en));
 
 test.each([
-  ['run for=1s', false],
-  ['run for=1s; node n2 CLUSTER MIGRATION CANCEL ALL; run for=9s', false],
-  ['run for=9s', true],
-  ['run for=1s; kill n1; run for=15s', true],
-])('a migration that a server was told to begin has a result once it has succeeded: %s', (then, isDone) => {
+  ['run for=1s', null],
+  ['run for=1s; kill n1; run for=1s', null], // the target tries again
+  ['run for=1s; node n2 CLUSTER MIGRATION CANCEL ALL; run for=9s', 'failed'],
+  ['run for=1s; kill n2; run for=9s', 'failed'],
+  ['run for=9s', 'done'],
+  ['run for=1s; kill n1; run for=15s', 'done'],
+] as const)('a migration that a server was told to begin has a result once it has ended: %s', (then, end) => {
   const begun = `${world} version=redis-8.8 rdb-key-save-delay=50000; node n2 CLUSTER MIGRATION IMPORT 0 999 2000 2000`;
   const [before, after] = [screenAfter(`${begun}; run for=1us`), screenAfter(`${begun}; ${then}`)];
   const keysIn = ({ run }: Screen): number => run.simulation.survey().nodes[1]?.keys ?? 0;
   const gained = keysIn(after) - keysIn(before);
-  expect(resultOf(after)).toEqual(isDone ? [`Done: 1,001 slots and ${gained} keys moved`] : []);
+  const results = {
+    done: `Done: 1,001 slots and ${gained} keys moved`,
+    failed: 'Failed after 0 slots and 0 keys',
+  };
+  expect(resultOf(after)).toEqual(end ? [results[end]] : []);
 });
 
 test('the migrations of one command have one result, and those of the operator none beside its own', () => {

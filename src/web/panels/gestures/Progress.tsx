@@ -142,7 +142,7 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
 }
 
 function MigratedBox({ layout, migrated }: { readonly layout: Layout; readonly migrated: Migrated }) {
-  const text = useWords().gestures.ended.done(migrated.slots, migrated.keys);
+  const text = useWords().gestures.ended[migrated.state](migrated.slots, migrated.keys);
   const context = useOfferContext();
   const [isClosed, close] = useState(false);
   if (isClosed) return null;
