@@ -176,6 +176,10 @@ export const chapters: ChapterTexts = {
       title: 'A slot is about to move atomically',
       line: 'Meanwhile a client reads its keys, and n3 answers as usual. Afterwards the client gets one MOVED.',
     },
+    upgrade: {
+      title: 'An upgrade is about to begin',
+      line: 'The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new master.',
+    },
     'sentinel-zones': {
       title: 'A sentinel in each of three zones',
       line: 'Kill the zone of the master: the sentinels of the two others are a majority and replace the master.',

@@ -235,7 +235,7 @@ const worlds: readonly Preset[] = [
     },
     seed: 7,
     timeline: rollTo(NEWEST_VERSION),
-    from: at(2.5),
+    from: at(0.25),
     isUpgrade: true,
   },
   movingCart('reshard', {

@@ -52,6 +52,10 @@ export const guideOf = (preset: string | null): Guide | null => {
   return found && guides[found.name];
 };
 
+/** The world's own script is what there is to see, so it suggests no kill. */
+export const isWatched = (preset: string | null): boolean =>
+  guideOf(preset)?.steps.length === 0 && scriptOf(preset).size > 0;
+
 /** Instants (µs) of the actions that come with a preset: no person did them. */
 export const scriptOf = (preset: string | null): ReadonlySet<number> =>
   new Set(presetNamed(preset ?? '')?.timeline.map(({ at }) => at));

@@ -2,7 +2,7 @@
 // done something. Pure.
 import { isAction } from '../../engine/actions/notes';
 import type { RunView } from '../run';
-import { guideOf, scriptOf } from './guide';
+import { guideOf, isWatched, scriptOf } from './guide';
 import { fits } from './next';
 import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
@@ -19,6 +19,7 @@ function victimIn({ servers }: OfferContext): string | null {
 }
 
 export function promptIn(context: OfferContext, { notes, preset }: Seen): Offer | null {
+  if (isWatched(preset)) return null;
   const script = scriptOf(preset);
   if (context.blockers.length > 0 || notes.some((note) => isDone(note) && !script.has(note.at))) return null;
   const [step = { kind: 'kill' as const, who: victimIn(context) ?? '' }] = guideOf(preset)?.steps ?? [];

@@ -51,7 +51,6 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   sentinel: null,
   'too-few-sentinels': null,
   'three-masters': null,
-  upgrade: null,
   'alone-rdb': after(['kill n1', 'restart n1', 0.1], (copy) => lost(copy) > 0 && keysOf(copy) > 10),
   'alone-aof': after([3, 'kill n1', 'restart n1', 1], (copy) => lost(copy) <= 1),
   'stale-reads': after([10], ({ simulation }) =>
@@ -83,6 +82,11 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   partition: after(healed, (copy) => lost(copy) > 0),
   reshard: after([1], (copy) => /ASK.* TRYAGAIN/.test(detours(copy))),
   'atomic-migration': after([1], (copy) => detours(copy) === 'MOVED' && noted('slotsTakenOver')(copy)),
+  upgrade: after([2], ({ simulation, notes }) => {
+    const { masterOf } = truthOf(simulation);
+    const areReplaced = ['n1', 'n2', 'n3'].map(masterOf).join() === 'n4,n5,n6';
+    return areReplaced && notes.some(({ type, process }) => type === 'copyUnreadable' && process === 'n1');
+  }),
   zones: after(['kill z1', 30], noted('promoted')),
   'sentinel-zones': after(['kill z1', 30], noted('+promoted-slave')),
 };

@@ -1,6 +1,6 @@
 // The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
 import type { Ahead } from '../../../i18n/chapters';
-import { guideOf } from '../../offers/guide';
+import { guideOf, isWatched } from '../../offers/guide';
 import type { Note, NoteType } from '../../run';
 import type { Chapter } from './chapter';
 import { inCluster, willClientsFollow } from './clusterAhead';
@@ -59,13 +59,13 @@ function afterKill(now: Now): readonly (Ahead | false)[] {
   ];
 }
 
-/** What a world shows when it opens. One whose own script cuts the network asks for nothing. */
+/** What a world shows when it opens. One whose own script cuts the network or moves a slot asks for nothing. */
 function firstSteps(now: Now): Coming {
   const [first] = guideOf(now.run.preset)?.steps ?? [];
   const servers = serversOf(now.nodes);
   const victim =
     servers.find(({ name }) => name === first?.who) ?? servers.find(({ slots }) => slots.length > 0);
-  if (!victim || (first && first.kind !== 'kill')) return nothing;
+  if (!victim || isWatched(now.run.preset) || (first && first.kind !== 'kill')) return nothing;
   return victim.role === 'replica'
     ? stepsFor(victim.name, 'killReplica')
     : stepsFor(victim.name, 'killMaster', ...afterKill(now));
