@@ -65,8 +65,8 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
 /** The last run that has reached its first instant, and who waits for the next one. */
 const arrivals = { run: 0, waiting: [] as (() => void)[] };
 
-/** The run on the page has reached the instant at which it was opened. */
-export const hasArrived = (): boolean => !session.front || session.front.run === arrivals.run;
+/** The run on the page, or the one that it has just replaced, has reached the instant at which it was opened. */
+export const hasArrived = (run = session.front?.run): boolean => run === undefined || run === arrivals.run;
 
 export const arrival = (): Promise<void> =>
   hasArrived() ? Promise.resolve() : new Promise((resolve) => void arrivals.waiting.push(resolve));

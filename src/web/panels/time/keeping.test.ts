@@ -2,13 +2,16 @@
 // Uses the real engine, on a page without a window.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { create } from '../../../engine';
+import { readKept } from '../../../runs/share/kept';
 import { controls, frames, useStore } from '../../store';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
 import { discard, goOn, keepRuns, offer } from './keeping';
 import { keptTexts } from './storage';
 
-const page = { frames: [] as (() => void)[], stop: () => undefined as void };
+const page = { frames: [] as (() => void)[], stop: () => undefined as void, leave: () => undefined as void };
+/** On a slow machine, time passes whenever the engine looks at the clock. */
+const wall = { ms: 0, isSlow: false };
 
 function createStorage(): Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> {
   const held = new Map<string, string>();
@@ -27,14 +30,17 @@ function settle(): void {
 beforeEach(() => {
   vi.useFakeTimers();
   const nothing = () => undefined;
-  vi.stubGlobal('addEventListener', nothing);
+  wall.isSlow = false;
+  vi.stubGlobal('addEventListener', (type: string, listener: () => void) => {
+    if (type === 'pagehide') page.leave = listener;
+  });
   vi.stubGlobal('removeEventListener', nothing);
   for (const place of ['sessionStorage', 'localStorage']) vi.stubGlobal(place, createStorage());
   let say: (message: FromWorker) => void = nothing;
   const host = createHost({
     post: (message) => say(message),
     create,
-    wall: { now: () => 0, sliceMs: 1, share: 0 },
+    wall: { now: () => (wall.isSlow ? ++wall.ms : wall.ms), sliceMs: 1, share: 0 },
   });
   const soon = (frame: () => void): void => void page.frames.push(frame);
   controls.start({
@@ -122,6 +128,31 @@ test('what was kept in the last visit is offered, and gone when it is discarded'
   expect(offer.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
   discard();
   expect(keptTexts()).toEqual([]);
+});
+
+test.each([
+  ['a second passes', () => void vi.advanceTimersByTime(1000)],
+  ['the page is left', () => page.leave()],
+  ['another world opens', () => void controls.openPreset('smallest')],
+])('a reopened run that is still catching up keeps its saved instant when %s', (_, happen) => {
+  const saved = () => readKept(keptTexts()[0] ?? '');
+  act('n1');
+  controls.openPreset('smallest');
+  settle();
+  const kept = offer.getState();
+  if (!kept) throw new Error('nothing was kept');
+  const at = kept.at + 3_000_000;
+  const reopen = (): void => goOn({ ...kept, at, hash: null });
+  reopen();
+  settle();
+  vi.advanceTimersByTime(1000);
+  expect(saved()?.at).toBe(at);
+  wall.isSlow = true;
+  reopen();
+  for (let i = 0; i < 3; i++) for (const frame of page.frames.splice(0)) frame();
+  expect(frames.current()?.at).toBeLessThan(at);
+  happen();
+  expect(saved()).toMatchObject({ at, branches: kept.branches });
 });
 
 test('a damaged run is passed over, and nothing is offered in its place that is none', () => {

@@ -68,6 +68,15 @@ function runOf(state: State): KeptRun | null {
   return run && other ? { ...run, beside: other } : run;
 }
 
+/** A run that is left on the way to its saved instant keeps that instant. */
+function leftRunOf(state: State): KeptRun | null {
+  const run = state.run && runOf(state);
+  const at = state.opened?.world.from ?? 0;
+  if (!run || run.at >= at || hasArrived(state.run?.number)) return run;
+  const due = { at, hash: null };
+  return { ...run, ...due, ...(run.beside && { beside: { ...run.beside, ...due } }) };
+}
+
 const start = { isWithSavedRun: false };
 
 /** The page has begun with this run, so it is not offered as well. */
@@ -108,7 +117,7 @@ export function keepRuns(): () => void {
   const unsubscribe = useStore.subscribe((state, before) => {
     if (state.run?.number === before.run?.number) return;
     kept.actedMs = 0;
-    const run = before.run && runOf(before);
+    const run = leftRunOf(before);
     keep(run);
     if (run) remember(run);
     offerOwnRun(state);
