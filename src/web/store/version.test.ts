@@ -2,8 +2,10 @@
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import type { Config } from '../../engine/config';
-import type { Action, Instant } from '../../engine/record';
-import { versions } from '../../engine/versions';
+import type { Action, Instant, Note, TimedAction } from '../../engine/record';
+import { migrationOrder, versions } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import { isServer } from '../../scene/diagram/servers';
 import { changedActions, openingOn } from './version';
 
 const actions: readonly Action[] = [
@@ -28,3 +30,35 @@ test.each(versions.flatMap((version) => [null, 'three-masters'].map((preset) => 
     expect(changedActions(before, after)).toBe(changes[version]);
   },
 );
+
+/** The cluster a few seconds after its last action, as the page knows it. */
+function clusterAfter(version: Version, timed: readonly TimedAction[]) {
+  const notes: Note[] = [];
+  const run = create({ version, preload: 100 }, 7, { listener: { note: (note) => void notes.push(note) } });
+  for (const { at, action } of timed) {
+    run.runUntil(at);
+    expect(run.act(action)).toBeNull();
+  }
+  run.runUntil((run.now + 5_000_000) as Instant);
+  return { version, servers: run.survey().nodes.filter(isServer), notes };
+}
+
+test.each([
+  ['redis-8.8', 'valkey-9.1'],
+  ['redis-8.8', 'redis-7.0'],
+  ['valkey-9.1', 'redis-8.8'],
+  ['valkey-9.1', 'redis-7.0'],
+] as const)('the atomic migration of a link for %s moves the same slots on %s', (own, version) => {
+  const [source, target] = clusterAfter(own, []).servers;
+  if (!source || !target) throw new Error('the cluster has no two masters');
+  const action: Action = { type: 'command', ...migrationOrder(source, target, [[0, 9]]) };
+  const stored = [{ at: 1_000_000 as Instant, action }];
+  const before = { config: { version: own }, seed: 7, timeline: stored, from: 0, preset: null };
+  const present = clusterAfter(own, stored);
+  expect(present.servers[1]?.slots[0]).toEqual([0, 9]);
+  const after = openingOn(before, version, present);
+  expect(clusterAfter(version, after.timeline).servers.map(({ slots }) => slots)).toEqual(
+    present.servers.map(({ slots }) => slots),
+  );
+  expect(changedActions(before, after)).toBe(1);
+});
