@@ -17,9 +17,14 @@ export interface Command {
   readonly files?: Allowed['files'];
   /** `NAME` allows any other option with a value. */
   readonly options: Readonly<Record<string, Option>>;
+  /** Advice for options that it does not have. */
+  readonly instead?: Readonly<Record<string, string>>;
 }
 
-export function argumentsOf({ files = 0, options }: Command, argv: readonly string[]): Arguments {
+export function argumentsOf(
+  { files = 0, options, instead = {} }: Command,
+  argv: readonly string[],
+): Arguments {
   const { NAME: others, ...named } = options;
   const namesWith = (test: (option: Option) => unknown): string[] =>
     Object.entries(named).flatMap(([name, option]) => (test(option) ? [name] : []));
@@ -29,6 +34,7 @@ export function argumentsOf({ files = 0, options }: Command, argv: readonly stri
     flags: namesWith(({ value }) => !value),
     values: [...namesWith(({ value }) => value), ...unlisted],
     repeated: namesWith(({ repeats }) => repeats),
+    instead: new Map(Object.entries(instead)),
   });
 }
 

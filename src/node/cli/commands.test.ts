@@ -33,6 +33,14 @@ test('serve takes any directive, also with a value that is empty or begins with 
   });
 });
 
+test.each([
+  ['run', '--version valkey-9.1', "the transcript's first line, such as version="],
+  ['run', '--version=redis-8.8', "the transcript's first line, such as version="],
+  ['study', '--version valkey-9.1', '--vary version='],
+] as const)('%s %s says how a version is chosen', (name, words, hint) => {
+  expect(() => argumentsOf(commands[name], ['a.txt', ...words.split(' ')])).toThrow(hint);
+});
+
 test('only repeatable options may be repeated', () => {
   expect(argumentsOf(commands.study, ['--vary', 'a=1', '--vary=b=2']).lists.get('vary')).toEqual([
     'a=1',

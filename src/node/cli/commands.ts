@@ -12,6 +12,8 @@ const assume = {
   help: 'fills in what the output of your servers leaves open',
 };
 
+const CHOOSE_VERSION = "the version is a setting of the transcript's first line, such as version=valkey-9.1";
+
 /** For reading a real deployment. */
 const reported = {
   assume,
@@ -38,6 +40,7 @@ export const commands = {
       ledger: { value: 'CSV', help: 'writes all acknowledged writes, and what became of them, to this file' },
       encoding,
     },
+    instead: { version: CHOOSE_VERSION },
   },
   figure: {
     usage: ['FILE --out NAME.svg [options]'],
@@ -64,6 +67,7 @@ export const commands = {
       site: { value: 'URL', help: 'prints the link, Markdown and the element for the site at this address' },
       encoding,
     },
+    instead: { version: CHOOSE_VERSION },
   },
   lesson: {
     usage: ['FILE [options]'],
@@ -118,6 +122,7 @@ export const commands = {
       ...reported,
       encoding,
     },
+    instead: { version: 'use --vary version=valkey-9.1, with one version or several' },
   },
   audit: {
     usage: ['FILE … [options]', 'redis://HOST:PORT [FILE …] [options]'],

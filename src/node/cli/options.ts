@@ -15,6 +15,8 @@ export interface Allowed {
   readonly values: readonly string[];
   /** Those of the values that may come several times. */
   readonly repeated?: readonly string[];
+  /** What to do instead of an option that people expect, but that does not exist. */
+  readonly instead?: ReadonlyMap<string, string>;
 }
 
 export interface Arguments {
@@ -41,8 +43,10 @@ export function parseArguments(argv: readonly string[], allowed: Allowed): Argum
   const values = new Map<string, string>();
   const lists = new Map<string, readonly string[]>();
   for (const { name, rawName, value, index } of tokens.filter((token) => token.kind === 'option')) {
-    if (!rawName.startsWith('--') || !known.includes(name))
-      throw new UsageError(`there is no option ${optionIn(argv[index] ?? '', known)}; see hashslot --help`);
+    if (!rawName.startsWith('--') || !known.includes(name)) {
+      const advice = allowed.instead?.get(name) ?? 'see hashslot --help';
+      throw new UsageError(`there is no option ${optionIn(argv[index] ?? '', known)}; ${advice}`);
+    }
     if (allowed.flags.includes(name)) {
       if (value !== undefined) throw new UsageError(`--${name} takes no value`);
       flags.add(name);
