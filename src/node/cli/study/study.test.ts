@@ -64,6 +64,29 @@ test('an action that is refused under some seed names its line', async () => {
   expect([code, err]).toEqual([2, expect.stringMatching(/^hashslot: line 3, column 1: .*\(seed 1\)\n$/)]);
 });
 
+test('a version that a line cannot have is refused before the runs, by its value and without a seed', async () => {
+  writeFileSync(inFolder('upgrade.txt'), 'cluster\nkill n4\nrestart n4 version=valkey-9.1\n');
+  const vary = 'version=redis-7.0,redis-8.8';
+  expect(await study(['upgrade.txt', '--runs', '2', '--vary', vary, '--keep', 'no.jsonl'])).toEqual({
+    code: 2,
+    out: '',
+    err: 'hashslot: upgrade.txt with --vary version=redis-8.8: line 3, column 1: Redis 8 and Valkey in one cluster are not simulated\n',
+  });
+  expect(existsSync(inFolder('no.jsonl'))).toBe(false);
+});
+
+test('a server may have both products, one after the other', async () => {
+  const as = (version: string): string => `kill n4\nrestart n4 version=${version}\n`;
+  writeFileSync(inFolder('both.txt'), `cluster\n${as('redis-8.8')}${as('valkey-9.1')}`);
+  expect(await study(['both.txt', '--runs', '1'])).toMatchObject({ code: 0, err: '' });
+});
+
+test('an action that is refused under one setting names it', async () => {
+  writeFileSync(inFolder('late.txt'), 'cluster\nkill n6\n');
+  const { code, err } = await study(['late.txt', '--runs', '1', '--vary', 'replicas=1,0']);
+  expect([code, err]).toEqual([2, expect.stringContaining('replicas=0')]);
+});
+
 test('the summary of --json has its released fields, in their order', async () => {
   const { out } = await study(['story.txt', '--runs', '1', '--json']);
   const { blocks } = JSON.parse(out.trimEnd().split('\n').at(-1) ?? '') as { blocks: object[] };

@@ -75,7 +75,9 @@ function carryOut(study: Study, { block, seed }: Task, runners: Map<number, Runn
   if (isMistake(run)) return { wrong: describeMistake(run) };
   runners.set(block, run);
   const result = named(seed, run);
-  return isMistake(result) ? { wrong: `${describeMistake(result)} (seed ${seed})` } : { block, ...result };
+  if (!isMistake(result)) return { block, ...result };
+  const setting = study.blocks[block]?.setting ?? '';
+  return { wrong: `${describeMistake(result)} (${setting && `${setting}, `}seed ${seed})` };
 }
 
 /** A run that breaks the simulation is named, so that it can be repeated. */

@@ -1,8 +1,12 @@
 // `--vary cluster-node-timeout=2000,5000`: the same transcript once for each value, as blocks of a study.
 // Boundary: the first line of a transcript; transcript/ says which settings there are, and their ranges.
+import { refusalText } from '../../../engine/actions/refusals';
+import { canShareCluster } from '../../../engine/versions';
 import { describeMistake, isMistake, linesOf, parseTranscript } from '../../../runs/transcript';
+import { runnerOf } from '../../../runs/transcript/trial';
 import { withSetting } from '../../../runs/transcript/world';
 import { UsageError } from '../options';
+import { versionsOfScript } from '../versions';
 import type { Block } from './plan';
 
 interface Varied {
@@ -24,6 +28,7 @@ export function blocksOf(name: string, text: string, vary: readonly string[]): r
   for (const { name: field, values } of settings)
     blocks = blocks.flatMap((block) => values.map((value) => varied(block, world, [field, value])));
   if (vary.length > 0) blocks.forEach(check);
+  for (const block of blocks) checkVersions(name, block);
   return blocks;
 }
 
@@ -60,4 +65,15 @@ function varied(
 function check({ setting, transcript }: Block): void {
   const script = parseTranscript(transcript);
   if (isMistake(script)) throw new UsageError(`--vary ${setting}: ${script.message}`);
+}
+
+/** No seed lets Redis 8 and Valkey share a cluster. Whether they are there at the same time, only a run can tell. */
+function checkVersions(name: string, { setting, transcript }: Block): void {
+  const script = parseTranscript(transcript);
+  if (isMistake(script) || script.world.config.deployment !== 'cluster') return;
+  if (canShareCluster(versionsOfScript(script))) return;
+  const run = runnerOf(transcript);
+  const result = isMistake(run) ? run : run(script.world.seed);
+  if (isMistake(result) && result.message === refusalText({ why: 'mixedProducts', about: '' }))
+    throw new UsageError(`${name}${setting && ` with --vary ${setting}`}: ${describeMistake(result)}`);
 }
