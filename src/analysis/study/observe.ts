@@ -1,4 +1,4 @@
-// Measures one run: how long some slot was not served, which writes are lost, when all agreed again, who took over.
+// Measures one run: how long some slot was not served, which writes and keys are lost, when all agreed again, who took over.
 // Boundary: watches a run that the caller drives, and changes nothing in it.
 import { answer } from '../../engine';
 import type { OutageCause, Simulation } from '../../engine';
@@ -95,6 +95,7 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
         outage,
         ...(readOutage !== outage && { readOutage }),
         writesLost,
+        ...(simulation.config.preload > 0 && { keysLost: simulation.survey().totals.keysLost }),
         agreement: agreedAt === null ? null : Math.max(0, agreedAt - from),
         elected,
       };

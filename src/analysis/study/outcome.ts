@@ -8,7 +8,9 @@ export interface Outcome {
   readonly readOutage?: number | null;
   /** Acknowledged writes that are lost, or will be if nothing changes. */
   readonly writesLost: number;
-  /** µs from the first loss until all running processes agreed on who serves what. Null if they never did. */
+  /** Initial keys whose last copy is gone. Absent if the world has no `preload`. */
+  readonly keysLost?: number;
+  /** µs from the first loss until all running processes agreed on who serves what. Null if they did not at the end. */
   readonly agreement: number | null;
   /** The servers that took over, in that order. */
   readonly elected: readonly string[];

@@ -20,6 +20,8 @@ export interface Summary {
   /** Absent if reads fared like writes in every run. */
   readonly readOutage?: Metric;
   readonly lost: Metric;
+  /** Absent if the world has no initial keys. */
+  readonly keysLost?: Metric;
   readonly agreement: Metric;
   /** In how many runs each server took over; in the order of their names. */
   readonly elected: Readonly<Record<string, number>>;
@@ -55,6 +57,7 @@ function metricOf(outcomes: readonly Outcome[], valueOf: (outcome: Outcome) => n
 export function summarise(outcomes: readonly Outcome[]): Summary | null {
   if (outcomes.length === 0) return null;
   const outages = metricOf(outcomes, ({ outage }) => outage);
+  const withKeys = outcomes.filter(({ keysLost }) => keysLost !== undefined);
   return {
     runs: outcomes.length,
     stuck: outcomes.filter(({ outage }) => outage === null).length,
@@ -63,6 +66,7 @@ export function summarise(outcomes: readonly Outcome[]): Summary | null {
       readOutage: metricOf(outcomes, ({ outage, readOutage = outage }) => readOutage),
     }),
     lost: metricOf(outcomes, ({ writesLost }) => writesLost),
+    ...(withKeys.length > 0 && { keysLost: metricOf(withKeys, ({ keysLost = 0 }) => keysLost) }),
     agreement: metricOf(outcomes, ({ agreement }) => agreement),
     elected: electedIn(outcomes),
     nobody: outcomes.filter(({ elected }) => elected.length === 0).length,

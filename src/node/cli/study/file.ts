@@ -19,8 +19,8 @@ export const headLine = (study: Study, shard: Shard): string => `${JSON.stringif
 
 export const runLine = ({ blocks }: Study, done: Done): string => {
   const setting = blocks[done.block]?.setting ?? '';
-  const { block, seed, outage, readOutage, writesLost: lost, agreement, elected } = done;
-  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, readOutage, lost, agreement, elected })}\n`;
+  const { block, seed, outage, readOutage, writesLost: lost, keysLost, agreement, elected } = done;
+  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, readOutage, lost, keysLost, agreement, elected })}\n`;
 };
 
 const HEAD = '{"study"';
@@ -66,9 +66,10 @@ export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | 
   throw new UsageError(`${file}: ${cause}`);
 }
 
-function doneOf({ block, seed, outage, readOutage, lost, agreement, elected }: Run): Done {
+function doneOf({ block, seed, outage, readOutage, lost, keysLost, agreement, elected }: Run): Done {
   const reads = readOutage !== undefined && { readOutage };
-  return { block, seed, outage, ...reads, writesLost: lost, agreement, elected };
+  const keys = keysLost !== undefined && { keysLost };
+  return { block, seed, outage, ...reads, writesLost: lost, ...keys, agreement, elected };
 }
 
 export function append(file: string, lines: string): void {

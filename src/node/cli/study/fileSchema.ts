@@ -14,6 +14,7 @@ export interface Run {
   readonly outage: number | null;
   readonly readOutage?: number | null;
   readonly lost: number;
+  readonly keysLost?: number;
   readonly agreement: number | null;
   readonly elected: readonly string[];
 }
@@ -61,13 +62,14 @@ export function wrongInHead(head: object): string | null {
 
 export const wrongInRun = (run: object, { blocks }: Study): string | null =>
   wrongIn(
-    { readOutage: null, ...run },
+    { readOutage: null, keysLost: 0, ...run },
     {
       block: within(0, blocks.length - 1),
       seed: within(0, MAX_SEED),
       outage: time,
       readOutage: time,
       lost: ['a number', isCount],
+      keysLost: ['a number', isCount],
       agreement: time,
       elected: ['a list of names', areTexts],
     },

@@ -1,5 +1,5 @@
 // `--fail "lost > 0"`: which runs it means, and the worst of them as a transcript.
-// Source: the facts of docs/lessons.md, and two words of our own. Boundary: results of runs, no runs.
+// Source: the facts of docs/lessons.md, and three words of our own. Boundary: results of runs, no runs.
 import { compare } from '../../../engine/survey/facts';
 import { plainFact } from '../../../lessons/facts';
 import { parseInteger, parseTime } from '../../../runs/transcript';
@@ -8,7 +8,7 @@ import { UsageError } from '../options';
 import { showFailover } from './plan';
 import type { Done, Limit, Study } from './plan';
 
-const quantities: readonly string[] = ['lost', 'outage', 'promoted', 'agreement', 'stuck'];
+const quantities: readonly string[] = ['lost', 'outage', 'promoted', 'agreement', 'stuck', 'keys-lost'];
 const comparisons: readonly string[] = ['=', '!=', '<', '>', '<=', '>='];
 const isQuantity = (word: string): word is Limit['quantity'] => quantities.includes(word);
 const isComparison = (word: string): word is Limit['comparison'] => comparisons.includes(word);
@@ -31,11 +31,21 @@ export function unitWarning({ text, quantity, number }: Limit): string | null {
   return `--fail "${text}" has no unit, so it means ${number} microseconds (µs); write ${number}s for seconds, or ${number}us`;
 }
 
+/** A limit on `lost` is usually meant to catch any loss of data. */
+export function keysWarning(limits: readonly Limit[], done: readonly Done[]): readonly string[] {
+  const has = (word: Limit['quantity']): boolean => limits.some(({ quantity }) => quantity === word);
+  return has('lost') && !has('keys-lost') && done.some(({ keysLost = 0 }) => keysLost > 0)
+    ? ['initial keys were lost, but "lost" counts only acknowledged writes; add --fail "keys-lost > 0"']
+    : [];
+}
+
 /** What never ended took longer than any limit. */
 function numberOf({ quantity }: Limit, done: Done): number {
   switch (quantity) {
     case 'lost':
       return done.writesLost;
+    case 'keys-lost':
+      return done.keysLost ?? 0;
     case 'outage':
       return done.outage ?? Infinity;
     case 'agreement':

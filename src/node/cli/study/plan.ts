@@ -50,7 +50,7 @@ export interface Done extends Outcome {
 /** What --fail asks of each run. */
 export interface Limit {
   readonly text: string;
-  readonly quantity: 'outage' | 'lost' | 'agreement' | 'promoted' | 'stuck';
+  readonly quantity: 'outage' | 'lost' | 'agreement' | 'promoted' | 'stuck' | 'keys-lost';
   readonly comparison: Comparison;
   readonly number: number;
 }

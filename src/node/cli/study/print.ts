@@ -2,6 +2,7 @@
 // Boundary: texts only. analysis/study/summary.ts computes the numbers, file.ts the line of each run.
 import type { Metric, Summary } from '../../../analysis/study/summary';
 import { summarise } from '../../../analysis/study/summary';
+import type { Config } from '../../../engine';
 import type { Version } from '../../../engine/versions';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
 import { toCsv } from '../../../runs/share/csv';
@@ -15,6 +16,8 @@ interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly summary: Summary;
   /** Empty if the transcript cannot be read, and in a study of another release, which is printed as it was. */
   readonly versions: readonly Version[];
+  /** In how many runs the time to agreement is `never`, and what that means. Null if in none. */
+  readonly unagreed: string | null;
 }
 
 function versionsIn(transcript: string): readonly Version[] {
@@ -22,10 +25,32 @@ function versionsIn(transcript: string): readonly Version[] {
   return isMistake(script) ? [] : versionsOfScript(script);
 }
 
+/** The opposite of what analysis/study/observe.ts waits for. */
+const disagreements: Readonly<Record<Config['deployment'], string>> = {
+  cluster:
+    'running nodes named different owners, one had cluster_state:fail, or a slot had no running master',
+  sentinel: 'no master or several were running, or a sentinel followed another server',
+  replication: "the clients' master was not running",
+  standalone: "the clients' master was not running",
+};
+
+function unagreedIn(transcript: string, done: readonly Done[]): string | null {
+  const times = done.filter(({ agreement }) => agreement === null).length;
+  const script = times === 0 ? null : parseTranscript(transcript);
+  return script === null || isMistake(script)
+    ? null
+    : `${runs(times)}: ${disagreements[script.world.config.deployment]}`;
+}
+
 export const rowsOf = ({ blocks, by }: Study, done: readonly Done[]): readonly Row[] =>
-  blocks.flatMap(({ setting, load, transcript }, block) => {
-    const summary = summarise(done.filter((one) => one.block === block));
-    return summary ? [{ setting, load, summary, versions: by === maker ? versionsIn(transcript) : [] }] : [];
+  blocks.flatMap(({ setting, load, transcript }, block): readonly Row[] => {
+    const own = done.filter((one) => one.block === block);
+    const summary = summarise(own);
+    if (!summary) return [];
+    if (by !== maker) return [{ setting, load, summary, versions: [], unagreed: null }];
+    return [
+      { setting, load, summary, versions: versionsIn(transcript), unagreed: unagreedIn(transcript, own) },
+    ];
   });
 
 const number = new Intl.NumberFormat('en');
@@ -94,7 +119,7 @@ export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
 /** Each metric with its name. */
 export function cellsOf({ summary, load }: Row): readonly (readonly [string, ...string[]])[] {
-  const { outage, readOutage, lost, agreement } = summary;
+  const { outage, readOutage, lost, keysLost, agreement } = summary;
   const cells = (name: string, metric: Metric, print: (value: number | null) => string) => {
     const values = [metric.median, metric.low, metric.high, metric.worst].map(print);
     return [name, ...values, metric.worst === 0 ? '' : String(metric.seed)] as const;
@@ -103,6 +128,7 @@ export function cellsOf({ summary, load }: Row): readonly (readonly [string, ...
     cells('time without service', outage, seconds),
     ...(readOutage ? [cells('time without reads', readOutage, seconds)] : []),
     ...(load === null ? [] : [cells('acknowledged writes lost', lost, count)]),
+    ...(keysLost ? [cells('initial keys lost', keysLost, count)] : []),
     cells('time to agreement', agreement, seconds),
   ];
 }
@@ -112,9 +138,11 @@ export const endingsOf = ({
   summary,
   load,
   versions,
+  unagreed,
 }: Row): readonly (readonly [name: string, text: string])[] => [
   ['elected', electedText(summary)],
   ...(summary.stuck === 0 ? [] : [['without service at the end', runs(summary.stuck)] as const]),
+  ...(unagreed ? [['no agreement at the end', unagreed] as const] : []),
   ...(load ? [['lost writes assume', load] as const] : []),
   ...(versions.length > 0 ? [['rules of', namesOf(versions)] as const] : []),
 ];
@@ -133,7 +161,7 @@ export function printCsv(study: Study, done: readonly Done[]): string {
   const rows = rowsOf(study, done);
   const namesVersions = rows.some(({ versions }) => !isDefault(versions));
   const lines = rows.flatMap(({ setting, summary, versions }) => {
-    const { outage, readOutage, lost, agreement, elected, nobody, stuck } = summary;
+    const { outage, readOutage, lost, keysLost, agreement, elected, nobody, stuck } = summary;
     const line = (name: string, unit: string, { median, low, high, worst, seed }: Metric) => {
       const values = [median, low, high, worst].map((value) =>
         value === null ? 'never' : unit === 's' ? value / 1_000_000 : value,
@@ -145,6 +173,7 @@ export function printCsv(study: Study, done: readonly Done[]): string {
       line('time without service', 's', outage),
       ...(readOutage ? [line('time without reads', 's', readOutage)] : []),
       line('acknowledged writes lost', 'writes', lost),
+      ...(keysLost ? [line('initial keys lost', 'keys', keysLost)] : []),
       line('time to agreement', 's', agreement),
       ...Object.entries(elected).map(([name, times]) => runsWith(`elected ${name}`, times)),
       runsWith('elected nobody', nobody),
@@ -177,11 +206,12 @@ export function printFailure(
   { blocks }: Study,
   { limit, runs: matching, worst, transcript }: Failure,
 ): string {
-  const { block, outage, writesLost } = worst;
+  const { block, outage, writesLost, keysLost } = worst;
+  const keys = keysLost === undefined ? '' : `, ${count(keysLost)} initial keys lost`;
   const writes = blocks[block]?.load === null ? '' : `, ${count(writesLost)} acknowledged writes lost`;
   return [
     `# ${limit} in ${runs(matching)}. The worst is seed ${worst.seed}:`,
-    `# ${outage === null ? 'never served again' : `${seconds(outage)} without service`}${writes}`,
+    `# ${outage === null ? 'never served again' : `${seconds(outage)} without service`}${writes}${keys}`,
     transcript.trimEnd(),
     '',
   ].join('\n');

@@ -15,7 +15,7 @@ import type { Book, Keeping } from './book';
 import { likenessOf } from './earlier';
 import { runLine } from './file';
 import { blocksFrom, chooseLost, parseFault } from './from';
-import { failureIn, unitWarning } from './limit';
+import { failureIn, keysWarning, unitWarning } from './limit';
 import { merge } from './merge';
 import { readOptions } from './options';
 import type { StudyOptions } from './options';
@@ -121,6 +121,7 @@ function conclude(wanted: Study, done: readonly Done[], { args, limits, print }:
   if (print === 'json') process.stdout.write(printEnd(wanted, done, failure));
   else process.stdout.write(print === 'csv' ? printCsv(wanted, done) : printTable(wanted, done));
   if (print !== 'table') warn([...loadLabel(wanted), ...versionLabel(wanted)]);
+  warn(keysWarning(limits, done));
   // A spreadsheet has no place for a transcript.
   if (failure && print === 'csv') process.stderr.write(printFailure(wanted, failure));
   else if (failure && print === 'table') process.stdout.write(`\n${printFailure(wanted, failure)}`);

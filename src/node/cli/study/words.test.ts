@@ -71,7 +71,9 @@ test('the worst run is a transcript with its seed, which prints its results', ()
 });
 
 test.each(['lost', 'lost > many', 'mood > 1', 'outage > 2s now', ''])('--fail %j is refused', (limit) => {
-  expect(() => parseLimit(limit)).toThrow('--fail takes lost, outage, promoted, agreement, stuck with');
+  expect(() => parseLimit(limit)).toThrow(
+    '--fail takes lost, outage, promoted, agreement, stuck, keys-lost with',
+  );
 });
 
 test.each([
