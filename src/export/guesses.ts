@@ -27,6 +27,7 @@ const notInFile: ReadonlySet<AssumptionKey> = new Set([
   'unsynced',
   'not-watching',
   'open-slots',
+  'stand-in',
 ] as const);
 
 function hidden({ topology, answers }: Model): Model {

@@ -1,4 +1,4 @@
-// A slot that migrates to a server that is no master any more. The model has a stand-in for it, which no sentence may name.
+// A slot that migrates to a server that is no master any more. The model has a stand-in for it, which only the sentence that explains it may name.
 import { expect, test } from 'vitest';
 import { id, shard } from '../analysis/topology/testdata/reading';
 import { yours } from './en/yours';
@@ -16,9 +16,11 @@ test.each([
 ])('the verdict on a move to %s names the real target', (_, nodes, target) => {
   const audit = audited(nodes, info);
   expect(audit.line).toMatch(target);
-  expect(korean.verdict(audit).line).not.toMatch(/former-|lost-target|10\.0\.0\.3/);
-  const assumed = audit.model.assumptions.map((one) => `${yours.assumption(one)} ${one.ask?.on}`);
-  expect(assumed.join(' ')).not.toMatch(/former-|lost-target/);
+  expect(korean.verdict(audit).line).not.toMatch(/stand-in|10\.0\.0\.3/);
+  const assumed = audit.model.assumptions
+    .filter(({ key }) => key !== 'stand-in')
+    .map((one) => `${yours.assumption(one)} ${one.ask?.on}`);
+  expect(assumed.join(' ')).not.toContain('stand-in');
 });
 
 test('a dead target is waited for', () => {

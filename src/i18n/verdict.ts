@@ -113,6 +113,10 @@ export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
   deciding.some(({ isGuess }) => isGuess) &&
   !(stops(now) && model.topology.clusterState === 'fail');
 
+/** The servers about which something is assumed: what the text shows is no assumption, unless a person has answered. */
+export const openNamesOf = ({ names, shown = [], isAnswered }: Assumption): readonly string[] =>
+  isAnswered ? names : names.filter((name) => !shown.includes(name));
+
 /** INFO shows that min-replicas-to-write is set, and not to what. With a replica missing, a higher value would refuse writes now. */
 export const mayRefuseNow = ({ deciding, now, layout }: Audit): boolean =>
   !stops(now) &&

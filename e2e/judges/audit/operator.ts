@@ -88,7 +88,7 @@ export function upgradeNamed(scene: Scene, { text, nameOf }: Advice): void {
 }
 
 function start(scene: Scene, sentence: string, { text, nameOf }: Advice): void {
-  const upgrades = /upgrade it first|upgrade a server first/.test(text);
+  const upgrades = text.includes('upgrade it first');
   const leader = sentence.includes('replicaof') ? leaderOf(scene) : undefined;
   const named = sentence.split(/,? /).flatMap((word) => nameOf(word) ?? []);
   const dead = [...serversOf(scene), ...sentinelsOf(scene)].filter((one) => !isUp(one));

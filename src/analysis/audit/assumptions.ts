@@ -71,6 +71,8 @@ export type AssumptionKey =
   | 'earlier'
   /** Pods that have got new addresses since their table was pasted are still on the same nodes. */
   | 'moved-pods'
+  /** The value is a dead master that only the model has. It stands in for the lost target of a move: `names`, if a text lists it. */
+  | 'stand-in'
   /** No slot is being moved, other than those in the text. */
   | 'open-slots'
   /** The format has no config epochs, or equal ones, so they are numbered. */
@@ -103,6 +105,10 @@ export interface Assumption {
   readonly isUntold?: true;
   /** Of `version`: what speaks for the value, if anything does. */
   readonly by?: VersionSign['by'] | 'others' | 'someOthers';
+  /** Of `version`: the running ones among `names` that copy a master or are copied. Their versions may differ unseen. */
+  readonly unasked?: readonly string[];
+  /** Those of `names` about which the text leaves no doubt. */
+  readonly shown?: readonly string[];
   /** Of `release`: for each one in the value. */
   readonly rules?: readonly Version[];
   /** Other likely values. If one of them changes the verdict, the gap decides it. */

@@ -62,13 +62,15 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
   const doubtful = replicas.filter((one) => runs(one.master) && (one.link !== 'up' || isRejected(one)));
   const empty = replicas.filter((replica) => isEmptied(replica, topology));
   const unlinked = doubtful.filter((one) => one.link === 'down' || isRejected(one) || empty.includes(one));
-  const sure = unlinked.filter((one) => isTooOld(one, topology) || (empty.includes(one) && isLinkKnown(one)));
+  const sure = unlinked.filter(
+    (one) => hasNeverSynced(one) || isTooOld(one, topology) || (empty.includes(one) && isLinkKnown(one)),
+  );
   const unsure = doubtful.filter((replica) => !sure.includes(replica));
   const guessed = unsure.filter((replica) => unlinked.includes(replica));
-  const untold = [...guessed, ...unsure].find((replica) => !isLinkKnown(replica));
+  const untold = (guessed.length > 0 ? guessed : unsure).find((replica) => !isLinkKnown(replica));
   const neverSynced = replicas.filter(
     (one) =>
-      (one.link === 'down' && one.linkDownSeconds === -1) ||
+      hasNeverSynced(one) ||
       (deployment === 'cluster' && !runs(one.master) && hasCopiedNothing(one, servers)),
   );
   return {
@@ -87,6 +89,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
       key: 'unsynced',
       names: namesOf(doubtful),
       value: namesOf(unlinked).join(),
+      shown: namesOf(sure),
       isGuess: guessed.length > 0,
       alternatives: [namesOf(guessed.length > 0 ? sure : doubtful).join()],
       ask: untold ? command('INFO replication', untold.name) : null,
@@ -99,6 +102,9 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
     moves: deployment === 'cluster' ? movesIn(topology, servers, gaps) : [],
   };
 }
+
+const hasNeverSynced = ({ link, linkDownSeconds }: Server): boolean =>
+  link === 'down' && linkDownSeconds === -1;
 
 /** A server that has never replicated reports the offset 0 or 1. A snapshot brings its offset along. */
 export const showsData = ({ usage, offset }: Partial<Server>): boolean =>

@@ -40,7 +40,7 @@ function ofCluster(topology: Topology, gaps: Assumptions): Members {
     const master = server.role === 'replica' ? topOf(server, known) : null;
     return { ...server, master, slots: master === null ? (slotsOf.get(server.name) ?? []) : [] };
   });
-  const servers = withLostTarget(placed);
+  const servers = withLostTarget(placed, gaps);
   return {
     deployment: 'cluster',
     servers: withEpochs(inOrder(servers), gaps),
@@ -109,7 +109,7 @@ function settleClaims(servers: readonly Server[]) {
 }
 
 /** M4. A slot that migrates to no master of the text takes no new keys. A dead master stands in for its target. */
-function withLostTarget(servers: readonly Server[]): readonly Server[] {
+function withLostTarget(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
   const known = new Map(servers.map((server) => [server.name, server]));
   const isAstray = ({ slots }: Server, { slot, other }: OpenSlot): boolean =>
     known.get(other)?.master !== null && slots.some(([first, last]) => first <= slot && slot <= last);
@@ -118,9 +118,9 @@ function withLostTarget(servers: readonly Server[]): readonly Server[] {
   const dead = servers.find(
     ({ master, slots, state }) => master === null && slots.length === 0 && state !== 'ok',
   );
-  const name =
-    dead?.name ??
-    freeName(known.has(astray.other) ? `former-${astray.other}`.slice(0, 32) : 'lost-target', known);
+  const names = known.has(astray.other) ? [astray.other] : [];
+  const name = dead?.name ?? freeName(['stand-in', ...names].join('-for-').slice(0, 36), known);
+  if (!dead) gaps.assume({ key: 'stand-in', value: name, names });
   const retargeted = servers.map((server) => ({
     ...server,
     migrating: server.migrating.map((open) => (isAstray(server, open) ? { ...open, other: name } : open)),

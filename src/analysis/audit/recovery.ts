@@ -73,6 +73,10 @@ export function replicaFilesOf(layout: Layout, names: readonly string[] = []): r
 export const promotesFirst = ({ persistence, promotion }: Recovery): boolean =>
   persistence !== 'aof' || promotion === 'automatic';
 
+/** The advice to keep the master stopped ends with a choice between its files and the replica. */
+export const comparesFiles = ({ persistence, isBehind, isExplained }: Recovery): boolean =>
+  isBehind && persistence !== 'none' && !isExplained;
+
 /** A row stands for several cases, and its advice must be safe in each. */
 export function recoveryOfCases(
   layout: Layout,

@@ -153,5 +153,6 @@ test.each([
     .replace(/master - (0 0 2) connected 5461-10922/, 'master,fail - $1 disconnected')
     .replace(/slave 2+ 0 0 2 connected/, 'master - 0 0 7 connected 5461-10922');
   const advice = findingsOf(audited(text, { version }).model).map((one) => findingText(findings, one).todo);
-  expect(advice.find((todo) => todo.startsWith('Start 10.0.0.2'))?.includes('[3300-<-id]')).toBe(warns);
+  expect(advice.find((todo) => todo.startsWith('Start 10.0.0.2'))?.includes('[SLOT-<-NODE_ID]')).toBe(warns);
+  expect(advice.some((todo) => /nodes\.conf.*“myself”.*square brackets.*importing/.test(todo))).toBe(warns);
 });

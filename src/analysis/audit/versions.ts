@@ -52,6 +52,18 @@ function likelyIn(
   return versionSign ? { release: versionSign.release || 'Redis', by: versionSign.by } : { release: '' };
 }
 
+/** The master of a replica without a link comes first: a newer version would explain that. */
+function unaskedIn(servers: Members['servers'], names: readonly string[]): readonly string[] {
+  const copied = new Set(servers.map(({ master }) => master));
+  const unread = new Set(servers.flatMap(({ master, link }) => (link === 'down' ? master : [])));
+  return servers
+    .filter(
+      ({ name, state, master }) => names.includes(name) && state === 'ok' && (master || copied.has(name)),
+    )
+    .map(({ name }) => name)
+    .toSorted((a, b) => Number(unread.has(b)) - Number(unread.has(a)));
+}
+
 export function versionsOf(
   topology: Topology,
   { servers }: Members,
@@ -68,6 +80,7 @@ export function versionsOf(
   const likely = parseRelease(release);
   const value = likely ? nearestBeside(likely, reported) : DEFAULT_VERSION;
   const names = told.some(isNumbered) ? open.map(({ name }) => name) : [];
+  const unasked = unaskedIn(servers, names);
   const chosen =
     open.length === 0
       ? value
@@ -77,8 +90,9 @@ export function versionsOf(
           input: { type: 'version' },
           names,
           ...(by && { by }),
+          ...(unasked.length > 0 && { unasked }),
           alternatives: mayDecide(servers) ? versions.filter((version) => version !== value) : [],
-          ask: command('INFO server', names[0]),
+          ask: command('INFO server', unasked[0] ?? names[0]),
         });
   const isAnswered = gaps.all.some((one) => one.key === 'version' && one.isAnswered);
   const texts = servers.map(({ name, version }) => {

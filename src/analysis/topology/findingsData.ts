@@ -161,6 +161,8 @@ export interface FindingData {
     readonly left: Names;
     /** Dead masters without slots, which they may have replaced. */
     readonly replaced?: Names;
+    /** The old ids of servers that have a new one, and may run outside the cluster. */
+    readonly oldIds?: Names;
     /** On Valkey, one that was importing a slot may raise its epoch when it starts. */
     readonly mayTakeBack?: true;
   };

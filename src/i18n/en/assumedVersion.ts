@@ -17,7 +17,10 @@ const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
 const emptyReplica =
   ', since an older replica is empty and has no link, as after a copy that it could not read';
 
-export function assumedVersion({ key, value, names, by, isAnswered }: Assumption): string {
+const halfWay =
+  'If you are half way through an upgrade, this can hide a replica that cannot copy its master.';
+
+export function assumedVersion({ key, value, names, by, unasked, isAnswered }: Assumption): string {
   const who =
     names.length === 0
       ? 'The servers follow'
@@ -31,7 +34,8 @@ export function assumedVersion({ key, value, names, by, isAnswered }: Assumption
         ? ', like others whose version is known'
         : reasons[by];
   const sign = key === 'master-version' && !isAnswered ? emptyReplica : '';
-  return `${who} the rules of ${versionName(versionFor(value))}${reason}${sign}.`;
+  const risk = unasked && !isAnswered ? ` ${halfWay}` : '';
+  return `${who} the rules of ${versionName(versionFor(value))}${reason}${sign}.${risk}`;
 }
 
 export const nearestRules = ({ value, rules = [] }: Assumption): string =>

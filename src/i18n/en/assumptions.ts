@@ -2,7 +2,7 @@
 import { namesIn } from '../../analysis/audit';
 import type { Assumption } from '../../analysis/audit';
 import type { IgnoredFact } from '../../analysis/topology';
-import { byKind } from '../verdict';
+import { byKind, openNamesOf } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from './format';
 import { counted, few, sentences, they } from './rulings';
@@ -11,9 +11,11 @@ import { assumedVersion, nearestRules } from './assumedVersion';
 type Verbs = readonly [one: string, many: string];
 
 /** Says of the listed servers one thing, and of the others its opposite. */
-function split({ names, value }: Assumption, listed: Verbs, others: Verbs): string {
-  const chosen = namesIn(value);
-  const rest = names.filter((name) => !chosen.includes(name));
+function split(one: Assumption, listed: Verbs, others: Verbs): string {
+  const open = openNamesOf(one);
+  if (open.length === 0) return `${they(one.names, ...listed)}, as the text shows.`;
+  const chosen = namesIn(one.value).filter((name) => open.includes(name));
+  const rest = open.filter((name) => !chosen.includes(name));
   return sentences(
     chosen.length > 0 && `${they(chosen, ...listed)}.`,
     rest.length > 0 && `${they(rest, ...others)}.`,
@@ -76,6 +78,8 @@ function leftOpen(one: Assumption): string | null {
       return `${few(one.names)} refused the connection, and ${one.names.length === 1 ? 'is' : 'are'} among the replicas that the sentinels count.`;
     case 'master-version':
       return assumedVersion(one);
+    case 'stand-in':
+      return `${value} is not one of your servers. A slot is still being moved to ${one.names[0] ? `${one.names[0]}, which is no master any more` : 'a node that the text does not list'}, and in the simulation this dead master plays that target.`;
     case 'moved-pods':
       return 'Pods have new IP addresses, so the output of kubectl get pods is out of date. They are still on the same hosts.';
     default:

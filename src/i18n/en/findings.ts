@@ -9,7 +9,7 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names, whileMixed } from './fix';
 import { count, list } from './format';
-import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { beforeFix, joinAnew, saveFirst, withoutHeir } from './lostSlots';
 import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo, upgradeFirst } from './recovery';
@@ -196,7 +196,7 @@ export const findings: FindingTexts = {
       rule: 'An election needs the votes of a majority of all masters with slots. The failed one counts, but cannot vote.',
       todo: 'Add a third master and a replica with redis-cli --cluster add-node, then give it slots with --cluster rebalance --cluster-use-empty-masters.',
     }),
-    noReplica: ({ masters, down, left, mend, replaced, mayTakeBack }) => ({
+    noReplica: ({ masters, down, left, mend, replaced, oldIds, mayTakeBack }) => ({
       title: `${names(masters)} ${has(masters)} no ${down.length > 0 ? 'running ' : ''}replica`,
       cost: `If ${masters.length === 1 ? 'it' : 'one of them'} fails, its data is missing until it is started again.`,
       rule: 'Only a running replica can take the place of a failed master.',
@@ -213,6 +213,7 @@ export const findings: FindingTexts = {
           (replaced
             ? 'Add a replica only where one is still missing after that.'
             : `Add a replica for ${names(left)}.`),
+        left.length > 0 && down.length === 0 && oldIds !== undefined && joinAnew(oldIds),
       ),
     }),
     unfitReplica: ({ replica, master, why, mend }) => ({

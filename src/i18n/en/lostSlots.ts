@@ -10,6 +10,10 @@ export const beforeFix =
 export const saveFirst = (servers: Names): string =>
   `Nodes have forgotten the master of ${names(servers)}. This state is beyond the rules of this audit, so it gives no command. The only copy of the keys may be there: first run DBSIZE on each, then run SAVE there and copy the file. Until then, restart nothing and send no CLUSTER REPLICATE. CLUSTER FAILOVER FORCE gets no vote from those nodes, and redis-cli --cluster fix can wipe the keys.`;
 
+/** How a server with a new id becomes a replica. With keys, it would claim their slots and refuse CLUSTER REPLICATE. */
+export const joinAnew = (oldIds: Names): string =>
+  `The server that had the id ${oldIds.length === 1 ? oldIds[0] : `${oldIds[0]} (or another old id)`} has lost its nodes.conf or was reset, so it does not come back by itself. If CLUSTER NODES on it lists only itself, it can be the new replica: stop it, move the files in its data directory to a safe place, and start it empty, with the version of its future master. Then send it CLUSTER MEET with the address of that master and, a few seconds later, CLUSTER REPLICATE with that master’s id.`;
+
 function findKeys(down: Names): string {
   const start =
     down.length > 0

@@ -83,4 +83,4 @@ export function endMove(move: Finding<'openSlots'>): ToDo {
 }
 
 export const dropImportMark =
-  'Before the start, delete any mark such as [3300-<-id] from its own line in its nodes.conf: with one, Valkey can take the shard back with old data, and wipe its successor.';
+  'Before the start, find the line with “myself” in its nodes.conf, and delete each part in square brackets of the form [SLOT-<-NODE_ID] at its end. Such a part marks a slot that the server was importing: with it, Valkey can take the shard back with old data, and wipe its successor.';

@@ -1,5 +1,5 @@
 // English: in which order to promote a replica and to start a lost master, so that the data is kept.
-import { promotesFirst } from '../../analysis/audit/recovery';
+import { comparesFiles, promotesFirst } from '../../analysis/audit/recovery';
 import type {
   Persistence,
   Promotion,
@@ -23,16 +23,21 @@ const dangers: Readonly<Record<Persistence, string>> = {
   aof: 'it may lack its last writes, and its replicas would then drop them, too.',
 };
 
-export function keepStopped(
-  { persistence, isBehind, isExplained }: Recovery,
-  master = 'a lost master',
-): string {
+export function keepStopped(recovery: Recovery, master = 'a lost master'): string {
+  const { persistence, isBehind, isExplained } = recovery;
   if (isExplained) return `Keep ${master} stopped as well, for the same reason.`;
-  const behind = isBehind
-    ? ` The replica may lack recent writes${persistence === 'none' ? '' : ', so keep a copy of the old master’s files. If they are newer, start the master with them instead: an AOF usually is, and redis-check-rdb shows a snapshot’s repl-offset'}.`
-    : '';
-  return `Do not start ${master} yet, and do not let it restart by itself: ${dangers[persistence]}${behind}`;
+  return sentences(
+    `Do not start ${master} yet, and do not let it restart by itself: ${dangers[persistence]}`,
+    comparesFiles(recovery) ? compareFiles(master) : isBehind && 'The replica may lack recent writes.',
+  );
 }
+
+const compareFiles = (master: string): string =>
+  sentences(
+    `The replica may lack recent writes, so copy the data files of ${master} aside, and compare them with the replica’s data.`,
+    'An AOF is usually newer; a snapshot is newer if the repl-offset that redis-check-rdb prints is above slave_repl_offset in the replica’s INFO replication (if that is 0 or 1, compare the numbers of keys).',
+    `If the files are newer than the replica’s data, start ${master} with them and skip the steps that follow.`,
+  );
 
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = 'each lost master'): string =>
@@ -79,7 +84,7 @@ const whenListed = 'Start the lost servers again only when CLUSTER NODES shows t
 const whenNamed = 'Start the lost servers again only when the sentinels name the new master.';
 /** Goes with every advice to start a server that then is a replica. No text has the version of a dead one. */
 export const upgradeFirst =
-  'Where the master has a newer version, upgrade a server first, or it stays empty.';
+  'If a server’s version is older than that of its master, upgrade it first, or it stays empty.';
 const asReplica =
   'Start the old master only with replicaof and the new master’s address in its configuration, and upgrade it first if the new master has a newer version.';
 
@@ -87,7 +92,9 @@ export const tellSentinels =
   'Give each sentinel the new address with SENTINEL REMOVE name and SENTINEL MONITOR name ip port quorum, with the same quorum as before, and set its password and timeouts again. Before a stopped one starts, put the new address in its sentinel monitor line and delete its known-replica lines, or it makes the new master a replica.';
 
 export const startAfter = (master: string, isManual: boolean): string =>
-  isManual ? asReplica : `Start ${master} again only after it has been replaced. ${upgradeFirst}`;
+  isManual
+    ? asReplica
+    : `Start ${master} again only after it has been replaced. If its version is older than that of its new master, upgrade it first, or it stays empty.`;
 
 export const promotions = (told: SentinelsTold): Readonly<Record<Promotion, string>> => ({
   automatic: 'Start the lost servers again only after the failover, to be ready for the next loss.',
@@ -137,7 +144,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
     why === 'noMajority'
       ? `Check from another host that it is dead: if it still runs, writes to it are lost. Then promote first: this makes ${heir} the master without a vote.`
       : why === 'oldData'
-        ? `Promote first: this makes ${heir} the master, however old its data is.`
+        ? `${comparesFiles(recovery) ? 'Otherwise promote' : 'Promote'} first: this makes ${heir} the master, however old its data is.`
         : usual;
   return {
     todo: sentences(keepStopped(recovery, master), why === 'noMajority' && barStale, promote),

@@ -17,13 +17,16 @@ const reasons: Readonly<Record<NonNullable<Assumption['by']>, string>> = {
 const emptyReplica =
   ' 버전이 낮은 레플리카가 비어 있고 연결도 끊겨 있어, 마스터의 RDB를 읽지 못한 것으로 보입니다.';
 
-export function assumedVersion({ key, value, names, by, isAnswered }: Assumption): string {
+const halfWay = '업그레이드 도중이라면 마스터를 복제하지 못하는 레플리카를 놓칠 수 있습니다.';
+
+export function assumedVersion({ key, value, names, by, unasked, isAnswered }: Assumption): string {
   const who =
     names.length === 0 ? '서버가' : names.length > 4 ? `서버 ${names.length}대가` : `${list(names)} 서버가`;
   const reason =
     isAnswered || !by ? '' : by === 'others' && names.length > 0 ? '(버전을 확인한 서버 기준)' : reasons[by];
   const sign = key === 'master-version' && !isAnswered ? emptyReplica : '';
-  return `${who} ${versionName(versionFor(value))} 규칙을 따릅니다${reason}.${sign}`;
+  const risk = unasked && !isAnswered ? ` ${halfWay}` : '';
+  return `${who} ${versionName(versionFor(value))} 규칙을 따릅니다${reason}.${sign}${risk}`;
 }
 
 export const nearestRules = ({ value, rules = [] }: Assumption): string =>

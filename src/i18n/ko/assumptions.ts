@@ -3,7 +3,7 @@ import { namesIn } from '../../analysis/audit';
 import type { Assumption } from '../../analysis/audit';
 import type { IgnoredFact } from '../../analysis/topology';
 import { josa } from '../josa';
-import { byKind } from '../verdict';
+import { byKind, openNamesOf } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from './format';
 import { allowedInKorean } from './trouble';
@@ -14,8 +14,10 @@ const about = (names: readonly string[], state: string): string | false =>
   names.length > 0 && `${josa(few(names), '은/는')} ${state}.`;
 
 /** Says of the listed servers one thing, and of the others its opposite. */
-function split({ names, value }: Assumption, listed: string, others: string): string {
-  const chosen = namesIn(value);
+function split(one: Assumption, listed: string, others: string): string {
+  const names = openNamesOf(one);
+  if (names.length === 0) return `텍스트에 나온 대로 ${about(one.names, listed)}`;
+  const chosen = namesIn(one.value).filter((name) => names.includes(name));
   return sentences(
     about(chosen, listed),
     about(
@@ -60,6 +62,8 @@ function leftOpen(one: Assumption): string | null {
       return `연결을 거부한 ${few(one.names)} 서버는 센티널이 집계한 레플리카에 속한다고 봅니다.`;
     case 'master-version':
       return assumedVersion(one);
+    case 'stand-in':
+      return `${value} 노드는 실제 서버가 아닙니다. ${one.names[0] ? `더는 마스터가 아닌 ${one.names[0]} 서버` : '텍스트에 없는 노드'}로 슬롯이 아직 이동 중이어서, 시뮬레이션에서는 종료된 이 가상 마스터가 받는 노드를 대신합니다.`;
     case 'moved-pods':
       return '파드의 IP 주소가 바뀌어 kubectl get pods 출력이 최신이 아닙니다. 파드는 같은 호스트에 있다고 봅니다.';
     default:

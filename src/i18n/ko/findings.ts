@@ -10,7 +10,7 @@ import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix, names, whileMixed } from './fix';
 import { list, number } from './format';
-import { beforeFix, saveFirst, withoutHeir } from './lostSlots';
+import { beforeFix, joinAnew, saveFirst, withoutHeir } from './lostSlots';
 import { dropImportMark, endMove } from './openSlots';
 import { beforePromotion } from './promotion';
 import { failedMasterToDo, masterDownToDo, upgradeFirst } from './recovery';
@@ -181,7 +181,7 @@ export const findings: FindingTexts = {
       rule: '승격에는 슬롯을 가진 마스터 과반수의 표가 필요한데, 장애가 난 마스터는 전체 수에 포함되지만 투표할 수 없습니다.',
       todo: 'redis-cli --cluster add-node로 세 번째 마스터와 레플리카를 추가한 뒤 --cluster rebalance --cluster-use-empty-masters로 슬롯을 나누세요.',
     }),
-    noReplica: ({ masters, down, left, mend, replaced, mayTakeBack }) => ({
+    noReplica: ({ masters, down, left, mend, replaced, oldIds, mayTakeBack }) => ({
       title: `${names(masters)}에 ${down.length > 0 ? '실행 중인 ' : ''}레플리카 없음`,
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 다시 시작할 때까지 그 데이터를 쓸 수 없습니다.`,
       rule: '장애가 난 마스터는 실행 중인 레플리카만 대신할 수 있습니다.',
@@ -198,6 +198,7 @@ export const findings: FindingTexts = {
           (replaced
             ? '그래도 레플리카가 없는 마스터에만 레플리카를 추가하세요.'
             : `${names(left)}에 레플리카를 추가하세요.`),
+        left.length > 0 && down.length === 0 && oldIds !== undefined && joinAnew(oldIds),
       ),
     }),
     unfitReplica: ({ replica, master, why, mend }) => ({

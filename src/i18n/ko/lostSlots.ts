@@ -11,6 +11,10 @@ export const beforeFix =
 export const saveFirst = (servers: Names): string =>
   `${names(servers)}의 마스터를 모르는 노드가 있습니다. 이 점검의 규칙으로는 판단할 수 없는 상태여서 명령을 제시하지 않습니다. 키가 해당 서버에만 남아 있을 수 있으니 먼저 서버마다 DBSIZE를 확인하고, SAVE를 실행해 파일을 복사해 두세요. 그 전에는 서버를 다시 시작하거나 CLUSTER REPLICATE 명령을 실행하지 마세요. 마스터를 모르는 노드는 CLUSTER FAILOVER FORCE에 투표하지 않으며, redis-cli --cluster fix는 키를 삭제할 수 있습니다.`;
 
+/** How a server with a new id becomes a replica. With keys, it would claim their slots and refuse CLUSTER REPLICATE. */
+export const joinAnew = (oldIds: Names): string =>
+  `이전에 ${names(oldIds)} ID를 쓰던 서버는 nodes.conf 파일이 사라졌거나 초기화돼 자동으로 복귀하지 않습니다. 그 서버의 CLUSTER NODES에 자신만 나온다면 새 레플리카로 쓸 수 있습니다. 서버를 종료하고 데이터 디렉터리의 파일을 안전한 곳으로 옮긴 뒤, 마스터와 같은 버전의 빈 서버로 시작하세요. 그다음 그 서버에서 마스터의 주소로 CLUSTER MEET 명령을, 몇 초 뒤 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.`;
+
 function findKeys(down: Names): string {
   const start =
     down.length > 0

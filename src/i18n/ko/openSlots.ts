@@ -83,4 +83,4 @@ export function endMove(move: Finding<'openSlots'>): ToDo {
 }
 
 export const dropImportMark =
-  '시작하기 전에 그 노드의 nodes.conf에서 자기 줄에 있는 [3300-<-id] 같은 표시를 지우세요. 남아 있으면 Valkey가 오래된 데이터로 샤드를 되찾아 새 마스터의 데이터를 지울 수 있습니다.';
+  '시작하기 전에 그 노드의 nodes.conf에서 “myself”가 있는 줄을 찾아, 줄 끝에 [슬롯 번호-<-노드 ID] 형태의 항목이 있으면 대괄호까지 모두 지우세요. 가져오던 슬롯의 표시이며, 남아 있으면 Valkey가 오래된 데이터로 샤드를 되찾아 새 마스터의 데이터를 지울 수 있습니다.';

@@ -1,5 +1,5 @@
 // Korean: in which order to promote a replica and to start a lost master, so that the data is kept.
-import { promotesFirst } from '../../analysis/audit/recovery';
+import { comparesFiles, promotesFirst } from '../../analysis/audit/recovery';
 import type {
   Persistence,
   Promotion,
@@ -23,16 +23,22 @@ const dangers: Readonly<Record<Persistence, string>> = {
   aof: '마지막 쓰기가 빠진 채 시작하면 레플리카에서도 그 쓰기가 유실됩니다.',
 };
 
-export function keepStopped(
-  { persistence, isBehind, isExplained }: Recovery,
-  master = '종료된 마스터',
-): string {
+export function keepStopped(recovery: Recovery, master = '종료된 마스터'): string {
+  const { persistence, isBehind, isExplained } = recovery;
   if (isExplained) return `같은 이유로 ${master}도 아직 시작하지 마세요.`;
-  const behind = isBehind
-    ? ` 레플리카에는 최근 쓰기가 없을 수 있습니다.${persistence === 'none' ? '' : ' 이전 마스터의 파일을 복사해 두세요. 그 파일이 더 최신이라면 승격하지 말고 그 파일로 마스터를 시작하세요. AOF는 대개 더 최신이고, 스냅샷은 redis-check-rdb의 repl-offset 값으로 비교합니다.'}`
-    : '';
-  return `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. ${dangers[persistence]}${behind}`;
+  return sentences(
+    `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요. ${dangers[persistence]}`,
+    isBehind && '레플리카에는 최근 쓰기가 없을 수 있습니다.',
+    comparesFiles(recovery) && compareFiles(master),
+  );
 }
+
+const compareFiles = (master: string): string =>
+  sentences(
+    `${master}의 데이터 파일을 복사해 두고 레플리카의 데이터와 비교하세요.`,
+    'AOF는 대개 더 최신이고, 스냅샷은 redis-check-rdb가 출력하는 repl-offset 값이 레플리카 INFO replication의 slave_repl_offset 값보다 크면 더 최신입니다(레플리카의 값이 0이나 1이면 키 개수로 비교).',
+    `파일이 레플리카의 데이터보다 최신이라면 그 파일로 ${josa(master, '을/를')} 시작하고 이후 단계는 건너뛰세요.`,
+  );
 
 /** Before the advice to start a master that should have an append-only file. */
 export const checkFiles = (master = '종료된 마스터'): string =>
@@ -133,7 +139,7 @@ export function failedMasterToDo(finding: Finding<'failedMaster'>): ToDo {
     why === 'noMajority'
       ? `다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다. 장애가 맞다면 먼저 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격하세요.`
       : why === 'oldData'
-        ? `먼저 아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 데이터가 오래됐어도 승격됩니다.`
+        ? `${comparesFiles(recovery) ? '그렇지 않다면' : '먼저'} 아래 명령으로 ${josa(heir, '을/를')} 승격하세요. 데이터가 오래됐어도 승격됩니다.`
         : usual;
   return {
     todo: sentences(keepStopped(recovery, master), why === 'noMajority' && barStale, promote),

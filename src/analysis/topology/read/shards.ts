@@ -75,7 +75,7 @@ function nodesFrom(words: readonly Word[], at: number): { next: number; nodes: r
 function nodeOf(line: number, fields: ReadonlyMap<string, string>): Sighting {
   const id = fields.get('id') ?? '';
   const health = fields.get('health');
-  // A node that is flagged `noaddr` has an empty ip and no port, and its health is `online`.
+  // A node that is flagged `noaddr` has an empty ip and no port, and its health is `online`, or on Valkey `fail`.
   const isNowhere =
     !fields.get('ip') && health !== undefined && !fields.has('port') && !fields.has('tls-port');
   const state: Server['state'] =
@@ -89,6 +89,7 @@ function nodeOf(line: number, fields: ReadonlyMap<string, string>): Sighting {
     role: /^(?:master|primary)$/.test(fields.get('role') ?? '') ? 'master' : 'replica',
     offset: toCount(fields.get('replication-offset')),
     state,
+    ...(isNowhere && { hasNoAddress: true }),
     link: health === 'loading' ? 'down' : null,
     zone: fields.get('availability-zone') || null,
   });

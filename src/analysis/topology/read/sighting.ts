@@ -37,7 +37,7 @@ export interface Sighting {
   readonly mayBeLoading?: true;
   /** Only in CLUSTER SHARDS: the shard has several online masters, so whose slots and replicas they are is a guess. */
   readonly isOwnerGuessed?: true;
-  /** Only in CLUSTER NODES: the flag `noaddr`, which `state` hides behind `fail`. */
+  /** The flag `noaddr`, which `state` hides behind `fail`. */
   readonly hasNoAddress?: true;
   /** Only in CLUSTER NODES: a replica with `-` for its master. */
   readonly isMasterForgotten?: true;

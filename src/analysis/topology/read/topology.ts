@@ -244,6 +244,8 @@ function serversOf(
   const shown = servers.map((seen, i): Sighting => {
     const own = { ...seen, host: isMask(seen.host) ? '' : seen.host, link: facts.own[i]?.link ?? null };
     const isSilent = silent.has(i) && seen.state === 'ok' && (!seen.isOwn || seen.isSaved);
+    // CLUSTER SHARDS calls an old id failed. Without slots, that no longer matters.
+    if (seen.hasNoAddress && seen.state === 'fail' && !seen.slots?.length) return { ...own, state: 'noaddr' };
     return inPod(isSilent ? { ...own, state: 'unreachable' } : own, pods[i]);
   });
   const names = nameServers(shown, pods);

@@ -28,12 +28,16 @@ export const noReplica: Rule = (facts) => {
     return left.length < masters.length;
   });
   const replaced = replacedBy(facts, masters);
+  const oldIds = namesOf(
+    facts.model.topology.servers.filter(({ state, slots }) => state === 'noaddr' && slots.length === 0),
+  );
   const found = {
     masters,
     down,
     left,
     mend,
     ...(replaced.length > 0 && { replaced }),
+    ...(oldIds.length > 0 && { oldIds }),
     ...takingBack(facts, replaced),
   };
   return [{ type: 'noReplica', severity: 'risk', ...found }];

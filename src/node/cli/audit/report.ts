@@ -10,13 +10,14 @@ import type { Finding, Step } from '../../../analysis/topology/findings';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../i18n/en/findings';
 import { yours } from '../../../i18n/en/yours';
-import { findingText, urgencyOf } from '../../../i18n/findings';
+import { findingParts, findingText, urgencyOf } from '../../../i18n/findings';
 import { restsOnGuess } from '../../../i18n/verdict';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';
 import type { Reported } from '../reported/read';
 import { maker } from '../study/plan';
 import type { Gate } from './gate';
+import { unaskedOf, versionCommands } from './versions';
 
 interface Parts {
   readonly reported: Reported;
@@ -106,6 +107,7 @@ const serversOf = (model: Model) =>
     host,
     zone,
     down: model.stopped.includes(name),
+    standIn: model.assumptions.some(({ key, value }) => key === 'stand-in' && value === name),
   }));
 
 function lossOf(audit: Audit, result: LossResult) {
@@ -138,7 +140,8 @@ function findingOf(finding: Finding) {
   const { title, cost, todo } = findingText(words, finding);
   const { type, severity, mend } = finding;
   const label = words.severities[urgencyOf(finding)];
-  return { type, severity, label, title, text: cost, todo, commands: mend.map(commandOf) };
+  const { afterwards = '' } = findingParts(words, finding);
+  return { type, severity, label, title, text: cost, todo, afterwards, commands: mend.map(commandOf) };
 }
 
 const fixOf = (fix: Fix, hasFatalLoss: boolean) => ({
@@ -152,14 +155,15 @@ const fixOf = (fix: Fix, hasFatalLoss: boolean) => ({
   missing: fix.missing.map(words.fix.missing),
 });
 
-const assumptionOf = ({ deciding }: Audit, one: Assumption) => ({
+const assumptionOf = ({ deciding, model }: Audit, one: Assumption) => ({
   key: one.key,
   value: one.value,
   text: yours.assumption(one),
   servers: one.names,
   guess: one.isGuess,
-  decides: deciding.includes(one),
+  decides: deciding.includes(one) || unaskedOf(one).length > 0,
   answered: one.isAnswered,
   allowed: allowedFor(one),
   ask: one.ask && commandOf(one.ask),
+  shell: versionCommands(model, unaskedOf(one)),
 });

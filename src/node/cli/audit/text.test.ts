@@ -44,9 +44,8 @@ test('long advice is printed one sentence a line, and stays one text in JSON', a
   const { findings } = JSON.parse(out) as { findings: { todo: string }[] };
   const steps =
     (await printed('dead-without-disk'))
-      .match(/(?:^ {4}- .*\n)+/m)?.[0]
-      .trimEnd()
-      .split('\n') ?? [];
+      .match(/^ {4}- .*\n(?: {4}(?:- | {2}).*\n)*/m)?.[0]
+      .match(/^ {4}- .*/gm) ?? [];
   expect(steps.length).toBeGreaterThan(3);
   expect(steps.map((step) => step.slice('    - '.length)).join(' ')).toBe(findings[0]?.todo);
 });

@@ -5,6 +5,7 @@ import { noFindingsText } from '../../../i18n/findings';
 import { stepsOf } from '../../../i18n/sentences';
 import { ignoredInShort, printStep } from '../reported/remarks';
 import type { Report } from './report';
+import { VERSIONS_FILE } from './versions';
 
 type Lines = readonly string[];
 
@@ -26,7 +27,7 @@ export function printReport(report: Report, script: string | undefined): string 
     `${verdict.title}.`,
     verdict.text,
     ...(unread.some(({ why }) => why === 'twice') ? [CONTRADICTION] : []),
-    yours.rules(report.rules),
+    rulesLine(report),
     ...section('Sentinels', sentinelLines(report)),
     ...(isIncident ? [...findings, ...losses] : [...losses, ...findings]),
     ...section('Fix', fixLines(report, script)),
@@ -42,6 +43,13 @@ export function printReport(report: Report, script: string | undefined): string 
     ),
     '',
   ].join('\n');
+}
+
+function rulesLine({ rules, assumptions }: Report): string {
+  const { servers = [] } = assumptions.find(({ key, decides }) => key === 'version' && decides) ?? {};
+  if (servers.length === 0) return yours.rules(rules);
+  const who = servers.length === 1 ? servers[0] : `${servers.length} servers`;
+  return `${yours.rules(rules)} The version of ${who} is only assumed, which can change the result: see Assumptions.`;
 }
 
 /** Their names are in none of the texts. */
@@ -70,18 +78,29 @@ function lossLines({ losses }: Report): Lines {
   ];
 }
 
-function adviceLines(advice: string): Lines {
+/** `afterwards` is the end of the advice, which is read below the commands. */
+function adviceLines(advice: string, afterwards: string): { readonly before: Lines; readonly after: Lines } {
   const steps = stepsOf(advice);
-  return steps.length > 1 ? steps.map((step) => `- ${step}`) : steps;
+  const cut = advice.length - afterwards.length;
+  if (steps.length === 1)
+    return advice === ''
+      ? { before: [], after: [] }
+      : { before: [advice.slice(0, cut).trim()], after: [afterwards] };
+  const lines = steps.map((step) => `- ${step}`);
+  const count = steps.filter((_, i) => steps.slice(0, i + 1).join(' ').length <= cut).length;
+  return { before: lines.slice(0, count), after: lines.slice(count) };
 }
 
 function findingLines({ findings, placed, verdict }: Report): Lines {
   if (findings.length === 0) return [noFindingsText(words, placed)];
   const once = (text: string): string => (verdict.text.includes(text) ? '' : text);
-  return findings.flatMap(({ label, title, text, todo, commands }) => [
-    `${label}: ${title}`,
-    ...indent([once(text), ...adviceLines(once(todo)), ...indent(commands.map(printStep))]),
-  ]);
+  return findings.flatMap(({ label, title, text, todo, afterwards, commands }) => {
+    const advice = adviceLines(once(todo), commands.length > 0 ? afterwards : '');
+    return [
+      `${label}: ${title}`,
+      ...indent([once(text), ...advice.before, ...indent(commands.map(printStep)), ...advice.after]),
+    ];
+  });
 }
 
 function fixLines(
@@ -109,10 +128,16 @@ function assumptionLines({ assumptions }: Report): Lines {
     .filter(({ key }) => !unused.includes(key))
     .toSorted((a, b) => weightOf(b) - weightOf(a))
     .flatMap((one) => {
-      const { key, text, allowed, ask, answered, decides, guess } = one;
+      const { key, text, allowed, ask, shell, answered, decides, guess } = one;
       const line = `${text}${allowed === null || text.includes(key) ? '' : ` [${key}]`}${answered ? ' You have set this.' : ''}`;
       if (weightOf(one) === 0) return [line];
       const weight = decides ? `This ${guess ? 'guess ' : ''}can change the result.` : 'This is a guess.';
+      if (shell.length > 0)
+        return [
+          line,
+          `  ${weight} Hashslot asks no other server by itself. Run this, then add ${VERSIONS_FILE} to the arguments of the audit:`,
+          ...indent(indent(shell)),
+        ];
       return [line, `  ${weight}${ask ? ` Add the output of ${printStep(ask)}` : ''}`];
     });
 }

@@ -1,0 +1,30 @@
+// How a person gets the version of every server. Boundary: lines for a shell; Hashslot connects only to the address that it is given.
+import type { Assumption, Model } from '../../../analysis/audit';
+import { cliOf } from '../../../analysis/audit/cli';
+
+export const VERSIONS_FILE = 'versions.txt';
+
+export const unaskedOf = ({ unasked = [], isAnswered }: Assumption): readonly string[] =>
+  isAnswered ? [] : unasked;
+
+/** A host name comes from a server's reply, and these lines are pasted into a shell. */
+const isPlain = (host: string): boolean => /^[\w:][\w.:-]*$/.test(host);
+
+/** Empty if the texts lack the addresses. */
+export function versionCommands(model: Model, unasked: readonly string[]): readonly string[] {
+  if (unasked.length === 0) return [];
+  const cli = cliOf(model);
+  const running = model.topology.servers
+    .map(({ name, ip, hostname, port, state }) => ({ name, host: ip || (hostname ?? ''), port, state }))
+    .filter(({ host, port, state }) => state === 'ok' && port !== 0 && isPlain(host));
+  if (model.config.deployment === 'cluster') {
+    const door = running.find(({ name }) => !unasked.includes(name)) ?? running[0];
+    return door ? [`${cli} --cluster call ${door.host}:${door.port} INFO server > ${VERSIONS_FILE}`] : [];
+  }
+  return running
+    .filter(({ name }) => unasked.includes(name))
+    .map(({ host, port }) => {
+      const title = `=== ${host.includes(':') ? `[${host}]` : host}:${port} ===`;
+      return `(echo '${title}'; ${cli} -h ${host} -p ${port} INFO server) >> ${VERSIONS_FILE}`;
+    });
+}
