@@ -73,6 +73,8 @@ export function withKeyCount(
 
 /** Px from a node's edge. Further away, the number would seem to belong to another. */
 const NEAR = 18;
+/** Px. On half a phone the track is so thin that a number on it touches the ring. */
+const NARROW = 220;
 
 /** On a stage that is too small for labels, masters still get the number alone, where it fits. */
 export function withBareCounts(shapes: NodeShape[], input: StageInput, drawn: Drawn): NodeShape[] {
@@ -88,7 +90,7 @@ export function withBareCounts(shapes: NodeShape[], input: StageInput, drawn: Dr
     const [text, widest] = [input.texts.data.keys(keys), input.texts.data.keys(widestOf(keys, 999))];
     const size = { width: measure(widest, 'plain', type.facts), height: type.facts };
     const near = (around: typeof outside) => roomNear(shape, size, { taken, around, reach: shape.r + NEAR });
-    const box = near(outside) ?? near(onTrack);
+    const box = near(outside) ?? (layout.width < NARROW ? null : near(onTrack));
     if (!box) return shape;
     taken.push(box);
     const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];

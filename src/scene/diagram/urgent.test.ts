@@ -99,3 +99,16 @@ test.each(['', '; kill n1; run for=2500ms'])(
     expect(missing).toEqual([]);
   },
 );
+
+test('on half a phone, no label runs across the stage', () => {
+  const drawn = { type: typeScale(195, 'light'), measure: roughly };
+  const input = inputAfter(...`${cluster(3)}; ${apart('n1', 6)}; run for=8s`.split('; '));
+  const widths = [en, ko]
+    .flatMap(({ stage: texts }) =>
+      [210, 230].map((height) => sceneOn({ ...input, texts }, { width: 195, height })),
+    )
+    .flatMap(({ nodes }) => nodes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : [])))
+    .map(({ left, right }) => right - left);
+  expect(widths).not.toEqual([]);
+  expect(Math.max(...widths)).toBeLessThan(0.6 * 195);
+});

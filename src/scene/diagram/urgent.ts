@@ -122,7 +122,10 @@ function findPlace(one: Worded, taken: readonly Box[], around: Surroundings, dra
     const box = boxOf(label, drawn);
     return isFree(box, taken, around) && others.every((seat) => between(box, seat) > between(box, shape));
   };
-  for (const wording of wordingsOf(one)) {
+  // Across most of a small stage, words seem to belong to no node, and run into those of a compared world.
+  const isWide = (wording: Wording): number =>
+    Number(4 * boxOf({ ...wording, anchor: 'middle', x: 0, y: 0 }, drawn).right > drawn.layout.width);
+  for (const wording of wordingsOf(one).toSorted((a, b) => isWide(a) - isWide(b))) {
     const found = placesOf(wording, shape, drawn).find(fits);
     if (found) return found;
   }
