@@ -2,6 +2,7 @@
 import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
 import { noteByNumber } from '../../store';
+import { setDrawer } from '../../store/drawer';
 import { part } from '../../ui/part';
 import { useRunStores } from '../../ui/runStores';
 import { Words } from '../../ui/Term';
@@ -51,7 +52,10 @@ export const NoteRow = memo(function NoteRow({
             aria-label={`${why} ${whole}`}
             aria-expanded={asked}
             aria-controls={answer}
-            onClick={() => setAsked(!asked)}
+            onClick={() => {
+              if (!asked) setDrawer(true);
+              setAsked(!asked);
+            }}
           >
             {why}
           </button>

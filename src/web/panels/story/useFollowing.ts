@@ -66,6 +66,10 @@ function backOf(story: HTMLElement, scroller: Element): number {
   return Math.min(0, toWholeChapter(story, ceilingOf(story, scroller), hidden));
 }
 
+/** The height of all open answers to "Why?", px. */
+const answersIn = (story: HTMLElement): number =>
+  [...story.querySelectorAll('.why-place')].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
+
 export function useFollowing(): RefObject<HTMLDivElement | null> {
   const story = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -76,6 +80,7 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     let ownPlace = -1; // where the page has scrolled to
     let room = Infinity; // the height of what scrolls
     let lastWhy: Element | null = null;
+    let answers = 0;
     const look = ({ target }: Event) => {
       if (!(target instanceof Element && target.contains(current))) return;
       // The page notes its own steps in `place`, and a story that gets shorter moves back by itself. Any other step
@@ -97,7 +102,8 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
       // The question moves on when the person sends a command, and that shifts the story like a step back.
       const why = current.querySelector(WHY_SLOT);
       if (hidden <= 0 || (why && why !== lastWhy)) follows = true;
-      lastWhy = why;
+      if (answersIn(current) > answers) follows = false; // the reader is at that answer
+      [lastWhy, answers] = [why, answersIn(current)];
       const isPulledUp = scroller?.matches('.panels') === true && scroller.clientHeight > room;
       room = scroller?.clientHeight ?? Infinity;
       if (!scroller || !follows) return;

@@ -3,6 +3,7 @@ import { stamp } from '../../../../i18n';
 import type { WhyTexts } from '../../../../i18n';
 import type { AnswerTo } from '../../../store';
 import { useLook } from '../../../ui/look';
+import { intoSight } from './inSight';
 import { Step } from './Step';
 
 type Condition = AnswerTo<{ readonly kind: 'whyNot'; readonly about: number }>['conditions'][number];
@@ -41,7 +42,7 @@ export function Conditions({ about, texts }: { readonly about: number | string; 
       <h4>
         {texts.conditions} <span className="muted">{texts.asOf(stamp(seen.at))}</span>
       </h4>
-      <ul className="why-conditions" aria-label={texts.conditions}>
+      <ul ref={intoSight} className="why-conditions" aria-label={texts.conditions}>
         {seen.conditions.map((condition) => (
           <Row key={condition.what} condition={condition} texts={texts} />
         ))}

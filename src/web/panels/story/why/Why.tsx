@@ -8,6 +8,7 @@ import { useRunStores } from '../../../ui/runStores';
 import { stepsOf } from '../../../../scene/story/retries';
 import { isHindered } from '../../../../scene/story/rows';
 import { Conditions } from './Conditions';
+import { intoSight } from './inSight';
 import { Step } from './Step';
 import { useWords } from '../../../ui/words';
 
@@ -69,7 +70,7 @@ export function Why({ note }: { readonly note: Note }) {
   }, [stores, note]);
   if (!seen) return null;
   return (
-    <div className="why">
+    <div ref={intoSight} className="why">
       {isHindered(note) && <Conditions about={note.n} texts={texts} />}
       <Chain seen={seen} texts={texts} />
     </div>
