@@ -40,7 +40,9 @@ export interface SlotlessLabels {
   readonly choose: (name: string) => string;
   readonly keeps: string;
   /** Below the choice of a version: what it does, and why some cannot be chosen. */
-  readonly version: Readonly<Record<'startsOver' | 'lesson' | 'upgrade' | 'atomic', string>> & {
+  readonly version: Readonly<
+    Record<'startsOver' | 'ofA' | 'twoWorlds' | 'twoBranches' | 'lesson' | 'upgrade' | 'atomic', string>
+  > & {
     readonly changed: (actions: number, version: string) => string;
   };
   readonly presets: string;

@@ -13,11 +13,15 @@ export function VersionChoice() {
   const { keeps, version: texts } = slotless.labels;
   const world = useStore(({ opened }) => opened?.world);
   const present = useStore(chosenVersion);
+  const two = useStore(
+    ({ comparing, compared }) => comparing && (compared === null ? 'twoWorlds' : 'twoBranches'),
+  );
   const [refused, setRefused] = useState<ConfigError | null>(null);
   const [changed, setChanged] = useState(0);
   const preset = presetNamed(world?.preset ?? '');
   const isInLesson = homeOf(world) === 'lesson';
   const limit = preset?.isUpgrade ? texts.upgrade : preset?.isAtomic && texts.atomic;
+  const effects = two ? [texts[two]] : [texts.startsOver, keeps];
 
   function choose(version: Version): void {
     const error = controls.openAs(version);
@@ -30,7 +34,7 @@ export function VersionChoice() {
   return (
     <>
       <fieldset className="world-versions" aria-describedby="version-help">
-        <legend>{labels.page.version}</legend>
+        <legend>{two === 'twoWorlds' && !isInLesson ? texts.ofA : labels.page.version}</legend>
         {versions.map((version) => (
           <label key={version}>
             <input
@@ -52,7 +56,7 @@ export function VersionChoice() {
         {changed > 0 && present && <p role="alert">{texts.changed(changed, versionName(present))}</p>}
       </fieldset>
       <p className="muted" id="version-help">
-        {isInLesson ? texts.lesson : [limit, texts.startsOver, keeps].filter(Boolean).join(' ')}
+        {isInLesson ? texts.lesson : [limit, ...effects].filter(Boolean).join(' ')}
       </p>
     </>
   );
