@@ -6,7 +6,7 @@ import type { Traits, Version } from '../../src/engine/versions';
 import type { Difference } from '../../src/i18n/compare';
 import { compare as en } from '../../src/i18n/en/compare';
 import { compare as ko } from '../../src/i18n/ko/compare';
-import { differenceOf } from '../../src/scene/story/difference';
+import { differenceOf, isSameFailover } from '../../src/scene/story/difference';
 import { isShown } from '../../src/worker/story';
 import { screenAfter } from './claims/labels/screenAfter';
 
@@ -62,6 +62,11 @@ function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'r
   if (!difference) return null;
   expect(isDecisive(script, difference), en.why(difference)).toBe(true);
   expect(en.why(difference) + ko.why(difference)).not.toMatch(/undefined|NaN/);
+  if ('took' in difference) {
+    const took = [a, b].map(({ all }) => timeOf(all, 'promoted') - 2_000_000); // each fault comes at 2 s
+    expect(new Set(difference.took)).toEqual(new Set(took));
+    expect(isSameFailover(a, b)).toBe(false);
+  }
   return difference.rule;
 }
 
@@ -114,4 +119,17 @@ test('nothing is said of versions with the same rules, of a manual failover, or 
   expect(ruleOf(quick('node n4 CLUSTER FAILOVER'))).toBeNull();
   const later = play(quick('run for=400ms; kill n1'), 'redis-8.8');
   expect(differenceOf(later, play(quick('kill n1'), 'valkey-9.1'))).toBeNull();
+});
+
+test('two failovers are called alike if they are less than a tenth of a second apart', () => {
+  const said = SEEDS.map((seed) => {
+    const script = world(`cluster-node-timeout=2000 seed=${seed}`, 'kill n1; run for=5s');
+    const [a, b] = [play(script, 'redis-7.0'), play(script, 'redis-8.8')];
+    const apart = Math.abs(timeOf(a.all, 'promoted') - timeOf(b.all, 'promoted'));
+    expect(isSameFailover(a, b)).toBe(apart < 100_000);
+    return isSameFailover(a, b);
+  });
+  expect(said).toContain(true);
+  const early = world('seed=7', 'kill n1; run for=1s');
+  expect(isSameFailover(play(early, 'redis-7.0'), play(early, 'redis-8.8'))).toBe(false);
 });

@@ -6,11 +6,11 @@ import type { Variant } from '../runs/share/variants';
 export type Difference = { readonly has: string; readonly lacks: string } & (
   | { readonly rule: 'strangerFails' | 'replicatesOpenSlots'; readonly node: string }
   | { readonly rule: 'retriesMigration' }
-  /** `by`: how much sooner or later `node` was replaced; `part`: how much the rule accounts for. Both in µs. */
+  /** `took`: the failover of `node` with the rule and without; `part`: how much of the difference the rule accounts for. All in µs. */
   | {
       readonly rule: 'electionDelay' | 'limitsReconnects';
       readonly node: string;
-      readonly by: number;
+      readonly took: readonly [has: number, lacks: number];
       readonly part: number;
     }
 );
@@ -34,5 +34,10 @@ export interface CompareTexts {
   readonly metrics: string;
   readonly metric: string;
   readonly whose: string;
+  /** Every time of a comparison has this one unit. */
+  readonly seconds: (us: number) => string;
+  /** Both have the same settings, seed and actions. */
+  readonly equal: string;
+  readonly sameFailover: string;
   readonly why: (difference: Difference) => string;
 }

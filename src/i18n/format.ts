@@ -45,3 +45,7 @@ export const minutesAndSeconds = (us: number): string =>
 /** A move of slots has ended early. The error about an emptied master comes after its last slot. */
 export const isBrokenOff = (end: { hasFailed: boolean; isStopped?: true; emptied?: string }): boolean =>
   end.isStopped ?? (end.hasFailed && end.emptied === undefined);
+
+/** A length of time in seconds: 7.8, 0.9; below a tenth, 0.002. */
+export const inSeconds = (us: number): string =>
+  us === 0 ? '0' : (us / 1_000_000).toFixed(us < 99_500 ? 3 : 1);

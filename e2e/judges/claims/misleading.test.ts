@@ -6,7 +6,7 @@ import { catalogue as ko } from '../../../src/i18n/ko';
 import { whoOf } from '../../../src/i18n/who';
 import { promotions } from '../../../src/scene/offers/clusterOffers';
 import { nextOffers } from '../../../src/scene/offers/next';
-import { failoverTime } from '../../../src/web/panels/time/failover';
+import { failoverTime } from '../../../src/scene/story/failoverTime';
 import { screensOf } from '../screens';
 import { chapterJudge, chaptersOn } from './chapters';
 import { clusterJudge } from './cluster';

@@ -1,14 +1,16 @@
 // English: two worlds side by side.
 import type { CompareTexts, Difference } from '../compare';
-import { length } from './format';
+import { inSeconds } from '../format';
+
+const seconds = (us: number): string => `${inSeconds(us)} s`;
 
 function why(of: Difference): string {
   const { has, lacks } = of;
   switch (of.rule) {
     case 'electionDelay':
-      return `${has} replaced ${of.node} ${length(of.by)} sooner, mainly because ${lacks} has a longer delay before an election: ${length(of.part)} more in this run.`;
+      return `The failover took ${seconds(of.took[0])} on ${has} and ${seconds(of.took[1])} on ${lacks}, mainly because ${lacks} has a longer delay before an election.`;
     case 'limitsReconnects':
-      return `${has} replaced ${of.node} ${length(of.by)} later, mainly because it pauses between attempts to reconnect: it suspected ${of.node} ${length(of.part)} later than ${lacks}.`;
+      return `The failover took ${seconds(of.took[0])} on ${has} and ${seconds(of.took[1])} on ${lacks}, mainly because ${has} pauses between attempts to reconnect, and suspected ${of.node} later.`;
     case 'strangerFails':
       return `${has} marked ${of.node} as failed when it came back with another ID, so its replica took over; ${lacks} has no such rule.`;
     case 'replicatesOpenSlots':
@@ -63,5 +65,8 @@ export const compare: CompareTexts = {
   metrics: 'What clients saw in both worlds',
   metric: 'Metric',
   whose: 'Which story to show',
+  seconds,
+  equal: 'A and B are the same world: same version, settings and actions.',
+  sameFailover: 'The failover took about the same time on both versions.',
   why,
 };

@@ -1,15 +1,17 @@
 // Korean: two worlds side by side.
 import type { CompareTexts, Difference } from '../compare';
+import { inSeconds } from '../format';
 import { josa } from '../josa';
-import { length } from './format';
+
+const seconds = (us: number): string => `${inSeconds(us)}초`;
 
 function why(of: Difference): string {
   const { has, lacks } = of;
   switch (of.rule) {
     case 'electionDelay':
-      return `${has}에서 ${of.node}의 페일오버가 ${length(of.by)} 빨랐던 주된 이유는 ${lacks}보다 선거 전 대기 시간이 ${length(of.part)} 짧았기 때문입니다.`;
+      return `페일오버에 ${josa(has, '은/는')} ${seconds(of.took[0])}, ${josa(lacks, '은/는')} ${seconds(of.took[1])}가 걸렸습니다. 주된 이유는 ${lacks}의 선거 전 대기 시간이 더 길기 때문입니다.`;
     case 'limitsReconnects':
-      return `${has}에서 ${of.node}의 페일오버가 ${length(of.by)} 늦었던 주된 이유는 재연결 시도 간격이 길어 ${lacks}보다 장애 의심이 ${length(of.part)} 늦었기 때문입니다.`;
+      return `페일오버에 ${josa(has, '은/는')} ${seconds(of.took[0])}, ${josa(lacks, '은/는')} ${seconds(of.took[1])}가 걸렸습니다. 주된 이유는 ${has}의 재연결 시도 간격이 길어 ${of.node} 장애 의심이 늦었기 때문입니다.`;
     case 'strangerFails':
       return `${josa(has, '은/는')} ${josa(lacks, '과/와')} 달리 다른 ID로 돌아온 ${josa(of.node, '을/를')} 바로 FAIL로 처리하므로 레플리카가 승격됐습니다.`;
     case 'replicatesOpenSlots':
@@ -64,5 +66,8 @@ export const compare: CompareTexts = {
   metrics: '두 구성의 클라이언트 지표',
   metric: '항목',
   whose: '이벤트를 볼 구성',
+  seconds,
+  equal: 'A와 B는 버전, 설정, 조작이 모두 같은 구성입니다.',
+  sameFailover: '두 버전의 페일오버 시간은 거의 같습니다.',
   why,
 };

@@ -5,6 +5,7 @@ import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/compare';
 import type { NodeView, Note } from '../run';
+import { failoverTime } from './failoverTime';
 
 export interface Compared {
   readonly notes: readonly Note[];
@@ -38,7 +39,8 @@ function failoverIn(side: Side) {
     (note) => note.type === 'pfail' && note.about === node && note.context?.isMaster && note.n < first.n,
   );
   const isStranger = failed.by === 'stranger';
-  return { node, at: promoted.at, waited: election.at - first.at, suspicions, isStranger };
+  const took = failoverTime(side.notes, 0) ?? 0;
+  return { node, took, at: promoted.at, waited: election.at - first.at, suspicions, isStranger };
 }
 
 /** The least difference that the figures show, and the least part of it that is more than the phase of a cron; µs. */
@@ -48,10 +50,11 @@ const [VISIBLE, NOTICEABLE] = [100_000, 300_000];
 const timing: Rule = (has, lacks) => {
   const [own, other] = [failoverIn(has), failoverIn(lacks)];
   if (!own || own.node !== other?.node || own.isStranger || other.isStranger) return null;
+  if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
   const by = Math.abs(own.at - other.at);
   const told = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
     by >= VISIBLE && part >= NOTICEABLE && 2 * part >= by
-      ? { rule, ...names(has, lacks), node: own.node, by, part }
+      ? { rule, ...names(has, lacks), node: own.node, took: [own.took, other.took], part }
       : null;
   if (own.at < other.at)
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
@@ -111,10 +114,22 @@ function sideOf(run: Compared): Side | null {
 const faultsIn = ({ notes }: Side): string =>
   notes.flatMap((note) => (isFault(note) ? `${note.at} ${note.type} ${note.process}` : [])).join();
 
+/** Null unless they have two versions and the same faults. */
+function sidesOf(first: Compared, second: Compared): readonly [Side, Side] | null {
+  const [a, b] = [sideOf(first), sideOf(second)];
+  return a && b && a.name !== b.name && faultsIn(a) === faultsIn(b) ? [a, b] : null;
+}
+
+/** Both versions promoted the same replica, less than a tenth of a second apart. */
+export function isSameFailover(first: Compared, second: Compared): boolean {
+  const [a, b] = sidesOf(first, second)?.map(promotionIn) ?? [];
+  return a !== undefined && a.process === b?.process && Math.abs(a.at - b.at) < VISIBLE;
+}
+
 /** Both runs must have the same world and seed, but for the version. What changes the outcome comes before what changes a time. */
 export function differenceOf(first: Compared, second: Compared): Difference | null {
-  const [a, b] = [sideOf(first), sideOf(second)];
-  if (!a || !b || a.name === b.name || faultsIn(a) !== faultsIn(b)) return null;
+  const [a, b] = sidesOf(first, second) ?? [];
+  if (!a || !b) return null;
   for (const rule of [stranger, retry, openSlot, timing]) {
     const found = rule(a, b) ?? rule(b, a);
     if (found) return found;

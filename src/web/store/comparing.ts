@@ -3,7 +3,7 @@ import { isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 import { forgetAllBut } from './look';
-import { open, openBeside, checked } from './opening';
+import { openAt, openBeside, checked } from './opening';
 import { session, send } from './session';
 import type { Opening } from './session';
 import { useStore } from './stores';
@@ -22,9 +22,8 @@ export function compareWith(opening: Opening): ConfigError | null {
 
 /** Opens two worlds side by side. */
 export function compare(first: Opening, other: Opening): void {
-  useStore.setState({ playing: true });
-  open(first);
-  openBeside(other);
+  const { speed, director } = useStore.getState();
+  openAt({ playing: true, speed, director }, first, other);
 }
 
 /** Shows another branch of the run, given by its actions, beside the current one. Both begin at an instant. */

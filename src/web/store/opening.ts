@@ -9,6 +9,7 @@ import type { PumpClock } from '../../worker/pump';
 import type { Remote } from '../../worker/remote';
 import { clusterIn } from './acting';
 import { homeOf, panelOf, withPanel } from './panel';
+import type { Tool } from './panel';
 import { answered, forgetAllBut } from './look';
 import { receive } from './receive';
 import { session, send, seeking, sleeper } from './session';
@@ -72,7 +73,10 @@ export const arrival = (): Promise<void> =>
   hasArrived() ? Promise.resolve() : new Promise((resolve) => void arrivals.waiting.push(resolve));
 
 /** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
-export function open(opening: Opening): ConfigError | null {
+export const open = (opening: Opening): ConfigError | null => openClosing(opening, ['compare']);
+
+/** `closed` are the tools that were about the run before it. */
+function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | null {
   const config = checked(opening);
   if (isConfigError(config)) return config;
   session.beside = null;
@@ -80,7 +84,7 @@ export function open(opening: Opening): ConfigError | null {
   forgetAllBut([session.front.run]);
   const { playing, speed: chosen, director: on, settings } = useStore.getState();
   const home = config.lab && homeOf(opening) === 'story' ? 'terminal' : homeOf(opening);
-  const isElsewhere = home !== 'story' || ['learn', 'lesson'].includes(panelOf(settings));
+  const isElsewhere = home !== 'story' || ['learn', 'lesson', ...closed].includes(panelOf(settings));
   useStore.setState({
     ...emptyRun,
     ...(isElsewhere && { settings: { ...settings, panels: withPanel(settings, home) } }),
@@ -117,7 +121,7 @@ export function openAt(
   other?: Opening | null,
 ): void {
   useStore.setState(pace);
-  const refused = open(opening);
+  const refused = other ? openClosing(opening, []) : open(opening);
   if (other && !refused) openBeside(other);
 }
 
@@ -163,8 +167,11 @@ function endLesson(): void {
 /** The same world with the same seed, as it was opened. */
 export const again = (): void => restartAs((opening) => opening);
 
-/** The opening without the branches of a run that went on. */
-const anew = ({ branches: _, ...opening }: Opening): Opening => opening;
+/** The opening without what a person did: the branches of a run that went on, and actions repeated from another world. */
+const anew = ({ branches: _, repeated, ...opening }: Opening): Opening =>
+  repeated
+    ? { ...opening, timeline: opening.timeline.filter((timed) => !repeated.includes(timed)) }
+    : opening;
 
 /** The same world with another seed. */
 export function newSeed(): void {
@@ -182,7 +189,7 @@ export function openAs(version: Version): ConfigError | null {
   const entry = yoursEntries.get(opening.timeline);
   if (entry) yoursEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
   const other = useStore.getState().compared === null ? session.beside?.opening : null;
-  const refused = open(world);
+  const refused = openClosing(world, []);
   if (other && !refused) openBeside({ ...anew(other), from: world.from });
   return refused;
 }
@@ -195,7 +202,7 @@ function restartAs(change: (opening: Opening) => Opening): void {
   if (!first) return;
   const isOwn = useStore.getState().compared !== null;
   useStore.setState({ playing: true });
-  open(change(anew(first.opening)));
+  openClosing(change(anew(first.opening)), []);
   if (second && !isOwn) openBeside(change(anew(second.opening)));
 }
 

@@ -15,6 +15,8 @@ export interface Opening {
   readonly from: number;
   /** Where a transcript ends. The run has not been there yet when it is opened. */
   readonly end?: number;
+  /** The actions of `timeline` that a person did in the world beside it. When both start again, neither has them. */
+  readonly repeated?: readonly TimedAction[];
   /** A person's commands do not drop its actions. */
   readonly isScheduled?: true;
   readonly preset: string | null;

@@ -2,24 +2,35 @@
 import { useCallback } from 'react';
 import { stamp } from '../../../i18n';
 import type { CompareTexts } from '../../../i18n';
+import { failoverTime } from '../../../scene/story/failoverTime';
+import { toWholeMs } from '../../../scene/story/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
 import type { Live, RunStores } from '../../store';
 import { LiveText } from '../../ui/live';
 import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { metricText, metrics } from '../story/Counters';
+import { metricText } from '../story/Counters';
 import type { Metric as MetricName } from '../story/Counters';
 import { differenceText, usePair } from '../time/compared';
-import { failoverTime } from '../time/failover';
 import { standAt } from '../time/moves';
 import { Letter, useWorldName } from './names';
 import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
 
+/** What a fault has cost comes first: a phone's closed drawer has room for two rows. */
+const costs = ['unserved', 'errors', 'lost', 'atRisk'] as const;
+const others = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
+
 export function Metric({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
   const words = useWords();
-  const read = useCallback(({ totals }: Live) => metricText(words, totals, of), [words, of]);
+  const read = useCallback(
+    ({ totals }: Live) =>
+      of === 'unserved' || of === 'unreadable'
+        ? words.compare.seconds(toWholeMs(totals[of]))
+        : metricText(words, totals, of),
+    [words, of],
+  );
   return (
     <td className="figure">
       <RunStoresContext value={stores}>
@@ -30,9 +41,9 @@ export function Metric({ of, stores }: { readonly of: MetricName; readonly store
 }
 
 /** Initial keys get a figure once either world has lost some. */
-export function useLostKeys(): readonly MetricName[] {
+export function useCosts(): readonly MetricName[] {
   const lost = [useLiveOf(front, hasLostKeys), useLiveOf(beside, hasLostKeys)];
-  return lost.includes(true) ? ['keysLost'] : [];
+  return lost.includes(true) ? [...costs, 'keysLost'] : costs;
 }
 
 const hasLostKeys = ({ totals }: Live): boolean => totals.keysLost > 0;
@@ -42,7 +53,7 @@ function Failover({ stores, from }: { readonly stores: RunStores; readonly from:
   const words = useWords();
   const texts = words.time;
   const time = useStateOf(stores, ({ notes }) => failoverTime(notes, from));
-  return <td className="figure">{time === null ? texts.noFailover : words.length(time)}</td>;
+  return <td className="figure">{time === null ? texts.noFailover : words.compare.seconds(time)}</td>;
 }
 
 function FirstDifference() {
@@ -61,11 +72,11 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
   const { counters } = useWords().labels;
   const time = useWords().time;
   const parting = usePair()?.parting ?? 0;
-  const lostKeys = useLostKeys();
+  const shown = [...useCosts(), ...others];
   const names = [useWorldName(front), useWorldName(beside)];
   return (
     <>
-      <p className="muted">{texts.running}</p>
+      <p className="muted compare-lead">{texts.running}</p>
       <ul className="compare-worlds">
         {bothStores.map((stores, at) => (
           <li key={at}>
@@ -73,6 +84,7 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
           </li>
         ))}
       </ul>
+      <WhyDifferent />
       <table className="compare-figures" aria-label={texts.metrics}>
         <thead>
           <tr>
@@ -93,7 +105,7 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
               <Failover key={at} stores={stores} from={parting} />
             ))}
           </tr>
-          {[...metrics, 'atRisk' as const, ...lostKeys].map((of) => (
+          {shown.map((of) => (
             <tr key={of} data-figure={of}>
               <th scope="row">{counters[of]}</th>
               {bothStores.map((stores, at) => (
@@ -103,7 +115,6 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
           ))}
         </tbody>
       </table>
-      <WhyDifferent />
       <FirstDifference />
       <button type="button" className="primary" onClick={controls.stopComparing}>
         {texts.stop}

@@ -1,4 +1,4 @@
-// Two worlds side by side: suggested pairs, the present world on another version or with one setting changed, or any other preset; and while two run,
+// Two worlds side by side: the present world on another version, suggested pairs, one setting changed, or any other preset; and while two run,
 // what clients have met with in both.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
@@ -45,7 +45,7 @@ function openBeside(other: Opening): void {
     return { ...timed, action: translated(timed.action, own, { version, servers, notes: [] }, timed.at) };
   });
   const timeline = [...other.timeline, ...done].toSorted((a, b) => a.at - b.at);
-  controls.compareWith({ ...other, timeline });
+  controls.compareWith({ ...other, timeline, repeated: done });
 }
 
 function openVariant({ config, seed }: RunInfo, variant: Variant): void {
@@ -94,8 +94,7 @@ function AnyOther({ texts, run }: Props) {
   );
 }
 
-/** The same actions in another world. The lab has no settings to change, and its lines run nowhere else. */
-function Changed({ texts, run }: Props) {
+function OtherVersions({ texts, run }: Props) {
   const world = useStore(({ opened }) => opened?.world);
   const same = world ? versionsOfPreset(world) : [];
   const others = versions.filter(
@@ -105,17 +104,22 @@ function Changed({ texts, run }: Props) {
       versionedIn(run.config).some((own) => own.version !== version),
   );
   return (
+    <section>
+      <h3>{texts.version}</h3>
+      <div className="compare-variants">
+        {others.map((version) => (
+          <button key={version} type="button" onClick={() => openVersion(run, version)}>
+            {versionName(version)}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function Changed({ texts, run }: Props) {
+  return (
     <>
-      <section>
-        <h3>{texts.version}</h3>
-        <div className="compare-variants">
-          {others.map((version) => (
-            <button key={version} type="button" onClick={() => openVersion(run, version)}>
-              {versionName(version)}
-            </button>
-          ))}
-        </div>
-      </section>
       <section>
         <h3>{texts.setting}</h3>
         <p className="muted">{texts.settingHelp}</p>
@@ -134,10 +138,12 @@ function Changed({ texts, run }: Props) {
   );
 }
 
+/** The lab has no settings to change, and its lines run nowhere else. */
 function Choice({ texts, run }: Props) {
   return (
     <>
-      <p className="muted">{texts.lead}</p>
+      <p className="muted compare-lead">{texts.lead}</p>
+      {!run.config.lab && <OtherVersions texts={texts} run={run} />}
       <ul className="compare-pairs">
         {pairNames.map((pair) => (
           <li key={pair}>
@@ -153,13 +159,16 @@ function Choice({ texts, run }: Props) {
   );
 }
 
+/** The choice and the figures each begin at their top. */
+const toTop = (tool: HTMLElement | null): void => tool?.closest('.panel')?.scrollTo(0, 0);
+
 export function CompareTool() {
   const texts = useWords().compare;
   const run = useStore((state) => state.run);
   const comparing = useStore((state) => state.comparing);
   if (!run) return null;
   return (
-    <div className="column">
+    <div key={String(comparing)} ref={toTop} className="column compare-tool">
       {comparing ? <AllMetrics texts={texts} /> : <Choice texts={texts} run={run} />}
     </div>
   );

@@ -5,7 +5,7 @@ import type { RunStores } from '../../store';
 import { RunStoresContext } from '../../ui/runStores';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
-import { Metric, useLostKeys } from './AllMetrics';
+import { Metric, useCosts } from './AllMetrics';
 import { Letter, useWorldName } from './names';
 import { WhyDifferent } from './WhyDifferent';
 
@@ -34,13 +34,11 @@ export function OtherScene() {
   );
 }
 
-const always = ['unserved', 'errors', 'lost', 'atRisk'] as const;
-
 /** Replaces the three figures of one world. */
 export function MetricsOfBoth() {
   const { counters } = useWords().labels;
   const texts = useWords().compare;
-  const shown = [...always, ...useLostKeys()];
+  const shown = useCosts();
   return (
     <div className="both">
       <table aria-label={texts.metrics}>

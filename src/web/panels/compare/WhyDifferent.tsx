@@ -1,6 +1,6 @@
-// One sentence on the rule that has made two versions end differently, if one has.
+// One sentence on the rule that has made two versions end differently, or on why there is no difference to see.
 import { useMemo } from 'react';
-import { differenceOf } from '../../../scene/story/difference';
+import { differenceOf, isSameFailover } from '../../../scene/story/difference';
 import { beside, front, useStateOf } from '../../store';
 import type { RunInfo, RunStores } from '../../store';
 import { useWords } from '../../ui/words';
@@ -14,11 +14,32 @@ function useCompared(stores: RunStores) {
 const withoutVersion = (run: RunInfo | null): string =>
   JSON.stringify([run?.seed, run?.config], (key, value: unknown) => (key === 'version' ? undefined : value));
 
+/** The same settings, seed and actions, also those that are still to come. */
+function useAreEqual(): boolean {
+  const [own, other] = [useInputs(front), useInputs(beside)];
+  return own !== null && own === other;
+}
+
+function useInputs(stores: RunStores): string | null {
+  const run = useStateOf(stores, (state) => state.run);
+  const actions = useStateOf(stores, ({ strip }) => strip.actions);
+  return useMemo(
+    () => run && JSON.stringify([run.seed, run.config, actions.map(({ at, action }) => [at, action])]),
+    [run, actions],
+  );
+}
+
 export function WhyDifferent() {
-  const { why } = useWords().compare;
+  const texts = useWords().compare;
+  const areEqual = useAreEqual();
   const [own, other] = [useStateOf(front, ({ run }) => run), useStateOf(beside, ({ run }) => run)];
   const isSameWorld = useMemo(() => withoutVersion(own) === withoutVersion(other), [own, other]);
   const [a, b] = [useCompared(front), useCompared(beside)];
-  const difference = useMemo(() => (isSameWorld ? differenceOf(a, b) : null), [isSameWorld, a, b]);
-  return difference && <p className="compare-why">{why(difference)}</p>;
+  const text = useMemo(() => {
+    if (areEqual) return texts.equal;
+    if (!isSameWorld) return null;
+    const difference = differenceOf(a, b);
+    return difference ? texts.why(difference) : isSameFailover(a, b) && texts.sameFailover;
+  }, [areEqual, isSameWorld, a, b, texts]);
+  return text && <p className="compare-why">{text}</p>;
 }

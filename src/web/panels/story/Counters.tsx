@@ -10,17 +10,16 @@ import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { markCut } from './markCut';
 
-/** All counters, in the order in which two runs are compared. */
-export const metrics = [
-  'requests',
-  'redirects',
-  'errors',
-  'unserved',
-  'unreadable',
-  'acknowledged',
-  'lost',
-] as const;
-export type Metric = (typeof metrics)[number] | 'atRisk' | 'keysLost';
+export type Metric =
+  | 'requests'
+  | 'redirects'
+  | 'errors'
+  | 'unserved'
+  | 'unreadable'
+  | 'acknowledged'
+  | 'lost'
+  | 'atRisk'
+  | 'keysLost';
 
 const totalOf: Readonly<
   Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>>

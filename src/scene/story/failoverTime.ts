@@ -1,5 +1,5 @@
 // How long it took from the fault of a master until another node took over, read from the story. Pure.
-import type { Note, NoteType } from '../../store';
+import type { Note, NoteType } from '../run';
 
 const starts: ReadonlySet<NoteType> = new Set([
   'killed',

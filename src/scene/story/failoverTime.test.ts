@@ -1,7 +1,7 @@
 // How long a failover took, for the table below two branches.
 import { expect, test } from 'vitest';
-import type { Note } from '../../store';
-import { failoverTime } from './failover';
+import type { Note } from '../run';
+import { failoverTime } from './failoverTime';
 
 const note = (at: number, type: Note['type']): Note =>
   ({ at, type, n: at, process: 'n1', causes: [] }) as unknown as Note;
