@@ -94,9 +94,10 @@ for (const more of ['', '&version=valkey&compare=redis-8.8'])
   });
 
 test('above an open drawer, no button covers the headline of a compared world', async ({ page }) => {
-  await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
+  await openPage(page, '?scenario=three-masters&compare=valkey&t=3s&autoplay=no');
   await expect(page.locator('.prompt')).toHaveText('Kill n1');
   await page.locator('.grip').click();
   await expect(page.locator('.prompt')).toBeHidden();
-  await expect(page.locator('.next-acts').getByText('Kill n1')).toBeInViewport({ ratio: 1 });
+  await page.locator('[data-node="n1"]').first().click();
+  await expect(page.getByText('Kill n1').filter({ visible: true })).toBeInViewport({ ratio: 1 });
 });
