@@ -9,13 +9,18 @@ import { compare as ko } from '../../src/i18n/ko/compare';
 import { differenceOf, isSameFailover } from '../../src/scene/story/difference';
 import { isShown } from '../../src/worker/story';
 import { screenAfter } from './claims/labels/screenAfter';
+import { comparedOf } from './comparedWorlds';
 
 type Script = (version: Version) => string;
 
 function play(script: Script, version: Version) {
   const { look, run } = screenAfter(script(version));
   const counts = new Map<string, number>();
-  return { nodes: look.nodes, notes: run.notes.filter((note) => isShown(note, counts)), all: run.notes };
+  return {
+    ...comparedOf({ look, run }),
+    notes: run.notes.filter((note) => isShown(note, counts)),
+    all: run.notes,
+  };
 }
 
 /** The notes of the version that has the rule, with the rule and without. */
@@ -48,6 +53,8 @@ function isDecisive(script: Script, difference: Difference): boolean {
       return suspectedAt(own) - suspectedAt(without) > difference.part / 3;
     case 'strangerFails':
       return has(({ type }) => type === 'promoted');
+    case 'failoverMarksDown':
+      return timeOf(own, 'becameMaster') > timeOf(without, 'becameMaster');
     case 'replicatesOpenSlots':
       return has(({ context }) => context?.inherited !== undefined);
     default:
@@ -111,6 +118,15 @@ test('the source of an atomic migration dies', () => {
       `node ${version === 'redis-8.8' ? 'n2 CLUSTER MIGRATION IMPORT 0 999' : 'n1 CLUSTER MIGRATESLOTS SLOTSRANGE 0 999 NODE <n2>'}; run until=2.3s; kill n1; run for=8s`,
     )(version);
   expect(ruleOf(script)).toBe('retriesMigration');
+});
+
+test('SENTINEL FAILOVER long after the master has died', () => {
+  const after =
+    (wait: string): Script =>
+    (version) =>
+      `sentinel sentinels=2 quorum=1 down-after-milliseconds=1000 rate=0 seed=7 version=${version}; run until=2s; kill s2; kill n1; run for=${wait}; node s1 SENTINEL FAILOVER mymaster; run for=3s`;
+  expect(ruleOf(after('25s'))).toBe('failoverMarksDown');
+  expect(ruleOf(after('500ms'))).toBeNull();
 });
 
 test('nothing is said of versions with the same rules, of a manual failover, or of different faults', () => {

@@ -3,17 +3,22 @@ import type { PairName } from '../runs/share/compared';
 import type { Variant } from '../runs/share/variants';
 
 /** The rule that has made two versions end differently. `has` names the version with that rule, `lacks` the other. */
-export type Difference = { readonly has: string; readonly lacks: string } & (
-  | { readonly rule: 'strangerFails' | 'replicatesOpenSlots'; readonly node: string }
-  | { readonly rule: 'retriesMigration' }
-  /** `took`: the failover of `node` with the rule and without; `part`: how much of the difference the rule accounts for. All in µs. */
-  | {
-      readonly rule: 'electionDelay' | 'limitsReconnects';
-      readonly node: string;
-      readonly took: readonly [has: number, lacks: number];
-      readonly part: number;
-    }
-);
+export type Difference = { readonly has: string; readonly lacks: string } &
+  /** `isEmptied`: without the rule, the replica copied the empty server, and data was lost. */
+  (
+    | { readonly rule: 'strangerFails'; readonly node: string; readonly isEmptied: boolean }
+    | { readonly rule: 'replicatesOpenSlots'; readonly node: string }
+    /** `heir` has replaced `node` on the version without the rule. */
+    | { readonly rule: 'failoverMarksDown'; readonly node: string; readonly heir: string }
+    | { readonly rule: 'retriesMigration' }
+    /** `took`: the failover of `node` with the rule and without; `part`: how much of the difference the rule accounts for. All in µs. */
+    | {
+        readonly rule: 'electionDelay' | 'limitsReconnects';
+        readonly node: string;
+        readonly took: readonly [has: number, lacks: number];
+        readonly part: number;
+      }
+  );
 
 export interface CompareTexts {
   readonly lead: string;

@@ -4,6 +4,8 @@ import type { Loss } from './situation';
 export interface InitialKeysTexts {
   /** In place of a headline that speaks of all keys. */
   readonly incomplete: string;
+  /** Short enough for half a phone. */
+  headline(lost: Readonly<{ keys: number; writes: number }>): string;
   /** All that is lost, the initial keys first. */
   lost(cost: Loss): string;
   /** Nothing is lost yet, but only `holder` has it. */

@@ -6,6 +6,13 @@ import { lossOf } from './said';
 
 export const initialKeys: InitialKeysTexts = {
   incomplete: 'Clients are served, but data is missing',
+  headline({ keys, writes }) {
+    const parts = [
+      (keys > 0 || !writes) && count(keys, 'key', 'keys'),
+      writes > 0 && count(writes, 'write', 'writes'),
+    ];
+    return `${parts.filter(Boolean).join(' and ')} ${keys + writes === 1 ? 'is' : 'are'} lost`;
+  },
   lost: lossOf,
   lacks: (master, holder) => `${master} lacks data that ${holder} still has.`,
   stranded: (holder, { slot, owner, keys }) =>

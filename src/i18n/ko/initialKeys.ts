@@ -6,6 +6,10 @@ import { lossOf } from './said';
 
 export const initialKeys: InitialKeysTexts = {
   incomplete: '서비스는 되지만 일부 데이터가 없습니다',
+  headline({ keys, writes }) {
+    const parts = [(keys > 0 || !writes) && `키 ${number(keys)}개`, writes > 0 && `쓰기 ${number(writes)}개`];
+    return `${parts.filter(Boolean).join(', ')}가 유실됐습니다`;
+  },
   lost: lossOf,
   lacks: (master, holder) => `${holder}에 남아 있는 데이터가 ${master}에는 없습니다.`,
   stranded: (holder, { slot, owner, keys }) =>

@@ -5,11 +5,16 @@ import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/compare';
 import type { NodeView, Note } from '../run';
+import { isLoss, isTooFarBehind } from './facts';
 import { failoverTime } from './failoverTime';
 
 export interface Compared {
   readonly notes: readonly Note[];
   readonly nodes: readonly NodeView[];
+  /** Acknowledged writes and initial keys. */
+  readonly lost: number;
+  /** The time without service, µs. */
+  readonly unserved: number;
 }
 
 interface Side extends Compared {
@@ -20,7 +25,8 @@ interface Side extends Compared {
 type Rule = (has: Side, lacks: Side) => Difference | null;
 
 const names = (has: Side, lacks: Side) => ({ has: has.name, lacks: lacks.name });
-const promotionIn = ({ notes }: Side): Note | undefined => notes.find(({ type }) => type === 'promoted');
+const promotionIn = ({ notes }: Side): Note | undefined =>
+  notes.find(({ type }) => type === 'promoted' || type === 'becameMaster');
 
 /** The first failover, if the masters agreed on the failure and one election settled it. */
 function failoverIn(side: Side) {
@@ -46,12 +52,21 @@ function failoverIn(side: Side) {
 /** The least difference that the figures show, and the least part of it that is more than the phase of a cron; µs. */
 const [VISIBLE, NOTICEABLE] = [100_000, 300_000];
 
+/** The two runs are not drawn at quite the same instant, µs. */
+const SLACK = 1_000_000;
+
+/** They differ in more than the time of one failover, `by` µs: in what they have lost, or in their time without service. */
+const isOutweighed = (a: Side, b: Side, by: number): boolean =>
+  2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
+  Math.abs(a.unserved - b.unserved) > 2 * by + SLACK;
+
 /** A rule must account for half of the difference in time. The rest is the phase of the heartbeats. */
 const timing: Rule = (has, lacks) => {
   const [own, other] = [failoverIn(has), failoverIn(lacks)];
   if (!own || own.node !== other?.node || own.isStranger || other.isStranger) return null;
   if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
   const by = Math.abs(own.at - other.at);
+  if (isOutweighed(has, lacks, by)) return null;
   const told = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
     by >= VISIBLE && part >= NOTICEABLE && 2 * part >= by
       ? { rule, ...names(has, lacks), node: own.node, took: [own.took, other.took], part }
@@ -68,11 +83,50 @@ const timing: Rule = (has, lacks) => {
     : null;
 };
 
-const stranger: Rule = (has, lacks) => {
-  const own = failoverIn(has);
-  if (!own?.isStranger || lacks.traits.strangerFails) return null;
-  const isFailed = lacks.notes.some((note) => note.type === 'fail' && note.about === own.node);
-  return isFailed ? null : { rule: 'strangerFails', ...names(has, lacks), node: own.node };
+/** A master came back with another ID, at any time of the run. Only one version has failed it, and so elected its replica. */
+function strangersIn(has: Side, lacks: Side): Difference[] {
+  if (lacks.traits.strangerFails) return [];
+  return has.notes.flatMap((failed): Difference[] => {
+    if (failed.type !== 'fail' || failed.by !== 'stranger') return [];
+    const node = failed.about;
+    const end = has.notes.findLast((note) => note.n < failed.n && note.process === node && isLoss(note));
+    const since = ({ notes }: Side) => notes.filter(({ at }) => at >= (end?.at ?? 0));
+    const [own, other] = [since(has), since(lacks)];
+    const heir = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
+    const isAbout = (note: Note): boolean => note.type === 'fail' && note.about === node;
+    const promoted = own.find(({ type, process }) => type === 'promoted' && process === heir?.process);
+    if (!promoted || heir?.context?.isManual || other.some(isAbout)) return [];
+    const next = other.find(
+      ({ type, process }) => process === promoted.process && (type === 'fullResync' || type === 'promoted'),
+    );
+    const isEmptied = next?.type === 'fullResync' && lacks.lost > has.lost;
+    return [{ rule: 'strangerFails', ...names(has, lacks), node, isEmptied }];
+  });
+}
+
+const emptied: Rule = (has, lacks) =>
+  strangersIn(has, lacks).findLast((each) => each.rule === 'strangerFails' && each.isEmptied) ?? null;
+const stranger: Rule = (has, lacks) => strangersIn(has, lacks).at(-1) ?? null;
+
+/** Q7. SENTINEL FAILOVER has found all replicas too far behind in one run, and has promoted one in the other. */
+const lateOrder: Rule = (has, lacks) => {
+  if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
+  const aborted = has.notes.find(isTooFarBehind);
+  const isOrder = (note: Note): boolean =>
+    note.type === 'command' &&
+    note.process === aborted?.process &&
+    /^SENTINEL FAILOVER /i.test(note.argv.join(' '));
+  const ordered = aborted && has.notes.findLast((note) => note.n < aborted.n && isOrder(note));
+  if (!ordered) return null;
+  const after = lacks.notes.filter(({ at }) => at >= ordered.at);
+  const choice = after.find(({ type }) => type === '+selected-slave' || type.startsWith('-failover-abort'));
+  const promoted = after.find(({ type }) => type === 'becameMaster');
+  return promoted &&
+    choice?.type === '+selected-slave' &&
+    choice.process === ordered.process &&
+    'about' in aborted
+    ? { rule: 'failoverMarksDown', ...names(has, lacks), node: aborted.about, heir: promoted.process }
+    : null;
 };
 
 const retry: Rule = (has, lacks) => {
@@ -90,16 +144,24 @@ const retry: Rule = (has, lacks) => {
     : null;
 };
 
-/** The other end of the move still has its mark in the run in which the heir got none. */
-const openSlot: Rule = (has, lacks) => {
-  const [own, other] = [promotionIn(has), promotionIn(lacks)];
-  if (!own?.context?.inherited || other?.process !== own.process || lacks.traits.replicatesOpenSlots)
-    return null;
-  const open = lacks.nodes.filter(
+/** The slot was open when the heir took over without a mark. The notes of a long reshard end early; then the other end still has its mark. */
+function wasLeftOpen({ notes, nodes }: Side, promoted: Note, slot: number): boolean {
+  const last = notes.findLast(
+    (note) =>
+      note.n < promoted.n && (note.type === 'slotOpened' || note.type === 'slotClosed') && note.slot === slot,
+  );
+  const open = nodes.filter(
     ({ process, relations }) =>
       process === 'up' && relations.importing.length + relations.migrating.length > 0,
   );
-  return open.length === 1 && open[0]?.name !== own.process
+  return last?.type === 'slotOpened' || (open.length === 1 && open[0]?.name !== promoted.process);
+}
+
+const openSlot: Rule = (has, lacks) => {
+  const own = has.notes.find(({ type, context }) => type === 'promoted' && context?.inherited);
+  const other = lacks.notes.find(({ type, process }) => type === 'promoted' && process === own?.process);
+  if (!own?.context?.inherited || !other || lacks.traits.replicatesOpenSlots) return null;
+  return wasLeftOpen(lacks, other, own.context.inherited.slot)
     ? { rule: 'replicatesOpenSlots', ...names(has, lacks), node: own.process }
     : null;
 };
@@ -120,17 +182,19 @@ function sidesOf(first: Compared, second: Compared): readonly [Side, Side] | nul
   return a && b && a.name !== b.name && faultsIn(a) === faultsIn(b) ? [a, b] : null;
 }
 
-/** Both versions promoted the same replica, less than a tenth of a second apart. */
+/** Both versions promoted a replica less than a tenth of a second apart, and nothing larger sets them apart. */
 export function isSameFailover(first: Compared, second: Compared): boolean {
-  const [a, b] = sidesOf(first, second)?.map(promotionIn) ?? [];
-  return a !== undefined && a.process === b?.process && Math.abs(a.at - b.at) < VISIBLE;
+  const sides = sidesOf(first, second);
+  const [a, b] = sides?.map(promotionIn) ?? [];
+  if (!sides || !a || !b) return false;
+  return Math.abs(a.at - b.at) < VISIBLE && !isOutweighed(...sides, 0);
 }
 
-/** Both runs must have the same world and seed, but for the version. What changes the outcome comes before what changes a time. */
+/** Both runs must have the same world and seed, but for the version. Lost data comes first, then lost service, then time. */
 export function differenceOf(first: Compared, second: Compared): Difference | null {
   const [a, b] = sidesOf(first, second) ?? [];
   if (!a || !b) return null;
-  for (const rule of [stranger, retry, openSlot, timing]) {
+  for (const rule of [emptied, lateOrder, stranger, openSlot, retry, timing]) {
     const found = rule(a, b) ?? rule(b, a);
     if (found) return found;
   }

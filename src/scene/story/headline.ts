@@ -3,6 +3,7 @@ import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../
 import type { LabSituation } from '../../i18n/lab';
 import { labSituationOf } from './lab';
 import type { Known } from './facts';
+import { withLossFirst } from './lossFirst';
 import { withMissingKeys } from './missingKeys';
 import { slotlessSituationOf, slotlessTone } from './slotlessSituation';
 import { situationOf } from './situation';
@@ -51,6 +52,8 @@ function sentence<S extends Situation | SlotlessSituation>(
   { known, words }: { readonly known: Known; readonly words: Catalogue },
 ): Headline {
   const said = (text as (of: S) => Said)(situation);
+  // The replica of a node that starts over copies it, and is empty when it takes over.
+  if (situation.type === 'reset') return { ...withLossFirst(said, known, words), tone };
   const amended = withMissingKeys(said, situation, known, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);

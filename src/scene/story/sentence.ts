@@ -5,6 +5,7 @@ import { answerOf, answerText } from '../key/answer';
 import { keyHeadlineOf, withKey } from '../key/news';
 import type { Known } from './facts';
 import { headlineOf, isCalm } from './headline';
+import { withLossFirst } from './lossFirst';
 
 interface Besides {
   readonly keyView: KeyView | null;
@@ -12,13 +13,16 @@ interface Besides {
   readonly ofStep: string | null;
   /** A lesson has written the key, and the reader has done nothing yet. */
   readonly isScripted?: boolean;
+  /** Beside another world. There may be no room for the quiet line, nor for the labels of the picture. */
+  readonly isCompared?: boolean;
 }
 
 export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Said {
-  const { keyView, ofStep, isScripted } = besides;
+  const { keyView, ofStep, isScripted, isCompared } = besides;
   const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
   if (answer) return answerText(answer, words);
-  const usual = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
+  const news = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
+  const usual = isCompared ? withLossFirst(news, known, words) : news;
   const found = keyView && keyHeadlineOf(keyView, known);
   if (!isScripted || found?.news.type !== 'set') return withKey(usual, found, words);
   return withKey(usual, { ...found, news: { ...found.news, type: 'holds' } }, words);

@@ -1,8 +1,9 @@
 // What the sentinels do about their master, or why they cannot, from the engine's outlook. Pure; i18n has the words.
+import { isFault } from '../../engine/actions/notes';
 import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
 import type { SlotlessSituation } from '../../i18n';
 import type { SentinelView } from '../run';
-import { awayOf } from './facts';
+import { awayOf, isTooFarBehind } from './facts';
 import { alikeAway, isUp, leftBehind, namesOf } from './group';
 import type { Group } from './group';
 import { outageOf } from './outage';
@@ -116,6 +117,19 @@ function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelO
   };
 }
 
+/** Q7. Each sentinel has been ordered to fail over, and has found no replica. So more sentinels would not help. */
+function areOrdersInVain(group: Group): boolean {
+  const { notes, master, replicas } = group;
+  const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isTooFarBehind);
+  const all = watching(group);
+  return (
+    !isUp(master) &&
+    all.length > 0 &&
+    replicas.some((one) => one.master === master.name) &&
+    all.every(({ name }) => since.some(({ process }) => process === name))
+  );
+}
+
 function irreplaceable(
   group: Group,
   obstacle: SentinelObstacle | null,
@@ -130,6 +144,8 @@ function irreplaceable(
   const about = { node: master.name, wanted, served, readable, reset };
   if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
   if (obstacle?.type !== 'tooFew') return null;
+  if (obstacle.why === 'stopped' && areOrdersInVain(group))
+    return { type: 'noReplica', ...about, reset: false, unsuitable: 'stale' };
   return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
 }
 

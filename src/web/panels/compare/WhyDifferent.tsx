@@ -1,14 +1,19 @@
 // One sentence on the rule that has made two versions end differently, or on why there is no difference to see.
 import { useMemo } from 'react';
 import { differenceOf, isSameFailover } from '../../../scene/story/difference';
-import { beside, front, useStateOf } from '../../store';
-import type { RunInfo, RunStores } from '../../store';
+import { beside, front, useLiveOf, useStateOf } from '../../store';
+import type { Live, RunInfo, RunStores } from '../../store';
 import { useWords } from '../../ui/words';
+
+const lostIn = ({ totals }: Live): number => totals.writesLost + totals.keysLost;
+/** In steps of a tenth of a second, so that an outage does not ask for the sentence at each frame. */
+const unservedIn = ({ totals }: Live): number => totals.unserved - (totals.unserved % 100_000);
 
 function useCompared(stores: RunStores) {
   const notes = useStateOf(stores, (state) => state.notes);
   const nodes = useStateOf(stores, (state) => state.nodes);
-  return useMemo(() => ({ notes, nodes }), [notes, nodes]);
+  const [lost, unserved] = [useLiveOf(stores, lostIn), useLiveOf(stores, unservedIn)];
+  return useMemo(() => ({ notes, nodes, lost, unserved }), [notes, nodes, lost, unserved]);
 }
 
 const withoutVersion = (run: RunInfo | null): string =>

@@ -15,6 +15,7 @@ import { useStore } from '../../store';
 /** Null while there is nothing to say. */
 function useHeadline(isEnd: boolean): Said | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
+  const isCompared = useStore((state) => state.comparing);
   const words = useWords();
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);
@@ -43,7 +44,7 @@ function useHeadline(isEnd: boolean): Said | null {
     justFrom: now,
     recentFrom: recent,
   };
-  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted });
+  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
   if (isAsking) return { ...say(known), line: '' };
   return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);
 }
