@@ -46,9 +46,12 @@ test('the warning names the world, unless it holds for both', () => {
 });
 
 test('commands that are no offer in the other world are not known to be safe there', () => {
-  expect(text('detach', 'n3', [healthy, world(() => ({}), 1)])).toContain('in B');
   expect(text('promote', 'n2', [dead, healthy])).toContain('may lose');
   expect(text('promote', 'n2', [dead, healthy])).not.toContain('in A');
+});
+
+test('a command for a server that the other world lacks loses nothing there', () => {
+  expect(text('detach', 'n3', [healthy, world(() => ({}), 1)])).not.toContain('may lose');
 });
 
 test('a fault has no warning, whatever the other world is like', () => {

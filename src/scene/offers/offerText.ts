@@ -2,6 +2,7 @@
 // in both worlds if two are compared. Pure.
 import type { OfferKind, OfferTexts } from '../../i18n/offers';
 import { counterpartOf } from './counterpart';
+import { isIdleIn } from './idle';
 import { serverNamed } from './offer';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { precautions } from './rescues';
@@ -20,8 +21,13 @@ function isFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
 }
 
 /** In the other world the same actions may be harmful, or no offer at all. A fault's name speaks only for a fault. */
-function warnsInOther(offer: Offer, isOwnFault: boolean, compared: ComparedWorld): boolean {
-  if (faults.has(offer.kind)) return false;
+function warnsInOther(
+  offer: Offer,
+  isOwnFault: boolean,
+  own: OfferContext,
+  compared: ComparedWorld,
+): boolean {
+  if (faults.has(offer.kind) || isIdleIn(offer, own, compared.context)) return false;
   const [same, other] = [counterpartOf(offer, compared), compared.context];
   if (!same) return !isOwnFault;
   return !(isOwnFault && isFault(same, other)) && !isSafe(same, other);
@@ -32,7 +38,7 @@ export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts
   const { compared } = context;
   const isOwnFault = isFault(offer, context);
   const warns = !isOwnFault && !isSafe(offer, context);
-  if (compared && warns !== warnsInOther(offer, isOwnFault, compared))
+  if (compared && warns !== warnsInOther(offer, isOwnFault, context, compared))
     return texts.costlyIn(name, warns ? compared.own : compared.other);
   return warns ? texts.costly(name) : name;
 }
