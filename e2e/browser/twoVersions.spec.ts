@@ -26,6 +26,7 @@ test('worlds that differ only in actions still to come are not called equal', as
   await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=0s&autoplay=no');
   await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
   await expect(page.locator('.both')).not.toContainText('the same world');
+  await expect(page.locator('.world-name')).toContainText(['7.0 → Redis 8.8', '7.0 → Valkey 9.1']);
 });
 
 test('the sentence has the times of the table, and all times are in seconds', async ({ page }) => {

@@ -67,6 +67,12 @@ export function versionsOfPreset({ preset: name, config, timeline }: Scripted): 
 export const versionOfWorld = (world: Scripted): Version =>
   versionsOfPreset(world).at(-1) ?? (world.config as Partial<Config>).version ?? DEFAULT_VERSION;
 
+/** The version to which its preset upgrades a world. Null if it does not. */
+export function upgradeOf(world: Scripted): Version | null {
+  const version = versionOfWorld(world);
+  return version === ((world.config as Partial<Config>).version ?? DEFAULT_VERSION) ? null : version;
+}
+
 /** A server that the action starts as a version of its own gets this one. */
 function startingAs(timed: TimedAction, version: Version): TimedAction {
   const { action } = timed;

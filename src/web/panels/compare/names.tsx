@@ -1,6 +1,7 @@
 // The names of two worlds: a branch by its own name, the same world with another setting by that setting, others by what
 // they are.
-import { versionOfWorld } from '../../../runs/share/compared';
+import { versionName } from '../../../engine/versions';
+import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
@@ -13,11 +14,15 @@ import { worldName } from '../worlds/world';
 
 const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
 
-/** Two worlds that differ in their versions are named by these first. */
+/** Two worlds that differ in their versions are named by these first. Before an upgrade, that is where it leads. */
 export function useWorldName(stores: RunStores): string {
   const [own, other] = [useStateOf(front, versionsOfRun), useStateOf(beside, versionsOfRun)];
   const name = useNameWithoutVersion(stores);
-  return own === other ? name : `${stores === front ? own : other} · ${name}`;
+  const opened = useStateOf(front, (state) => state.opened);
+  if (own !== other) return `${stores === front ? own : other} · ${name}`;
+  const [a, b] = [opened?.world, opened?.other].map((world) => (world ? upgradeOf(world) : null));
+  const goal = stores === front ? a : b;
+  return goal && opened?.other && a !== b ? `${own} → ${versionName(goal)} · ${name}` : name;
 }
 
 /** Two branches are two runs of one world when they come from an address. Each is named by its first action that differs. */
