@@ -85,3 +85,19 @@ test('half a phone has no room for a number of keys beside the ring', async ({ p
   await expect(page.locator('.other-pane .stage')).toContainText('단절');
   await expect(page.locator('.other-pane .hs-label').filter({ hasText: /키 \d+개/ })).toHaveCount(0);
 });
+
+test('the terminal sends to both worlds, and shows the answers of the chosen one', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&compare=valkey-9.1&t=2s&autoplay=no');
+  await openTool(page, 'Terminal');
+  const [line, log] = [page.locator('.terminal-entry input'), page.getByRole('log')];
+  const worlds = page.getByRole('group', { name: 'Sent to both. Answers from' }).getByRole('radio');
+  await line.fill('INFO server');
+  await line.press('Enter');
+  await expect(log).toContainText('redis_version:7.0');
+  await worlds.last().check();
+  await expect(log).toContainText('valkey_version:9.1');
+  await line.fill('ECHO again');
+  await line.press('Enter');
+  await worlds.first().check();
+  await expect(log).toContainText(/redis_version:7\.0.*"again"/s);
+});

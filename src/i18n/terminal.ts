@@ -3,6 +3,8 @@ import type { Hint } from '../runs/share/refusal';
 
 export interface TerminalTexts {
   readonly windows: string;
+  /** In front of the choice between two compared worlds. */
+  readonly whose: string;
   readonly to: string;
   readonly client: (name: string) => string;
   readonly follow: string;

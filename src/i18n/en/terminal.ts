@@ -3,6 +3,7 @@ import type { TerminalTexts } from '../terminal';
 
 export const terminal: TerminalTexts = {
   windows: 'Terminals',
+  whose: 'Sent to both. Answers from',
   to: 'Connect to',
   client: (name) => `client ${name}`,
   follow: 'Follow redirects (-c)',

@@ -4,6 +4,7 @@ import { shellLine } from './shell';
 
 export const terminal: TerminalTexts = {
   windows: '터미널',
+  whose: '양쪽에 전송 · 응답을 볼 구성',
   to: '연결할 노드',
   client: (name) => `클라이언트 ${name}`,
   follow: '리다이렉트 따라가기(-c)',

@@ -109,8 +109,11 @@ export function Panel() {
         role={isTool ? 'region' : 'tabpanel'}
         aria-labelledby={isTool ? 'tool-name' : `tab-${shown}`}
       >
+        {comparing && shown === 'terminal' && <WhoseStory stores={stores} choose={setChosen} isTerminal />}
         {isTool ? (
-          <OpenTool tool={shown} />
+          <RunStoresContext value={shown === 'terminal' ? stores : front}>
+            <OpenTool tool={shown} />
+          </RunStoresContext>
         ) : (
           <>
             {comparing && <WhoseStory stores={stores} choose={setChosen} />}

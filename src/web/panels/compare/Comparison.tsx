@@ -78,15 +78,18 @@ export function MetricsOfBoth() {
 export function WhoseStory({
   stores,
   choose,
+  isTerminal = false,
 }: {
   readonly stores: RunStores;
   readonly choose: (stores: RunStores) => void;
+  /** It chooses whose answers a terminal shows. */
+  readonly isTerminal?: boolean;
 }) {
-  const texts = useWords().compare;
+  const { compare: texts, terminal } = useWords();
   const names = [useWorldName(front), useWorldName(beside)];
   return (
     <fieldset className="whose">
-      <legend className="unseen">{texts.whose}</legend>
+      {isTerminal ? <legend>{terminal.whose}</legend> : <legend className="unseen">{texts.whose}</legend>}
       {bothStores.map((each, at) => (
         <label key={at} data-chosen={each === stores}>
           <input type="radio" name="whose" checked={each === stores} onChange={() => choose(each)} />

@@ -1,6 +1,6 @@
 // The screens of a run's terminals at its present instant. New lines are asked for when something has happened, and all of them
 // after a jump back in time. Boundary: fetches notes; src/runs/rediscli makes lines of them.
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { DEFAULT_VERSION, perVersion } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import { helpLines, readCommandHelp } from '../../../runs/commandDocs/commandHelp';
@@ -53,9 +53,9 @@ const nothing: Seen = { screens: [], generation: 0 };
 /** Asks one question at a time, and again if something has happened meanwhile. */
 export function useScreens(stores: RunStores): Seen {
   const [seen, setSeen] = useState(nothing);
+  const generation = useRef(0); // it goes on counting in the other of two compared runs
   useEffect(() => {
     let screens: Screens = new Map();
-    let generation = 0;
     let after = 0;
     let wanted = true;
     let asking = false;
@@ -71,11 +71,12 @@ export function useScreens(stores: RunStores): Seen {
       if (answer && !(after === 0 && !answer.whole)) {
         if (answer.whole) {
           screens = new Map();
-          generation += 1;
+          generation.current += 1;
         }
         after = answer.last;
         showNotes(screens, answer.notes, texts);
-        if (answer.whole || answer.notes.length > 0) setSeen({ screens: [...screens.values()], generation });
+        if (answer.whole || answer.notes.length > 0)
+          setSeen({ screens: [...screens.values()], generation: generation.current });
       }
       if (due) void ask();
     };
