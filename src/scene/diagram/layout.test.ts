@@ -1,7 +1,7 @@
 // Nothing overlaps, in any world and on any stage, and nothing moves without need.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cornerBox, freeCorner } from './corner';
+import { cornerBox, freeCorner, takenCorner } from './corner';
 import { boxAround, distance, overlaps, touchesCircle } from './geometry';
 import { addButtonOn } from './layout';
 import type { Layout } from './layout';
@@ -224,5 +224,29 @@ test.each([
       const field = cornerBox(layout, freeCorner(layout));
       expect([...layout.labels.values()].filter(({ box }) => overlaps(box, field))).toEqual([]);
       expect([...layout.seats.values()].filter((seat) => touchesCircle(field, seat))).toEqual([]);
+    }
+});
+
+test.each([
+  [493, 410],
+  [390, 300],
+  [986, 540],
+  [1060, 690],
+])('on a stage of %i × %i, no arrow between servers leaves it or runs under the field', (width, height) => {
+  for (const count of [2, 3, 4, 5])
+    for (const sentinels of [1, 2, 3, 5]) {
+      const nodes = [...servers(count), ...watchers(sentinels, count)];
+      const layout = laid({ ...moment({ nodes }), deployment: 'sentinel' }, width, height);
+      const seats = [...layout.seats.values()].filter(({ name }) => name.startsWith('n'));
+      const hidden = seats
+        .flatMap((from, at) =>
+          seats.slice(at + 1).flatMap((to) => linkPath(from, to, layout.geometry).points),
+        )
+        .filter(
+          ({ x, y }) =>
+            Math.min(x, y, width - x, height - y) < 2 ||
+            takenCorner(layout).some((field) => touchesCircle(field, { x, y, r: 0.1 })),
+        );
+      expect.soft(hidden.length, `${count} servers, ${sentinels} sentinels`).toBe(0);
     }
 });

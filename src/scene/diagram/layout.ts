@@ -2,14 +2,14 @@
 // changes the size of one node only and moves nothing.
 import { isLabName } from '../../engine/names';
 import { clearOfCorner, reservedCorner, takenCorner } from './corner';
-import { normal, polar } from './geometry';
+import { TURN, normal, polar } from './geometry';
 import type { Circle, Geometry, Point } from './geometry';
 import { placeLabels } from './labels';
 import type { Label, Space, Surroundings } from './labels';
 import { isLong } from './marks';
 import { spaceOf, seatsOf } from './seating';
 import type { Angles, Seat, Sizes } from './seating';
-import { shardOf } from './servers';
+import { isServer, shardOf } from './servers';
 import type { Deployment, NodeView } from './stage';
 
 /** What there is room for: labels at all nodes, labels at the important ones, or bands of nodes on a canvas. */
@@ -62,8 +62,22 @@ const edges: Readonly<Record<Deployment, number>> = {
   cluster: track.middle + 0.04,
 };
 
+/** Of right, down and left, the directions that lie between two servers side by side. Their arrow runs on the circle of the nodes. */
+function bulgesOf({ nodes, angles }: LayoutRequest): number[] {
+  const round = nodes
+    .map((node) => ({ node, angle: angles.get(node.name) ?? 0 }))
+    .toSorted((a, b) => a.angle - b.angle);
+  return [TURN / 4, TURN / 2, (TURN * 3) / 4].filter((direction) =>
+    [
+      round.findLast(({ angle }) => angle < direction),
+      round.find(({ angle }) => angle >= direction) ?? round[0],
+    ].every((seat) => seat && isServer(seat.node)),
+  );
+}
+
 /** The largest ring that leaves all nodes on the stage, each as large as a master with its crown. */
-function fit({ angles, width, height, deployment }: LayoutRequest, master: number, pad: number) {
+function fit(request: LayoutRequest, master: number, pad: number) {
+  const { angles, width, height, deployment } = request;
   const edge = edges[deployment];
   const box = { left: -edge, top: -edge, right: edge, bottom: edge };
   for (const angle of angles.values()) {
@@ -72,6 +86,11 @@ function fit({ angles, width, height, deployment }: LayoutRequest, master: numbe
     box.right = Math.max(box.right, x + master);
     box.top = Math.min(box.top, y - master * 1.6);
     box.bottom = Math.max(box.bottom, y + master);
+  }
+  for (const angle of deployment === 'sentinel' ? bulgesOf(request) : []) {
+    const { x, y } = polar({ x: 0, y: 0 }, angle, edges.replication);
+    [box.left, box.right] = [Math.min(box.left, x), Math.max(box.right, x)];
+    [box.top, box.bottom] = [Math.min(box.top, y), Math.max(box.bottom, y)];
   }
   const [across, down] = [width - 2 * pad, height - 2 * pad];
   const ring = Math.min(
