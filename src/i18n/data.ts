@@ -8,6 +8,8 @@ export interface DataTexts {
   /** `plus` is "+" if there may be more, else empty. */
   unreplicated(writes: number, master: string, plus: string): Wordings;
   atRisk(writes: number, server: string, isOnDisk?: boolean): Wordings;
+  /** For a pile that has no room for other words. */
+  atRiskNarrow(writes: number, server: string): readonly string[];
   lost(writes: number, initialKeys: number): Wordings;
   /** Beside the mark of a hot key; and the same in full, and a spike of keys, for those who do not see the ring. */
   readonly hot: string;

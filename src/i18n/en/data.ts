@@ -11,7 +11,9 @@ export const data: DataTexts = {
   atRisk: (writes, server, isOnDisk) => [
     [count(writes, 'write', 'writes'), `at risk on ${server}${isOnDisk ? '’s disk' : ''}`],
     [number(writes), 'at risk'],
+    [`${number(writes)} at risk`],
   ],
+  atRiskNarrow: (writes, server) => [number(writes), 'at risk', `on ${server}`],
   lost(writes, keys) {
     const [some, initial] = [count(writes, 'write', 'writes'), count(keys, 'initial key', 'initial keys')];
     if (keys === 0) return [[`${some} lost`], [some, 'lost'], [`${number(writes)} lost`]];

@@ -10,9 +10,12 @@ export const data: DataTexts = {
   ],
   atRisk: (writes, server, isOnDisk) => [
     [`${server}${isOnDisk ? ' 디스크' : ''}의 쓰기 ${number(writes)}개`, '유실 위험'],
-    [`${number(writes)}개`, '유실 위험'],
-    [`${number(writes)}개`, '위험'],
+    [`쓰기 ${number(writes)}개`, '유실 위험'],
+    [`${server}의 쓰기`, `${number(writes)}개 유실 위험`],
+    [`쓰기 ${number(writes)}개 위험`],
+    [`${server} 쓰기`, `${number(writes)}개`, '위험'],
   ],
+  atRiskNarrow: (writes, server) => [`${server}의`, `${number(writes)}개`, '위험'],
   lost(writes, keys) {
     const [some, initial] = [`쓰기 ${number(writes)}개`, `초기 키 ${number(keys)}개`];
     if (keys === 0) return [[`${some} 유실`], [some, '유실'], [`${number(writes)}개 유실`]];

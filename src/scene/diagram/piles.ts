@@ -20,6 +20,8 @@ export interface Pile extends Pick<PileShape, 'kind' | 'name'> {
   readonly writes: number;
   /** Lost initial keys. */
   readonly keys: number;
+  /** The servers whose writes it adds to its own. */
+  readonly sharers?: readonly string[];
   wordings(writes: number): Wordings;
 }
 
@@ -86,75 +88,116 @@ function footOf(name: string, rivals: readonly NodeShape[], { seats, geometry }:
 const CLEARLY = 2;
 
 /** The pile's own wordings, and then those that lack the server's name with that name. */
-function wordingsOf(pile: Pile, writes: number, { data }: StageTexts): Wordings {
-  const [own, { name }] = [pile.wordings(writes), pile];
-  const named = own.filter((lines) => !hasName(lines, name)).map((lines) => data.at(lines, shownName(name)));
-  return [...own, ...named];
+function wordingsOf(pile: Pile, writes: number, { data }: StageTexts, fit: Fit): Wordings {
+  const own = pile.wordings(writes);
+  const named = own
+    .filter((lines) => !hasName(lines, pile.name))
+    .map((lines) => data.at(lines, serversOf(pile)));
+  const last =
+    fit === 'anywhere' && pile.kind === 'atRisk' ? [data.atRiskNarrow(writes, serversOf(pile))] : [];
+  return [...own, ...named, ...last].toSorted((a, b) => (fit === 'low' ? a.length - b.length : 0));
 }
+
+const serversOf = ({ name, sharers = [] }: Pile): string => [name, ...sharers].map(shownName).join(', ');
+
+/** The writes at risk of each shard as one pile. */
+function byShard(piles: readonly Pile[], { layout: { seats }, texts }: Drawn): Pile[] {
+  const shardAt = ({ name }: Pile) => seats.get(name)?.shard;
+  return piles.flatMap((pile) => {
+    const all = piles.filter((other) => other.kind === 'atRisk' && shardAt(other) === shardAt(pile));
+    if (pile.kind !== 'atRisk' || all.length < 2) return pile;
+    if (pile !== all[0]) return [];
+    const writes = all.reduce((sum, each) => sum + each.writes, 0);
+    const joined = { ...pile, writes, sharers: all.slice(1).map(({ name }) => name) };
+    return { ...joined, wordings: (some) => texts.data.atRisk(some, serversOf(joined)) };
+  });
+}
+
+/** `near`: no server of another shard is nearer than its own shard. `low`: the same, in the fewest lines. */
+type Fit = 'near' | 'low' | 'anywhere';
 
 const hasName = (lines: readonly string[], name: string): boolean =>
   lines.some((line) => line.includes(shownName(name)));
+
+function isAtShard(box: Box, shard: number, { seats }: Layout): boolean {
+  const middle = { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
+  const gap = (isOwn: boolean): number =>
+    Math.min(
+      ...[...seats.values()]
+        .filter((seat) => seat.shard >= 0 && (seat.shard === shard) === isOwn)
+        .map((seat) => distance(middle, seat)),
+    );
+  return gap(true) < gap(false);
+}
+
+const searches = (near: number, suits: (box: Box) => boolean, fit: Fit) => [
+  ...[1, 2].map((times) => ({ reach: times * near, suits })),
+  ...(fit === 'anywhere' ? [1, 2, 4] : []).map((times) => ({ reach: times * near })),
+];
 
 function shapeOf(
   pile: Pile,
   nodes: readonly NodeShape[],
   taken: readonly Box[],
   { layout, type, measure, texts }: Drawn,
+  fit: Fit,
 ): PileShape | null {
   const { kind, name, writes, keys } = pile;
   const { geometry, seats } = layout;
-  const others = nodes.filter((node) => node.name !== name);
+  const others = nodes.filter((node) => node.name !== name && !pile.sharers?.includes(node.name));
   const rivals = others.filter(({ crowned }) => crowned);
   const [seat, foot] = [seats.get(name), footOf(name, rivals, layout)];
   if (!seat || !foot) return null;
   const outside = surroundingsOn(layout);
   const onTrack = { ...outside, disc: { ...outside.disc, r: geometry.ring } };
-  const wordings = wordingsOf(pile, writes, texts);
-  const sizes = wordingsOf(pile, widestOf(writes, 999), texts).map((lines) => ({
+  const wordings = wordingsOf(pile, writes, texts, fit);
+  const sizes = wordingsOf(pile, widestOf(writes, 999), texts, fit).map((lines) => ({
     width: type.facts * SHEETS_WIDTH + Math.max(...lines.map((line) => measure(line, 'strong', type.facts))),
     height: Math.max(1.3, lines.length) * type.line,
   }));
   const sheets = Math.min(MOST_SHEETS, 3 + Math.floor(Math.log(writes + keys) / Math.log(5)));
-  const shape = (wording: number, box: Box) => ({
-    kind,
-    name,
-    sheets,
-    box,
-    lines: wordings[wording] ?? [],
-  });
-  const near = geometry.masterRadius + 60;
   const isOwn = (box: Box): boolean => rivals.every((rival) => gapTo(box, rival) > gapTo(box, seat));
   // The border of a cut may run between a server and its pile.
   const isWalled = nodes.some((node) => node.name === name && node.cutOff);
   const isClear = (box: Box): boolean =>
     !isWalled && others.every((other) => gapTo(box, other) > CLEARLY * gapTo(box, seat));
-  for (const search of [
-    { reach: near, suits: isOwn },
-    { reach: 2 * near, suits: isOwn },
-    { reach: near },
-    { reach: 2 * near },
-    { reach: 4 * near },
-  ])
+  const isHome = (box: Box): boolean => isOwn(box) && isAtShard(box, seat.shard, layout);
+  // The pile of a whole shard needs no names while it stands there.
+  const isOfShard = pile.sharers !== undefined && fit === 'low' && !isWalled;
+  for (const search of searches(geometry.masterRadius + 60, fit === 'anywhere' ? isOwn : isHome, fit))
     for (const [wording, size] of sizes.entries())
       for (const around of [outside, onTrack]) {
-        const rule = hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
+        const rule =
+          isOfShard || hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
         const box = roomNear(foot, size, { taken, around, ...rule });
-        if (box) return shape(wording, box);
+        if (box) return { kind, name, sheets, box, lines: wordings[wording] ?? [] };
       }
   return null;
 }
 
-/** A pile without a free place is left out. */
+/** Where room is short, a shard's writes at risk become one pile before any pile leaves its shard. A pile without a free place is left out. */
 export function pileShapes(
   data: DataView,
   nodes: readonly NodeShape[],
   labels: readonly Box[],
   drawn: Drawn,
 ): PileShape[] {
-  const shapes: PileShape[] = [];
-  for (const pile of pilesIn(data, drawn.texts).slice(0, MOST_PILES)) {
-    const shape = shapeOf(pile, nodes, [...labels, ...shapes.map(({ box }) => box)], drawn);
-    if (shape) shapes.push(shape);
-  }
-  return shapes;
+  const placed = (piles: readonly Pile[], fit: Fit): PileShape[] | null => {
+    const shapes: PileShape[] = [];
+    for (const pile of piles) {
+      const shape = shapeOf(pile, nodes, [...labels, ...shapes.map(({ box }) => box)], drawn, fit);
+      if (shape) shapes.push(shape);
+      else if (fit !== 'anywhere') return null;
+    }
+    return shapes;
+  };
+  const each = pilesIn(data, drawn.texts).slice(0, MOST_PILES);
+  const fewer = byShard(each, drawn);
+  return (
+    placed(each, 'near') ??
+    (fewer.length < each.length ? placed(fewer, 'near') : null) ??
+    placed(fewer, 'low') ??
+    placed(fewer, 'anywhere') ??
+    []
+  );
 }
