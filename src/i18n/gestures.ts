@@ -48,6 +48,7 @@ export interface GestureTexts {
   readonly unwatched: (slots: number, keys: number) => string;
   readonly goesOn: string;
   /** The names of the target's version and of the source's. */
+  readonly wentDown: Readonly<Record<'source' | 'target', (node: string) => string>>;
   readonly cannotRead: (target: string, own: string, other: string) => string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
   /** Time stands still before the command has done anything, or in the middle of its work. */

@@ -30,8 +30,15 @@ export interface ReshardProgress {
   readonly total: number | null;
   /** After a failure, the last error that it printed, or ''. */
   readonly error: string;
+  /** After a failure, an end of its last move that went down while it ran. */
+  readonly down: DownEnd | null;
   /** In a move by hand: the first slot with keys, and the keys of its first MIGRATE. Null if none is sent. */
   readonly migrated: Migrated | null;
+}
+
+interface DownEnd {
+  readonly name: string;
+  readonly end: 'source' | 'target';
 }
 
 interface Migrated {
@@ -93,6 +100,24 @@ function tally(since: readonly Note[], n: number) {
   return counted;
 }
 
+/** The two ends of the last slot or range that the command has begun to move. */
+function endsOf(during: readonly Note[], n: Note['n']): readonly string[] {
+  const last = during.findLast(
+    ({ type, causes }) => causes.includes(n) && (type === 'slotOpened' || type === 'slotMigrationStarted'),
+  );
+  if (last?.type === 'slotMigrationStarted') return [last.from, last.to];
+  if (last?.type !== 'slotOpened') return [];
+  return last.how === 'migrating' ? [last.process, last.with] : [last.with, last.process];
+}
+
+function downEnd(during: readonly Note[], n: Note['n']): DownEnd | null {
+  const ends = endsOf(during, n);
+  const down = during.find(
+    ({ type, process }) => ends.includes(process) && ['killed', 'unplugged', 'exited'].includes(type),
+  );
+  return down ? { name: down.process, end: down.process === ends[0] ? 'source' : 'target' } : null;
+}
+
 /** Keys of one MIGRATE, unless --cluster-pipeline says otherwise. */
 const PIPELINE = 10;
 
@@ -151,6 +176,7 @@ export function readReshard(looked: Looked): ReshardProgress | null {
     keys: keys.length + atomic.keys,
     total: totalOf((operator.state as OperatorState).jobs),
     error: state === 'failed' ? error : '',
+    down: end && state === 'failed' ? downEnd(notes.slice(at, notes.indexOf(end)), command.n) : null,
     migrated: isByHand ? firstMigrate(keys, argv, coming) : null,
   };
 }

@@ -47,6 +47,10 @@ export const gestures: GestureTexts = {
   },
   unwatched: (slots, keys) => `valkey-cli stopped; ${slotCount(slots)} and ${keyCount(keys)} moved`,
   goesOn: 'Stopping it does not cancel a migration that has begun. CLUSTER CANCELSLOTMIGRATIONS does.',
+  wentDown: {
+    source: (node) => `The source, ${node}, went down during the move.`,
+    target: (node) => `The target, ${node}, went down during the move.`,
+  },
   cannotRead: (target, own, other) => `${target} runs ${own} and cannot read keys that come from ${other}.`,
   leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',

@@ -49,6 +49,10 @@ export const gestures: GestureTexts = {
   },
   unwatched: (slots, keys) => `valkey-cli 중단 · ${moved(slots, keys)}`,
   goesOn: '이미 시작된 마이그레이션은 계속됩니다. 취소하려면 CLUSTER CANCELSLOTMIGRATIONS를 보내세요.',
+  wentDown: {
+    source: (node) => `이동 중에 슬롯을 보내던 ${josa(node, '이/가')} 종료됐습니다.`,
+    target: (node) => `이동 중에 슬롯을 받던 ${josa(node, '이/가')} 종료됐습니다.`,
+  },
   cannotRead: (target, own, other) =>
     `${josa(target, '은/는')} ${own} 버전이라 ${other} 버전이 보낸 키를 읽지 못합니다.`,
   leftOpen: (slot, nodes) => `${list(nodes)}의 ${slot}번 슬롯이 이동 중 상태로 남았습니다.`,

@@ -22,7 +22,7 @@ export const pausedText = ({ total, slots }: Reshard, texts: GestureTexts): stri
 
 /** Below the line of a reshard that has ended. */
 export function reshardNotes(
-  { state, argv, error }: Reshard,
+  { state, argv, error, down }: Reshard,
   context: OfferContext,
   texts: GestureTexts,
 ): readonly string[] {
@@ -30,6 +30,7 @@ export function reshardNotes(
   const open = openSlotAt(context);
   const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
   return [
+    down && texts.wentDown[down.end](down.name),
     error,
     state === 'stopped' && isAtomicMove(argv) && texts.goesOn,
     move &&

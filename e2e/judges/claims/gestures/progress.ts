@@ -19,7 +19,7 @@ const SECOND = 1_000_000;
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
-export const progressKinds = ['progress', 'paused', 'error', 'goesOn', 'cannotRead', 'leftOpen'];
+export const progressKinds = ['progress', 'paused', 'error', 'wentDown', 'goesOn', 'cannotRead', 'leftOpen'];
 
 /** The notes that follow from the command, however indirectly. */
 function effectsOf({ run }: Screen, { n }: Reshard): readonly Note[] {
@@ -63,6 +63,21 @@ function whyNotGoingOn(screen: Screen, seen: Reshard): string | null {
   });
 }
 
+function whyNotDown(screen: Screen, seen: Reshard, name: string, isSource: boolean): string | null {
+  const endsIn = (note: Note): readonly string[] => {
+    if (note.type === 'slotMigrationStarted') return [note.from, note.to];
+    if (note.type !== 'slotOpened') return [];
+    return note.how === 'importing' ? [note.with, note.process] : [note.process, note.with];
+  };
+  const during = screen.run.notes.filter(({ n, at }) => n > seen.n && at <= (seen.endedAt ?? 0));
+  return firstFalse({
+    'it is that end': effectsOf(screen, seen).some((note) => endsIn(note)[isSource ? 0 : 1] === name),
+    'it went down meanwhile': during.some(
+      ({ type, process }) => process === name && /^(killed|unplugged|exited)$/.test(type),
+    ),
+  });
+}
+
 function claimOf(
   screen: Screen,
   seen: Reshard,
@@ -70,6 +85,8 @@ function claimOf(
 ): readonly [kind: string, whyFalse: string | null] {
   const { server, cluster, named, isUp } = truthOf(screen.run.simulation);
   if (said === english.goesOn) return ['goesOn', whyNotGoingOn(screen, seen)];
+  const [, end, down = ''] = /^The (source|target), (\S+), went down during the move\.$/.exec(said) ?? [];
+  if (end) return ['wentDown', whyNotDown(screen, seen, down, end === 'source')];
   const [, target = '', own, other] =
     /^(\S+) runs (.+) and cannot read keys that come from (.+)\.$/.exec(said) ?? [];
   if (own !== undefined) {

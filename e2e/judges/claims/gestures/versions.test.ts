@@ -67,6 +67,22 @@ test('Stop ends the client, and not the atomic move', () => {
   expect(judged).toEqual(['progress', 'goesOn']);
 });
 
+test.each([
+  ['n1', 'The source, n1,'],
+  ['n2', 'The target, n2,'],
+])('a move that fails says that %s went down, and not that a bystander did', (id, words) => {
+  const byKeys = (run: Simulation): void => (run.act(operate(...move.split(' ').slice(1))), wait(run, 0.5));
+  for (const begin of [moveAtomically, byKeys]) {
+    const { said, judged } = boxAfter(valkey, (run) => {
+      begin(run);
+      for (const each of ['n6', id]) run.act({ type: 'kill', id: each });
+      wait(run, 9);
+    });
+    expect(said()).toMatch(new RegExp(`^Failed .* / ${words} went down during the move`));
+    expect(judged.slice(0, 2)).toEqual(['progress', 'wentDown']);
+  }
+});
+
 const resultOf = (screen: Screen) => migrated(screen).map(({ text, check }) => check() ?? text(en));
 
 test.each([
