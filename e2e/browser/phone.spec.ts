@@ -101,3 +101,25 @@ test('above an open drawer, no button covers the headline of a compared world', 
   await page.locator('[data-node="n1"]').first().click();
   await expect(page.getByText('Kill n1').filter({ visible: true })).toBeInViewport({ ratio: 1 });
 });
+
+test('"More" in the menu of a node raises the drawer', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&autoplay=no');
+  await node(page, 'n2').click();
+  await page.locator('.node-menu button').last().click();
+  await expect(page.locator('.panels')).toHaveAttribute('data-panel', 'details');
+  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
+});
+
+test('a step with a terminal shows its ring, also after the drawer was pulled up', async ({ page }) => {
+  await openPage(page, '?lesson=upgrade&step=3');
+  await page.locator('.grip').click();
+  await page.locator('.lesson-foot button').first().click();
+  await expect(page.locator('.lesson')).toContainText('swap roles');
+  await expect(node(page, 'n1')).toBeVisible();
+  await page.locator('.grip').click();
+  await expect(node(page, 'n1')).toBeHidden();
+  await expect(page.locator('.view-switch')).toBeHidden(); // it would stand on the clock
+  await page.locator('.question label').first().click();
+  await page.getByRole('button', { name: 'Let n4 take over' }).click();
+  await expect(node(page, 'n1')).toBeVisible();
+});

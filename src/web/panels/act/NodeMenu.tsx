@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls, panelOf, useStore } from '../../store';
 import type { NodeView } from '../../store';
+import { setDrawer } from '../../store/drawer';
 import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../scene/diagram/servers';
 import { doubtOf, standingOf, statusOf, isUsual, watchOf, noMetrics } from '../../../scene/diagram/status';
@@ -88,6 +89,7 @@ export function NodeMenu({ layout, node, close }: Props) {
   const { shown, release, pointer } = useHeld({ wanted, masters, hasChoice });
   const showAll = () => {
     controls.show('details');
+    setDrawer(true);
     close();
   };
   return (

@@ -7,6 +7,8 @@ import { parseQuery } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
+import { setDrawer } from '../../store/drawer';
+import { useStepScene } from '../../store/stepScene';
 import { useWords } from '../../ui/words';
 import { useStore as useValue } from 'zustand';
 import { Contents } from './Contents';
@@ -99,6 +101,14 @@ function useTitle(title: string): void {
   }, [title, labels]);
 }
 
+/** Beside a terminal, a phone's open drawer hides the ring. So it goes down when such a step begins, and when its scene plays. */
+function useRingInSight(step: number, isPlaying: boolean): void {
+  const hasTerminal = useStepScene((scene) => scene.hasTerminal);
+  useEffect(() => {
+    if (hasTerminal) setDrawer(false);
+  }, [hasTerminal, step, isPlaying]);
+}
+
 function Shown({ lesson, place }: { readonly lesson: Read; readonly place: LessonPlace }) {
   const { learn: texts, language } = useWords();
   const lessons = builtInLessons(language);
@@ -111,6 +121,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   useClicker(place, located ?? null, after);
   useTitle(plainText(lesson.title));
   useSceneSetup(located, place);
+  useRingInSight(place.step, phase === 'playing');
   if (!located) return null;
   const asked = parseQuery(location.search).step;
   const versions = versionsFor(place.id, lesson);
