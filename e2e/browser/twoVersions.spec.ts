@@ -101,3 +101,21 @@ test('the terminal sends to both worlds, and shows the answers of the chosen one
   await worlds.first().check();
   await expect(log).toContainText(/redis_version:7\.0.*"again"/s);
 });
+
+test('on a phone, the world that has lost its keys says so, and no button warns of the other', async ({
+  page,
+}) => {
+  await page.setViewportSize(phone);
+  await openPage(page, '?scenario=three-masters&compare=valkey-9.1&autoplay=no&speed=10');
+  await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
+  await button(page, 'Kill n1').first().click();
+  await node(page, 'n1').first().click();
+  await page.locator('.node-menu').getByRole('button', { name: 'More' }).click();
+  await page.locator('.offers > summary', { hasText: 'Its machine' }).click();
+  await page.locator('[data-offer="restartEmpty"]').click();
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await button(page, 'Play').click();
+  await expect(page.locator('.headline').first()).toHaveText(/^\d+ keys (and \d+ writes? )?are lost$/);
+  await expect(button(page, 'Make n4 the master')).toBeVisible();
+  await expect(sentence(page)).toContainText('On Redis 7.0 the replica copied the empty server');
+});
