@@ -51,6 +51,7 @@ const viewParts = ['type:engine/survey/relationsView', 'type:engine/survey/dataV
 const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/kernel': [],
   'engine/versions': [],
+  'engine/lua': [],
   'engine/config': [
     'engine/kernel',
     'engine/versions',
@@ -123,6 +124,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],
   gifenc: ['web/panels'],
+  luaparse: ['engine/lua'],
   sirv: ['node/cli'],
   'node:': node,
 };

@@ -1,0 +1,86 @@
+// How a function written in TypeScript reads its arguments, with Lua's errors for wrong ones.
+import { mostValues } from './limits';
+import { Native } from './machine';
+import type { Machine } from './machine';
+import { toLong } from './numbers';
+import { Callable, Table, typeOf } from './values';
+import type { Value } from './values';
+
+/** Arguments are numbered from 1. */
+export class Arguments {
+  readonly machine: Machine;
+  readonly values: Value[];
+  constructor(machine: Machine, values: Value[]) {
+    this.machine = machine;
+    this.values = values;
+  }
+
+  /** Raises an error with the position of the call. */
+  fail(message: string): never {
+    this.machine.fail(message, 1);
+  }
+
+  refuse(at: number, why: string): never {
+    const { kind, name = '?' } = this.machine.frame.origin ?? {};
+    const number = kind === 'method' ? at - 1 : at;
+    this.fail(number ? `bad argument #${number} to '${name}' (${why})` : `calling '${name}' on bad self`);
+  }
+
+  expected(at: number, type: string): never {
+    this.refuse(at, `${type} expected, got ${at > this.values.length ? 'no value' : typeOf(this.get(at))}`);
+  }
+
+  get(at: number): Value {
+    return this.values[at - 1];
+  }
+
+  any(at: number): Value {
+    return at > this.values.length ? this.refuse(at, 'value expected') : this.get(at);
+  }
+
+  number(at: number, fallback?: number): number {
+    return this.machine.toNumber(this.get(at) ?? fallback) ?? this.expected(at, 'number');
+  }
+
+  /** As C's 64-bit integer. */
+  long(at: number, fallback?: number): number {
+    const value = this.number(at, fallback);
+    return Number.isSafeInteger(value) ? value + 0 : Number(toLong(value));
+  }
+
+  /** As C's 32-bit integer. */
+  int(at: number, fallback?: number): number {
+    return this.long(at, fallback) | 0;
+  }
+
+  text(at: number, fallback?: string): string {
+    return this.machine.toText(this.get(at) ?? fallback) ?? this.expected(at, 'string');
+  }
+
+  table(at: number): Table {
+    const value = this.get(at);
+    return value instanceof Table ? value : this.expected(at, 'table');
+  }
+
+  function(at: number): Callable {
+    const value = this.get(at);
+    return value instanceof Callable ? value : this.expected(at, 'function');
+  }
+
+  hasRoomFor(results: number): boolean {
+    return results + this.values.length <= mostValues;
+  }
+}
+
+export type HostFunction = (args: Arguments) => Value[];
+export type Library = Readonly<Record<string, HostFunction>>;
+
+export function native(machine: Machine, run: HostFunction): Native {
+  machine.meter.allocate(160);
+  return new Native((values) => run(new Arguments(machine, values)), machine.globals);
+}
+
+export function tableOf(machine: Machine, library: Library, table = machine.table()): Table {
+  for (const [name, run] of Object.entries(library)) table.set(name, native(machine, run));
+  return table;
+}

@@ -1,0 +1,100 @@
+// Lua 5.1 for a host: compile a source, add globals, seal them, run. ARCHITECTURE.md says why it is our own.
+import { native, tableOf } from './arguments';
+import type { HostFunction, Library } from './arguments';
+import { openBase } from './libraries/base';
+import { createRandomState, openMath } from './libraries/math';
+import type { RandomState } from './libraries/math';
+import { stringLibrary } from './libraries/string';
+import { tableLibrary } from './libraries/table';
+import { Halt, defaultLimits } from './limits';
+import type { Limits } from './limits';
+import { Closure, Machine } from './machine';
+import type { Program } from './machine';
+import { LuaError, Table } from './values';
+import type { Position, Value } from './values';
+
+export type { Arguments, HostFunction, Library } from './arguments';
+export { compile } from './compile';
+export { protectedCall } from './libraries/base';
+export type { Limits } from './limits';
+export type { Program } from './machine';
+export { printNumber, toLong } from './numbers';
+export { Table, typeOf } from './values';
+export type { Position, Value } from './values';
+
+/** What outlives a run. It is plain data, which the host keeps and scripts change. */
+export interface Lasting {
+  readonly random: RandomState;
+}
+
+export const createLasting = (): Lasting => ({ random: createRandomState() });
+
+export type Outcome<T> =
+  | { readonly type: 'returned'; readonly result: T }
+  | { readonly type: 'failed'; readonly error: Value; readonly at: Position | undefined }
+  /** A limit was reached, or something is left out. */
+  | {
+      readonly type: 'halted';
+      readonly reason: Halt['reason'];
+      readonly message: string;
+      readonly at: Position | undefined;
+    };
+
+export class Lua {
+  private readonly machine: Machine;
+  readonly globals: Table;
+
+  constructor(lasting: Lasting = createLasting(), limits: Partial<Limits> = {}) {
+    const machine = new Machine({ ...defaultLimits, ...limits });
+    const { globals } = machine;
+    this.machine = machine;
+    this.globals = globals;
+    openBase(machine);
+    globals.set('string', this.library(stringLibrary));
+    machine.strings.set('__index', globals.get('string'));
+    globals.set('table', this.library(tableLibrary));
+    globals.set('math', openMath(machine, lasting.random));
+  }
+
+  table(list: readonly Value[] = []): Table {
+    return this.machine.table([...list]);
+  }
+
+  function(run: HostFunction): Value {
+    return native(this.machine, run);
+  }
+
+  library(functions: Library): Table {
+    return tableOf(this.machine, functions);
+  }
+
+  /** Makes the globals read-only for scripts, with every table and metatable that they lead to. */
+  seal(): void {
+    const reached = new Set([this.globals, this.machine.strings]);
+    for (const table of reached) {
+      table.isReadOnly = true;
+      if (table.metatable) reached.add(table.metatable);
+      for (const [, value] of table.entries()) if (value instanceof Table) reached.add(value);
+    }
+  }
+
+  /**
+   * Runs a program with fresh limits. `read` turns its results into the host's own, still within the limits,
+   * since a small table can unfold into a huge reply. It must bound its own depth.
+   */
+  run<T>(program: Program, read: (results: Value[]) => T): Outcome<T> {
+    const { machine } = this;
+    machine.meter.reset(true);
+    machine.failedAt = undefined;
+    try {
+      return { type: 'returned', result: read(machine.call(new Closure(program, [], this.globals), [])) };
+    } catch (error) {
+      const at = machine.failedAt;
+      if (error instanceof LuaError) return { type: 'failed', error: error.value, at };
+      if (error instanceof Halt) return { type: 'halted', reason: error.reason, message: error.message, at };
+      throw error;
+    } finally {
+      machine.meter.reset(false);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+// What a script may use. All is counted and nothing is timed, so a script stops at the same place everywhere.
+
+export interface Limits {
+  /** Instructions, and the work of library functions in units of about one instruction. */
+  readonly steps: number;
+  /** The bytes of all strings, tables and functions that a run makes. Garbage counts too. */
+  readonly bytes: number;
+  /** Calls in progress. */
+  readonly depth: number;
+}
+
+export const defaultLimits: Limits = { steps: 50_000_000, bytes: 256 * 1024 * 1024, depth: 20_000 };
+
+/** Lua 5.1's limit of nested syntax, and of calls through library functions and metamethods. */
+export const mostLevels = 200;
+/** Lua 5.1's limit of the arguments and results of a library function. */
+export const mostValues = 8000;
+
+/** Ends the run: `pcall` does not catch it. */
+export class Halt extends Error {
+  readonly reason: 'steps' | 'memory' | 'left out';
+  constructor(reason: Halt['reason'], message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
+export class Meter {
+  steps = 0;
+  bytes = 0;
+  readonly limits: Limits;
+  private isOn = false;
+  constructor(limits: Limits) {
+    this.limits = limits;
+  }
+
+  /** The limits hold during a run, and not for what the host does between runs. */
+  reset(isOn: boolean): void {
+    [this.steps, this.bytes, this.isOn] = [0, 0, isOn];
+  }
+
+  step(count: number): void {
+    this.steps += count;
+    if (this.steps > this.limits.steps && this.isOn)
+      throw new Halt('steps', `script exceeded the limit of ${this.limits.steps} steps`);
+  }
+
+  /** Counts reading so many bytes in one go. */
+  scan(bytes: number): void {
+    this.step(Math.floor(bytes / 16));
+  }
+
+  /** Call it before the memory is taken. */
+  allocate(bytes: number): void {
+    this.bytes += bytes;
+    if (this.bytes > this.limits.bytes && this.isOn)
+      throw new Halt('memory', `script exceeded the limit of ${this.limits.bytes} bytes of memory`);
+  }
+}
+
+/** A string that is built from pieces, each counted as it comes. */
+export class Builder {
+  text = '';
+  private readonly meter: Meter;
+  constructor(meter: Meter) {
+    this.meter = meter;
+  }
+
+  add(piece: string): void {
+    if (piece === '') return;
+    this.meter.step(1);
+    this.meter.allocate(piece.length + 32);
+    this.text += piece;
+  }
+}

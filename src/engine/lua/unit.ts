@@ -1,0 +1,70 @@
+// A function while it is compiled: its instructions so far, and the names that it can see.
+import type { Cell, Frame, Instruction, Program } from './machine';
+import { BadSyntax } from './parse';
+import type { Tree } from './parse';
+
+/** A place to jump to, which may be set after the jump is written. */
+export interface Label {
+  at: number;
+}
+
+export interface Variable {
+  readonly kind: 'local' | 'upvalue';
+  readonly cellIn: (frame: Frame) => Cell;
+}
+
+const [mostLocals, mostUpvalues] = [200, 60];
+
+export class Unit {
+  readonly program: Program;
+  readonly tree: Tree;
+  readonly outer: Unit | undefined;
+  /** The names in scope; the index is that of the cell. */
+  readonly locals: string[] = [];
+  /** What a closure takes from the outer function. */
+  readonly captured = new Map<string, { readonly from: Variable; readonly at: number }>();
+  /** The ends of the loops that are open. */
+  readonly exits: Label[] = [];
+  depth: number;
+  line = 1;
+
+  constructor(chunk: string, tree: Tree, outer?: Unit) {
+    this.program = { chunk, code: [], lines: [], parameters: 0, size: 0 };
+    this.tree = tree;
+    this.outer = outer;
+    this.depth = outer?.depth ?? 0;
+  }
+
+  emit(instruction: Instruction, line = this.line): void {
+    this.program.code.push(instruction);
+    this.program.lines.push(line);
+  }
+
+  place(label: Label = { at: 0 }): Label {
+    label.at = this.program.code.length;
+    return label;
+  }
+
+  jump(label: Label): void {
+    this.emit((frame) => void (frame.next = label.at));
+  }
+
+  declare(name: string): number {
+    if (this.locals.length >= mostLocals)
+      throw new BadSyntax(this.line, `function has more than ${mostLocals} local variables`);
+    this.program.size = Math.max(this.program.size, this.locals.push(name));
+    return this.locals.length - 1;
+  }
+
+  /** Nothing for a global. */
+  find(name: string): Variable | undefined {
+    const slot = this.locals.lastIndexOf(name);
+    if (slot >= 0) return { kind: 'local', cellIn: (frame) => frame.cells[slot] as Cell };
+    const from = this.captured.get(name)?.from ?? this.outer?.find(name);
+    if (!from) return undefined;
+    const at = this.captured.get(name)?.at ?? this.captured.size;
+    if (at >= mostUpvalues) throw new BadSyntax(this.line, `function has more than ${mostUpvalues} upvalues`);
+    this.captured.set(name, { from, at });
+    return { kind: 'upvalue', cellIn: (frame) => frame.closure?.upvalues[at] as Cell };
+  }
+}
