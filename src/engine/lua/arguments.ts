@@ -22,8 +22,8 @@ export class Arguments {
 
   refuse(at: number, why: string): never {
     const { kind, name = '?' } = this.machine.frame.origin ?? {};
-    const number = kind === 'method' ? at - 1 : at;
-    this.fail(number ? `bad argument #${number} to '${name}' (${why})` : `calling '${name}' on bad self`);
+    if (kind === 'method' && at === 1) this.fail(`calling '${name}' on bad self`);
+    this.fail(`bad argument #${kind === 'method' ? at - 1 : at} to '${name}' (${why})`);
   }
 
   expected(at: number, type: string): never {
@@ -77,7 +77,7 @@ export type Library = Readonly<Record<string, HostFunction>>;
 
 export function native(machine: Machine, run: HostFunction): Native {
   machine.meter.allocate(160);
-  return new Native((values) => run(new Arguments(machine, values)), machine.globals);
+  return new Native((values) => run(new Arguments(machine, values)));
 }
 
 export function tableOf(machine: Machine, library: Library, table = machine.table()): Table {

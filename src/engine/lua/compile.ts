@@ -17,8 +17,20 @@ class Statements extends Expressions {
     if (identifier?.type === 'MemberExpression' && identifier.indexer === ':') inner.declare('self');
     for (const parameter of parameters) if (parameter.type === 'Identifier') inner.declare(parameter.name);
     inner.program.parameters = inner.locals.length;
+    if (parameters.at(-1)?.type === 'VarargLiteral') inner.declareArg();
     inner.body(body);
     return inner;
+  }
+
+  /** As in Lua 5.0, a function that never says `...` finds those values in `arg`. */
+  private declareArg(): void {
+    const uses = this.uses;
+    this.emit(({ stack, varargs }, machine) => {
+      const arg = uses.varargs ? undefined : machine.table([...varargs]);
+      arg?.set('n', varargs.length);
+      stack.push(arg);
+    });
+    this.bind(['arg']);
   }
 
   body(statements: readonly Ast.Statement[]): void {
@@ -101,7 +113,7 @@ class Statements extends Expressions {
         const cellIn = this.find(target.name)?.cellIn;
         this.emit((frame, machine) => {
           if (cellIn) cellIn(frame).value = frame.stack.pop();
-          else assign(machine, frame.closure?.environment, target.name, frame.stack.pop());
+          else assign(machine, machine.globals, target.name, frame.stack.pop());
         }, lineOf(node));
         continue;
       }

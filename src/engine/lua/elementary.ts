@@ -125,8 +125,7 @@ function both(x: number, sign: bigint): bigint {
   return grown + sign * over(one, grown);
 }
 
-const half = (fixed: bigint) => toNumber(fixed >> 80n, 79);
-const halfOf = (fixed: bigint) => (fixed >> 400n > 0n ? toNumber(fixed >> 300n, 299) : half(fixed));
+const halfOf = (fixed: bigint) => (fixed >> 400n > 0n ? toNumber(fixed >> 300n, 299) : toNumber(fixed, -1));
 export const sinh = (x: number): number => (Math.abs(x) >= tiny ? Math.sign(x) * halfOf(both(x, -1n)) : x);
 export const cosh = (x: number): number => (Number.isNaN(x) ? x : halfOf(both(x, 1n)));
 export const tanh = (x: number): number =>

@@ -28,7 +28,11 @@ export abstract class Expressions extends Unit {
     if (node.type === 'MemberExpression')
       return { kind: node.indexer === ':' ? 'method' : 'field', name: node.identifier.name };
     if (node.type !== 'IndexExpression') return undefined;
-    return { kind: 'field', name: node.index.type === 'StringLiteral' ? node.index.value : '?' };
+    return { kind: 'field', name: node.index.type === 'StringLiteral' ? this.textOf(node.index) : '?' };
+  }
+
+  private textOf(node: Ast.StringLiteral): string {
+    return this.tree.strings.get(endOf(node)) ?? '';
   }
 
   constant(value: Value): void {
@@ -61,12 +65,13 @@ export abstract class Expressions extends Unit {
   value(node: Ast.Expression, wanted = 1): void {
     if (++this.depth > deepestTree) throw new BadSyntax(lineOf(node), tooDeep);
     if (isCall(node)) this.call(node, wanted);
-    else if (node.type === 'VarargLiteral')
+    else if (node.type === 'VarargLiteral') {
+      this.uses.varargs = true;
       this.emit((frame, machine) => {
         if (wanted === all) machine.countValues(frame.varargs.length);
         frame.push(frame.varargs, wanted);
       });
-    else this.single(node);
+    } else this.single(node);
     this.depth--;
   }
 
@@ -130,6 +135,8 @@ export abstract class Expressions extends Unit {
         return this.table(node);
       case 'FunctionDeclaration':
         return this.closure(node);
+      case 'StringLiteral':
+        return this.constant(this.textOf(node));
       default:
         return this.constant(node.value ?? undefined);
     }
@@ -139,10 +146,7 @@ export abstract class Expressions extends Unit {
     const { name } = node;
     const cellIn = this.find(name)?.cellIn;
     if (cellIn) return this.emit((frame) => void frame.stack.push(cellIn(frame).value));
-    this.emit(
-      (frame, machine) => void frame.stack.push(index(machine, frame.closure?.environment, name)),
-      lineOf(node),
-    );
+    this.emit((frame, machine) => void frame.stack.push(index(machine, machine.globals, name)), lineOf(node));
   }
 
   private operation(node: Ast.UnaryExpression | Ast.BinaryExpression): void {
@@ -193,7 +197,7 @@ export abstract class Expressions extends Unit {
     this.emit((frame, machine) => {
       machine.meter.allocate(96 + 48 * sources.length);
       const cells = sources.map((cellIn) => cellIn(frame));
-      frame.stack.push(new Closure(program, cells, frame.closure?.environment ?? machine.globals));
+      frame.stack.push(new Closure(program, cells));
     });
   }
 }

@@ -2,9 +2,14 @@
 import { native, tableOf } from './arguments';
 import type { HostFunction, Library } from './arguments';
 import { openBase } from './libraries/base';
+import { bitLibrary } from './libraries/bit';
+import { createJsonSettings, openJson } from './libraries/cjson';
+import type { JsonSettings } from './libraries/cjson';
+import { cmsgpackLibrary } from './libraries/cmsgpack';
 import { createRandomState, openMath } from './libraries/math';
 import type { RandomState } from './libraries/math';
 import { stringLibrary } from './libraries/string';
+import { structLibrary } from './libraries/struct';
 import { tableLibrary } from './libraries/table';
 import { Halt, defaultLimits } from './limits';
 import type { Limits } from './limits';
@@ -25,9 +30,10 @@ export type { Position, Value } from './values';
 /** What outlives a run. It is plain data, which the host keeps and scripts change. */
 export interface Lasting {
   readonly random: RandomState;
+  readonly json: JsonSettings;
 }
 
-export const createLasting = (): Lasting => ({ random: createRandomState() });
+export const createLasting = (): Lasting => ({ random: createRandomState(), json: createJsonSettings() });
 
 export type Outcome<T> =
   | { readonly type: 'returned'; readonly result: T }
@@ -54,6 +60,10 @@ export class Lua {
     machine.strings.set('__index', globals.get('string'));
     globals.set('table', this.library(tableLibrary));
     globals.set('math', openMath(machine, lasting.random));
+    globals.set('cjson', openJson(machine, lasting.json));
+    globals.set('cmsgpack', this.library(cmsgpackLibrary));
+    globals.set('bit', this.library(bitLibrary));
+    globals.set('struct', this.library(structLibrary));
   }
 
   table(list: readonly Value[] = []): Table {
@@ -87,7 +97,7 @@ export class Lua {
     machine.meter.reset(true);
     machine.failedAt = undefined;
     try {
-      return { type: 'returned', result: read(machine.call(new Closure(program, [], this.globals), [])) };
+      return { type: 'returned', result: read(machine.call(new Closure(program, []), [])) };
     } catch (error) {
       const at = machine.failedAt;
       if (error instanceof LuaError) return { type: 'failed', error: error.value, at };

@@ -15,6 +15,8 @@ export const defaultLimits: Limits = { steps: 50_000_000, bytes: 256 * 1024 * 10
 export const mostLevels = 200;
 /** Lua 5.1's limit of the arguments and results of a library function. */
 export const mostValues = 8000;
+/** The nesting of JSON and MessagePack. */
+export const deepestData = 1000;
 
 /** Ends the run: `pcall` does not catch it. */
 export class Halt extends Error {
@@ -66,9 +68,9 @@ export class Builder {
     this.meter = meter;
   }
 
-  add(piece: string): void {
+  add(piece: string, steps = 1): void {
     if (piece === '') return;
-    this.meter.step(1);
+    this.meter.step(steps);
     this.meter.allocate(piece.length + 32);
     this.text += piece;
   }

@@ -31,22 +31,20 @@ export interface Program {
 export class Closure extends Callable {
   readonly program: Program;
   readonly upvalues: readonly Cell[];
-  environment: Table;
-  constructor(program: Program, upvalues: readonly Cell[], environment: Table) {
+  readonly kind = 'Lua';
+  constructor(program: Program, upvalues: readonly Cell[]) {
     super();
     this.program = program;
     this.upvalues = upvalues;
-    this.environment = environment;
   }
 }
 
 export class Native extends Callable {
   readonly run: (values: Value[]) => Value[];
-  environment: Table;
-  constructor(run: Native['run'], environment: Table) {
+  readonly kind = 'native';
+  constructor(run: Native['run']) {
     super();
     this.run = run;
-    this.environment = environment;
   }
 }
 
@@ -124,8 +122,9 @@ export class Machine {
     try {
       this.enter(callee, values, all);
       for (let frame = this.frame; frame !== base; frame = this.frame) {
+        const instruction = frame.closure?.program.code[frame.next++];
         meter.step(1);
-        frame.closure?.program.code[frame.next++]?.(frame, this);
+        instruction?.(frame, this);
       }
       return base.take(base.spread);
     } catch (error) {
@@ -235,7 +234,7 @@ export class Machine {
 
   /** An address for `tostring`, the same in every run. */
   addressOf(value: Value): string {
-    if (value instanceof Userdata) return value.address ? `0x${value.address.toString(16)}` : '(nil)';
+    if (value instanceof Userdata) return value.address;
     const address = this.addresses.get(value) ?? 0x55d000000000 + 64 * this.addresses.size;
     this.addresses.set(value, address);
     return `0x${address.toString(16)}`;

@@ -15,6 +15,8 @@ export interface Tree {
   readonly body: readonly Statement[];
   /** The end of each token that a `)` follows → the end of that `)`. The tree itself has no parentheses. */
   readonly closers: ReadonlyMap<number, number>;
+  /** The end of each string → its value. The tree's own strings are blank. */
+  readonly strings: ReadonlyMap<number, string>;
 }
 
 export const tooDeep = 'chunk has too many syntax levels';
@@ -27,15 +29,38 @@ const closing = /^(?:[)}\]]|end|until)$/;
 /** The parser descends for these, until the expression ends or a weaker operator comes. */
 const descending = /^(?:\.\.|\^|not|#|-)$/;
 const weaker = /^(?:[,;]|[=~<>]=?|and|or|then|else|elseif|return|while|local|for)$/;
-const [endOfText, textToken] = [1, 2];
+const endOfText = 1;
+const textToken = 2;
+const numberToken = 16;
 
-function scan(source: string): Map<number, number> {
+/** Not empty, which luaparse would take for a comma. */
+const blank = (raw: string) => (raw.length < 3 ? raw : `${raw.slice(2, -1).replace(/[^\n\r]/g, ' ')}" "`);
+
+function longString(raw: string): string {
+  const bracket = raw.indexOf('[', 1) + 1;
+  return raw
+    .slice(bracket, -bracket)
+    .replace(/\r\n?|\n\r?/g, '\n')
+    .replace(/^\n/, '');
+}
+
+/** luaparse takes the string 'end' for the keyword, so it gets a text whose strings are blank, in the same places. */
+function scan(source: string): Omit<Tree, 'body'> & { readonly blanked: string } {
   const lexer = luaparse.parse(source, { ...options, wait: true });
   const closers = new Map<number, number>();
+  const strings = new Map<number, string>();
+  let blanked = '';
   const outer: number[] = [];
   let [depth, lastEnd, afterValue] = [0, 0, false];
-  for (let token = lexer.lex(); Number(token.type) !== endOfText; token = lexer.lex()) {
-    const word = Number(token.type) === textToken ? 'text' : source.slice(token.range[0], token.range[1]);
+  for (let token = lexer.lex(); token.type !== endOfText; token = lexer.lex()) {
+    const word = token.type === textToken ? 'text' : source.slice(token.range[0], token.range[1]);
+    if (token.type === textToken) {
+      const raw = source.slice(token.range[0], token.range[1]);
+      strings.set(token.range[1], raw.startsWith('[') ? longString(raw) : token.value);
+      blanked += `${source.slice(blanked.length, token.range[0])}${blank(raw)}`;
+    }
+    if (token.type === numberToken && /[\w.]/.test(source.charAt(token.range[1])))
+      throw new BadSyntax(token.line, `malformed number near '${word}'`);
     if (word === ')') closers.set(lastEnd, token.range[1]);
     if (opening.test(word)) outer.push(depth++);
     else if (closing.test(word)) depth = outer.pop() ?? 0;
@@ -45,15 +70,15 @@ function scan(source: string): Map<number, number> {
     afterValue = /[\w)}\]]$/.test(word) && word !== 'not';
     lastEnd = token.range[1];
   }
-  return closers;
+  return { closers, strings, blanked: blanked + source.slice(blanked.length) };
 }
 
 export function parse(source: string): Tree {
   // luaparse would skip such a line, as the lua program does; Lua itself does not.
   if (source.startsWith('#')) throw new BadSyntax(1, "unexpected symbol near '#'");
   try {
-    const closers = scan(source);
-    return { body: luaparse.parse(source, { ...options, locations: true, ranges: true }).body, closers };
+    const { blanked, ...found } = scan(source);
+    return { body: luaparse.parse(blanked, { ...options, locations: true, ranges: true }).body, ...found };
   } catch (error) {
     if (error instanceof BadSyntax || !(error instanceof Error)) throw error;
     const [, line = '1', message = 'unexpected symbol'] = /^\[(\d+):\d+\] (.*)$/s.exec(error.message) ?? [];

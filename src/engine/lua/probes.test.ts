@@ -4,7 +4,7 @@ import { evaluate } from './testdata/host';
 import probes from './testdata/lua-probes.json';
 
 const isOfOrder = (script: string) => /pairs\(\{name|encode\(\{a = 1/.test(script);
-const own = probes.filter(({ group }) => group !== 'redis' && group !== 'libraries');
+const own = probes.filter(({ group }) => group !== 'redis');
 const exact = own.filter(({ script }) => !isOfOrder(script) && !script.includes('coroutine'));
 
 test.each(exact)('$group: $script', ({ script, argv, reply }) => {

@@ -13,7 +13,8 @@ export interface Variable {
   readonly cellIn: (frame: Frame) => Cell;
 }
 
-const [mostLocals, mostUpvalues] = [200, 60];
+const mostLocals = 200;
+const mostUpvalues = 60;
 
 export class Unit {
   readonly program: Program;
@@ -27,6 +28,7 @@ export class Unit {
   readonly exits: Label[] = [];
   depth: number;
   line = 1;
+  readonly uses = { varargs: false };
 
   constructor(chunk: string, tree: Tree, outer?: Unit) {
     this.program = { chunk, code: [], lines: [], parameters: 0, size: 0 };

@@ -4,15 +4,12 @@ import type { Meter } from './limits';
 export type Value = undefined | boolean | number | string | Table | Callable | Userdata;
 
 export abstract class Callable {
-  abstract environment: Table;
+  abstract readonly kind: 'Lua' | 'native';
 }
 
-/** A value that is equal only to itself. */
+/** The only userdata is cjson's null pointer. */
 export class Userdata {
-  readonly address: number;
-  constructor(address: number) {
-    this.address = address;
-  }
+  readonly address = '(nil)';
 }
 
 export interface Position {
@@ -83,11 +80,10 @@ export class Table {
   /** The items of a constructor, where a nil takes a place too. */
   fill(items: readonly Value[]): void {
     this.meter.allocate(16 * items.length);
-    for (const item of items) {
-      const key = this.list.length + 1;
-      this.set(key, undefined);
-      this.list.push(item);
-    }
+    items.forEach((item, at) => {
+      this.set(at + 1, undefined);
+      this.list[at] = item;
+    });
   }
 
   /** A border: an index with a value, whose successor has none. */

@@ -1,4 +1,4 @@
-// Lua's basic functions. There is no print, and nothing that reads files.
+// Lua's basic functions. There is no print, getfenv or setfenv, and nothing that reads files.
 import { native, tableOf } from '../arguments';
 import type { Arguments, HostFunction, Library } from '../arguments';
 import { compile } from '../compile';
@@ -7,7 +7,7 @@ import { Closure } from '../machine';
 import type { Machine } from '../machine';
 import { trimSpace } from '../numbers';
 import { checkWritable, rawEquals, rawSet } from '../operators';
-import { Callable, LuaError, Table, isTrue, typeOf } from '../values';
+import { LuaError, Table, isTrue, typeOf } from '../values';
 import type { Value } from '../values';
 
 export const leftOut =
@@ -37,7 +37,7 @@ function load(machine: Machine, source: string, name: string): Value[] {
   machine.meter.step(500 + 30 * source.length);
   machine.meter.allocate(200 * source.length);
   const program = compile(source, chunkName(name));
-  return typeof program === 'string' ? [undefined, program] : [new Closure(program, [], machine.globals)];
+  return typeof program === 'string' ? [undefined, program] : [new Closure(program, [])];
 }
 
 function inBase(args: Arguments, base: number): number | undefined {
@@ -57,15 +57,6 @@ function inBase(args: Arguments, base: number): number | undefined {
   return Number(sum >= tooLarge ? tooLarge : BigInt.asUintN(64, sign === '-' ? -sum : sum));
 }
 
-/** The function that getfenv and setfenv mean: given itself, or by its level. */
-function functionAt(args: Arguments, fallback?: number): Callable | undefined {
-  const given = args.get(1);
-  if (given instanceof Callable) return given;
-  const level = args.int(1, fallback);
-  if (level < 0) args.refuse(1, 'level must be non-negative');
-  return (args.machine.frameAt(level) ?? args.refuse(1, 'invalid level')).closure;
-}
-
 const functions: Library = {
   assert: (args) => (isTrue(args.any(1)) ? args.values : args.fail(args.text(2, 'assertion failed!'))),
   collectgarbage: (args) => [args.text(1, 'collect') === 'count' ? args.machine.meter.bytes / 1024 : 0],
@@ -75,7 +66,6 @@ const functions: Library = {
     return text !== undefined && level > 0 ? machine.fail(text, level) : machine.raise(args.get(1));
   },
   gcinfo: ({ machine }) => [Math.floor(machine.meter.bytes / 1024)],
-  getfenv: (args) => [functionAt(args, 1)?.environment ?? args.machine.globals],
   getmetatable: (args) => {
     const metatable = args.machine.metatableOf(args.any(1));
     return [metatable?.get('__metatable') ?? metatable];
@@ -109,12 +99,6 @@ const functions: Library = {
     if (typeof first === 'string' && first.startsWith('#')) return [count - 1];
     const from = args.int(1) < 0 ? count + args.int(1) : args.int(1);
     return from < 1 ? args.refuse(1, 'index out of range') : args.values.slice(from);
-  },
-  setfenv: (args) => {
-    const [environment, target] = [args.table(2), functionAt(args)];
-    if (!(target instanceof Closure)) return args.fail("'setfenv' cannot change environment of given object");
-    target.environment = environment;
-    return [target];
   },
   setmetatable: (args) => {
     const [table, metatable] = [args.table(1), args.get(2)];

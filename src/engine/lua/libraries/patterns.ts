@@ -4,7 +4,9 @@ import { mostLevels } from '../limits';
 import type { Value } from '../values';
 
 export const none = -1;
-const [unfinished, position] = [-1, -2];
+/** Lengths of captures that have none. */
+const unfinished = -1;
+const position = -2;
 const mostCaptures = 32;
 
 const classes: ReadonlyMap<string, RegExp> = new Map([

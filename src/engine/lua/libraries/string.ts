@@ -14,11 +14,11 @@ const absolute = (at: number, text: string) => (at < 0 ? Math.max(0, text.length
 const slice = (text: string, from: number, to: number) =>
   text.slice(Math.max(absolute(from, text), 1) - 1, absolute(to, text));
 
-/** The first argument, paid for as if it were copied byte by byte. */
+/** The first argument, paid for as a list of its bytes. */
 function copied(args: Arguments): string {
   const text = args.text(1);
-  args.machine.meter.step(text.length);
-  args.machine.meter.allocate(24 + text.length);
+  args.machine.meter.step(2 * text.length);
+  args.machine.meter.allocate(24 + 16 * text.length);
   return text;
 }
 
@@ -78,7 +78,7 @@ function replacerOf(args: Arguments, matcher: Matcher, out: Builder): Replacer {
       out.add(piece ?? args.fail(`invalid replacement value (a ${typeOf(value)})`));
     };
   const template = machine.toText(given) ?? args.refuse(3, 'string/function/table expected');
-  machine.meter.step(template.length);
+  machine.meter.step(8 * template.length);
   const parts = template.split(/%(.?)/s);
   return (from, to) => {
     machine.meter.step(parts.length);
