@@ -60,6 +60,19 @@ function sortReplicas(lines: string): string {
 
 export const masks: readonly Mask[] = [
   ...migrationMasks,
+  { of: /^xadd now /i, find: /^"\d{13}-0"$/, show: '<now>-0', why: 'the clocks of both show another day' },
+  {
+    of: /^xinfo stream/i,
+    find: /(?<=\(integer\) )\d{13}$/gm,
+    show: (value, moment) => distance(Number(value), moment, 100),
+    why: 'the clocks of both show another day',
+  },
+  {
+    of: /^x(?:pending|info consumers)/i,
+    find: /(?<=(?:^ +3\) |"idle"\n +6\) |"idle" => )\(integer\) )\d+/gm,
+    show: (value) => near(value, 100_000),
+    why: 'milliseconds go by',
+  },
   {
     of: /^pttl/i,
     find: /(?<=^\(integer\) )\d+$/,

@@ -11,6 +11,8 @@ import { keySlot } from '../server/keyspace/slot';
 import type { Value } from '../server/keyspace/value';
 import { hashPairs } from '../server/keyspace/hash';
 import { itemsOf } from '../server/keyspace/sequence';
+import { EVERY_ID, entriesBetween } from '../server/keyspace/stream';
+import { idText } from '../server/keyspace/streamId';
 import { membersOf } from '../server/keyspace/stringSet';
 import { isHidden } from '../server/keyspace/imports';
 
@@ -76,7 +78,10 @@ export function keyCopies(run: Observed, key: string): KeyCopy[] {
 const byFirst = ([a = '']: readonly string[], [b = '']: readonly string[]): number =>
   Number(a > b) - Number(a < b);
 
-/** Items, members, fields with values, or members with scores. Sets and hashes are sorted, since two servers may keep them in different orders. */
+/**
+ * Items, members, fields with values, members with scores, or ids with their fields.
+ * Sets and hashes are sorted, since two servers may keep them in different orders.
+ */
 export function elementsOf(value: Exclude<Value, string>): readonly (readonly string[])[] {
   switch (value.type) {
     case 'list':
@@ -89,5 +94,7 @@ export function elementsOf(value: Exclude<Value, string>): readonly (readonly st
       return hashPairs(value).toSorted(byFirst);
     case 'zset':
       return itemsOf(value.order).map(({ key, value: score }) => [key, String(score)]);
+    case 'stream':
+      return entriesBetween(value, EVERY_ID).map(({ id, fields }) => [idText(id), ...fields]);
   }
 }

@@ -11,7 +11,7 @@ import { forgetClient } from './clients/forget';
 import { tellKeyEvents } from './clients/keyEvents';
 import { endPauses } from './clients/pause';
 import { broadcastChanges } from './clients/tracking';
-import { execute, readUnread } from './commands/execute';
+import { execute, readUnread, serveReady } from './commands/execute';
 import { serverCron } from './cron';
 import type { NewlineMessage, Request } from './messages';
 import { flushAppendOnlyFile } from './persistence/aof';
@@ -68,6 +68,7 @@ function beforeSleep<P extends ServerProcess>(process: P, out: Outbox, deploymen
   if (server.master !== null && server.master.unread.length > 0)
     resumeStream(server, out, receiverOf(process, deployment));
   if (server.keyEvents.length > 0) tellKeyEvents(server, null, out);
+  serveReady(process, out, deployment); // keys that our master has written, or that have expired
   if (blocking.ended.length > 0) readUnread(process, out, deployment);
   if (blocking.askReplicas && server.pauses.size === 0) {
     blocking.askReplicas = false;

@@ -67,6 +67,8 @@ export const fidelity: Fidelity = {
         'A key with an expiry that was written to a writable replica itself is hidden when it has expired, and not deleted.',
       farInstants:
         'An instant after the year 287,396 is a double in the model, which is wrong by milliseconds.',
+      replayedStream:
+        'After a restart from the append-only file, a consumer group still knows its entries-read and lag. Redis 7.0 loses them.',
       publishedToOneself:
         'What a transaction publishes to its own RESP3 connection comes after the answer of EXEC; Redis 7.0 writes it into the middle of that answer.',
     }),

@@ -37,7 +37,7 @@ export function keyText(key: string): string {
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
 
-/** `"Ada"`, a list `[a, b]`, a set `{a, b}`, a hash `{field: value}` or a sorted set `{member (1)}`. */
+/** `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a hash `{field: value}` or a sorted set `{member (1)}`. */
 export function valueText({ type, elements, count }: ShortValue, most = VALUE_LETTERS): string {
   const texts = elements.map((parts) => {
     const [first = '', second = ''] = parts.map(printable);
@@ -46,5 +46,5 @@ export function valueText({ type, elements, count }: ShortValue, most = VALUE_LE
   if (type === 'string') return `"${cutTo(texts.join(''), most)}"`;
   const shown = texts.filter((_, at) => at === 0 || texts.slice(0, at + 1).join(', ').length <= most);
   const inside = cutTo(shown.join(', '), most) + (count > shown.length ? ` +${count - shown.length}` : '');
-  return type === 'list' ? `[${inside}]` : `{${inside}}`;
+  return type === 'list' || type === 'stream' ? `[${inside}]` : `{${inside}}`;
 }

@@ -52,4 +52,5 @@ export const readCommand = (key: string, type: ShortValue['type'] = 'string'): r
     hash: ['HGETALL', key],
     set: ['SMEMBERS', key],
     zset: ['ZRANGE', key, '0', '-1', 'WITHSCORES'],
+    stream: ['XRANGE', key, '-', '+'],
   })[type];

@@ -30,6 +30,7 @@ function printed(value: Value): string {
     const items = itemsOf(value.items);
     return `[${items.slice(0, 3).join(', ')}${items.length > 3 ? ` +${items.length - 3}` : ''}]`;
   }
+  if (value.type === 'stream') throw new Error('no drawn run writes a stream');
   const word = /v\d+/.exec(JSON.stringify(value))?.[0];
   const texts = { set: `{1, ${word}}`, hash: `{1: ${word}}`, zset: `{${word} (1)}` };
   return value.bytes > 5 ? texts[value.type].replace(/.$/, '…') : texts[value.type];

@@ -6,6 +6,7 @@ import type { Entry } from '../../server/keyspace/dataset';
 import { hashPairs } from '../../server/keyspace/hash';
 import { elementsOf } from '../../server/keyspace/list';
 import { cardinality, scoredBetween } from '../../server/keyspace/sortedSet';
+import type { Stream } from '../../server/keyspace/stream';
 import { membersOf } from '../../server/keyspace/stringSet';
 import { elementCount } from '../../server/keyspace/value';
 import type { Value } from '../../server/keyspace/value';
@@ -38,7 +39,7 @@ export function commandsFor(server: ServerState, entry: Entry): Argv[] {
   const { key, value, expiresAt } = entry;
   const expiry = expiresAt === null ? [] : [['PEXPIREAT', key, String(expiresAt)]];
   if (typeof value === 'string') return [['SET', key, value], ...expiry];
-  if (elementCount(value) <= traitsOf(server).restoresSlotKeysUpTo)
+  if (value.type === 'stream' || elementCount(value) <= traitsOf(server).restoresSlotKeysUpTo)
     return [['RESTORE', key, String(expiresAt ?? 0), writePayload(entry, server), 'ABSTTL']];
   const [name, items] = itemsOf(value);
   const commands: Argv[] = [];
@@ -47,7 +48,9 @@ export function commandsFor(server: ServerState, entry: Entry): Argv[] {
   return [...commands, ...expiry];
 }
 
-function itemsOf(value: Exclude<Value, string>): [command: string, items: readonly (string | Argv)[]] {
+function itemsOf(
+  value: Exclude<Value, string | Stream>,
+): [command: string, items: readonly (string | Argv)[]] {
   switch (value.type) {
     case 'list':
       return ['RPUSH', elementsOf(value)];

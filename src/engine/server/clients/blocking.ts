@@ -238,7 +238,8 @@ export function serveReadyKeys(
         const client = server.clients.get(connection);
         if (client?.blocked?.type !== 'keys') continue;
         const entry = findEntry(databaseAt(server.dataset, db), key);
-        if (entry === null || typeOf(entry.value) !== client.blocked.awaited) continue;
+        const { awaited } = client.blocked;
+        if (awaited !== 'group' && (entry === null || typeOf(entry.value) !== awaited)) continue;
         if (retry(client, client.blocked, key)) unblock(server, client, out);
       }
     }

@@ -19,8 +19,11 @@ export interface WatchedKey {
   gone: boolean;
 }
 
-/** The type of value that ends the waiting. Source: BLOCKED_LIST, BLOCKED_ZSET, BLOCKED_STREAM. */
-export type AwaitedType = 'list' | 'zset' | 'stream';
+/**
+ * The type of value that ends the waiting. For `group` (XREADGROUP), the loss of the stream ends it, too.
+ * Source: BLOCKED_LIST, BLOCKED_ZSET, BLOCKED_STREAM.
+ */
+export type AwaitedType = 'list' | 'zset' | 'stream' | 'group';
 
 /** What a blocked client waits for. Source: blockingState. */
 export type Blocked =

@@ -12,12 +12,17 @@ export const placeOf = (db: number, key: string): string => `${db} ${key}`;
 
 /** C40, C48, C64. Called after every write or deletion of a key. */
 export function touchKey(server: ServerState, db: number, key: string): void {
-  const { byKey, ready } = server.blocking;
+  const { byKey } = server.blocking;
   markOld(server, key);
   if (server.watched.size === 0 && byKey.size === 0) return;
   const place = placeOf(db, key);
   if (server.watched.has(place)) overtake(server, { db, key });
-  if (byKey.has(place) && !ready.some((other) => other.db === db && other.key === key))
+  markReady(server, db, key);
+}
+
+/** C48. Those who wait for this key look at it when the command has ended. */
+export function markReady({ blocking: { byKey, ready } }: ServerState, db: number, key: string): void {
+  if (byKey.has(placeOf(db, key)) && !ready.some((other) => other.db === db && other.key === key))
     ready.push({ db, key });
 }
 
@@ -53,7 +58,7 @@ export function touchSwappedKeys(
     }
 }
 
-/** C48. A database has got other keys. Those that a client waits for are ready. Source: scanDatabaseForReadyKeys. */
+/** C48. A database gets or loses all its keys. Those that a client waits for are ready. Source: scanDatabaseForReadyKeys. */
 export function touchAwaitedKeys(server: ServerState, db: number): void {
   const { byKey, ready } = server.blocking;
   for (const place of byKey.keys()) {

@@ -274,12 +274,16 @@ function observe<P extends ServerProcess>({ argv, client, out, process }: Call<P
 }
 
 /** C48. Commands that waited for a key that is ready are carried out again, each with its own changes in the stream. */
-function serveReady<P extends ServerProcess>(process: P, out: Outbox, deployment: Deployment<P>): void {
+export function serveReady<P extends ServerProcess>(
+  process: P,
+  out: Outbox,
+  deployment: Deployment<P>,
+): void {
   const { server } = process;
   if (server.blocking.ready.length === 0) return;
   // A key that has run out since it became ready serves nobody.
   const expire = (db: number, key: string): void => {
-    const entry = findEntry(databaseAt(server.dataset, db), key);
+    const entry = server.master === null ? findEntry(databaseAt(server.dataset, db), key) : null;
     if (entry === null || !hasRunOut(entry, unixTimeMs(server, after(out.now, out.spend(0 as Duration)))))
       return;
     deleteExpired({ process, client: { db } }, key);

@@ -28,7 +28,7 @@ function held<T extends Collection>(entry: Entry | null, type: T): Held<T> {
   return fits ? (value as Extract<Value, { readonly type: T }>) : 'wrongtype';
 }
 
-const kinds = { list: 'l', set: 's', hash: 'h', zset: 'z' } as const;
+const kinds = { list: 'l', set: 's', hash: 'h', zset: 'z', stream: 't' } as const;
 
 /** Stores a changed collection and notifies subscribers. A collection without elements is deleted. */
 export function storeTyped(

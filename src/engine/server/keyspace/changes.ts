@@ -66,6 +66,7 @@ export function dropKeys(server: ServerState, db: number | 'all'): number {
     if (keysIn(database) === 0 || (db !== 'all' && db !== index)) return database;
     dropped += keysIn(database);
     touchEveryKey(server, index);
+    touchAwaitedKeys(server, index);
     return createDatabase();
   });
   server.dataset = { databases };
@@ -87,6 +88,7 @@ export function swapDatabases(
 ): void {
   if (a === b) return;
   touchSwappedKeys(server, a, b, hasExpired);
+  for (const db of [a, b]) touchAwaitedKeys(server, db);
   const { databases } = server.dataset;
   [databases[a], databases[b]] = [databaseAt(server.dataset, b), databaseAt(server.dataset, a)];
   for (const db of [a, b]) touchAwaitedKeys(server, db);

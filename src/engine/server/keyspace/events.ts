@@ -3,7 +3,7 @@
 import type { Scope } from './scope';
 
 /** As `notify-keyspace-events` names the kinds: generic, string, list, set, hash, sorted set, expired, missed, new. */
-type EventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 'x' | 'm' | 'n';
+type EventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'm' | 'n';
 
 /** K22. `A` stands for every kind but m and n. */
 export function notify({ process, client }: Scope, kind: EventKind, event: string, key: string): void {

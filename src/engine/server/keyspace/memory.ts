@@ -2,6 +2,8 @@
 // from the number and length of their elements. Source: SPEC K25; objectComputeSize, sdsnewlen, jemalloc's size classes.
 import { encodingOf } from './encoding';
 import type { Entry } from './entry';
+import { itemsOf } from './sequence';
+import type { Stream } from './stream';
 import type { Hash, List, SortedSet, StringSet } from './value';
 
 /** How many bytes jemalloc reserves: a multiple of 16, and above 128 one of four sizes for each doubling. */
@@ -44,6 +46,8 @@ function valueMemory(entry: Pick<Entry, 'value' | 'encoding'>): number {
       return hashMemory(value);
     case 'zset':
       return sortedSetMemory(value);
+    case 'stream':
+      return streamMemory(value);
   }
 }
 
@@ -94,4 +98,15 @@ function sortedSetMemory({ encoding, order, bytes }: SortedSet): number {
   if (encoding === 'listpack')
     return OBJECT + listpackMemory(2 * order.length, bytes + (SCORE - 2) * order.length);
   return OBJECT + SKIPLIST + dictMemory(order.length, 1, bytes) + SKIPLIST_NODE * order.length;
+}
+
+const STREAM = 80 + 244; // the struct, and the root of its radix tree
+const RADIX_KEY = 16 + 2 * 244; // as streamRadixTreeMemoryUsage counts a key with two nodes
+
+function streamMemory({ nodes, bytes, groups }: Stream): number {
+  const held = itemsOf(groups).reduce(
+    (sum, { pending, consumers }) => sum + 1 + pending.length + consumers.length,
+    0,
+  );
+  return OBJECT + STREAM + bytes + RADIX_KEY * (nodes.length + held);
 }

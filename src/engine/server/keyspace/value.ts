@@ -1,6 +1,7 @@
 // The values of keys. A string is the byte string itself. The others are never changed in place, so that checkpoints, snapshots
 // and replicas share them. Source: the Redis data types, object.c.
 import type { Sequence } from './sequence';
+import type { Stream } from './stream';
 import type { Table, TableEntry } from './table';
 
 export interface List {
@@ -43,8 +44,8 @@ export interface SortedSet {
   readonly bytes: number;
 }
 
-export type Value = string | List | Hash | StringSet | SortedSet;
-export type TypeName = 'string' | 'list' | 'hash' | 'set' | 'zset';
+export type Value = string | List | Hash | StringSet | SortedSet | Stream;
+export type TypeName = 'string' | 'list' | 'hash' | 'set' | 'zset' | 'stream';
 
 export const typeOf = (value: Value): TypeName => (typeof value === 'string' ? 'string' : value.type);
 
@@ -63,6 +64,8 @@ export function elementCount(value: Value): number {
       return value.fields.length;
     case 'zset':
       return value.order.length;
+    case 'stream':
+      return value.length;
   }
 }
 
@@ -78,5 +81,7 @@ export function valueBytes(value: Value): number {
       return 1 + value.members.length + value.bytes;
     case 'zset':
       return 1 + 9 * value.order.length + value.bytes;
+    case 'stream':
+      return 10 + 40 * value.nodes.length + value.bytes;
   }
 }

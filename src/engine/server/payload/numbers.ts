@@ -8,7 +8,7 @@ export function littleEndian(value: bigint | number, bytes: number): string {
   return text;
 }
 
-export const bigEndian = (value: number, bytes: number): string =>
+export const bigEndian = (value: bigint | number, bytes: number): string =>
   littleEndian(value, bytes).split('').toReversed().join('');
 
 export function readUnsigned(text: string, littleEndianFirst = true): bigint {

@@ -12,6 +12,8 @@ import { readFooter } from './footer';
 import { readListpack } from './listpack';
 import { decompress } from './lzf';
 import { readDouble, readSigned, readUnsigned } from './numbers';
+import { readStream } from './stream';
+import type { Source } from './stream';
 import { TYPES } from './types';
 import type { Reader } from './footer';
 import { readsFormat } from '../../versions';
@@ -19,12 +21,12 @@ import { readsFormat } from '../../versions';
 /** The value, or what is wrong: the payload itself, or its content. */
 export type Read = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
 
-const WITH_SET_LISTPACK = 11;
+const FORMAT_OF_7_2 = 11;
 
 export function readPayload(payload: string, reader: Reader): Read {
   const text = readFooter(payload, reader);
   if (text === null) return { wrong: 'checksum' };
-  if (text.charCodeAt(0) === TYPES.setListpack && !readsFormat(reader, WITH_SET_LISTPACK))
+  if (text.charCodeAt(0) >= TYPES.setListpack && !readsFormat(reader, FORMAT_OF_7_2))
     return { wrong: 'format' };
   try {
     return { value: readValue({ text, at: 0 }, reader.parameters) };
@@ -65,10 +67,25 @@ export function readValue(reading: Reading, parameters: Parameters): Value {
       return zsetOf(readScored(reading), parameters);
     case TYPES.zsetListpack:
       return zsetOf(paired(unpacked(readString(reading))), parameters);
+    case TYPES.stream:
+    case TYPES.streamWithActiveTimes:
+      return readStream(sourceOf(reading), type !== TYPES.stream);
     default:
       throw BAD;
   }
 }
+
+const sourceOf = (reading: Reading): Source => ({
+  length: () => {
+    const first = byte(reading);
+    return first === 0x81 ? readUnsigned(bytes(reading, 8), false) : BigInt(readLength(reading, first));
+  },
+  text: () => readString(reading),
+  bytes: (count) => bytes(reading, count),
+  refuse: () => {
+    throw BAD;
+  },
+});
 
 function zsetOf(scored: readonly Scored[], parameters: Parameters): Value {
   const members = new Set(scored.map(([member]) => member));

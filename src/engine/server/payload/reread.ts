@@ -17,8 +17,8 @@ export function reread({ dataset, lruClock, parameters }: ServerState): void {
   });
 }
 
-/** Lists are held in one way only. */
+/** Lists and streams are held in one way only. */
 const valueRead = ({ value, encoding }: Entry, parameters: Parameters): Entry['value'] =>
-  typeof value === 'string' || value.type === 'list'
+  typeof value === 'string' || value.type === 'list' || value.type === 'stream'
     ? value
     : readValue({ text: writeObject({ value, encoding }), at: 0 }, parameters);

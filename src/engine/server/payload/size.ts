@@ -10,11 +10,12 @@ import { writeObject } from './write';
 const MANY = 10_000;
 const FIRST = 1000;
 
-/** Type and content. A sorted set with a skiplist is close to its size, not exact. */
+/** Type and content. A sorted set with a skiplist and a long stream are close to their size, not exact. */
 export function objectBytes(entry: Pick<Entry, 'value' | 'encoding'>): number {
   const { value } = entry;
   if (typeof value === 'string') return writeObject(entry).length;
   if (value.type === 'zset' && value.encoding === 'skiplist') return 1 + valueBytes(value);
+  if (value.type === 'stream' && value.length > MANY) return 1 + valueBytes(value);
   const first = elementCount(value) > MANY ? firstOf(value) : null;
   if (first === null) return writeObject(entry).length;
   const added = writeObject({ value: first, encoding: null }).length - first.bytes;

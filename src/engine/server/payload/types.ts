@@ -1,4 +1,4 @@
-// The types of values in an RDB file of Redis 7.0, and the one that 7.2 has added for sets. Source: RDB_TYPE_… in rdb.h.
+// The types of values in an RDB file of Redis 7.0, and those that 7.2 has added. Source: RDB_TYPE_… in rdb.h.
 
 export const TYPES = {
   string: 0,
@@ -10,5 +10,7 @@ export const TYPES = {
   hashListpack: 16,
   zsetListpack: 17,
   quicklist: 18,
+  stream: 19,
   setListpack: 20,
+  streamWithActiveTimes: 21,
 } as const;

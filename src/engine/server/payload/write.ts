@@ -12,6 +12,7 @@ import { parseLong } from '../commands/integers';
 import { writeFooter } from './footer';
 import { writeListpack } from './listpack';
 import { bigEndian, bytesFor, littleEndian, writeDouble } from './numbers';
+import { writeStream } from './stream';
 import { TYPES } from './types';
 import type { ServerState } from '../state';
 
@@ -44,6 +45,8 @@ function writeCollection(value: Exclude<Value, string>): string {
       return value.encoding === 'listpack'
         ? type('zsetListpack') + writeString(writeListpack(scoredTexts(value)))
         : type('zset') + writeScored(value);
+    case 'stream':
+      return type('stream') + writeStream(value, { length: writeLength, text: writeString });
   }
 }
 
@@ -64,10 +67,11 @@ const type = (name: keyof typeof TYPES): string => String.fromCharCode(TYPES[nam
 const writeAll = (texts: readonly string[], each: number): string =>
   writeLength(texts.length / each) + texts.map(writeString).join('');
 
-export function writeLength(length: number): string {
+export function writeLength(exact: number | bigint): string {
+  const length = Number(exact);
   if (length < 64) return String.fromCharCode(length);
   if (length < 16_384) return String.fromCharCode(0x40 | (length >> 8), length & 0xff);
-  return length < 2 ** 32 ? `\x80${bigEndian(length, 4)}` : `\x81${bigEndian(length, 8)}`;
+  return length < 2 ** 32 ? `\x80${bigEndian(length, 4)}` : `\x81${bigEndian(exact, 8)}`;
 }
 
 /** An integer of up to 32 bits is written in binary, if the text is short and has the standard form. */

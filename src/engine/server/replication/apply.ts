@@ -36,7 +36,7 @@ const noReports: Reports<ServerProcess> = {
 };
 
 /** Those of a cluster, and those with subcommands. */
-const lookedUp: ReadonlySet<string> = new Set(['cluster', 'trimslots', 'function']);
+const lookedUp: ReadonlySet<string> = new Set(['cluster', 'trimslots', 'function', 'xgroup']);
 
 /** M8, A4. One that this version lacks fails, as any other command of the stream may. */
 function commandIn<P extends ServerProcess>(

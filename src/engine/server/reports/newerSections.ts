@@ -48,7 +48,14 @@ const binName = (bin: number): string =>
 /** How many keys of each type have which size, by powers of two. */
 export const keySizeLines: Lines = ({ process: { server } }) =>
   server.dataset.databases.flatMap((database, db) => {
-    const bins: Record<TypeName, number[]> = { string: [], list: [], set: [], zset: [], hash: [] };
+    const bins: Record<TypeName, number[]> = {
+      string: [],
+      list: [],
+      set: [],
+      zset: [],
+      hash: [],
+      stream: [],
+    };
     for (const { value } of entriesIn(database)) {
       const bin = 32 - Math.clz32(typeof value === 'string' ? value.length : elementCount(value));
       const counts = bins[typeOf(value)];

@@ -1,0 +1,118 @@
+// Consumer groups of a stream: who has been given which entries, and how far a group has read.
+// Source: SPEC K63; streamCG, streamNACK, streamEstimateDistanceFromFirstEverEntry.
+import { EMPTY, countBefore, itemAt, put, splice } from './sequence';
+import type { Sequence } from './sequence';
+import { firstIdOf } from './stream';
+import type { Stream } from './stream';
+import { MIN_ID } from './streamId';
+import type { StreamId } from './streamId';
+
+/** Groups and consumers are sorted by their names, pending entries by their ids. */
+interface Keyed {
+  readonly key: string;
+}
+
+/** An entry that was delivered and is not yet acknowledged. */
+export interface Pending extends Keyed {
+  readonly consumer: string;
+  readonly deliveredAt: number;
+  readonly deliveries: number;
+}
+
+export interface Consumer extends Keyed {
+  readonly seenAt: number;
+  readonly pending: Sequence<Pending>;
+}
+
+export interface Group extends Keyed {
+  readonly lastId: StreamId;
+  /** Null if it is not known. */
+  readonly entriesRead: number | null;
+  /** Those of all its consumers. */
+  readonly pending: Sequence<Pending>;
+  readonly consumers: Sequence<Consumer>;
+}
+
+export const indexOfKey = <T extends Keyed>(sorted: Sequence<T>, key: string): number =>
+  countBefore(sorted, (item) => item.key < key);
+
+export function findKeyed<T extends Keyed>(sorted: Sequence<T>, key: string): T | null {
+  const item = itemAt(sorted, indexOfKey(sorted, key));
+  return item?.key === key ? item : null;
+}
+
+const withKeyed = <T extends Keyed>(sorted: Sequence<T>, item: T): Sequence<T> =>
+  put(sorted, item, { isBefore: ({ key }) => key < item.key, isSame: ({ key }) => key === item.key });
+
+export const withoutKey = <T extends Keyed>(sorted: Sequence<T>, key: string): Sequence<T> =>
+  findKeyed(sorted, key) === null ? sorted : splice(sorted, indexOfKey(sorted, key), 1);
+
+export const createGroup = (key: string, lastId: StreamId, entriesRead: number | null): Group => ({
+  key,
+  lastId,
+  entriesRead,
+  pending: EMPTY,
+  consumers: EMPTY,
+});
+
+export const withGroup = (stream: Stream, group: Group): Stream => ({
+  ...stream,
+  groups: withKeyed(stream.groups, group),
+});
+
+/** Creates the consumer if it is new. */
+export function withConsumerSeen(group: Group, key: string, seenAt: number): Group {
+  const pending = findKeyed(group.consumers, key)?.pending ?? EMPTY;
+  return { ...group, consumers: withKeyed(group.consumers, { key, seenAt, pending }) };
+}
+
+function changePending(
+  group: Group,
+  name: string,
+  change: (pending: Sequence<Pending>) => Sequence<Pending>,
+): Group {
+  const consumer = findKeyed(group.consumers, name);
+  if (consumer === null) return group;
+  const consumers = withKeyed(group.consumers, { ...consumer, pending: change(consumer.pending) });
+  return { ...group, consumers, pending: change(group.pending) };
+}
+
+export function withoutPending(group: Group, id: StreamId): Group {
+  const held = findKeyed(group.pending, id);
+  return held === null ? group : changePending(group, held.consumer, (pending) => withoutKey(pending, id));
+}
+
+/** Takes the entry from whoever had it. Its consumer must exist. */
+export const withPending = (group: Group, given: Pending): Group =>
+  changePending(withoutPending(group, given.key), given.consumer, (pending) => withKeyed(pending, given));
+
+const hasGapFrom = (stream: Stream, id: StreamId): boolean =>
+  stream.length > 0 &&
+  stream.maxDeletedId !== MIN_ID &&
+  stream.maxDeletedId >= id &&
+  stream.maxDeletedId >= firstIdOf(stream);
+
+/** How many entries were ever added up to this id, or null if that cannot be known. */
+function addedUpTo(stream: Stream, id: StreamId): number | null {
+  const { entriesAdded, length, lastId, maxDeletedId } = stream;
+  if (entriesAdded === 0) return 0;
+  if (id > lastId) return null;
+  if (length === 0 || id === lastId) return entriesAdded;
+  const first = firstIdOf(stream);
+  if (id > first || (maxDeletedId !== MIN_ID && maxDeletedId >= first)) return null;
+  return entriesAdded - length + (id === first ? 1 : 0);
+}
+
+/** The group has read the next entry. */
+export function advanced(stream: Stream, group: Group, lastId: StreamId): Group {
+  const { entriesRead: before } = group;
+  if (before !== null && !hasGapFrom(stream, lastId)) return { ...group, lastId, entriesRead: before + 1 };
+  return { ...group, lastId, entriesRead: stream.entriesAdded === 0 ? before : addedUpTo(stream, lastId) };
+}
+
+/** How many entries the group has yet to read, or null if that cannot be known. */
+export function lagOf(stream: Stream, { entriesRead, lastId }: Group): number | null {
+  if (stream.entriesAdded === 0) return 0;
+  const read = entriesRead !== null && !hasGapFrom(stream, lastId) ? entriesRead : addedUpTo(stream, lastId);
+  return read === null ? null : stream.entriesAdded - read;
+}

@@ -1,0 +1,145 @@
+// A stream as an RDB file has it. Source: SPEC K67; rdbSaveObject, rdbLoadObject, streamValidateListpackIntegrity.
+// Boundary: write.ts and read.ts know lengths and strings, and hand them in.
+import { parseLong } from '../commands/integers';
+import { itemsOf } from '../keyspace/sequence';
+import type { Sequence } from '../keyspace/sequence';
+import {
+  DELETED,
+  EMPTY_STREAM,
+  SAME_FIELDS,
+  entryBytes,
+  entryElements,
+  firstIdOf,
+  headElements,
+  withNode,
+} from '../keyspace/stream';
+import type { Stream, StreamEntry, StreamNode } from '../keyspace/stream';
+import { createGroup, findKeyed, withConsumerSeen, withGroup, withPending } from '../keyspace/streamGroups';
+import type { Group } from '../keyspace/streamGroups';
+import { MAX_PART, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
+import type { StreamId } from '../keyspace/streamId';
+import { readListpack, writeListpack } from './listpack';
+import { bigEndian, littleEndian, readSigned, readUnsigned } from './numbers';
+
+export interface Writer {
+  readonly length: (value: number | bigint) => string;
+  readonly text: (text: string) => string;
+}
+
+const ID_BYTES = 16;
+const TIME_BYTES = 8;
+
+const rawId = (id: StreamId): string => bigEndian(msOf(id), 8) + bigEndian(seqOf(id), 8);
+
+const listpackOf = (node: StreamNode): string =>
+  writeListpack([...headElements(node), ...node.entries.flatMap((entry) => entryElements(node, entry))]);
+
+export function writeStream(stream: Stream, { length, text }: Writer): string {
+  const id = (value: StreamId): string => length(msOf(value)) + length(seqOf(value));
+  const all = <T>(items: Sequence<T>, write: (item: T) => string): string =>
+    length(items.length) + itemsOf(items).map(write).join('');
+  const writeGroup = (group: Group): string =>
+    text(group.key) +
+    id(group.lastId) +
+    length(group.entriesRead ?? MAX_PART) +
+    all(
+      group.pending,
+      (held) => rawId(held.key) + littleEndian(held.deliveredAt, TIME_BYTES) + length(held.deliveries),
+    ) +
+    all(
+      group.consumers,
+      ({ key, seenAt, pending }) =>
+        text(key) + littleEndian(seenAt, TIME_BYTES) + all(pending, (held) => rawId(held.key)),
+    );
+  return (
+    all(stream.nodes, (node) => text(rawId(node.id)) + text(listpackOf(node))) +
+    length(stream.length) +
+    [stream.lastId, firstIdOf(stream), stream.maxDeletedId].map(id).join('') +
+    length(stream.entriesAdded) +
+    all(stream.groups, writeGroup)
+  );
+}
+
+/** Each of these gives up on bad data, as `refuse` does. */
+export interface Source {
+  readonly length: () => bigint;
+  readonly text: () => string;
+  readonly bytes: (count: number) => string;
+  readonly refuse: () => never;
+}
+
+const idFromRaw = (raw: string): StreamId => idOfNumber(readUnsigned(raw, false));
+const readId = ({ length }: Source): StreamId => idOf(length(), length());
+const readTime = ({ bytes }: Source): number => Number(readSigned(bytes(TIME_BYTES)));
+const counter = (value: bigint): number => Math.min(Number(value), Number.MAX_SAFE_INTEGER);
+
+/** `hasActiveTimes`: the form of 7.2, which has a second time for each consumer. */
+export function readStream(source: Source, hasActiveTimes: boolean): Stream {
+  let stream = EMPTY_STREAM;
+  for (let left = source.length(); left > 0; left--) {
+    const node = readNode(source);
+    if (node.id <= (stream.nodes.last?.id ?? '')) source.refuse();
+    stream = withNode(stream, stream.nodes.length, node);
+  }
+  if (Number(source.length()) !== stream.length) source.refuse();
+  const lastId = readId(source);
+  readId(source); // the first id, which the entries tell
+  stream = { ...stream, lastId, maxDeletedId: readId(source), entriesAdded: counter(source.length()) };
+  for (let left = source.length(); left > 0; left--) {
+    const group = readGroup(source, hasActiveTimes);
+    if (findKeyed(stream.groups, group.key) !== null) source.refuse();
+    stream = withGroup(stream, group);
+  }
+  return stream;
+}
+
+function readNode({ text, refuse }: Source): StreamNode {
+  const raw = text();
+  const elements = readListpack(text()) ?? refuse();
+  let at = 0;
+  const next = (): string => elements[at++] ?? refuse();
+  const number = (): bigint => parseLong(next()) ?? refuse();
+  const several = (count: bigint): string[] => {
+    if (count < 0 || at + Number(count) > elements.length) refuse();
+    return Array.from({ length: Number(count) }, next);
+  };
+  const [live, deleted] = [Number(number()), Number(number())];
+  const head = { id: idFromRaw(raw), names: several(number()) };
+  if (raw.length !== ID_BYTES || number() !== 0n) refuse();
+  const entries: StreamEntry[] = [];
+  while (at < elements.length) {
+    const from = at;
+    const flags = Number(number());
+    const id = idOf(
+      BigInt.asUintN(64, msOf(head.id) + number()),
+      BigInt.asUintN(64, seqOf(head.id) + number()),
+    );
+    const fields =
+      flags & SAME_FIELDS ? head.names.flatMap((name) => [name, next()]) : several(2n * number());
+    if (at - from !== Number(number())) refuse();
+    entries.push(flags & DELETED ? { id, fields, deleted: true } : { id, fields });
+  }
+  if (entries.length !== live + deleted || entries.filter((entry) => entry.deleted).length !== deleted)
+    refuse();
+  return { ...head, entries, live, bytes: entries.reduce((sum, entry) => sum + entryBytes(head, entry), 0) };
+}
+
+function readGroup(source: Source, hasActiveTimes: boolean): Group {
+  const { length, text, bytes, refuse } = source;
+  const [name, lastId, read] = [text(), readId(source), length()];
+  let group = createGroup(name, lastId, read === MAX_PART ? null : counter(read));
+  const unowned = new Map<StreamId, { readonly deliveredAt: number; readonly deliveries: number }>();
+  for (let left = length(); left > 0; left--)
+    unowned.set(idFromRaw(bytes(ID_BYTES)), { deliveredAt: readTime(source), deliveries: counter(length()) });
+  for (let left = length(); left > 0; left--) {
+    const consumer = text();
+    group = withConsumerSeen(group, consumer, readTime(source));
+    if (hasActiveTimes) readTime(source);
+    for (let owned = length(); owned > 0; owned--) {
+      const key = idFromRaw(bytes(ID_BYTES));
+      group = withPending(group, { key, consumer, ...(unowned.get(key) ?? refuse()) });
+      unowned.delete(key);
+    }
+  }
+  return unowned.size === 0 ? group : refuse();
+}

@@ -1,0 +1,81 @@
+// One command's work on a consumer group, and what the replicas are told of it.
+// Source: SPEC K63, K66; streamPropagateXCLAIM, streamPropagateGroupID, streamCreateConsumer.
+import { readTyped } from '../commands/typed';
+import { notify } from '../keyspace/events';
+import type { Stream } from '../keyspace/stream';
+import { findKeyed, withConsumerSeen, withGroup } from '../keyspace/streamGroups';
+import type { Group, Pending } from '../keyspace/streamGroups';
+import { idText } from '../keyspace/streamId';
+import { WRONGTYPE, refusal } from '../render';
+import { propagate } from '../replication/stream';
+import type { Reply } from '../reply';
+import { nowOf, storeUnnoticed } from './common';
+import type { ServerCall } from './common';
+
+export interface OpenGroup {
+  readonly call: ServerCall;
+  readonly key: string;
+  readonly stream: Stream;
+  /** Replaced at each change, and stored by `closeGroup`. */
+  group: Group;
+}
+
+/** The group of `COMMAND key group …`. */
+export function openGroup(call: ServerCall): OpenGroup | Reply {
+  const [, key = '', name = ''] = call.argv;
+  const stream = readTyped(call, key, 'stream');
+  if (stream === 'wrongtype') return WRONGTYPE;
+  const group = stream && findKeyed(stream.groups, name);
+  return stream && group
+    ? { call, key, stream, group }
+    : refusal`NOGROUP No such key '${key}' or consumer group '${name}'`;
+}
+
+export function closeGroup({ call, key, stream, group }: OpenGroup): void {
+  if (group !== findKeyed(stream.groups, group.key)) storeUnnoticed(call, key, withGroup(stream, group));
+}
+
+/** The consumer is seen now. Returns whether it is new. */
+export function meetConsumer(open: OpenGroup, name: string): boolean {
+  const { call, key, group } = open;
+  open.group = withConsumerSeen(group, name, nowOf(call));
+  if (open.group.consumers.length === group.consumers.length) return false;
+  call.process.server.dirty += 1;
+  notify(call, 't', 'xgroup-createconsumer', key);
+  return true;
+}
+
+export const tell = ({ call }: OpenGroup, argv: readonly string[]): void =>
+  propagate(call.process.server, argv, call.client.db);
+
+/** K66. If the entry is deleted, the replica drops it from the pending ones. */
+export function tellClaim(open: OpenGroup, { key: id, consumer, deliveredAt, deliveries }: Pending): void {
+  const { key, group } = open;
+  const delivery = ['TIME', String(deliveredAt), 'RETRYCOUNT', String(deliveries)];
+  tell(open, [
+    'XCLAIM',
+    key,
+    group.key,
+    consumer,
+    '0',
+    idText(id),
+    ...delivery,
+    'FORCE',
+    'JUSTID',
+    'LASTID',
+    idText(group.lastId),
+  ]);
+}
+
+export function tellPosition(open: OpenGroup): void {
+  const { key, group } = open;
+  tell(open, [
+    'XGROUP',
+    'SETID',
+    key,
+    group.key,
+    idText(group.lastId),
+    'ENTRIESREAD',
+    String(group.entriesRead ?? -1),
+  ]);
+}

@@ -1,0 +1,134 @@
+// XGROUP. Source: SPEC K63; xgroupCommand.
+import { markReady } from '../clients/touch';
+import { container } from '../commands/container';
+import type { Command } from '../commands/table';
+import { writeTyped } from '../commands/typed';
+import { storeValue } from '../keyspace/changes';
+import { notify } from '../keyspace/events';
+import { itemsOf } from '../keyspace/sequence';
+import { EMPTY_STREAM } from '../keyspace/stream';
+import type { Stream } from '../keyspace/stream';
+import {
+  createGroup,
+  findKeyed,
+  withConsumerSeen,
+  withGroup,
+  withoutKey,
+  withoutPending,
+} from '../keyspace/streamGroups';
+import type { Group } from '../keyspace/streamGroups';
+import { parseId } from '../keyspace/streamId';
+import { WRONGTYPE, refusal } from '../render';
+import { propagateChange } from '../replication/stream';
+import { OK, error, integer } from '../reply';
+import type { Reply } from '../reply';
+import type { ServerProcess } from '../state';
+import { INVALID_ID, badSubcommand, nowOf, parseBound, readCounter, storeUnnoticed } from './common';
+import type { ServerCall } from './common';
+
+const NO_KEY = error(
+  'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.',
+);
+
+export const noGroup = ({ argv: [, , key, name] }: ServerCall): Reply =>
+  refusal`NOGROUP No such consumer group '${name}' for key name '${key}'`;
+
+function readOptions(
+  call: ServerCall,
+  mayCreate: boolean,
+): { readonly creates: boolean; readonly entriesRead: number | null } | Reply {
+  const { argv } = call;
+  let creates = false;
+  let entriesRead: number | null = null;
+  for (let at = 5; at < argv.length; at++) {
+    const word = argv[at]?.toUpperCase();
+    if (word === 'MKSTREAM' && mayCreate) creates = true;
+    else if (word === 'ENTRIESREAD' && at + 1 < argv.length) {
+      const count = readCounter(argv[++at] ?? '');
+      if (typeof count !== 'number') return count;
+      if (count < -1) return error('ERR value for ENTRIESREAD must be positive or -1');
+      entriesRead = count === -1 ? null : count;
+    } else return badSubcommand(call);
+  }
+  return { creates, entriesRead };
+}
+
+function store(call: ServerCall, stream: Stream): void {
+  const [, subcommand = '', key = ''] = call.argv;
+  storeUnnoticed(call, key, stream);
+  notify(call, 't', `xgroup-${subcommand.toLowerCase()}`, key);
+  propagateChange(call);
+}
+
+function create(call: ServerCall): Reply {
+  const [, , key = '', name = '', text = ''] = call.argv;
+  const options = readOptions(call, true);
+  if ('type' in options) return options;
+  const held = writeTyped(call, key, 'stream');
+  if (held === 'wrongtype') return WRONGTYPE;
+  if (held === null && !options.creates) return NO_KEY;
+  if (call.argv.length > 8) return badSubcommand(call);
+  const stream = held ?? EMPTY_STREAM;
+  const lastId = text === '$' ? stream.lastId : parseId(text);
+  if (lastId === null) return INVALID_ID;
+  if (findKeyed(stream.groups, name) !== null) return error('BUSYGROUP Consumer Group name already exists');
+  if (held === null) storeValue(call, key, stream);
+  store(call, withGroup(stream, createGroup(name, lastId, options.entriesRead)));
+  return OK;
+}
+
+function onGroup(
+  call: ServerCall,
+  run: (stream: Stream, group: Group) => Reply,
+  missing = noGroup(call),
+): Reply {
+  const [, , key = '', name = ''] = call.argv;
+  const stream = writeTyped(call, key, 'stream');
+  if (stream === 'wrongtype') return WRONGTYPE;
+  if (stream === null) return NO_KEY;
+  const group = findKeyed(stream.groups, name);
+  return group === null ? missing : run(stream, group);
+}
+
+function setid(call: ServerCall): Reply {
+  const text = call.argv[4] ?? '';
+  const options = readOptions(call, false);
+  if ('type' in options) return options;
+  return onGroup(call, (stream, group) => {
+    if (call.argv.length > 7) return badSubcommand(call);
+    const lastId = text === '$' ? stream.lastId : parseBound(text);
+    if (lastId === null) return INVALID_ID;
+    store(call, withGroup(stream, { ...group, lastId, entriesRead: options.entriesRead }));
+    return OK;
+  });
+}
+
+function destroy(call: ServerCall): Reply {
+  const run = (stream: Stream, group: Group): Reply => {
+    store(call, { ...stream, groups: withoutKey(stream.groups, group.key) });
+    markReady(call.process.server, call.client.db, call.argv[2] ?? '');
+    return integer(1);
+  };
+  return onGroup(call, run, integer(0));
+}
+
+const createconsumer = (call: ServerCall): Reply =>
+  onGroup(call, (stream, group) => {
+    const name = call.argv[4] ?? '';
+    if (findKeyed(group.consumers, name) !== null) return integer(0);
+    store(call, withGroup(stream, withConsumerSeen(group, name, nowOf(call))));
+    return integer(1);
+  });
+
+const delconsumer = (call: ServerCall): Reply =>
+  onGroup(call, (stream, group) => {
+    const consumer = findKeyed(group.consumers, call.argv[4] ?? '');
+    if (consumer === null) return integer(0);
+    const left = itemsOf(consumer.pending).reduce((rest, { key }) => withoutPending(rest, key), group);
+    store(call, withGroup(stream, { ...left, consumers: withoutKey(left.consumers, consumer.key) }));
+    return integer(consumer.pending.length);
+  });
+
+export const streamGroupCommands: readonly Command<ServerProcess>[] = [
+  container<ServerProcess>('xgroup', { create, setid, destroy, createconsumer, delconsumer }),
+];

@@ -1,0 +1,132 @@
+// XINFO. Source: SPEC K63; xinfoCommand, xinfoReplyWithStreamInfo.
+import { readLong } from '../commands/integers';
+import { container } from '../commands/container';
+import type { Command } from '../commands/table';
+import { readTyped } from '../commands/typed';
+import { itemsOf, slice } from '../keyspace/sequence';
+import type { Sequence } from '../keyspace/sequence';
+import { EVERY_ID, entriesBetween, firstEntry, firstIdOf, lastEntry, radixNodes } from '../keyspace/stream';
+import type { Stream } from '../keyspace/stream';
+import { findKeyed, lagOf } from '../keyspace/streamGroups';
+import type { Group, Pending } from '../keyspace/streamGroups';
+import { WRONGTYPE } from '../render';
+import { array, bulk, integer, map } from '../reply';
+import type { Reply } from '../reply';
+import type { ServerProcess } from '../state';
+import { NO_SUCH_KEY, badSubcommand, entryReply, idReply, nowOf } from './common';
+import type { ServerCall } from './common';
+import { noGroup } from './groups';
+
+type Fields = Readonly<Record<string, Reply | number | null>>;
+
+const report = (fields: Fields): Reply =>
+  map(
+    Object.entries(fields).map(([name, value]) => [
+      bulk(name),
+      typeof value === 'number' ? integer(value) : (value ?? bulk(null)),
+    ]),
+  );
+
+const progressOf = (stream: Stream, group: Group): Fields => ({
+  'last-delivered-id': idReply(group.lastId),
+  'entries-read': group.entriesRead,
+  lag: lagOf(stream, group),
+});
+
+const figuresOf = (stream: Stream): Fields => ({
+  length: stream.length,
+  'radix-tree-keys': stream.nodes.length,
+  'radix-tree-nodes': radixNodes(stream),
+  'last-generated-id': idReply(stream.lastId),
+  'max-deleted-entry-id': idReply(stream.maxDeletedId),
+  'entries-added': stream.entriesAdded,
+  'recorded-first-entry-id': idReply(firstIdOf(stream)),
+});
+
+function fullGroup(stream: Stream, group: Group, most: number): Reply {
+  const pendingOf = (pending: Sequence<Pending>, namesConsumer: boolean): Fields => ({
+    'pel-count': pending.length,
+    pending: array(
+      slice(pending, 0, Math.min(most, pending.length)).map(({ key, consumer, deliveredAt, deliveries }) =>
+        array([
+          idReply(key),
+          ...(namesConsumer ? [bulk(consumer)] : []),
+          integer(deliveredAt),
+          integer(deliveries),
+        ]),
+      ),
+    ),
+  });
+  const consumers = itemsOf(group.consumers).map(({ key, seenAt, pending }) =>
+    report({ name: bulk(key), 'seen-time': seenAt, ...pendingOf(pending, false) }),
+  );
+  return report({
+    name: bulk(group.key),
+    ...progressOf(stream, group),
+    ...pendingOf(group.pending, true),
+    consumers: array(consumers),
+  });
+}
+
+const USUAL_COUNT = 10;
+
+function describe(stream: Stream, call: ServerCall): Reply {
+  const [full, word, text] = call.argv.slice(3);
+  if (full === undefined) {
+    const [first, last] = [firstEntry(stream), lastEntry(stream)].map((entry) => entry && entryReply(entry));
+    return report({
+      ...figuresOf(stream),
+      groups: stream.groups.length,
+      'first-entry': first ?? null,
+      'last-entry': last ?? null,
+    });
+  }
+  const hasCount = call.argv.length === 6 && word?.toUpperCase() === 'COUNT';
+  if (full.toUpperCase() !== 'FULL' || (word !== undefined && !hasCount)) return badSubcommand(call);
+  const count = text === undefined ? USUAL_COUNT : readLong(text);
+  if (typeof count !== 'number') return count;
+  const most = count < 0 ? USUAL_COUNT : count || Infinity;
+  return report({
+    ...figuresOf(stream),
+    entries: array(entriesBetween(stream, EVERY_ID, most).map(entryReply)),
+    groups: array(itemsOf(stream.groups).map((group) => fullGroup(stream, group, most))),
+  });
+}
+
+const groups = (stream: Stream): Reply =>
+  array(
+    itemsOf(stream.groups).map((group) =>
+      report({
+        name: bulk(group.key),
+        consumers: group.consumers.length,
+        pending: group.pending.length,
+        ...progressOf(stream, group),
+      }),
+    ),
+  );
+
+function consumers(stream: Stream, call: ServerCall): Reply {
+  const group = findKeyed(stream.groups, call.argv[3] ?? '');
+  if (group === null) return noGroup(call);
+  return array(
+    itemsOf(group.consumers).map(({ key, pending, seenAt }) =>
+      report({ name: bulk(key), pending: pending.length, idle: Math.max(0, nowOf(call) - seenAt) }),
+    ),
+  );
+}
+
+const asked =
+  (answer: (stream: Stream, call: ServerCall) => Reply) =>
+  (call: ServerCall): Reply => {
+    const stream = readTyped(call, call.argv[2] ?? '', 'stream');
+    if (stream === 'wrongtype') return WRONGTYPE;
+    return stream === null ? NO_SUCH_KEY : answer(stream, call);
+  };
+
+export const streamInfoCommands: readonly Command<ServerProcess>[] = [
+  container<ServerProcess>('xinfo', {
+    stream: asked(describe),
+    groups: asked(groups),
+    consumers: asked(consumers),
+  }),
+];

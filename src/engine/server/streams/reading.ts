@@ -1,0 +1,199 @@
+// XREAD and XREADGROUP. Source: SPEC K62, K64; xreadCommand, streamReplyWithRange, serveClientsBlockedOnStreamKey.
+import { blockForKeys } from '../clients/blocking';
+import { readLong } from '../commands/integers';
+import { command } from '../commands/table';
+import type { Command } from '../commands/table';
+import { readTimeoutMs } from '../commands/timeout';
+import { readTyped, writeTyped } from '../commands/typed';
+import { EMPTY, slice } from '../keyspace/sequence';
+import { entriesBetween, entryOf } from '../keyspace/stream';
+import type { Stream, StreamEntry } from '../keyspace/stream';
+import { advanced, findKeyed, indexOfKey, withPending } from '../keyspace/streamGroups';
+import { MAX_ID, MIN_ID, idAfter, idText, parseId } from '../keyspace/streamId';
+import type { StreamId } from '../keyspace/streamId';
+import { SYNTAX_ERROR, WRONGTYPE, refusal } from '../render';
+import { NULL_ARRAY, array, bulk, error, map } from '../reply';
+import type { Reply } from '../reply';
+import type { ServerProcess } from '../state';
+import { INVALID_ID, entryReply, idReply, nowOf } from './common';
+import type { ServerCall } from './common';
+import { closeGroup, meetConsumer, tell, tellClaim, tellPosition } from './delivery';
+import type { OpenGroup } from './delivery';
+
+const UNBALANCED = error(
+  "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.",
+);
+const LAST_IN_GROUP = error(
+  'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
+);
+const NEW_WITHOUT_GROUP = error(
+  'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
+);
+const KEY_GONE = error('UNBLOCKED the stream key no longer exists');
+const GROUP_GONE = error('NOGROUP the consumer group this client was blocked on no longer exists');
+
+/** What a client that has waited gets at most, if it has given no COUNT. */
+const COUNT_AFTER_WAITING = 1000;
+
+interface Reading {
+  timeout: number | null;
+  most: number;
+  group: string | null;
+  consumer: string;
+  acknowledges: boolean;
+  keys: readonly string[];
+  ids: readonly string[];
+}
+
+function readOptions(call: ServerCall, inGroup: boolean): Reading | Reply {
+  const { argv } = call;
+  const reading: Reading = {
+    timeout: null,
+    most: Infinity,
+    group: null,
+    consumer: '',
+    acknowledges: true,
+    keys: [],
+    ids: [],
+  };
+  for (let at = 1; at < argv.length; at++) {
+    const word = argv[at]?.toUpperCase();
+    const more = argv.length - at - 1;
+    if (word === 'BLOCK' && more > 0) {
+      const timeout = readTimeoutMs(argv[++at] ?? '');
+      if (typeof timeout !== 'number') return timeout;
+      reading.timeout = timeout;
+    } else if (word === 'COUNT' && more > 0) {
+      const count = readLong(argv[++at] ?? '');
+      if (typeof count !== 'number') return count;
+      reading.most = count > 0 ? count : Infinity;
+    } else if (word === 'STREAMS' && more > 0) {
+      if (more % 2 === 1) return UNBALANCED;
+      if (inGroup && reading.group === null) return error('ERR Missing GROUP option for XREADGROUP');
+      return { ...reading, keys: argv.slice(at + 1, -more / 2), ids: argv.slice(-more / 2) };
+    } else if (word !== 'NOACK' && (word !== 'GROUP' || more < 2)) return SYNTAX_ERROR;
+    else if (!inGroup)
+      return error(`ERR The ${word} option is only supported by XREADGROUP. You called XREAD instead.`);
+    else if (word === 'NOACK') reading.acknowledges = false;
+    else {
+      reading.group = argv[++at] ?? '';
+      reading.consumer = argv[++at] ?? '';
+    }
+  }
+  return SYNTAX_ERROR;
+}
+
+/** The id after which a stream is read. For a group, the greatest id stands for `>`. */
+function readStart(call: ServerCall, { group }: Reading, key: string, text: string): StreamId | Reply {
+  const stream = readTyped(call, key, 'stream');
+  if (stream === 'wrongtype') return WRONGTYPE;
+  if (group !== null && findKeyed(stream?.groups ?? EMPTY, group) === null)
+    return refusal`NOGROUP No such key '${key}' or consumer group '${group}' in XREADGROUP with GROUP option`;
+  if (text === '$') return group === null ? (stream?.lastId ?? MIN_ID) : LAST_IN_GROUP;
+  if (text === '>') return group === null ? NEW_WITHOUT_GROUP : MAX_ID;
+  return parseId(text) ?? INVALID_ID;
+}
+
+function entriesAfter(stream: Stream, id: StreamId, most: number): StreamEntry[] {
+  const from = idAfter(id);
+  return from === null ? [] : entriesBetween(stream, { from, to: MAX_ID }, most);
+}
+
+/** K64. What this consumer was given and has not acknowledged. */
+function deliverAgain(open: OpenGroup, { consumer, most }: Reading, after: StreamId): Reply[] {
+  const pending = findKeyed(open.group.consumers, consumer)?.pending ?? EMPTY;
+  const from = indexOfKey(pending, idAfter(after) ?? MAX_ID);
+  return slice(pending, from, Math.min(pending.length, from + most)).map((held) => {
+    const entry = entryOf(open.stream, held.key);
+    if (entry === undefined) return array([idReply(held.key), NULL_ARRAY]);
+    open.group = withPending(open.group, {
+      ...held,
+      deliveredAt: nowOf(open.call),
+      deliveries: held.deliveries + 1,
+    });
+    return entryReply(entry);
+  });
+}
+
+function deliver(
+  open: OpenGroup,
+  { consumer, acknowledges }: Reading,
+  entries: readonly StreamEntry[],
+): Reply[] {
+  for (const { id } of entries) {
+    open.group = advanced(open.stream, open.group, id);
+    if (!acknowledges) continue;
+    const pending = { key: id, consumer, deliveredAt: nowOf(open.call), deliveries: 1 };
+    open.group = withPending(open.group, pending);
+    tellClaim(open, pending);
+  }
+  if (!acknowledges) tellPosition(open);
+  return entries.map(entryReply);
+}
+
+/** What one stream adds to the reply, or null. */
+function readStream(
+  call: ServerCall,
+  reading: Reading,
+  key: string,
+  stream: Stream,
+  after: StreamId,
+): Reply[] | null {
+  const group = reading.group === null ? null : findKeyed(stream.groups, reading.group);
+  const isHistory = group !== null && after !== MAX_ID;
+  const entries = isHistory ? [] : entriesAfter(stream, group?.lastId ?? after, reading.most);
+  if (!isHistory && entries.length === 0) return null;
+  if (group === null) return entries.map(entryReply);
+  const open: OpenGroup = { call, key, stream, group };
+  if (meetConsumer(open, reading.consumer) && !reading.acknowledges)
+    tell(open, ['XGROUP', 'CREATECONSUMER', key, group.key, reading.consumer]);
+  const replies = isHistory ? deliverAgain(open, reading, after) : deliver(open, reading, entries);
+  call.process.server.dirty += 1;
+  closeGroup(open);
+  return replies;
+}
+
+type Found = readonly [key: Reply, entries: Reply];
+
+const foundReply = ({ client }: ServerCall, found: readonly Found[]): Reply =>
+  client.protocol === 3 ? map(found) : array(found.map((pair) => array(pair)));
+
+/** K62. The client has waited, and this key has changed. */
+function readReady(call: ServerCall, reading: Reading, key: string): Reply | null {
+  const stream = writeTyped(call, key, 'stream');
+  if (stream === null || stream === 'wrongtype') return reading.group === null ? null : KEY_GONE;
+  if (reading.group !== null && findKeyed(stream.groups, reading.group) === null) return GROUP_GONE;
+  const after = parseId(reading.ids[reading.keys.indexOf(key)] ?? '') ?? MAX_ID;
+  const most = reading.most === Infinity ? COUNT_AFTER_WAITING : reading.most;
+  const entries = readStream(call, { ...reading, most }, key, stream, after);
+  return entries && foundReply(call, [[bulk(key), array(entries)]]);
+}
+
+function xread(call: ServerCall, inGroup: boolean): Reply | null {
+  const reading = readOptions(call, inGroup);
+  if ('type' in reading) return reading;
+  if (call.readyKey !== null) return readReady(call, reading, call.readyKey);
+  const { keys, ids, timeout } = reading;
+  const starts: StreamId[] = [];
+  for (const [i, key] of keys.entries()) {
+    const start = readStart(call, reading, key, ids[i] ?? '');
+    if (typeof start !== 'string') return start;
+    starts.push(start);
+  }
+  const found = keys.flatMap((key, i): Found[] => {
+    const stream = readTyped(call, key, 'stream');
+    if (stream === null || stream === 'wrongtype') return [];
+    const entries = readStream(call, reading, key, stream, starts[i] ?? MAX_ID);
+    return entries === null ? [] : [[bulk(key), array(entries)]];
+  });
+  if (found.length > 0) return foundReply(call, found);
+  if (timeout === null) return NULL_ARRAY;
+  if (inGroup) return blockForKeys(call, { keys, awaited: 'group', timeout });
+  const argv = [...call.argv.slice(0, -keys.length), ...starts.map(idText)]; // `$` is the last id of this moment
+  return blockForKeys({ ...call, argv }, { keys, awaited: 'stream', timeout });
+}
+
+export const streamReadCommands: readonly Command<ServerProcess>[] = [
+  command('xread', (call) => xread(call, false)),
+  command('xreadgroup', (call) => xread(call, true)),
+];
