@@ -44,6 +44,15 @@ afterAll(async () => {
   if (started.folder !== '') rmSync(started.folder, { recursive: true, force: true });
 });
 
+/** Sent before the copy, and for another key after it. */
+const streamWrites = (key: string): readonly string[] => [
+  ...Array.from({ length: 130 }, (_, i) => `XADD ${key} * f${i % 3} ${i}`),
+  `XGROUP CREATE ${key} g 0`,
+  `XREADGROUP GROUP g c COUNT 120 STREAMS ${key} >`,
+  `XTRIM ${key} MAXLEN ~ 20 LIMIT 100`,
+  `XAUTOCLAIM ${key} g d 0 0 COUNT 105`,
+];
+
 const writes = [
   'SET text Ada',
   'SET number 12345',
@@ -67,10 +76,10 @@ withRedis.test('[C84] has the same keys', async () => {
     await say(replica, line),
     await say(master, line),
   ];
-  for (const line of writes.slice(0, 6)) await say(master, line);
+  for (const line of [...writes.slice(0, 6), ...streamWrites('copied')]) await say(master, line);
   await say(replica, `REPLICAOF ${ip} ${master.port}`);
   await until('the copy', () => isUp(replica));
-  for (const line of writes.slice(6)) await say(master, line);
+  for (const line of [...writes.slice(6), ...streamWrites('followed')]) await say(master, line);
   expect(await say(master, 'WAIT 1 10000')).toBe('(integer) 1');
   await say(replica, 'CLIENT KILL TYPE master');
   await say(master, 'APPEND text !');
@@ -82,6 +91,9 @@ withRedis.test('[C84] has the same keys', async () => {
     'EXPIRETIME short-lived',
     'LRANGE list 0 -1',
     'ZRANGE zset 0 -1 WITHSCORES',
+    'XINFO STREAM copied FULL',
+    'XRANGE followed - +',
+    'XPENDING followed g',
   ]) {
     const [there, here] = await both(line);
     expect(there).toBe(here);

@@ -13,7 +13,7 @@ export type Reason =
 /** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/simulated.md. */
 export const newerReasons = {
   dataCommand:
-    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past.',
+    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past, the fields of XINFO.',
   encodedAs70: 'Values are encoded as on 7.0, so a file with a small set has a few bytes more.',
   migrateWithoutKeys:
     'MIGRATE with KEYS and no key answers NOKEY. Redis 8.8 redirects it by its empty key argument.',
@@ -60,6 +60,7 @@ const onBoth: readonly Difference[] = [
 
 const onRedis88: readonly Difference[] = [
   ...onBoth,
+  ...all('dataCommand', 'matrix-stream', 'node n4#2 XINFO STREAM {b}k1', 'node n1 XINFO STREAM {b}k1'),
   ...all('migrateWithoutKeys', 'migrate', 'node n3 MIGRATE 127.0.0.1 7000 "" 0 1000 KEYS'),
 ];
 

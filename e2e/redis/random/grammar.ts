@@ -75,6 +75,12 @@ const things: Readonly<Record<string, Words>> = {
   milliseconds: mostly(oneOf('1000000', '9999999999'), fc.oneof(odd, oneOf('0', '-1'))), // none ends meanwhile
   instant: mostly(oneOf('9999999999', '99999999999'), fc.oneof(odd, oneOf('0', '1', '-1'))),
   later: mostly(oneOf('9999999999999'), odd), // a key that is set too late is there until somebody looks
+  stream: mostly(oneOf('s', 's', 't'), oneOf('a')),
+  id: mostly(
+    oneOf('0', '1', '1-1', '2', '3-0', '4', '5-1', '7'),
+    oneOf('x', '', '-', '+', '1-', '(1', '+1', '01'),
+  ),
+  next: oneOf('1-*', '2-*', '3-*', '4-*', '5-*', '7-*', '7-*'), // never the clock
   bound,
   letter,
   pattern: oneOf('*', '?', '[a-c]', '[^a]', '{x}*', '\\a', 'a?', '[', '*1', ''),
@@ -163,6 +169,23 @@ ZDIFFSTORE key 2 key key
 ZINTERCARD 2 key key [LIMIT count]
 SCAN 0|x [MATCH pattern] [COUNT 1000|0|x] [TYPE string|zset|foo]
 HSCAN|ZSCAN key 0|x [MATCH pattern] [COUNT 1000]
+XADD stream next {field value}
+XADD stream next|id field value
+XADD stream [NOMKSTREAM] MAXLEN [~|=] count [LIMIT count] next field value
+XTRIM stream MINID [~|=] id
+XDEL stream {id}
+XLEN stream
+XRANGE|XREVRANGE stream id|-|+ id|-|+ [COUNT count]
+XREAD [COUNT count] STREAMS stream id|$
+XGROUP CREATE stream g 0|$|id MKSTREAM
+XGROUP SETID stream g id|$ [ENTRIESREAD 0|2|-1|x]
+XGROUP CREATECONSUMER|DELCONSUMER stream g c|d
+XREADGROUP GROUP g c|d [COUNT count] [NOACK] STREAMS stream >|>|id
+XACK stream g {id}
+XPENDING stream g
+XCLAIM stream g c|d 0 {id} [FORCE] [JUSTID]
+XAUTOCLAIM stream g c|d 0 id [COUNT count] [JUSTID]
+XINFO GROUPS|STREAM stream
 KEYS pattern
 DBSIZE
 MULTI

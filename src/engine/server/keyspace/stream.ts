@@ -1,9 +1,8 @@
 // A stream and its entries. They stand in nodes as in Redis, because approximate trimming removes whole nodes.
-// Source: SPEC K60, K61; streamAppendItem, streamTrim, streamDeleteItem. Boundary: streamGroups.ts has the consumer groups.
+// Source: SPEC K60, K61; streamAppendItem, streamTrim, streamDeleteItem. Boundary: streamGroups.ts changes the consumer groups.
 import { writeListpack } from '../payload/listpack';
 import { EMPTY, countBefore, itemAt, itemsOf, splice } from './sequence';
 import type { Sequence } from './sequence';
-import type { Group } from './streamGroups';
 import { MAX_ID, MIN_ID, msOf, seqOf } from './streamId';
 import type { StreamId } from './streamId';
 
@@ -24,6 +23,32 @@ export interface StreamNode {
   readonly live: number;
   /** What the entries take in the listpack. */
   readonly bytes: number;
+}
+
+/** Groups and consumers are sorted by their names, pending entries by their ids. */
+export interface Keyed {
+  readonly key: string;
+}
+
+/** An entry that was delivered and is not yet acknowledged. */
+export interface Pending extends Keyed {
+  readonly consumer: string;
+  readonly deliveredAt: number;
+  readonly deliveries: number;
+}
+
+interface Consumer extends Keyed {
+  readonly seenAt: number;
+  readonly pending: Sequence<Pending>;
+}
+
+export interface Group extends Keyed {
+  readonly lastId: StreamId;
+  /** Null if it is not known. */
+  readonly entriesRead: number | null;
+  /** Those of all its consumers. */
+  readonly pending: Sequence<Pending>;
+  readonly consumers: Sequence<Consumer>;
 }
 
 export interface Stream {

@@ -3,35 +3,9 @@
 import { EMPTY, countBefore, itemAt, put, splice } from './sequence';
 import type { Sequence } from './sequence';
 import { firstIdOf } from './stream';
-import type { Stream } from './stream';
+import type { Group, Keyed, Pending, Stream } from './stream';
 import { MIN_ID } from './streamId';
 import type { StreamId } from './streamId';
-
-/** Groups and consumers are sorted by their names, pending entries by their ids. */
-interface Keyed {
-  readonly key: string;
-}
-
-/** An entry that was delivered and is not yet acknowledged. */
-export interface Pending extends Keyed {
-  readonly consumer: string;
-  readonly deliveredAt: number;
-  readonly deliveries: number;
-}
-
-export interface Consumer extends Keyed {
-  readonly seenAt: number;
-  readonly pending: Sequence<Pending>;
-}
-
-export interface Group extends Keyed {
-  readonly lastId: StreamId;
-  /** Null if it is not known. */
-  readonly entriesRead: number | null;
-  /** Those of all its consumers. */
-  readonly pending: Sequence<Pending>;
-  readonly consumers: Sequence<Consumer>;
-}
 
 export const indexOfKey = <T extends Keyed>(sorted: Sequence<T>, key: string): number =>
   countBefore(sorted, (item) => item.key < key);

@@ -13,9 +13,8 @@ import {
   headElements,
   withNode,
 } from '../keyspace/stream';
-import type { Stream, StreamEntry, StreamNode } from '../keyspace/stream';
+import type { Group, Stream, StreamEntry, StreamNode } from '../keyspace/stream';
 import { createGroup, findKeyed, withConsumerSeen, withGroup, withPending } from '../keyspace/streamGroups';
-import type { Group } from '../keyspace/streamGroups';
 import { MAX_PART, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { readListpack, writeListpack } from './listpack';

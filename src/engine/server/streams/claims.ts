@@ -5,7 +5,7 @@ import type { Command } from '../commands/table';
 import { itemAt } from '../keyspace/sequence';
 import { entryOf } from '../keyspace/stream';
 import { findKeyed, indexOfKey, withPending, withoutPending } from '../keyspace/streamGroups';
-import type { Pending } from '../keyspace/streamGroups';
+import type { Pending } from '../keyspace/stream';
 import { MIN_ID, parseId } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { SYNTAX_ERROR, refusal } from '../render';

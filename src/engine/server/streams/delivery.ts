@@ -2,9 +2,8 @@
 // Source: SPEC K63, K66; streamPropagateXCLAIM, streamPropagateGroupID, streamCreateConsumer.
 import { readTyped } from '../commands/typed';
 import { notify } from '../keyspace/events';
-import type { Stream } from '../keyspace/stream';
+import type { Group, Pending, Stream } from '../keyspace/stream';
 import { findKeyed, withConsumerSeen, withGroup } from '../keyspace/streamGroups';
-import type { Group, Pending } from '../keyspace/streamGroups';
 import { idText } from '../keyspace/streamId';
 import { WRONGTYPE, refusal } from '../render';
 import { propagate } from '../replication/stream';

@@ -7,7 +7,7 @@ import { storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { itemsOf } from '../keyspace/sequence';
 import { EMPTY_STREAM } from '../keyspace/stream';
-import type { Stream } from '../keyspace/stream';
+import type { Group, Stream } from '../keyspace/stream';
 import {
   createGroup,
   findKeyed,
@@ -16,7 +16,6 @@ import {
   withoutKey,
   withoutPending,
 } from '../keyspace/streamGroups';
-import type { Group } from '../keyspace/streamGroups';
 import { parseId } from '../keyspace/streamId';
 import { WRONGTYPE, refusal } from '../render';
 import { propagateChange } from '../replication/stream';
