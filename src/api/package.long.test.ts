@@ -190,10 +190,7 @@ test.each(['a packed file', 'a folder'] as const)(
   { timeout: 120_000 },
   async (way) => {
     const cwd = projects[way];
-    const program = example('docs/clients.md', "require('hashslot/bridge')").replaceAll(
-      '7000',
-      `${await freePorts()}`,
-    );
+    const program = example('docs/clients.md', "require('hashslot/bridge')");
     const steps = `test('the released hash', () => {
     const run = require('hashslot/engine').create({ masters: 3, replicas: 1, 'cluster-node-timeout': 2000 }, 7);
     run.runUntil(1e6);
@@ -276,6 +273,12 @@ actions.push({ type: 'explode', id: 'n1' });
 // @ts-expect-error: a time is a number
 actions.push({ type: 'disk', id: 'n1', stall: '3s' });
 stop();
+cluster.notes((note) => note.type === 'promoted' && note.epoch.toFixed() + String(note['other']));
+cluster.until('promoted').then(({ slots }) => slots.trim());
+// @ts-expect-error: there is no such note
+cluster.until('promotd');
+// @ts-expect-error: there is no such option
+serve({ masterz: 3 });
 const world: World = { masters: 3, latency: 200, formed: true, parameters: { appendonly: 'yes' } };
 const run: Simulation = create(world, 7);
 const spelled: WorldOptions = { latency: '5ms', 'node-timeout': 2000, seed: 7, appendonly: true };

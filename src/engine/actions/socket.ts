@@ -30,6 +30,14 @@ export function isStranger(run: RunState, socket: number): boolean {
   return end !== null && end.server.parameters.requirepass !== '' && end.client?.authenticated !== true;
 }
 
+/** C82. How many commands of this connection have reached a frozen or busy server and wait for their turn. */
+export function waitingAt({ processes }: RunState, socket: number): number {
+  const clients = processes.find(({ kind }) => kind === 'sockets')?.state as SocketsState | undefined;
+  const found = clients?.sockets.get(socket);
+  const backlog = processes.find(({ name }) => name === found?.to)?.backlog ?? [];
+  return backlog.filter((input) => input.type === 'message' && input.connection === found?.connection).length;
+}
+
 /** C88. What the server at the other end allows on this connection, in bytes and seconds. 0 = any number. */
 export interface SocketLimits extends OutputLimit {
   /** The longest argument. */

@@ -3,9 +3,9 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { create, promises } from '../../engine';
-import type { Config, Simulation } from '../../engine';
+import type { Config, Service, Simulation } from '../../engine';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record';
-import type { NodeView } from '../../engine/survey/view';
+import type { NodeView, Survey } from '../../engine/survey/view';
 import { copyRun, printTimed } from '../../runs/transcript';
 import { closeBus, createBuses, onBusNote, openBus, shutBuses } from './bus';
 import type { Buses } from './bus';
@@ -16,6 +16,10 @@ import type { Steered } from './control';
 import { closePort, createPorts, flush, onNote, openPort, closePorts } from './ports';
 import type { Ports } from './ports';
 import { createNotes } from './notes';
+import { unixMs } from './realTime';
+import { skip, skipToNote } from './skip';
+import type { Awaited } from './skip';
+import { followIntake } from './unread';
 import { readInTurns, readTimeline } from './timeline';
 import type { Notes } from './notes';
 
@@ -35,7 +39,7 @@ export interface StateOfProcess {
   readonly id: string;
   readonly address: string;
   readonly process: 'up' | 'frozen' | 'dead';
-  readonly role: string;
+  readonly role: NodeView['role'];
   readonly view: NodeView;
 }
 
@@ -49,6 +53,8 @@ export interface Bridge extends Steered {
   readonly control: string | null;
   /** Carries out an action at once; `at` is its instant in µs. */
   act(action: Action): { readonly at: number } | { readonly error: string };
+  /** The number of the first note since the latest action of `act` began. */
+  lastActed(): number;
   state(): {
     readonly at: number;
     readonly nodes: readonly StateOfProcess[];
@@ -61,6 +67,14 @@ export interface Bridge extends Steered {
   timeline(): string | null;
   /** The same text in pieces. The servers go on between them. */
   timelineInPieces(): AsyncIterable<string> | null;
+  /** What an observer sees now. */
+  survey(): Survey;
+  /** When clients could not be served. */
+  service(): Service;
+  /** Lets so many microseconds pass without waiting for them. */
+  skip(us: number): Promise<void>;
+  /** The same up to a note. Null when none comes in time. */
+  skipToNote(awaited: Awaited): Promise<Note | null>;
   /** How many milliseconds the run's next event is late; 0 while it is in time. */
   overdue(): number;
   /** Resolves when the engine has thrown and the run has ended. */
@@ -130,7 +144,7 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
 
 /** Virtual 0 is a whole second, so a run of today begins with the fraction that has passed. Null = it is one of another day. */
 function sinceStart(config: Config): Instant | null {
-  const passed = Date.now() * 1000 - config['start-time'] * 1_000_000;
+  const passed = unixMs() * 1000 - config['start-time'] * 1_000_000;
   return passed >= 0 && passed < MAX_HASTE_US ? (passed as Instant) : null;
 }
 const MAX_HASTE_US = 10_000_000;
@@ -145,6 +159,7 @@ function makeParts({ config, seed, host, bus }: BridgeOptions): Parts {
       note(note) {
         notes.hear(note);
         onNote(ports, note);
+        if (ports.clock) followIntake(ports.clock.simulation, ports.lines, note);
         if (buses) onBusNote(buses, note);
         followProcess(parts, note);
       },
@@ -186,6 +201,7 @@ function bridgeOf(
   { end, ended }: { readonly end: () => Promise<void>; readonly ended: Promise<void> },
 ): Bridge {
   const { simulation, seed, host, notes } = parts;
+  let lastActed = 1;
   return {
     config: simulation.config,
     host,
@@ -197,9 +213,12 @@ function bridgeOf(
     act(action) {
       catchUp(clock);
       const { now } = simulation;
+      const next = notes.last() + 1;
       const error = actNow(clock, action);
+      if (error === null) lastActed = next;
       return error === null ? { at: now } : { error };
     },
+    lastActed: () => lastActed,
     state: () => stateOf(simulation),
     timeline() {
       const timeline = readTimeline(clock.timeline);
@@ -211,6 +230,10 @@ function bridgeOf(
       const actions = readInTurns(clock.timeline);
       return actions && textOf(frameOf(simulation), actions);
     },
+    survey: () => simulation.survey(),
+    service: () => simulation.service(),
+    skip: (us) => skip(clock, us),
+    skipToNote: (awaited) => skipToNote(clock, notes, awaited),
     overdue: () => overdue(clock),
     broken: () => parts.broken,
     close: end,

@@ -9,6 +9,7 @@ import type { Action, Note } from '../../engine/record';
 import { actNow, catchUp } from './clock';
 import type { WallClock } from './clock';
 import { cutPackets } from './packets';
+import { setImmediate } from './realTime';
 
 /** The connection to a server that does not read ends when more bytes than this wait for it. */
 const OUTPUT_LIMIT = 32 * 1024 * 1024;

@@ -1,9 +1,9 @@
 // Keeps the run in step with real time: a microsecond there is a microsecond here. It does what is due in turns of a few
 // milliseconds, and sockets get their turn in between. Boundary: knows no sockets.
-import { performance } from 'node:perf_hooks';
 import type { Simulation } from '../../engine';
 import { refusalText } from '../../engine';
 import type { Action, Instant } from '../../engine/record';
+import { clearImmediate, clearTimeout, setImmediate, setTimeout, steadyMs, unixMs } from './realTime';
 import { append, createTimeline } from './timeline';
 import type { Timeline } from './timeline';
 
@@ -28,8 +28,8 @@ export interface WallClock {
   readonly timeline: Timeline;
   /** When virtual 0 was, in ms of a clock that only goes forward. */
   began: number;
-  /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. */
-  readonly epoch: number | null;
+  /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skipped time moves both. */
+  epoch: number | null;
   stopped: boolean;
   timer: NodeJS.Timeout | null;
   /** When the timer ends. */
@@ -52,7 +52,7 @@ export function startClock(
   const clock: WallClock = {
     simulation,
     timeline: createTimeline(),
-    began: performance.now() - simulation.now / 1000,
+    began: steadyMs() - simulation.now / 1000,
     epoch,
     stopped: false,
     timer: null,
@@ -74,10 +74,10 @@ const CLOCK_WAS_SET = 1000; // ms: the servers do not jump with a clock that som
  * so they drift apart. The first shows whole milliseconds only: the time here is moved just so far that both can be right.
  */
 function wall(clock: WallClock): number {
-  const now = performance.now();
+  const now = steadyMs();
   if (clock.epoch !== null) {
     const passed = now - clock.began;
-    const shown = Date.now() - clock.epoch;
+    const shown = unixMs() - clock.epoch;
     const behindBy = passed < shown ? shown - passed : Math.min(0, shown + 1 - passed);
     if (Math.abs(behindBy) < CLOCK_WAS_SET) clock.began -= behindBy;
   }
@@ -105,7 +105,7 @@ export function actNow(clock: WallClock, action: Action): string | null {
     if (why) refusal = refusalText(why);
     else append(clock.timeline, { at, action });
   });
-  clock.askedAt = performance.now();
+  clock.askedAt = steadyMs();
   clock.isAsked = true;
   clock.immediate ??= setImmediate(turn, clock);
   return refusal;
@@ -131,6 +131,22 @@ export function follow(clock: WallClock): void {
   wait(clock);
 }
 
+/** Computes for one turn without waiting for real time, up to `until` or until `isDone`. Real time goes on from there. */
+export function skipTurn(clock: WallClock, until: number, isDone: () => boolean): void {
+  const { simulation } = clock;
+  if (clock.stopped || until <= simulation.now) return;
+  const enough = steadyMs() + TURN_MS;
+  guarded(clock, () => {
+    while (simulation.step(until as Instant)) if (isDone() || steadyMs() > enough) return;
+    simulation.runUntil(until as Instant);
+  });
+  const skippedMs = Math.max(0, simulation.now - wall(clock)) / 1000;
+  clock.began -= skippedMs;
+  if (clock.epoch !== null) clock.epoch -= skippedMs;
+  clock.afterTurn();
+  wait(clock);
+}
+
 export function stopClock(clock: WallClock): void {
   clock.stopped = true;
   if (clock.timer !== null) clearTimeout(clock.timer);
@@ -142,7 +158,7 @@ function wait(clock: WallClock): void {
   if (clock.stopped || clock.immediate !== null) return;
   const due = clock.simulation.nextAt();
   if (due === null) return;
-  const now = performance.now();
+  const now = steadyMs();
   const delay = (due - wall(clock)) / 1000;
   const waited = now - clock.askedAt;
   if (delay < -IDLE_MS || (clock.isAsked && waited < LONG_MS && delay < NEAR_MS)) {
@@ -169,9 +185,9 @@ function turn(clock: WallClock): void {
 
 function run(clock: WallClock): void {
   const { simulation } = clock;
-  const until = (wall(clock) + AT_ONCE_US) as Instant;
-  const enough = performance.now() + TURN_MS;
-  while (simulation.step(until)) if (performance.now() > enough) return; // a single event may take that long
+  const until = Math.max(simulation.now, wall(clock) + AT_ONCE_US) as Instant;
+  const enough = steadyMs() + TURN_MS;
+  while (simulation.step(until)) if (steadyMs() > enough) return; // a single event may take that long
   simulation.runUntil(until);
 }
 

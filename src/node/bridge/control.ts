@@ -7,6 +7,7 @@ import { isNotText, isWrongAction, readAction, readText } from '../../runs/trans
 import type { Action } from '../../engine/record';
 import { lineOf } from './noteLines';
 import type { Notes } from './notes';
+import { setImmediate } from './realTime';
 
 const MAX_BODY = 8 * 1024 * 1024;
 

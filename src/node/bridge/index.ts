@@ -1,6 +1,7 @@
 // What src/node/bridge exports: real ports for a simulated Redis.
 export { startBridge } from './bridge';
 export { openBridge } from './open';
+export type { Opened } from './open';
 export type { Bridge, BridgeOptions, StateOfProcess } from './bridge';
 export type { ServeOptions } from './world';
 export { WrongWorld, worldOf } from './world';

@@ -1,32 +1,61 @@
 // From options by name to servers that listen. serve() in Node and the program `hashslot serve` share it.
 // Boundary: world.ts makes the world and places.ts the addresses; here are only the bridge's own options.
 import { isIP } from 'node:net';
+import type { Config } from '../../engine';
 import { startBridge } from './bridge';
 import type { Bridge } from './bridge';
+import { onFreePorts } from './freePorts';
 import { placesOf } from './places';
 import { WrongWorld, worldOf } from './world';
 
 /** A program in JavaScript may pass other values than strings. */
 type Addresses = Partial<Record<'host' | 'ip' | 'join', string | number | boolean>>;
 
+export interface Opened extends Bridge {
+  /** The same world from its beginning, on the same ports. This one must be closed first. */
+  openAgain(): Promise<Opened>;
+}
+
+/** With `port: 0`: another program may take a port between the moments when it is found and used. */
+const TRIES = 5;
+
 /**
  * Throws WrongWorld, or the system's error when it cannot listen. `controlOf` returns the control's port for that of the
- * first server.
+ * first server, which is 0 if the system chooses.
  */
 export async function openBridge(
   { host, ip, join, ...options }: Addresses & Readonly<Record<string, unknown>>,
   controlOf: (port: number) => number | null,
-): Promise<Bridge> {
+): Promise<Opened> {
   const places = await placesOf({
     ...(host !== undefined && { host: String(host) }),
     ...(ip !== undefined && { ip: String(ip) }),
   });
-  const world = worldOf({ ...options, ip: places.ip });
+  const isAnyPort = options['port'] === 0 || options['port'] === '0';
+  const worldNow = () => worldOf({ ...options, ip: places.ip, ...(isAnyPort && { port: undefined }) });
+  const world = worldNow();
   const peer = join === undefined ? null : readPeer(String(join), world.config.deployment);
-  const control = controlOf(world.config.port);
-  const bridge = await startBridge({ ...world, host: places.host, control, bus: peer !== null });
-  if (peer) bridge.act({ type: 'command', id: 'n1', argv: ['CLUSTER', 'MEET', ...peer] });
-  return bridge;
+  const control = controlOf(isAnyPort ? 0 : world.config.port);
+  const open = async (config: Config): Promise<Opened> => {
+    const bridge = await startBridge({
+      config,
+      seed: world.seed,
+      host: places.host,
+      control,
+      bus: peer !== null,
+    });
+    if (peer) bridge.act({ type: 'command', id: 'n1', argv: ['CLUSTER', 'MEET', ...peer] });
+    const openAgain = () => open({ ...config, 'start-time': worldNow().config['start-time'] });
+    return Object.assign(bridge, { openAgain });
+  };
+  if (!isAnyPort) return open(world.config);
+  for (let tries = 1; ; tries++) {
+    try {
+      return await open(await onFreePorts(world.config, places.host, peer !== null));
+    } catch (error) {
+      if (tries === TRIES || (error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
+    }
+  }
 }
 
 /** The address of a real node that n1 is to meet, as CLUSTER MEET takes it. */

@@ -5,7 +5,6 @@
 import type { Buffer } from 'node:buffer';
 import { createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isStranger, limitsAt } from '../../engine';
 import type { Note } from '../../engine/record';
 import { actNow, behind, catchUp, follow, rest } from './clock';
@@ -17,6 +16,9 @@ import type { Reply } from './encode';
 import { encodeInTurns, isLong } from './encodeLong';
 import { carry, isNobodyThere, readOrder } from './migrate';
 import type { Order, Restore } from './migrate';
+import { clearTimeout, nextTurn, setImmediate, setTimeout, unixMs } from './realTime';
+import { createIntake, endSocket, isReset, onArrived } from './unread';
+import type { Intake } from './unread';
 
 /**
  * A client that does not read is disconnected when more bytes than this wait for it, whatever client-output-buffer-limit says,
@@ -36,6 +38,7 @@ interface Line {
   readonly to: string;
   readonly socket: Socket;
   readonly decoder: Decoder;
+  readonly intake: Intake;
   /** The replies that go out after this turn, as byte strings, and their length. */
   out: string[];
   length: number;
@@ -139,6 +142,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
     to: name,
     socket,
     decoder: createDecoder(() => limitsAt(clock.simulation.state, line.number)?.argument ?? Infinity),
+    intake: createIntake(),
     out: [],
     length: 0,
     later: [],
@@ -162,8 +166,11 @@ function admit(ports: Ports, name: string, socket: Socket): void {
 
 function onBytes(ports: Ports, line: Line, bytes: Buffer): void {
   const clock = clockOf(ports);
+  line.intake.isArriving = true;
   catchUp(clock);
-  for (const found of decode(line.decoder, bytes)) take(ports, line, found);
+  const all = decode(line.decoder, bytes);
+  onArrived(clock.simulation, line, all.length);
+  for (const found of all) take(ports, line, found);
   follow(clock);
   if (behind(clock) < TOO_FAR_BEHIND) {
     if (line.decoder.left > 0 && line.kept === null) pauseForTurn(line);
@@ -295,8 +302,8 @@ export function onNote(ports: Ports, note: Note): void {
   ports.asking.delete(line);
   line.asker?.done(null);
   flush(ports);
-  if (note.how === 'refused') return void line.socket.resetAndDestroy();
-  const end = (): void => line.socket.destroySoon(); // like a process that ends: a client that still writes gets a reset
+  if (note.how === 'refused' || isReset(line.intake)) return void line.socket.resetAndDestroy();
+  const end = (): void => endSocket(line.socket, line.intake);
   if (line.later.length > 0) line.end = end;
   else end();
 }
@@ -361,10 +368,10 @@ function isOverLimit(ports: Ports, line: Line): boolean {
   if (limits === null) return false;
   if (limits.hard > 0 && held >= limits.hard) return true;
   const isFull = limits.soft > 0 && held >= limits.soft;
-  line.fullSince = isFull ? (line.fullSince ?? Date.now()) : null;
+  line.fullSince = isFull ? (line.fullSince ?? unixMs()) : null;
   if (isFull) ports.full.add(line);
   else ports.full.delete(line);
-  return line.fullSince !== null && Date.now() - line.fullSince > limits.seconds * 1000;
+  return line.fullSince !== null && unixMs() - line.fullSince > limits.seconds * 1000;
 }
 
 /** Writes all pieces as one, unless a string could not hold them. */

@@ -1,11 +1,11 @@
 // Every action of a session, packed: each command of a client is one, and the garbage collector would go through millions of
 // small objects again and again. Boundary: of a session that is too long nothing is kept.
 import type { Buffer } from 'node:buffer';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import { deflateRaw, inflateRaw, inflateRawSync } from 'node:zlib';
 import type { TimedAction } from '../../engine/record';
+import { nextTurn } from './realTime';
 
 /** What is packed and unpacked at once: a few milliseconds' work. */
 const BATCH = 1000;

@@ -6,15 +6,17 @@ import { readOptions } from '../../runs/transcript/options';
 import type { WorldOptions } from '../../runs/transcript/options';
 import { Wrong } from '../../runs/transcript/script';
 import { checkWorld, isField, parseField } from '../../runs/transcript/world';
+import { unixMs } from './realTime';
 
 export interface ServeOptions extends WorldOptions {
+  /** The port of the first server; the others follow, and sentinels from 26379 on. 0: the system chooses all of them. Default: 7000. */
+  readonly port?: number;
   /** The address on which servers listen. Default: 127.0.0.1. 0.0.0.0 and :: mean all addresses. */
   readonly host?: string;
   /** The address that they announce, to which clients are redirected. Default: the host, or loopback if that is 0.0.0.0 or ::. */
   readonly ip?: string;
   /** IP:PORT of a node of a real cluster (7.0). n1 meets it, and all nodes listen on their bus ports, too. Best with formed: false. */
   readonly join?: string;
-  readonly [name: string]: unknown;
 }
 
 /** Thrown for invalid options. The message names the option and the allowed values. */
@@ -27,7 +29,7 @@ const network: readonly string[] = ['latency', 'jitter', 'loss', 'duplicate'];
  * Throws WrongWorld. By default the time of day is the machine's, and programs are near the servers unless an option is about the
  * network.
  */
-export function worldOf(options: Readonly<Record<string, unknown>>): {
+export function worldOf(options: object): {
   readonly config: Config;
   readonly seed: number;
 } {
@@ -35,7 +37,7 @@ export function worldOf(options: Readonly<Record<string, unknown>>): {
     const { settings, seed } = readOptions(options);
     const config = checkWorld({
       'clients-nearby': !network.some((name) => name in settings),
-      'start-time': Math.floor(Date.now() / 1000),
+      'start-time': Math.floor(unixMs() / 1000),
       ...hoistSettings(settings),
       ...(Array.isArray(settings['servers']) && { servers: settings['servers'].map(withoutAddress) }),
     });

@@ -156,7 +156,10 @@ export const commands = {
     files: 'any', // serve.ts refuses them, with a hint
     options: {
       deployment: { value: 'KIND', help: 'cluster, standalone, replication or sentinel (cluster)' },
-      port: { value: 'N', help: 'port of the first server (7000); sentinels listen from 26379 on' },
+      port: {
+        value: 'N',
+        help: 'port of the first server (7000), sentinels from 26379 on; 0 chooses free ports',
+      },
       control: { value: 'N', help: 'port for POST /act and GET /state, /notes and /timeline (--port + 100)' },
       host: { value: 'ADDRESS', help: 'where servers listen (127.0.0.1); 0.0.0.0 and :: mean all addresses' },
       ip: {

@@ -11,6 +11,7 @@ import type { Hint } from '../../runs/transcript';
 import { UsageError, parseCount } from './options';
 import type { Arguments } from './options';
 import { warn } from './output';
+import { watchClients } from './serveReport';
 import { applyDamage, servedWorldIn } from './serveWorld';
 import { takenPort } from './takenPort';
 
@@ -26,6 +27,7 @@ export async function serve(args: Arguments): Promise<number> {
   const rest = { ...('node-timeout' in own ? withoutTimeout : options), ...own };
   const seed = rest['seed'] ?? String(Math.floor(Math.random() * (MAX_SEED + 1)));
   const bridge = await open({ ...rest, seed }, control);
+  const summary = watchClients(bridge, (line) => warn([line]));
   await applyDamage(bridge, damage).catch(async (error: unknown) => {
     await bridge.close();
     throw error;
@@ -35,9 +37,9 @@ export async function serve(args: Arguments): Promise<number> {
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), bridge.ended]);
   await bridge.close();
   const broken = bridge.broken();
-  if (broken === null) return 0;
-  process.stderr.write(`hashslot: the simulation broke; seed ${seed}\n${broken}\n`);
-  return 1;
+  if (broken === null) warn([summary()]);
+  else process.stderr.write(`hashslot: the simulation broke; seed ${seed}\n${broken}\n`);
+  return broken === null ? 0 : 1;
 }
 
 /** Options are the settings of a transcript's first line. */
@@ -52,7 +54,8 @@ async function open(
 ): Promise<Bridge> {
   let controlPort = 0;
   const controlOf = (port: number): number => {
-    controlPort = control === undefined ? port + CONTROL_OFFSET : parseCount('control', control, ports);
+    controlPort =
+      control === undefined ? port && port + CONTROL_OFFSET : parseCount('control', control, ports);
     return controlPort;
   };
   try {
@@ -73,6 +76,9 @@ async function open(
   }
 }
 
+/** Whether these sorted ports follow each other. Those of --port 0 do not. */
+const isRun = (list: readonly number[]): boolean => list.every((port, i) => port - i === list[0]);
+
 /** ready 127.0.0.1:7000-7005 sentinels 127.0.0.1:26379-26381 control 127.0.0.1:7100 seed 7 */
 function readyLine(bridge: Bridge): string {
   const portsOf = (sentinel: boolean): number[] =>
@@ -83,7 +89,7 @@ function readyLine(bridge: Bridge): string {
   const { host, config } = bridge;
   const place = isIP(host) === 6 ? `[${host}]` : host;
   const range = (list: readonly number[]): string =>
-    `${place}:${list.length > 1 ? `${list[0]}-${list.at(-1)}` : list[0]}`;
+    `${place}:${list.length > 1 && isRun(list) ? `${list[0]}-${list.at(-1)}` : list.join()}`;
   const sentinels = portsOf(true);
   const versions = versionsAmong(versionedIn(config)).join();
   return [

@@ -17,6 +17,6 @@ function wayOut(port: number, control: number, options: Parameters<typeof takenP
     deployment === 'sentinel' && port >= SENTINEL_PORT && port < SENTINEL_PORT + Number(sentinels);
   const alias = process.platform === 'darwin' ? ' (after sudo ifconfig lo0 alias 127.0.0.2)' : '';
   return isSentinel
-    ? `sentinels always listen there, so choose another address, such as --host 127.0.0.2${alias}`
+    ? `sentinels listen there, so use --port 0 or another address, such as --host 127.0.0.2${alias}`
     : 'choose another one for the first server with --port';
 }

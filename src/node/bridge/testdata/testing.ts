@@ -47,7 +47,7 @@ export interface Program {
 }
 
 /** Connects to a server by name. Rejects when it is refused. */
-export function programAt(bridge: Bridge, name: string): Promise<Program> {
+export function programAt(bridge: Pick<Bridge, 'addresses'>, name: string): Promise<Program> {
   const address = bridge.addresses()[name] ?? '';
   const port = Number(address.split(':')[1]);
   return new Promise((done, failed) => {

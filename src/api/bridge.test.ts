@@ -1,0 +1,160 @@
+// serve() as the fixture of a test: free ports, questions, skipped time, a new beginning, and fake timers.
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { Cluster, Redis } from 'ioredis';
+import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
+import { programAt, replayed } from '../node/bridge/testdata/testing';
+import { serve, worldOf } from './bridge';
+import type { Note, Served, ServeOptions } from './bridge';
+import { create } from './engine';
+
+async function served(options: ServeOptions): Promise<Served> {
+  const redis = await serve({ port: 0, ...options });
+  onTestFinished(() => redis.close());
+  return redis;
+}
+
+const placeOf = ({ addresses }: Served, name: string) => ({
+  host: '127.0.0.1',
+  port: Number(addresses[name]?.split(':')[1]),
+});
+
+/** The first line of the reply, on a connection of its own. */
+async function ask({ addresses }: Served, name: string, command: string): Promise<string> {
+  const program = await programAt({ addresses: () => addresses }, name);
+  program.say(`${command}\r\n`);
+  return (await program.until('\r\n').finally(() => program.socket.destroy())).trim();
+}
+
+test.each<ServeOptions>([
+  { zones: 3, replicas: 2 },
+  { 'config-epochs': 'zero', version: 'valkey-9.1', preload: 100 },
+  { deployment: 'standalone' },
+  { deployment: 'replication', replicas: 2 },
+  { deployment: 'sentinel', sentinels: 5, zones: 2 },
+  { deployment: 'sentinel', servers: 'server a\nserver b master=a' },
+])('port 0 changes only the ports of %j, and two run side by side', async (options) => {
+  const [one, other] = await Promise.all([served(options), served(options)]);
+  const { nodes, sentinels } = create(worldOf(options).config).survey();
+  const shape = (view: object) =>
+    Object.entries(view).filter(([key]) => /^(?:name|role|master|slots|zone|version|keys)$/.test(key));
+  expect(one.state().nodes.map(({ view }) => shape(view))).toEqual([...nodes, ...sentinels].map(shape));
+  for (const redis of [one, other])
+    for (const name of Object.keys(redis.addresses)) expect(await ask(redis, name, 'PING')).toBe('+PONG');
+});
+
+test('port 0 refuses nodes that have not met', async () => {
+  for (const options of [{ formed: false }, { spares: 1 }])
+    await expect(serve({ port: 0, ...options })).rejects.toThrow('port: 0 needs a cluster that is formed');
+});
+
+test('a failover at the default timeout is skipped, a client follows it, and the timeline replays it', async () => {
+  const redis = await served({});
+  const client = new Cluster([placeOf(redis, 'n2')]);
+  onTestFinished(() => client.disconnect());
+  await client.set('사용자:7', 'Ada');
+  await redis.advance('10ms');
+  const old = redis.masterOf('사용자:7');
+  expect(await ask(redis, old, 'DBSIZE')).toBe(':1');
+  const killedAt = redis.act({ type: 'kill', id: old });
+  const began = performance.now();
+  const promoted = await redis.until('promoted');
+  expect(performance.now() - began).toBeLessThan(2500);
+  expect(promoted.at - killedAt).toBeGreaterThan(5_000_000);
+  expect(redis.masterOf('사용자:7')).toBe(promoted.process);
+  expect(await client.get('사용자:7')).toBe('Ada');
+  const { said, made } = replayed(redis.timeline() ?? '');
+  expect(made).toBe(said);
+});
+
+test('sentinels on free ports lead a client to the new master', async () => {
+  const redis = await served({ deployment: 'sentinel' });
+  redis.act({ type: 'kill', id: redis.masterOf('k') });
+  await expect(redis.until('promoted')).rejects.toThrow('wait for +switch-master');
+  const { to, process } = await redis.until('+switch-master');
+  expect(redis.masterOf('k')).toBe(to);
+  const client = new Redis({ name: 'mymaster', sentinels: [placeOf(redis, process)] });
+  onTestFinished(() => client.disconnect());
+  await client.set('k', 'v');
+  expect(await ask(redis, to, 'DBSIZE')).toBe(':1');
+});
+
+test('until returns each note since the latest action once, and says when none comes', async () => {
+  const redis = await served({ masters: 5 });
+  for (const id of ['n1', 'n2']) redis.act({ type: 'kill', id });
+  await redis.advance('1m');
+  const both = [await redis.until('promoted'), await redis.until('promoted')];
+  expect(both.map(({ process }) => process).toSorted()).toEqual(['n6', 'n7']);
+  await expect(redis.until('promoted', { within: '5s' })).rejects.toThrow('no note promoted within 5s');
+  expect(await redis.until('fail', { where: ({ about }) => about === 'n2' })).toMatchObject({ about: 'n2' });
+  await expect(redis.until('fail', { where: () => JSON.parse('') })).rejects.toThrow(SyntaxError);
+  redis.act({ type: 'restart', id: 'n1' });
+  await expect(redis.until('fail', { within: 0 })).rejects.toThrow('no note fail');
+  await redis.until('demoted');
+  expect(await ask(redis, 'n1', 'PING')).toBe('+PONG');
+});
+
+test('advance lets a key expire, and real time goes on from there', async () => {
+  const redis = await served({ deployment: 'standalone' });
+  await ask(redis, 'n1', 'SET k v EX 60');
+  await redis.advance('50s');
+  expect(await ask(redis, 'n1', 'EXISTS k')).toBe(':1');
+  await redis.advance('11s');
+  expect(await ask(redis, 'n1', 'EXISTS k')).toBe(':0');
+  await redis.advance('500ms'); // less than a clock that somebody sets
+  expect(await ask(redis, 'n1', 'BLPOP list 0.02')).toBe('*-1');
+  await expect(redis.advance(-1)).rejects.toThrow('advance: expected a time');
+});
+
+test('reset begins again on the same ports, with the time of the machine', async () => {
+  const redis = await served({ deployment: 'replication' });
+  const { addresses } = redis;
+  const killed: string[] = [];
+  redis.notes((note) => note.type === 'killed' && killed.push(note.process));
+  await ask(redis, 'n1', 'SET k v');
+  redis.act({ type: 'kill', id: 'n1' });
+  const ended = expect(redis.advance('600m')).rejects.toThrow('the simulation has ended');
+  await Promise.all([redis.reset(), redis.reset(), ended]);
+  expect(redis.addresses).toEqual(addresses);
+  expect(await ask(redis, 'n1', 'DBSIZE')).toBe(':0');
+  expect(await ask(redis, 'n1', `SET k v PXAT ${Date.now() + 60_000}`)).toBe('+OK');
+  expect(await ask(redis, 'n1', 'TTL k')).toMatch(/^:(?:5\d|60)$/);
+  redis.act({ type: 'kill', id: 'n2' });
+  expect(killed).toEqual(['n1', 'n2']);
+});
+
+test('disposal frees the ports for good', async () => {
+  const redis = await served({ deployment: 'standalone' });
+  await redis[Symbol.asyncDispose]();
+  await expect(redis.reset()).rejects.toThrow('the simulation has ended');
+  expect(await once(connect(placeOf(redis, 'n1')), 'error')).toMatchObject([{ code: 'ECONNREFUSED' }]);
+});
+
+test('fake timers neither stop the servers nor set their clocks', async () => {
+  const now = Date.now();
+  vi.useFakeTimers({ now: 0 });
+  onTestFinished(() => void vi.useRealTimers());
+  const redis = await served({ deployment: 'standalone' });
+  await ask(redis, 'n1', `SET k v PXAT ${now + 60_000}`);
+  expect(vi.getTimerCount()).toBe(0);
+  vi.advanceTimersByTime(61_000);
+  expect(await ask(redis, 'n1', 'TTL k')).toMatch(/^:(?:5\d|60)$/);
+  expect(await ask(redis, 'n1', 'BLPOP list 0.02')).toBe('*-1');
+  await redis.advance('61s');
+  expect(await ask(redis, 'n1', 'TTL k')).toBe(':-2');
+});
+
+test('misspelled names are refused by the compiler and at run time', async () => {
+  // @ts-expect-error: there is no such option
+  await expect(serve({ port: 0, masterz: 3 })).rejects.toThrow('there is no option masterz');
+  const redis = await served({ deployment: 'standalone' });
+  // @ts-expect-error: there is no such note
+  await expect(redis.until('promotd')).rejects.toThrow('there is no note promotd');
+  redis.notes((note) => {
+    // @ts-expect-error: there is no such note
+    if (note.type === 'promotd') return;
+    expectTypeOf(note['epoch']).toBeUnknown();
+    if (note.type === 'promoted') expectTypeOf(note.epoch).toBeNumber();
+  });
+  redis.notes((note: Note & Readonly<Record<string, unknown>>) => note);
+});

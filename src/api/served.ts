@@ -1,0 +1,85 @@
+// What serve() returns. Boundary: types only, which a program must be able to read without Node's types.
+import type { Note as EngineNote, NoteType } from '../engine/record';
+import type { NodeView } from '../engine/survey/view';
+import type { Action } from './engine';
+
+export type { NoteType };
+
+type Plain<Value> = Value extends number
+  ? number
+  : Value extends readonly number[]
+    ? readonly number[]
+    : Value;
+type Member<Type, Each = EngineNote> = Each extends { readonly type: infer Types }
+  ? Type extends Types
+    ? {
+        readonly [Key in keyof Each as Exclude<Key, 'context'>]: Key extends 'type' ? Type : Plain<Each[Key]>;
+      }
+    : never
+  : never;
+
+/** A note of that type, with its own keys. Without a type it is any note, and a test of `type` tells which. */
+export type NoteOf<Type extends NoteType = NoteType> = Member<Type>;
+
+/** Microseconds, or a time as a transcript spells it: '250us', '20ms', '61s', '2m'. */
+export type Time = number | `${number}${'us' | 'ms' | 's' | 'm'}`;
+
+export interface UntilOptions<Type extends NoteType = NoteType> {
+  /** Only a note for which this returns true counts. */
+  readonly where?: (note: NoteOf<Type>) => boolean;
+  /** Simulated time after which it gives up. Default: '10m'. */
+  readonly within?: Time;
+}
+
+/** The same as GET /state. */
+export interface State {
+  /** Microseconds since the beginning. */
+  readonly at: number;
+  /** Servers, then sentinels. */
+  readonly nodes: readonly {
+    readonly id: string;
+    readonly address: string;
+    readonly process: 'up' | 'frozen' | 'dead';
+    readonly role: NodeView['role'];
+    readonly view: NodeView;
+  }[];
+  /** A violation is a fault in Hashslot. */
+  readonly checkers: { readonly ok: boolean; readonly violations: readonly unknown[] };
+}
+
+/** For `await using`. A program whose libraries do not declare the symbol gets no such method, and still compiles. */
+type Disposal = Record<
+  SymbolConstructor extends { readonly asyncDispose: infer Key extends symbol } ? Key : never,
+  () => Promise<void>
+>;
+
+export interface Served extends Disposal {
+  /** By name: n1 → 127.0.0.1:7000. An IPv6 address has the form of MOVED: ::1:7000. */
+  readonly addresses: Readonly<Record<string, string>>;
+  /** Carries out an action at once and returns its instant in µs. Throws an Error with the reason when it is refused. */
+  act(action: Action): number;
+  /** Calls back with every new note; returns how to stop. */
+  notes(follower: (note: NoteOf & Readonly<Record<string, unknown>>) => void): () => void;
+  /** All servers and sentinels as an observer sees them now. */
+  state(): State;
+  /** The name of the master that has this key's slot, also if it is dead and not yet replaced. Throws when there is none. */
+  masterOf(key: string | Uint8Array): string;
+  /**
+   * Skips simulated time up to a note of that type, and resolves with it. Notes since the latest `act` count, each of them once.
+   * Rejects when none comes in time.
+   */
+  until<Type extends NoteType>(type: Type, options?: UntilOptions<Type>): Promise<NoteOf<Type>>;
+  /** Skips simulated time. From then on, the servers' clocks are ahead of the machine's. */
+  advance(time: Time): Promise<void>;
+  /** Begins again with the same options on the same ports. All connections end; followers of notes stay. */
+  reset(): Promise<void>;
+  /**
+   * The transcript that replays this session up to now (`hashslot run`); null when the session is too long. The servers stand still
+   * until it is made, which takes seconds after a million commands.
+   */
+  timeline(): string | null;
+  /** The same text in pieces, to be written to a file or a socket. The servers go on between them. */
+  timelineInPieces(): AsyncIterable<string> | null;
+  /** Ends every connection and frees the ports. */
+  close(): Promise<void>;
+}

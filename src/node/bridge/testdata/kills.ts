@@ -1,0 +1,38 @@
+// What a client does before its server is killed, and how its connection then ends. Source: redis-server 7.0.15 on Linux.
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+export interface Victim {
+  readonly port: number;
+  readonly signal: (what: 'freeze' | 'thaw' | 'kill') => void;
+}
+
+/** A step is a signal, or bytes that the client sends. */
+export const kills: readonly (readonly [steps: readonly string[], end: 'closed' | 'ECONNRESET'])[] = [
+  [[], 'closed'],
+  [['freeze'], 'closed'],
+  [['freeze', 'PING\r\n'], 'ECONNRESET'],
+  [['freeze', 'PI'], 'ECONNRESET'],
+  [['PI'], 'closed'],
+  [['BLPOP a 0\r\n', 'PING\r\n'], 'closed'],
+  [['BLPOP a 0\r\n', 'freeze'], 'closed'],
+  [['freeze', 'BLPOP a 0\r\n', 'thaw'], 'closed'],
+  [['CLIENT PAUSE 5000\r\n', 'GET a\r\n'], 'closed'],
+];
+
+export async function endAfter(victim: Victim, steps: readonly string[]): Promise<string> {
+  const socket = connect({ host: '127.0.0.1', port: victim.port, noDelay: true });
+  socket.write('PING\r\n');
+  await once(socket, 'data');
+  for (const step of steps) {
+    if (step === 'freeze' || step === 'thaw') victim.signal(step);
+    else socket.write(step);
+    await sleep(50);
+  }
+  victim.signal('kill');
+  return once(socket, 'close').then(
+    () => 'closed',
+    (error: NodeJS.ErrnoException) => String(error.code),
+  );
+}

@@ -1,0 +1,47 @@
+// [C82] How a kill ends a connection. e2e/redis/killed.long.test.ts holds a real server to the same table.
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Duration } from '../../engine/record';
+import type { Bridge } from './bridge';
+import { openBridge } from './open';
+import { endAfter, kills } from './testdata/kills';
+import type { Victim } from './testdata/kills';
+
+async function victim(): Promise<Victim & { readonly bridge: Bridge }> {
+  const bridge = await openBridge({ deployment: 'standalone', port: 0 }, () => null);
+  onTestFinished(() => bridge.close());
+  return {
+    bridge,
+    port: bridge.config.servers[0]?.port ?? 0,
+    signal: (type) => void bridge.act({ type, id: 'n1' }),
+  };
+}
+
+test.each(kills)('[C82] a kill after %j: %s', async (steps, end) => {
+  expect(await endAfter(await victim(), steps)).toBe(end);
+});
+
+test('[C82] a command that is sent in the same turn as the kill is unread', async () => {
+  const server = await victim();
+  const socket = connect(server.port, '127.0.0.1');
+  socket.write('PING\r\n');
+  await once(socket, 'data');
+  socket.write('PING\r\n');
+  server.signal('kill');
+  await expect(once(socket, 'close')).rejects.toMatchObject({ code: 'ECONNRESET' });
+});
+
+test('[C82] so is one that is under way when its server freezes', async () => {
+  const { port, signal, bridge } = await victim();
+  const socket = connect(port, '127.0.0.1');
+  socket.write('PING\r\n');
+  await once(socket, 'data');
+  bridge.act({ type: 'link', from: 'clients', to: 'n1', latency: 1_000_000 as Duration });
+  socket.write('PING\r\n');
+  await bridge.skip(1000);
+  signal('freeze');
+  await bridge.skip(2_000_000);
+  signal('kill');
+  await expect(once(socket, 'close')).rejects.toMatchObject({ code: 'ECONNRESET' });
+});

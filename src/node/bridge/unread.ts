@@ -1,0 +1,55 @@
+// Whether a killed server leaves bytes of a connection unread. The system then resets that connection; the others just end.
+// Source: SPEC C82; RFC 2525, 2.17. Boundary: ports.ts says when a connection ends.
+import type { Socket } from 'node:net';
+import { waitingAt } from '../../engine';
+import type { Simulation } from '../../engine';
+import type { Note } from '../../engine/record';
+
+export interface Intake {
+  /** The commands that the latest bytes have completed. A server reads them at once, though it runs them one by one. */
+  latest: number;
+  /** Its server is frozen, and bytes have arrived since. They need not be a whole command. */
+  hasStalled: boolean;
+  /** Bytes have arrived that the run has not been given yet. */
+  isArriving: boolean;
+  /** Null while its server has not been killed. */
+  atKill: 'read' | 'unread' | null;
+}
+
+export const createIntake = (): Intake => ({ latest: 0, hasStalled: false, isArriving: false, atKill: null });
+
+interface Line {
+  readonly number: number;
+  readonly to: string;
+  readonly intake: Intake;
+}
+
+/** Bytes with so many commands are given to the run. */
+export function onArrived({ state }: Simulation, { to, intake }: Line, commands: number): void {
+  intake.isArriving = false;
+  intake.latest = commands;
+  intake.hasStalled = state.processes.find(({ name }) => name === to)?.status === 'frozen';
+  if (intake.atKill !== null) intake.atKill = 'unread';
+}
+
+/** Hears every note. That of a kill comes while the server still has its input. */
+export function followIntake({ state }: Simulation, lines: ReadonlyMap<number, Line>, note: Note): void {
+  if (note.type !== 'killed' && note.type !== 'thawed') return;
+  for (const { number, to, intake } of lines.values()) {
+    if (to !== note.process) continue;
+    if (note.type === 'thawed') intake.hasStalled = false;
+    else {
+      const isUnread = intake.hasStalled || waitingAt(state, number) >= Math.max(1, intake.latest);
+      intake.atKill ??= isUnread ? 'unread' : 'read';
+    }
+  }
+}
+
+/** Like a process that ends: a client that still writes gets a reset, and after a kill also one whose bytes Node has yet to read. */
+export function endSocket(socket: Socket, { atKill }: Intake): void {
+  if (atKill !== null && socket.writableLength === 0) socket.destroy();
+  else socket.destroySoon();
+}
+
+export const isReset = ({ atKill, isArriving }: Intake): boolean =>
+  atKill === 'unread' || (atKill === 'read' && isArriving);

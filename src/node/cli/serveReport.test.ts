@@ -1,0 +1,34 @@
+// What `hashslot serve` tells on standard error about its clients.
+import { expect, onTestFinished, test } from 'vitest';
+import { openBridge } from '../bridge';
+import { programAt } from '../bridge/testdata/testing';
+import { watchClients } from './serveReport';
+
+async function watched() {
+  const bridge = await openBridge({ port: 0, seed: 7 }, () => null);
+  onTestFinished(() => bridge.close());
+  const said: string[] = [];
+  const summary = watchClients(bridge, (line) => said.push(line));
+  return { bridge, said, summary, program: await programAt(bridge, 'n1') };
+}
+
+test('a command that is not simulated is named once, also in a transaction; a redirect is no error', async () => {
+  const { said, summary, program } = await watched();
+  expect(summary()).toBe('no pause, 0 errors, 0 lost writes');
+  program.say('PFADD user:7 a\r\npfadd user:7 b\r\nGET user:8\r\nMULTI\r\nSORT user:7\r\nEXEC\r\nPING\r\n');
+  await program.until('PONG');
+  expect(said).toEqual(["'PFADD' is not simulated", "'SORT' is not simulated"]);
+  expect(summary()).toBe('no pause, 3 errors (3 ERR), 0 lost writes');
+});
+
+test('the summary has the pause of a failover, and the write that no replica got', async () => {
+  const { bridge, summary, program } = await watched();
+  bridge.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
+  program.say('SET user:7 Ada\r\n');
+  await program.until('OK');
+  bridge.act({ type: 'kill', id: 'n1' });
+  await bridge.skip(2_000_000);
+  expect(summary()).toMatch(/^longest pause 2\.\d s \(not over\), /);
+  await bridge.skip(60_000_000);
+  expect(summary()).toMatch(/^longest pause [5-9]\.\d s, 0 errors, 1 lost write$/);
+});
