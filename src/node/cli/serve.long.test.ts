@@ -74,6 +74,18 @@ test(
   },
 );
 
+test('--port 0 lists the ports, and Ctrl-C ends with a summary', { timeout: 60_000 }, async () => {
+  const { child, said } = hashslot('--port', 0, '--deployment', 'sentinel', '--seed', 7);
+  expect(await said).toMatch(
+    /^ready [\d.]+:\d+[-,\d]+ sentinels [\d.]+:(?!26379)[-,\d]+ control [\d.]+:\d{4,5} seed 7\n$/,
+  );
+  const warned: string[] = [];
+  child.stderr?.on('data', (bytes) => warned.push(String(bytes)));
+  child.kill('SIGINT');
+  await once(child, 'close');
+  if (AFTER_CTRL_C === 0) expect(warned.join('')).toBe('hashslot: no pause, 0 errors, 0 lost writes\n');
+});
+
 test(
   'the ready line has the lowest and the highest port of listed servers',
   { timeout: 60_000 },

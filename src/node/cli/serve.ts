@@ -76,20 +76,21 @@ async function open(
   }
 }
 
-/** Whether these sorted ports follow each other. Those of --port 0 do not. */
-const isRun = (list: readonly number[]): boolean => list.every((port, i) => port - i === list[0]);
+/** 7000-7005. Ports that do not follow each other, as with --port 0, are listed in the order of their servers. */
+function printPorts(list: readonly number[]): string {
+  const [first, last] = [Math.min(...list), Math.max(...list)];
+  return first < last && last - first + 1 === list.length ? `${first}-${last}` : list.join();
+}
 
 /** ready 127.0.0.1:7000-7005 sentinels 127.0.0.1:26379-26381 control 127.0.0.1:7100 seed 7 */
 function readyLine(bridge: Bridge): string {
   const portsOf = (sentinel: boolean): number[] =>
     Object.entries(bridge.addresses())
       .filter(([name]) => isSentinelName(name) === sentinel)
-      .map(([, address]) => Number(address.slice(address.lastIndexOf(':') + 1)))
-      .toSorted((a, b) => a - b);
+      .map(([, address]) => Number(address.slice(address.lastIndexOf(':') + 1)));
   const { host, config } = bridge;
   const place = isIP(host) === 6 ? `[${host}]` : host;
-  const range = (list: readonly number[]): string =>
-    `${place}:${list.length > 1 && isRun(list) ? `${list[0]}-${list.at(-1)}` : list.join()}`;
+  const range = (list: readonly number[]): string => `${place}:${printPorts(list)}`;
   const sentinels = portsOf(true);
   const versions = versionsAmong(versionedIn(config)).join();
   return [
