@@ -81,6 +81,8 @@ const things: Readonly<Record<string, Words>> = {
     oneOf('x', '', '-', '+', '1-', '(1', '+1', '01'),
   ),
   next: oneOf('1-*', '2-*', '3-*', '4-*', '5-*', '7-*', '7-*'), // never the clock
+  offset: mostly(oneOf('0', '1', '7', '8', '13', '100', '#1'), fc.oneof(odd, oneOf('-1', '4294967296'))),
+  width: mostly(oneOf('u1', 'i1', 'u4', 'i5', 'u8', 'i16', 'u63', 'i64'), oneOf('u64', 'i0', 'I8', '8')),
   bound,
   letter,
   pattern: oneOf('*', '?', '[a-c]', '[^a]', '{x}*', '\\a', 'a?', '[', '*1', ''),
@@ -105,6 +107,13 @@ APPEND key value
 STRLEN key
 SETRANGE key index value
 GETRANGE|SUBSTR key index index
+GETBIT key offset
+SETBIT key offset 0|1|1|2
+BITCOUNT key [index index] [BIT|BYTE|X]
+BITPOS key 0|1|1|2 [index] [index] [BIT|BYTE|X]
+BITOP AND|OR|XOR|NOT|X key {key}
+BITFIELD|BITFIELD_RO key {GET width offset}
+BITFIELD key [OVERFLOW WRAP|SAT|FAIL|X] {SET|INCRBY width offset integer}
 INCR|DECR key
 INCRBY|DECRBY key integer
 INCRBYFLOAT key float

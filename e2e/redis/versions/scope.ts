@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario';
 
 /** The scenarios that are only about data commands and encodings. Single such replies in others are listed in known.ts. */
 const aboutData: ReadonlySet<string> = new Set(
-  `big-numbers collection-encodings encodings hashes lists lists-drawn odd-collections odd-expired odd-keys odd-strings payloads
+  `big-numbers bits collection-encodings encodings hashes lists lists-drawn odd-collections odd-expired odd-keys odd-strings payloads
    sets sets-drawn stream-groups streams streams-drawn streams-kept strings zsets zsets-drawn`.split(/\s+/),
 );
 

@@ -4,6 +4,8 @@
 export { valueCommands } from './values';
 export { stringCommands } from './strings';
 export { substringCommands } from './substrings';
+export { bitCommands } from './bits';
+export { bitfieldCommands } from './bitfield';
 export { counterCommands } from './counters';
 export { lcsCommands } from './lcs';
 export { hashCommands } from './hashes';

@@ -1,5 +1,4 @@
-// Commands on parts of strings. Source: appendCommand, setrangeCommand, getrangeCommand in t_string.c; SPEC K13;
-// getbitCommand in bitops.c.
+// Commands on parts of strings. Source: appendCommand, setrangeCommand, getrangeCommand in t_string.c; SPEC K13.
 import { setKey, storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { lookupKeyRead, lookupKeyWrite } from '../keyspace/lookup';
@@ -15,8 +14,8 @@ import type { Call, Command } from './table';
 type ServerCall = Call<ServerProcess>;
 
 /** Half of proto-max-bulk-len's default. A JavaScript string holds a little less than the whole, and a command adds something to it. */
-const LONGEST = 256 * 1024 * 1024;
-const TOO_LONG = error('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
+export const LONGEST = 256 * 1024 * 1024;
+export const TOO_LONG = error('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
 
 /** K13. Source: checkStringLength. */
 const isTooLong = ({ client, process: { server } }: ServerCall, length: number | bigint): boolean =>
@@ -57,20 +56,6 @@ function getrange(call: ServerCall): Reply {
 const within = (index: bigint, length: number): number =>
   Number(index < 0n ? (index < -length ? 0n : index + BigInt(length)) : index);
 
-/** Bit 0 is the highest bit of the first byte. Beyond the end all bits are 0. */
-function getbit(call: ServerCall): Reply {
-  const [, key = '', at = ''] = call.argv;
-  const offset = parseLong(at);
-  const longest = call.process.server.parameters['proto-max-bulk-len'];
-  if (offset === null || offset < 0n || offset >= 8n * BigInt(longest)) return NO_BIT;
-  const value = lookupKeyRead(call, key)?.value ?? '';
-  if (typeof value !== 'string') return WRONGTYPE;
-  const byte = value.charCodeAt(Number(offset / 8n)) || 0;
-  return integer((byte >> (7 - Number(offset % 8n))) & 1);
-}
-
-const NO_BIT = error('ERR bit offset is not an integer or out of range');
-
 /** K13. A gap between the old end and the new part is filled with zero bytes. */
 function setrange(call: ServerCall): Reply {
   const [, key = '', at = '', part = ''] = call.argv;
@@ -95,5 +80,4 @@ export const substringCommands: readonly Command<ServerProcess>[] = [
   command('getrange', getrange),
   command('substr', getrange),
   command('setrange', setrange),
-  command('getbit', getbit),
 ];

@@ -37,7 +37,11 @@ export function replaceValue(scope: Scope, key: string, value: Value): void {
 }
 
 /** Stores the entry of another key or database, with its expiry and encoding. */
-export function putKey(scope: Scope, key: string, { value, expiresAt, encoding }: Entry): void {
+export function putKey(
+  scope: Scope,
+  key: string,
+  { value, expiresAt, encoding }: Omit<Written, 'key'>,
+): void {
   write(scope, { key, value, expiresAt, encoding });
 }
 
