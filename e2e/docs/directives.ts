@@ -73,8 +73,12 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   'loading-process-events-interval-bytes': 'a loading server answers clients after each this many bytes',
   'rdb-key-save-delay': 'extra microseconds for each key that is saved',
   'key-load-delay': 'extra microseconds for each key that is loaded',
-  maxmemory: 'above it, commands that need memory are refused; 0: no limit',
-  'maxmemory-policy': 'must be `noeviction` if `maxmemory` is set, since eviction is not simulated',
+  maxmemory: 'above it, keys are evicted, or commands that need memory are refused; 0: no limit',
+  'maxmemory-policy':
+    'which keys a master evicts above `maxmemory`; a `volatile` policy takes only keys with a TTL',
+  'maxmemory-samples': 'how many keys of each database are compared for one eviction',
+  'lfu-log-factor': 'the higher, the more uses it takes to raise the frequency of a key',
+  'lfu-decay-time': 'minutes without a use in which the frequency of a key falls by one; 0: never',
   'notify-keyspace-events': 'which keyspace events are published',
   databases: 'number of databases outside a cluster',
   'hash-max-listpack-entries': 'most fields of a hash with the compact encoding',
@@ -112,7 +116,7 @@ const formats = {
 } as const;
 
 function rangeOf(definition: Definition): string {
-  if (definition.kind === 'choice') return definition.obeyed.join(', ');
+  if (definition.kind === 'choice') return definition.words.join(', ');
   if (definition.kind === 'duties') return `any of ${definition.words.join(', ')}`;
   if (!('min' in definition)) return formats[definition.kind];
   const [min, max] = definition.cap ?? [definition.min, definition.max];

@@ -7,8 +7,7 @@ import type { Version } from '../../src/engine';
 const awaited: readonly string[] = [];
 
 /** Why replies differ and stay so. Each has a text in every language of the page, which the compiler asks for. */
-export type Reason =
-  'notObeyed' | 'writableReplica' | 'publishedToOneself' | 'farInstants' | 'replayedStream';
+export type Reason = 'writableReplica' | 'publishedToOneself' | 'farInstants' | 'replayedStream';
 
 /** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/simulated.md. */
 export const newerReasons = {
@@ -36,7 +35,6 @@ const all = (
 ): readonly Difference[] => lines.map((line) => ({ scenario, line, reason }));
 
 export const differences: readonly Difference[] = [
-  ...all('notObeyed', 'settings', 'node n1 CONFIG SET maxmemory 100mb maxmemory-policy allkeys-lru'),
   ...all('farInstants', 'big-numbers', 'node n1 PEXPIRETIME far'),
   ...all('replayedStream', 'streams-kept', 'node n1 XINFO GROUPS {b}copy'),
   ...all('writableReplica', 'replica-writes', 'node n2 DBSIZE'),
@@ -44,7 +42,7 @@ export const differences: readonly Difference[] = [
 ];
 
 const onBoth: readonly Difference[] = [
-  ...differences.filter(({ reason }) => reason === 'notObeyed' || reason === 'writableReplica'),
+  ...differences.filter(({ reason }) => reason === 'writableReplica'),
   ...all(
     'dataCommand',
     'odd-resp3',

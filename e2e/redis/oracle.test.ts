@@ -177,7 +177,7 @@ describe('the verdict', () => {
   const nothing: Known = { awaited: [], differences: [] };
   const listed: Known = {
     awaited: [],
-    differences: [{ scenario: 's', line: 'node n1 GET k', reason: 'notObeyed' }],
+    differences: [{ scenario: 's', line: 'node n1 GET k', reason: 'farInstants' }],
   };
   test.each([
     ['equal', clean, null, nothing, 'passed'],
@@ -218,14 +218,14 @@ describe('the figures', () => {
   const other = { ...equal, name: 't', replies: 2, differing };
   const unknown = { ...other, name: 'u', verdict: 'awaited' } as const;
   test('count what was compared; what is awaited is named instead', () => {
-    const known = [{ scenario: 't', line: 'node n1#3 SORT k', reason: 'notObeyed' }] as const;
+    const known = [{ scenario: 't', line: 'node n1#3 SORT k', reason: 'farInstants' }] as const;
     expect(JSON.parse(summaryOf([equal, other, unknown], known, ['a', 'b', 'a']))).toMatchObject({
       version: '7.0.15',
       scenarios: 2,
       replies: 1202,
       differing: 1,
       awaited: ['u'],
-      differences: { notObeyed: ['SORT k'] },
+      differences: { farInstants: ['SORT k'] },
       hidden: ['a', 'b'],
     });
   });

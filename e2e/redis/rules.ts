@@ -283,6 +283,7 @@ export const masks: readonly Mask[] = [
     show: '<ms>',
     why: 'an average that the expiry cycle draws from samples',
   },
+  inInfo('total_eviction_exceeded_time', 'the time beyond maxmemory is not counted'),
   inInfo('expired_stale_perc', 'an average that the expiry cycle draws from samples'),
   {
     of: /^info/i,

@@ -2,7 +2,6 @@
 import type { Config, ConfigError } from './config';
 import { hasParameter, readDirective } from './server/config/file';
 import {
-  NO_EVICTION,
   NOT_SIMULATED,
   defaultsOf,
   isObjection,
@@ -10,7 +9,6 @@ import {
   object,
   parameterNamed,
   printValue,
-  wouldEvict,
 } from './server/config/parameters';
 import { isIdle, unsimulatedValue } from './server/config/unsimulated';
 import { canShareCluster, versionName, versions } from './versions';
@@ -75,16 +73,11 @@ export function isPlainDirective(name: string, value: string): boolean {
 
 /** Finds the first line of redis.conf with which no server would start, and says what is allowed. */
 export function wrongDirective(parameters: Config['parameters'], version?: Version): ConfigError | null {
-  const seen = { maxmemory: 0, 'maxmemory-policy': 'noeviction' } as Record<string, unknown>;
   for (const [field, value] of Object.entries(parameters)) {
     const read = readLine(field, value, version);
     if (isObjection(read)) return { field, value, allowed: read.objection };
-    seen[read.name] = read.value;
   }
-  const policy = String(seen['maxmemory-policy']);
-  return wouldEvict(seen['maxmemory'] as number, policy)
-    ? { field: 'maxmemory-policy', value: policy, allowed: NO_EVICTION }
-    : null;
+  return null;
 }
 
 const MIXED_PRODUCTS = 'Redis 8 and Valkey in one cluster';

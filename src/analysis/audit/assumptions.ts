@@ -82,9 +82,7 @@ export type AssumptionKey =
   /** The same of masters with an older replica that is empty and has no link, as after a copy that it could not read. */
   | 'master-version'
   /** The value lists releases that are not simulated. They follow the nearest `rules`. */
-  | 'release'
-  /** The value is the eviction policy. Eviction is not simulated, so memory has no limit. */
-  | 'eviction';
+  | 'release';
 
 /** How a person can change the value. `servers`: any of `names`. `none`: only by pasting more. */
 export type Input =

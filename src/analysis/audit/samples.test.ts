@@ -99,9 +99,14 @@ test('SENTINEL masters alone asks for the replicas', () => {
   expect(asks.map(({ argv }) => argv.join(' '))).toContain('SENTINEL replicas shop');
 });
 
-test('an eviction policy is a stated assumption', () => {
-  const { assumptions } = sampleOf('16-evicting-cache').model;
-  expect(assumptions.find(({ key }) => key === 'eviction')?.value).toBe('allkeys-lru');
+test('a cache keeps its limit and its policy', () => {
+  const { config } = sampleOf('16-evicting-cache').model;
+  const parameters = {
+    ...config.parameters,
+    ...config.servers.find((one) => one.parameters?.['maxmemory'])?.parameters,
+  };
+  expect(parameters['maxmemory-policy']).toBe('allkeys-lru');
+  expect(Number(parameters['maxmemory'])).toBeGreaterThan(0);
 });
 
 test('a failed id at the address of a running server is left out, and listed', () => {

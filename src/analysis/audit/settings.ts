@@ -96,16 +96,11 @@ export function settingsOf(
   assumeDefaults(shared, members, health, gaps);
   const barred = noFailover(topology, members, gaps);
   const own = servers.map(({ name }, index): Record<string, string> => {
-    const all = { ...shared, ...printed[index], ...(barred.includes(name) && cannotTakeOver(deployment)) };
-    return withoutEviction(all, gaps);
+    return { ...shared, ...printed[index], ...(barred.includes(name) && cannotTakeOver(deployment)) };
   });
-  // A server that evicts has no limit here, so it must not inherit one.
-  const common = Object.fromEntries(
-    Object.entries(withoutEviction(shared, gaps)).filter(([name]) => own.every((one) => name in one)),
-  );
   const differing = (all: Settings): Settings =>
-    Object.fromEntries(Object.entries(all).filter(([name, value]) => common[name] !== value));
-  const { fields, parameters } = splitFields(common);
+    Object.fromEntries(Object.entries(all).filter(([name, value]) => shared[name] !== value));
+  const { fields, parameters } = splitFields(shared);
   return {
     fields: { ...fields, ...(deployment === 'sentinel' && sentinelFields(topology, members, health, gaps)) },
     shared: parameters,
@@ -190,14 +185,6 @@ function noFailover({ read, settings }: Topology, { servers, deployment }: Membe
     isGuess: isUnexplained,
     ask: deployment === 'cluster' ? command('CLUSTER NODES') : command('INFO replication', names[0]),
   });
-}
-
-function withoutEviction(settings: Settings, gaps: Assumptions): Record<string, string> {
-  const policy = settings['maxmemory-policy'] ?? 'noeviction';
-  if (policy === 'noeviction' || (settings['maxmemory'] ?? '0') === '0') return settings;
-  if (!gaps.all.some(({ key }) => key === 'eviction')) gaps.assume({ key: 'eviction', value: policy });
-  const { maxmemory: _, ...others } = settings;
-  return others;
 }
 
 /** A few parameters of redis.conf are fields of a world. */

@@ -36,12 +36,19 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
   const isUndone = undoing(ledger, world, nowMs);
   return (write) => {
     if (isDeletion(write)) return !isUndone(write);
+    if (wasEvictedFromSlot(circumstances, write)) return true;
     const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write);
     if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
       return isReplaced && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
     const hasExpired = write.expiresAt !== null && write.expiresAt <= nowMs;
     return !hasExpired || !isUndone(write);
   };
+}
+
+/** K26. A server that evicts has given up the key's slot, and no longer had the key. */
+function wasEvictedFromSlot({ gone, at }: Circumstances, { slot, key }: Write): boolean {
+  if (gone.way !== 'slots') return false;
+  return at.server.erased.findLast(({ slots }) => slots?.includes(slot))?.held?.has(key) === false;
 }
 
 /** The data that are gone. Empty if their keys went one by one, with their slots or by command. */

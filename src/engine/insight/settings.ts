@@ -40,7 +40,7 @@ export function readSettings({ name }: SettingsQuestion, { run }: Looked): Setti
     const value = printValue(parameters[parameter]);
     const filed = printValue(configFile.parameters[parameter]);
     const words =
-      definition.kind === 'flag' ? ['yes', 'no'] : definition.kind === 'choice' ? definition.obeyed : null;
+      definition.kind === 'flag' ? ['yes', 'no'] : definition.kind === 'choice' ? definition.words : null;
     return [
       {
         parameter,

@@ -1,14 +1,12 @@
 // What a server's file and flags say. Source: SPEC L2; loadServerConfigFromString and the special configs of config.c.
 // Boundary: values are read by server/config. A sentinel reads its own lines when it starts.
 import {
-  NO_EVICTION,
   defaultsOf,
   definitionIn,
   isObjection,
   notSimulated,
   parameterNamed,
   readValue,
-  wouldEvict,
 } from '../server/config/parameters';
 import type { Parameters } from '../server/config/parameters';
 import {
@@ -106,8 +104,6 @@ export function readSettings(files: Files, launch: Launch): Settings | Failure {
     );
   if (parameters['cluster-enabled'] && parameters.replicaof !== '')
     return fatal(launch, 'replicaof directive not allowed in cluster mode');
-  if (wouldEvict(parameters.maxmemory, parameters['maxmemory-policy']))
-    return fatal(launch, `maxmemory-policy ${parameters['maxmemory-policy']}: ${NO_EVICTION}`);
   const logfile = valueIn({ parameters, version }, 'logfile');
   const why = logfile === '' ? null : whyNoLog(files, resolvePath(kept.dir, logfile));
   return why ? fatal(launch, `Can't open the log file: ${why}`) : settingsOf(reading, confPath);

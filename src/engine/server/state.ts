@@ -3,6 +3,7 @@
 import type { Address, ConnectionId, Input, NoteNumber } from '../kernel/process';
 import type { Duration, Instant } from '../kernel/time';
 import type { Backlog } from './replication/backlog';
+import type { Candidate } from './keyspace/entry';
 import type { Dataset } from './keyspace/dataset';
 import type { Request, StreamMessage } from './messages';
 import type { ParameterName, Parameters } from './config/parameters';
@@ -323,6 +324,8 @@ export interface ServerState {
   serviceTime: ServiceTime;
   /** N18. Memory that data from before time 0 takes. */
   earlierBytes?: number;
+  /** K26. The best keys to evict that samples have shown. */
+  evictionPool?: readonly Candidate[];
   /** How many clients are replicas of ours, and how many of those have little lag. */
   replicas: number;
   goodReplicas: number;

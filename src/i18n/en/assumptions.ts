@@ -136,8 +136,6 @@ function assumption(one: Assumption): string {
       return assumedVersion(one);
     case 'release':
       return nearestRules(one);
-    case 'eviction':
-      return `Memory has no limit: eviction (${value}) is not simulated.`;
     default:
       return `${key} is ${value}.`;
   }

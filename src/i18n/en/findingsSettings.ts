@@ -104,7 +104,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
   eviction: ({ policy }) => ({
     title: `Keys are evicted when memory is full: maxmemory-policy is ${policy}`,
     cost: 'A key can be gone without any failure.',
-    rule: 'Eviction changes no failover. It is not simulated, so evicted keys are not among the lost writes.',
+    rule: 'Eviction changes no failover. An evicted key does not count as a lost write.',
     todo: 'For a cache this is as it should be. Otherwise set maxmemory-policy to noeviction.',
   }),
   fewerThanMinReplicas: ({ masters, needed, running }) => ({

@@ -121,8 +121,6 @@ function assumption(one: Assumption): string {
       return assumedVersion(one);
     case 'release':
       return nearestRules(one);
-    case 'eviction':
-      return `${value} 축출은 시뮬레이션하지 않으므로 메모리 제한이 없습니다.`;
     default:
       return `${key} 값은 ${value}입니다.`;
   }

@@ -20,11 +20,11 @@ export const fidelity: Fidelity = {
     ],
     [
       '근사치로 다루는 부분',
-      '메모리는 추정값입니다. CPU 시간은 모델 값으로, 명령마다 10µs에 처리한 요소 수만큼의 시간을 더합니다. 인코딩은 실제 서버와 같게 보고하지만 메모리에 그렇게 저장하지는 않습니다. 전체 복사 속도는 초당 100MB입니다. 해시 테이블 안의 순서는 실제와 다릅니다. PING을 보낼 노드는 균등하게 고르지만, 실제 서버는 해시 테이블 구조 때문에 일부 노드를 조금 더 자주 고릅니다. 서기 287396년 이후의 시각은 반올림합니다. 문자열 크기는 512MB가 아니라 256MB까지입니다. INFO commandstats와 latencystats, SLOWLOG, LATENCY의 횟수는 정확하지만 마이크로초는 모델 값입니다. 요소를 적게 처리하는 명령은 항상 10이고, 백분위수는 두 배씩 커지는 구간의 끝값입니다. INFO의 통신량과 CPU 시간은 항상 0입니다. 호스트 이름은 localhost와 프로세스 이름(n1, s1 …)만 있고, 가리키는 주소는 바뀌지 않습니다. TCP 확인 응답은 구현하지 않았으며, 유실된 세그먼트는 200ms 뒤에, 그다음부터는 간격을 두 배씩 늘려 다시 보냅니다. 사용자가 버스 패킷을 버리거나 두 번 보내면 tampered로 기록합니다. 실제 TCP에서는 일어나지 않는 일이기 때문입니다. 지연시킨 메시지도 똑같이 기록하며, 이는 패킷 유실로도 생길 수 있는 지연입니다. 페일오버가 30초 안에 끝나도록 노드 타임아웃은 15초가 아니라 5초입니다.',
+      '메모리는 추정값이므로 키 축출이 시작되는 키 개수는 실제와 다릅니다. CPU 시간은 모델 값으로, 명령마다 10µs에 처리한 요소 수만큼의 시간을 더합니다. 인코딩은 실제 서버와 같게 보고하지만 메모리에 그렇게 저장하지는 않습니다. 전체 복사 속도는 초당 100MB입니다. 해시 테이블 안의 순서는 실제와 다릅니다. PING을 보낼 노드는 균등하게 고르지만, 실제 서버는 해시 테이블 구조 때문에 일부 노드를 조금 더 자주 고릅니다. 서기 287396년 이후의 시각은 반올림합니다. 문자열 크기는 512MB가 아니라 256MB까지입니다. INFO commandstats와 latencystats, SLOWLOG, LATENCY의 횟수는 정확하지만 마이크로초는 모델 값입니다. 요소를 적게 처리하는 명령은 항상 10이고, 백분위수는 두 배씩 커지는 구간의 끝값입니다. INFO의 통신량과 CPU 시간은 항상 0입니다. 호스트 이름은 localhost와 프로세스 이름(n1, s1 …)만 있고, 가리키는 주소는 바뀌지 않습니다. TCP 확인 응답은 구현하지 않았으며, 유실된 세그먼트는 200ms 뒤에, 그다음부터는 간격을 두 배씩 늘려 다시 보냅니다. 사용자가 버스 패킷을 버리거나 두 번 보내면 tampered로 기록합니다. 실제 TCP에서는 일어나지 않는 일이기 때문입니다. 지연시킨 메시지도 똑같이 기록하며, 이는 패킷 유실로도 생길 수 있는 지연입니다. 페일오버가 30초 안에 끝나도록 노드 타임아웃은 15초가 아니라 5초입니다.',
     ],
     [
       '구현하지 않은 부분',
-      `명령 ${leftOutCommands}(@가 붙은 이름은 해당 범주 전체), 기본 사용자 외의 사용자, 모듈, TLS, 키 축출(eviction), Sentinel 스크립트와 -script-error·-script-timeout 이벤트, redis-cli --cluster의 backup, 샘플·파일·구분자 관련 redis-cli 옵션(--stat, --latency, --bigkeys, --pipe, --rdb, --eval, -d 등), SLEEP·SEGFAULT·OBJECT·SET-ACTIVE-EXPIRE 외의 DEBUG. 요청하면 지원하지 않는다고 응답합니다. loglevel, tcp-keepalive, lazyfree 계열처럼 시뮬레이션 결과에 영향이 없는 설정은 변경할 수 있고 CONFIG GET에도 나타납니다. 이런 설정에는 효과가 없다고 표시합니다. 포트 변경처럼 실행 결과가 명백히 틀어지는 설정은 거부합니다. COMMAND DOCS의 요약은 Redis 문서를 옮기지 않고 새로 썼습니다.`,
+      `명령 ${leftOutCommands}(@가 붙은 이름은 해당 범주 전체), 기본 사용자 외의 사용자, 모듈, TLS, Sentinel 스크립트와 -script-error·-script-timeout 이벤트, redis-cli --cluster의 backup, 샘플·파일·구분자 관련 redis-cli 옵션(--stat, --latency, --bigkeys, --pipe, --rdb, --eval, -d 등), SLEEP·SEGFAULT·OBJECT·SET-ACTIVE-EXPIRE 외의 DEBUG. 요청하면 지원하지 않는다고 응답합니다. loglevel, tcp-keepalive, lazyfree 계열처럼 시뮬레이션 결과에 영향이 없는 설정은 변경할 수 있고 CONFIG GET에도 나타납니다. 이런 설정에는 효과가 없다고 표시합니다. 포트 변경처럼 실행 결과가 명백히 틀어지는 설정은 거부합니다. COMMAND DOCS의 요약은 Redis 문서를 옮기지 않고 새로 썼습니다.`,
     ],
     [
       '검증 방법',
@@ -62,8 +62,6 @@ export const fidelity: Fidelity = {
   differ: {
     title: '실제와 다른 응답과 그 이유',
     each: explained({
-      notObeyed:
-        '키 축출(eviction)을 구현하지 않아서, 키를 축출하는 정책과 maxmemory를 함께 설정하면 거부합니다.',
       writableReplica:
         '쓰기 가능한 레플리카에 직접 저장한 키는 만료 시간이 지나면 조회되지 않지만 삭제되지는 않습니다.',
       farInstants: '서기 287396년 이후의 시각은 배정밀도 실수로 계산해 몇 밀리초의 오차가 있습니다.',

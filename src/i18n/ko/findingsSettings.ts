@@ -100,7 +100,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
   eviction: ({ policy }) => ({
     title: `메모리가 차면 키 삭제(maxmemory-policy ${policy})`,
     cost: '장애가 없어도 키가 사라질 수 있습니다.',
-    rule: '메모리 부족에 따른 키 삭제는 페일오버에 영향을 주지 않습니다. 시뮬레이션하지 않으므로 유실된 쓰기에도 포함되지 않습니다.',
+    rule: '메모리 부족에 따른 키 삭제는 페일오버에 영향을 주지 않습니다. 이렇게 삭제된 키는 유실된 쓰기로 세지 않습니다.',
     todo: '캐시라면 정상입니다. 아니라면 maxmemory-policy 값을 noeviction 정책으로 바꾸세요.',
   }),
   fewerThanMinReplicas: ({ masters, needed, running }) => ({

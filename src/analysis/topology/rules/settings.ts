@@ -36,10 +36,15 @@ export const noPersistence: Rule = (facts) => {
   return [{ type: 'noPersistence', severity: 'risk', ...some, mend: configure(facts, 'appendonly', 'yes') }];
 };
 
-export const eviction: Rule = ({ model }) =>
-  model.assumptions
-    .filter(({ key }) => key === 'eviction' && model.refusing.every(({ cause }) => cause !== 'outOfMemory'))
-    .map(({ value: policy }) => ({ type: 'eviction', severity: 'hint', policy, mend: [] }));
+export const eviction: Rule = (facts) => {
+  const { topology, refusing } = facts.model;
+  const policy = topology.servers
+    .filter((server) => (settingOf(facts, server, 'maxmemory') ?? '0') !== '0')
+    .map((server) => settingOf(facts, server, 'maxmemory-policy') ?? 'noeviction')
+    .find((each) => each !== 'noeviction');
+  if (policy === undefined || refusing.some(({ cause }) => cause === 'outOfMemory')) return [];
+  return [{ type: 'eviction', severity: 'hint', policy, mend: [] }];
+};
 
 const shortestTimeoutMs = 1000; // A slow command, a fork or a pause of the machine easily takes that long.
 const defaultTimeoutMs = 15_000;

@@ -167,6 +167,7 @@ export interface Statistics {
   turnedAway: number;
   wrongPasswords: number;
   expiredByCron: number;
+  evictedKeys: number;
   /** Of all commands that the slow log has taken. */
   slow: SlowCount;
 }
@@ -194,6 +195,7 @@ export const createStatistics = (): Statistics => ({
   turnedAway: 0,
   wrongPasswords: 0,
   expiredByCron: 0,
+  evictedKeys: 0,
   slow: { count: 0, usec: 0, longest: 0 },
 });
 

@@ -1,5 +1,6 @@
 // The checks that may refuse a command, each a function, in their order.
-// Source: SPEC C2, C31 to C38; processCommand. Boundary: decides and touches nothing but the note of a redirect.
+// Source: SPEC C2, C31 to C38; processCommand. Boundary: decides and touches nothing but the note of a redirect,
+// and the keys that are evicted to make room.
 import { loadingError } from '../identity';
 import { traitsOf } from '../../versions';
 import { NO_NOTE } from '../../kernel/process';
@@ -7,6 +8,7 @@ import type { Address, NoteNumber, Outbox } from '../../kernel/process';
 import { typeOfClient } from '../clients/client';
 import { pausedNow } from '../clients/pause';
 import type { Deployment, Query, Verdict } from '../deployment';
+import { evict } from '../keyspace/eviction';
 import { note } from '../notes';
 import { isLoading, isLoadingAside } from '../persistence/loading';
 import { lacksReplicas } from '../replication/attached';
@@ -157,9 +159,10 @@ const toMaster: Check = (asked) => {
 /** Commands that get out of a transaction, or that are no part of it. */
 const notQueued: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
-/** K25. A transaction that could need more memory is refused as well. */
+/** K25, K26. A transaction that could need more memory is refused as well. */
 const outOfMemory: Check = (asked) => {
   const { call, found } = asked;
+  evict(call.process.server, call.out);
   if (!isOutOfMemory(call.process.server)) return null;
   const isQueued = call.client.transaction !== null && !notQueued.has(found.name);
   return isQueued || does(asked, 'denyoom')

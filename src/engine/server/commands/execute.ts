@@ -18,6 +18,7 @@ import { limitReaders, rememberKeys, tellOwnChanges } from '../clients/tracking'
 import type { Deployment } from '../deployment';
 import { recordCall, recordUnblocked } from '../diagnosis/recording';
 import { databaseAt, findEntry } from '../keyspace/dataset';
+import { evict } from '../keyspace/eviction';
 import { deleteExpired, hasRunOut, unixTimeMs } from '../keyspace/expiry';
 import { flushesOf } from '../keyspace/changes';
 import type { Request, WriteAside } from '../messages';
@@ -64,6 +65,7 @@ export function execute<P extends ServerProcess>(
   processCommand(process, client, request, out, deployment);
   client.requests += 1;
   serveReady(process, out, deployment);
+  if (client.lastCommand === 'config|set') evict(process.server, out); // K26
   if (client.closing) return closeClient(process.server, client, out);
   if (client.blocked !== null) return;
   client.replies = afterOne[client.replies];

@@ -1,6 +1,6 @@
 // Commands on keys of any type. Source: db.c; SPEC C12, K6, K9.
 import { workToCopy } from '../clients/serviceTime';
-import { databaseOf, deleteKey, putKey } from '../keyspace/changes';
+import { databaseOf, deleteKey, moveKey, putKey } from '../keyspace/changes';
 import type { Entry } from '../keyspace/dataset';
 import { keyAt, keysIn } from '../keyspace/dataset';
 import { notify } from '../keyspace/events';
@@ -101,7 +101,7 @@ const rename =
     const other = lookupKeyWrite(call, to);
     if (other !== null && onlyNew) return integer(0);
     deleteKey(call, to);
-    putKey(call, to, entry);
+    moveKey(call, to, entry, databaseOf(call));
     deleteKey(call, from, { db: call.client.db, key: to });
     notify(call, 'g', 'rename_from', from);
     notify(call, 'g', 'rename_to', to);
@@ -177,7 +177,8 @@ function transfer(
     if (!replace) return integer(0);
     deleteKey(target, to);
   }
-  putKey(target, to, entry);
+  if (event === 'move_to') moveKey(target, to, entry, databaseOf(call));
+  else putKey(target, to, entry);
   if (event === 'move_to') notify(call, 'g', 'move_from', to);
   notify(target, 'g', event, to);
   propagateChange(call);

@@ -70,10 +70,6 @@ describe('[K25] memory', () => {
       ['DEL k', '1'],
       ['CONFIG SET maxmemory 100mb', 'OK'],
       ['SET k w', 'OK'],
-      [
-        'CONFIG SET maxmemory-policy allkeys-lru',
-        "ERR CONFIG SET failed (possibly related to argument 'maxmemory-policy') - not simulated: no key is evicted here",
-      ],
     ]);
   });
 

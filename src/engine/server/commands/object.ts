@@ -1,19 +1,24 @@
-// OBJECT: how a key's value is held in memory. Source: objectCommand in object.c; SPEC K4, K5.
+// OBJECT: how a key's value is held in memory. Source: objectCommand in object.c; SPEC K4, K5, K27.
+import { countsUses, frequencyOf, idleSeconds } from '../keyspace/access';
 import { databaseOf } from '../keyspace/changes';
 import type { Entry } from '../keyspace/dataset';
 import { encodingOf, referencesTo } from '../keyspace/encoding';
 import { lookupKeySilently } from '../keyspace/lookup';
 import { NULL, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
+import { mayEvict } from '../reports/memory';
 import type { ServerProcess } from '../state';
 import { container } from './container';
 import type { Call, Command } from './table';
 
 type ServerCall = Call<ServerProcess>;
 
+const SWITCHING =
+  'Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.';
 const NO_FREQUENCY = error(
-  'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.',
+  `ERR An LFU maxmemory policy is not selected, access frequency not tracked. ${SWITCHING}`,
 );
+const NO_IDLE_TIME = error(`ERR An LFU maxmemory policy is selected, idle time not tracked. ${SWITCHING}`);
 
 /** K5. OBJECT does not count as an access to the key. */
 const asked =
@@ -23,16 +28,27 @@ const asked =
     return entry === null ? NULL : answer(entry, call);
   };
 
-function idleSeconds(entry: Entry, call: ServerCall): Reply {
-  const accessed = databaseOf(call).accessed[entry.row] ?? 0;
-  return integer(Math.max(0, call.process.server.lruClock - accessed));
+function idletime({ row }: Entry, call: ServerCall): Reply {
+  const { server } = call.process;
+  return countsUses(server) ? NO_IDLE_TIME : integer(idleSeconds(server, databaseOf(call), row));
+}
+
+function freq({ row }: Entry, call: ServerCall): Reply {
+  const { server } = call.process;
+  return countsUses(server) ? integer(frequencyOf(server, databaseOf(call), row)) : NO_FREQUENCY;
+}
+
+/** K26. Where each key needs its own time or count of use, no value is shared. */
+function refcount(entry: Entry, { process: { server } }: ServerCall): Reply {
+  const isOwn = mayEvict(server) && /lru|lfu/.test(server.parameters['maxmemory-policy']);
+  return integer(isOwn ? 1 : referencesTo(entry));
 }
 
 export const objectCommands: readonly Command<ServerProcess>[] = [
   container<ServerProcess>('object', {
     encoding: asked((entry) => bulk(encodingOf(entry))),
-    refcount: asked((entry) => integer(referencesTo(entry))),
-    idletime: asked(idleSeconds),
-    freq: asked(() => NO_FREQUENCY),
+    refcount: asked(refcount),
+    idletime: asked(idletime),
+    freq: asked(freq),
   }),
 ];

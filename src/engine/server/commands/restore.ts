@@ -1,5 +1,6 @@
 // DUMP and RESTORE: a value as a text that every Redis can read. Source: dumpCommand, restoreCommand in cluster.c; SPEC K20, K21.
 import { workToCopy, workToFree } from '../clients/serviceTime';
+import { countsUses, setFrequency } from '../keyspace/access';
 import { databaseOf, deleteKey, setKey } from '../keyspace/changes';
 import { findEntry } from '../keyspace/dataset';
 import { notify } from '../keyspace/events';
@@ -30,18 +31,20 @@ interface Options {
   readonly absolute: boolean;
   /** Seconds since the last access. */
   readonly idle: number | null;
+  readonly frequency: number | null;
 }
 
-/** IDLETIME and FREQ exclude each other. FREQ has no effect, because no policy here counts accesses. */
+/** IDLETIME and FREQ exclude each other. */
 function readOptions(words: readonly string[]): Options | Reply {
-  let [replace, absolute, hasFrequency] = [false, false, false];
+  let [replace, absolute] = [false, false];
+  let frequency: number | null = null;
   let idle: number | null = null;
   for (let i = 0; i < words.length; i++) {
     const option = words[i]?.toUpperCase();
     const text = words[i + 1];
     if (option === 'REPLACE') replace = true;
     else if (option === 'ABSTTL') absolute = true;
-    else if (option === 'IDLETIME' && text !== undefined && !hasFrequency) {
+    else if (option === 'IDLETIME' && text !== undefined && frequency === null) {
       const given = within(text, null, 'ERR Invalid IDLETIME value, must be >= 0');
       if (typeof given !== 'number') return given;
       idle = given;
@@ -49,11 +52,11 @@ function readOptions(words: readonly string[]): Options | Reply {
     } else if (option === 'FREQ' && text !== undefined && idle === null) {
       const given = within(text, 255n, 'ERR Invalid FREQ value, must be >= 0 and <= 255');
       if (typeof given !== 'number') return given;
-      hasFrequency = true;
+      frequency = given;
       i++;
     } else return SYNTAX_ERROR;
   }
-  return { replace, absolute, idle };
+  return { replace, absolute, idle, frequency };
 }
 
 function within(text: string, most: bigint | null, objection: string): number | Reply {
@@ -86,7 +89,7 @@ function restore(call: ServerCall): Reply {
   }
   setKey(call, key, read.value, expiresAt);
   notify(call, 'g', 'restore', key);
-  if (options.idle !== null) setIdle(call, key, options.idle);
+  setUse(call, key, options);
   propagateChange(call, 1, formFor(call, expiresAt, options));
   return OK;
 }
@@ -101,10 +104,14 @@ function formFor({ argv }: ServerCall, expiresAt: number | null, { absolute }: O
   return expiresAt === null || absolute ? argv : [...argv.with(2, String(expiresAt)), 'ABSTTL'];
 }
 
-function setIdle(call: ServerCall, key: string, seconds: number): void {
+/** K27. FREQ counts under an LFU policy, IDLETIME under the others. */
+function setUse(call: ServerCall, key: string, { idle, frequency }: Options): void {
+  const { server } = call.process;
   const database = databaseOf(call);
-  const entry = findEntry(database, key);
-  if (entry !== null) database.accessed[entry.row] = Math.max(0, call.process.server.lruClock - seconds);
+  const row = findEntry(database, key)?.row;
+  if (row === undefined) return;
+  if (!countsUses(server)) database.accessed[row] = Math.max(0, server.lruClock - (idle ?? 0));
+  else if (frequency !== null) setFrequency(database, row, frequency);
 }
 
 export const restoreCommands: readonly Command<ServerProcess>[] = [

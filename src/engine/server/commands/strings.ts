@@ -40,6 +40,7 @@ function getset(call: ServerCall): Reply {
   const [, key = '', value = ''] = call.argv;
   const before = lookupKeyRead(call, key);
   if (before !== null && typeof before.value !== 'string') return WRONGTYPE;
+  lookupKeyWrite(call, key); // K27. A second use
   setKey(call, key, value);
   notify(call, '$', 'set', key);
   propagateChange(call, 1, ['SET', key, value]);

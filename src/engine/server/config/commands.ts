@@ -16,7 +16,6 @@ import { knowsDatabaseRule, rewrittenFile } from './file';
 import { followParameters } from './follow';
 import {
   NOT_SIMULATED,
-  NO_EVICTION,
   NO_MEMORY_VALUE,
   isObjection,
   parameterNamed,
@@ -25,7 +24,6 @@ import {
   digitsOf,
   printValue,
   readValue,
-  wouldEvict,
 } from './parameters';
 import {
   changeUnsimulated,
@@ -141,11 +139,6 @@ function readValues(server: ServerState, argv: readonly string[]): Values | Repl
     else if (name !== null)
       values.set(name, { value, digits: digitsOf(definitionIn(server.version, name), text, value) });
   }
-  const { maxmemory, 'maxmemory-policy': policy } = server.parameters;
-  if (
-    wouldEvict(values.get('maxmemory')?.value ?? maxmemory, values.get('maxmemory-policy')?.value ?? policy)
-  )
-    unobeyed ??= failed(values.has('maxmemory-policy') ? 'maxmemory-policy' : 'maxmemory', NO_EVICTION);
   return unobeyed ?? { values, kept };
 }
 

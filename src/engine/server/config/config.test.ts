@@ -81,21 +81,10 @@ describe('changing', () => {
 
   test.each([
     [['loglevel', 'debug', 'port', '7005'], 'port', ': the world says on which port a server listens'],
-    [['maxmemory-policy', 'allkeys-lfu'], 'maxmemory-policy', ': nobody counts how often a key is used'],
-    [['maxmemory', '1mb', 'maxmemory-policy', 'allkeys-lru'], 'maxmemory-policy', ': no key is evicted here'],
   ])('[X3] %j would make the run plainly wrong', (pairs, name, reason) => {
     const servers = server();
     expect(said(servers, 'SET', ...pairs)).toBe(failed(name, `not simulated${reason}`));
     expect(value(servers, pairs[0] ?? '')).toBe(value(server(), pairs[0] ?? ''));
-  });
-
-  test('[X3] a policy of eviction can be set as long as there is no limit', () => {
-    const servers = server();
-    expect(said(servers, 'SET', 'maxmemory-policy', 'allkeys-lru')).toBe('OK');
-    expect(said(servers, 'SET', 'maxmemory', '1mb')).toBe(
-      failed('maxmemory', 'not simulated: no key is evicted here'),
-    );
-    expect(said(servers, 'SET', 'maxmemory-policy', 'noeviction', 'maxmemory', '1mb')).toBe('OK');
   });
 
   test.each([

@@ -27,13 +27,8 @@ export type Definition = Common &
         readonly cap?: readonly [least: number, most: number];
       }
     | { readonly kind: 'flag'; readonly preset: boolean }
-    /** `words` in the order in which the error names them. Those that are not in `obeyed` are refused as not simulated. */
-    | {
-        readonly kind: 'choice';
-        readonly preset: string;
-        readonly words: readonly string[];
-        readonly obeyed: readonly string[];
-      }
+    /** `words` in the order in which the error names them. */
+    | { readonly kind: 'choice'; readonly preset: string; readonly words: readonly string[] }
     /** Several of the words at once, as one text; `default` = none. */
     | { readonly kind: 'duties'; readonly preset: string; readonly words: readonly string[] }
     /** Pairs of seconds and changes, as one text; empty = no save points. */
@@ -56,8 +51,7 @@ const integer = (preset: number, min: bigint, max: bigint, common: Common = {}) 
 const memory = (preset: number, min: bigint, max: bigint, common: Common = {}) =>
   ({ kind: 'memory', preset, min, max, ...common }) as const;
 const flag = (preset: boolean, common: Common = {}) => ({ kind: 'flag', preset, ...common }) as const;
-const choice = (preset: string, words: readonly string[], obeyed = words) =>
-  ({ kind: 'choice', preset, words, obeyed }) as const;
+const choice = (preset: string, words: readonly string[]) => ({ kind: 'choice', preset, words }) as const;
 const text = (preset: string, common: Common = {}) => ({ kind: 'text', preset, ...common }) as const;
 
 const duties = (...more: readonly string[]) =>
@@ -144,20 +138,19 @@ export const definitions = {
   'key-load-delay': integer(0, INT_MIN, INT_MAX, { hidden: true }), // µs
   // Memory and keys
   maxmemory: memory(0, 0n, 18_446_744_073_709_551_615n),
-  'maxmemory-policy': choice(
+  'maxmemory-policy': choice('noeviction', [
+    'volatile-lru',
+    'volatile-lfu',
+    'volatile-random',
+    'volatile-ttl',
+    'allkeys-lru',
+    'allkeys-lfu',
+    'allkeys-random',
     'noeviction',
-    [
-      'volatile-lru',
-      'volatile-lfu',
-      'volatile-random',
-      'volatile-ttl',
-      'allkeys-lru',
-      'allkeys-lfu',
-      'allkeys-random',
-      'noeviction',
-    ],
-    ['volatile-lru', 'volatile-random', 'volatile-ttl', 'allkeys-lru', 'allkeys-random', 'noeviction'],
-  ), // no key is evicted, so CONFIG SET refuses all but noeviction together with a limit
+  ]),
+  'maxmemory-samples': integer(5, 1n, INT_MAX),
+  'lfu-log-factor': integer(10, 0n, INT_MAX),
+  'lfu-decay-time': integer(1, 0n, INT_MAX), // minutes
   'notify-keyspace-events': { kind: 'events', preset: '', letters: 'Ag$lshzxeKEtmdn' },
   databases: integer(16, 1n, INT_MAX, { immutable: true }),
   'hash-max-listpack-entries': integer(512, 0n, LONG_MAX, { alias: 'hash-max-ziplist-entries' }),
@@ -182,7 +175,6 @@ export const definitions = {
     kind: 'choice',
     preset: 'no',
     words: ['no', 'yes', 'local'],
-    obeyed: ['no', 'yes', 'local'],
     immutable: true,
   },
   'slowlog-log-slower-than': integer(10_000, -1n, LONG_MAX), // µs
@@ -198,23 +190,19 @@ const policies = definitions['maxmemory-policy'];
 
 /** The parameters of 7.0 that a newer version defines in another way. */
 export const changedDefinitions: Readonly<Record<ChangeList, Partial<Record<ParameterName, Definition>>>> = {
-  both: {},
+  both: { 'maxmemory-samples': integer(5, 1n, 64n) },
   redis: {
     'repl-diskless-load': disklessLoad('flushdb'),
     'cluster-announce-ip': { kind: 'endpoint', preset: '' },
     'loading-process-events-interval-bytes': integer(524_288, 1024n, INT_MAX, { hidden }),
     'notify-keyspace-events': { kind: 'events', preset: '', letters: 'Ag$lshzxeKEtmdnocaSTIV' },
-    'maxmemory-policy': choice(
-      policies.preset,
-      [
-        ...policies.words.slice(0, 4),
-        'volatile-lrm',
-        ...policies.words.slice(4, 7),
-        'allkeys-lrm',
-        'noeviction',
-      ],
-      [...policies.obeyed, 'volatile-lrm', 'allkeys-lrm'],
-    ),
+    'maxmemory-policy': choice(policies.preset, [
+      ...policies.words.slice(0, 4),
+      'volatile-lrm',
+      ...policies.words.slice(4, 7),
+      'allkeys-lrm',
+      'noeviction',
+    ]),
   },
   valkey: {
     'repl-diskless-load': disklessLoad('flush-before-load'),

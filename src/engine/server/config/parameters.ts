@@ -100,7 +100,7 @@ export function readValue(
       const word = given.toLowerCase();
       if (!definition.words.includes(word))
         return object(`argument(s) must be one of the following: ${definition.words.join(', ')}`);
-      return definition.obeyed.includes(word) ? word : notSimulated('nobody counts how often a key is used');
+      return word;
     }
     case 'events':
       return readEvents(given, definition.letters);
@@ -136,13 +136,6 @@ export const NOT_SIMULATED = 'not simulated';
 
 export const notSimulated = (reason?: string): Objection =>
   object(reason === undefined ? NOT_SIMULATED : `${NOT_SIMULATED}: ${reason}`);
-
-/** X3. Why a limit of memory is refused together with a policy that evicts. */
-export const NO_EVICTION = notSimulated('no key is evicted here').objection;
-
-/** X3. No key is ever evicted here. Without a limit, the policy changes nothing. */
-export const wouldEvict = (maxmemory: ParameterValue, policy: ParameterValue): boolean =>
-  maxmemory !== 0 && policy !== 'noeviction';
 
 function within(
   { min, max, cap = [-Infinity, Infinity] }: Extract<Definition, { readonly min: bigint }>,

@@ -70,8 +70,6 @@ maxmemory-eviction-tenacity 10
 active-defrag-threshold-lower 10
 active-defrag-threshold-upper 100
 @integer 0 2147483647
-lfu-decay-time 1
-lfu-log-factor 10
 list-compress-depth 0
 tcp-backlog# 511
 tcp-keepalive 300
@@ -93,7 +91,6 @@ active-expire-effort 1
 @integer 1 128
 io-threads# 1
 @integer 1 2147483647
-maxmemory-samples 5
 @integer 1 9223372036854775807
 active-defrag-max-scan-fields 1000
 @integer 1 99
@@ -169,8 +166,6 @@ watchdog-period~ 0
 cluster-ping-interval!~ 0
 set-max-listpack-entries 128
 set-max-listpack-value 64
-@integer 1 64
-maxmemory-samples 5
 @integer 1 1000
 max-new-connections-per-cycle 10
 max-new-tls-connections-per-cycle 1

@@ -4,6 +4,7 @@
 import { markOld, touchAwaitedKeys, touchEveryKey, touchKey, touchSwappedKeys } from '../clients/touch';
 import type { Change } from '../persistence/shapes';
 import type { ServerState } from '../state';
+import { countsUses, frequencyOf, setFrequency } from './access';
 import { createDatabase, databaseAt, entriesIn, findEntry, keysIn, putEntry, removeEntry } from './dataset';
 import type { Database, Dataset, Entry, StringEncoding, Written } from './dataset';
 import { notify } from './events';
@@ -43,6 +44,15 @@ export function putKey(
   { value, expiresAt, encoding }: Omit<Written, 'key'>,
 ): void {
   write(scope, { key, value, expiresAt, encoding });
+}
+
+/** K27. The same for a value that moves: it takes along how often it was used. */
+export function moveKey(scope: Scope, key: string, entry: Entry, from: Database): void {
+  const { server } = scope.process;
+  const frequency = countsUses(server) ? frequencyOf(server, from, entry.row) : null;
+  putKey(scope, key, entry);
+  const database = databaseOf(scope);
+  if (frequency !== null) setFrequency(database, findEntry(database, key)?.row ?? 0, frequency);
 }
 
 /** Changes the expiry of a key. Null removes it. */

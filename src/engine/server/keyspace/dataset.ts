@@ -47,6 +47,8 @@ export interface Database {
    * part of the entries, because a read must cost nothing.
    */
   accessed: Uint32Array;
+  /** K27. By row, once an LFU policy has counted: how often a key is used. 0 stands for the frequency of a new key. */
+  uses?: Uint32Array;
   /** Rows of keys that are gone. */
   freeRows: number[];
 }
@@ -88,7 +90,7 @@ export const createDatabase = (): Database => ({
 /** The data set as a file keeps it. Later writes do not change it, and the times of access are left out. */
 export const freezeDataset = ({ databases, imports }: Dataset): Dataset => ({
   ...(imports && { imports }),
-  databases: databases.map((database) => ({
+  databases: databases.map(({ uses: _, ...database }) => ({
     ...database,
     groups: database.groups.slice(),
     averageTtl: 0,
@@ -217,6 +219,7 @@ export function removeEntry(database: Database, key: string): boolean {
   database.bytes -= entryMemory(entry);
   database.fileBytes -= plainBytes(entry);
   if (isCollection(entry)) database.collections = removeFromTable(database.collections, key);
+  if (database.uses) database.uses[entry.row] = 0;
   if (keysIn(database) === 0) database.freeRows = [];
   else database.freeRows.push(entry.row);
   replaceSlot(database, number, withoutEntry(slot, entry));

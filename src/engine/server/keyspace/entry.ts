@@ -13,3 +13,10 @@ export interface Entry {
   /** Its place in the database's `accessed`, as long as the key exists. */
   readonly row: number;
 }
+
+/** K26. A key that may be evicted. The highest score goes first. */
+export interface Candidate {
+  readonly db: number;
+  readonly key: string;
+  readonly score: number;
+}

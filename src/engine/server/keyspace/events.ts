@@ -2,8 +2,8 @@
 // Source: SPEC K22; notifyKeyspaceEvent. Boundary: clients/keyEvents.ts sends the messages.
 import type { Scope } from './scope';
 
-/** As `notify-keyspace-events` names the kinds: generic, string, list, set, hash, sorted set, expired, missed, new. */
-type EventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'm' | 'n';
+/** As `notify-keyspace-events` names the kinds: generic, string, list, set, hash, sorted set, expired, evicted, missed, new. */
+type EventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'e' | 'm' | 'n';
 
 /** K22. `A` stands for every kind but m and n. */
 export function notify({ process, client }: Scope, kind: EventKind, event: string, key: string): void {

@@ -4,6 +4,7 @@ import type { Instant } from '../../kernel/time';
 import { pausedNow } from '../clients/pause';
 import type { Call } from '../commands/table';
 import type { ServerProcess, ServerState } from '../state';
+import { noteAccess } from './access';
 import { databaseOf } from './changes';
 import { databaseAt, findEntry } from './dataset';
 import type { Entry } from './dataset';
@@ -34,7 +35,7 @@ export const lookupKeySilently = (call: ServerCall, key: string): Entry | null =
 export function lookupKeyWrite(call: ServerCall, key: string): Entry | null {
   const entry = present(call, key);
   if (entry !== null && (!call.client.noTouch || call.argv[0]?.toLowerCase() === 'touch'))
-    databaseOf(call).accessed[entry.row] = call.process.server.lruClock;
+    noteAccess(call.process.server, databaseOf(call), entry.row, call.out);
   return entry;
 }
 

@@ -8,6 +8,7 @@ import { markOf } from '../persistence/rdbFile';
 import { traitsOf } from '../../versions';
 import { touchKey } from '../clients/touch';
 import { commitEach, propagate } from '../replication/stream';
+import { mayEvict } from '../reports/memory';
 
 /** In all databases. */
 export const keyCount = ({ dataset }: ServerState): number =>
@@ -45,7 +46,8 @@ export function deleteKeysInSlots(
   if (order !== null) propagate(server, order, ANY_DB);
   if (lostKeysDeletion !== null) commitEach(server);
   const told = lostKeysDeletion === null ? {} : { told: markOf(server), ...(order && { isTrim: true }) };
-  server.erased = [...server.erased, { immutable: true, upTo, slots, ...told }];
+  const held = mayEvict(server) && { held: new Set(keys) };
+  server.erased = [...server.erased, { immutable: true, upTo, slots, ...told, ...held }];
   return keys.length;
 }
 

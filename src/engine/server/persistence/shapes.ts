@@ -33,6 +33,8 @@ export interface Erasure {
   readonly immutable: true;
   readonly upTo: Mark;
   readonly slots: readonly number[] | null;
+  /** The keys that those slots had, if the server evicts. Their other keys were gone before. */
+  readonly held?: ReadonlySet<string>;
   /** Where the deletions end, if they are in the stream. */
   readonly told?: Mark;
   /** The stream has one TRIMSLOTS for them, which not every replica knows. */

@@ -28,11 +28,11 @@ export function propagateChange(
   propagate(server, form, client.db);
 }
 
-/** R3. How the deletion of a key travels that has expired, or that a command has emptied. */
+/** R3. How the deletion of a key travels that has expired or is evicted, or that a command has emptied. */
 export function deletionOf(
   server: ServerState,
   key: string,
-  why: 'expire' | 'server-del' = 'expire',
+  why: 'expire' | 'eviction' | 'server-del' = 'expire',
 ): readonly string[] {
   const isLazy = traitsOf(server).freesLazily && server.parameters.kept[`lazyfree-lazy-${why}`] !== 'no';
   return [isLazy ? 'UNLINK' : 'DEL', key];

@@ -3,6 +3,7 @@
 import { keysIn } from '../keyspace/dataset';
 import type { Database } from '../keyspace/dataset';
 import { tableMemory } from '../keyspace/memory';
+import type { Table } from '../keyspace/table';
 import type { ServerState } from '../state';
 
 const STARTUP = 876_296; // of an empty 7.0.15 just after its start, measured
@@ -46,8 +47,23 @@ export function notePeakMemory(server: ServerState): void {
   server.peakMemory = Math.max(server.peakMemory, memoryUse(server).total);
 }
 
-/** K25. A replica leaves evictions to its master. Source: performEvictions under noeviction, replica-ignore-maxmemory. */
-export const isOutOfMemory = (server: ServerState): boolean =>
+/** K25. A replica leaves evictions to its master. Source: getMaxmemoryState, replica-ignore-maxmemory. */
+export const isBeyondLimit = (server: ServerState): boolean =>
   server.parameters.maxmemory > 0 &&
   server.master === null &&
   memoryUse(server).total > server.parameters.maxmemory;
+
+/** K26. It has a limit, and a policy that evicts. */
+export const mayEvict = ({ parameters }: ServerState): boolean =>
+  parameters.maxmemory > 0 && parameters['maxmemory-policy'] !== 'noeviction';
+
+/** K26. The keys among which a policy that evicts chooses. */
+export const evictableIn = ({ parameters }: ServerState, { index, expires }: Database): Table<unknown> =>
+  parameters['maxmemory-policy'].startsWith('allkeys') ? index : expires;
+
+/** K25. Beyond the limit, and without a key to evict. */
+export const isOutOfMemory = (server: ServerState): boolean =>
+  isBeyondLimit(server) &&
+  !(
+    mayEvict(server) && server.dataset.databases.some((database) => evictableIn(server, database).length > 0)
+  );

@@ -1,5 +1,5 @@
 // The counters of INFO: # Stats, # Commandstats, # Errorstats, # Latencystats. Source: SPEC C10, C61; genRedisInfoString.
-// Counters of things that are not simulated (defragmentation, eviction, several threads) stay 0.
+// Counters of things that are not simulated (defragmentation, eviction of clients, several threads) stay 0.
 import type { Reported } from '../commands/table';
 import { reachOf } from '../clients/statistics';
 import type { ServerState } from '../state';
@@ -18,7 +18,7 @@ export const statsLines: Lines = ({ process: { server } }) => [
   'expired_stale_perc:0.00',
   'expired_time_cap_reached_count:0',
   'expire_cycle_cpu_milliseconds:0',
-  'evicted_keys:0',
+  `evicted_keys:${server.statistics.evictedKeys}`,
   'evicted_clients:0',
   'total_eviction_exceeded_time:0',
   'current_eviction_exceeded_time:0',

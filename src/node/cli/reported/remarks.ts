@@ -56,7 +56,7 @@ export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false
 }
 
 const aboutRules = (one: Assumption): readonly string[] =>
-  one.key === 'release' || one.key === 'eviction' ? [yours.assumption(one)] : [];
+  one.key === 'release' ? [yours.assumption(one)] : [];
 
 export function printStep({ on, address, mayBeDead, argv }: Step): string {
   const line = argv.map((word) => word || '""').join(' ');
