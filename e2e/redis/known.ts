@@ -12,7 +12,7 @@ export type Reason = 'writableReplica' | 'publishedToOneself' | 'farInstants' | 
 /** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/simulated.md. */
 export const newerReasons = {
   dataCommand:
-    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past, the fields of XINFO.',
+    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past, the fields of XINFO, the frequency of a key after RENAME or MOVE.',
   encodedAs70: 'Values are encoded as on 7.0, so a file with a small set has a few bytes more.',
   migrateWithoutKeys:
     'MIGRATE with KEYS and no key answers NOKEY. Redis 8.8 redirects it by its empty key argument.',
@@ -52,6 +52,7 @@ const onBoth: readonly Difference[] = [
     'node n1 ZMPOP 1 z MIN',
   ),
   ...all('dataCommand', 'scan', 'node n1 SCAN -1 MATCH nothing', 'node n1 SCAN " 0"'),
+  ...all('dataCommand', 'eviction', 'node n1 OBJECT FREQ r'),
   ...all('encodedAs70', 'read-back', 'node n1 INFO persistence'),
   ...all('debugSubcommand', 'expert', 'node n1 DEBUG DICT-RESIZING 1'),
 ];

@@ -3,7 +3,7 @@
 import type { Dataset } from '../server/keyspace/dataset';
 import type { Circumstances } from './causes';
 import { storesOf } from './copies';
-import { areRelated } from './histories';
+import { areRelated, wasGoneFromSlot } from './histories';
 import { isLatestIn } from './ledger';
 import type { Ledger } from './ledger';
 import { hasKey, hasRemoved, unixMsIn } from './undone';
@@ -46,10 +46,8 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
 }
 
 /** K26. A server that evicts has given up the key's slot, and no longer had the key. */
-function wasEvictedFromSlot({ gone, at }: Circumstances, { slot, key }: Write): boolean {
-  if (gone.way !== 'slots') return false;
-  return at.server.erased.findLast(({ slots }) => slots?.includes(slot))?.held?.has(key) === false;
-}
+const wasEvictedFromSlot = ({ gone, at }: Circumstances, write: Write): boolean =>
+  gone.way === 'slots' && wasGoneFromSlot(at.server, write);
 
 /** The data that are gone. Empty if their keys went one by one, with their slots or by command. */
 function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Dataset[] {

@@ -1,6 +1,9 @@
 // An evicted key is no lost write, however its server loses the rest.
 import { expect, test } from 'vitest';
 import { create } from '..';
+import type { ServerProcess } from '../server';
+import type { Instant } from '../kernel/time';
+import { promises } from './promises';
 import { watched } from './testdata/watched';
 
 /** Both keys are in slot 3300, which n1 owns. Only the first has an expiry, and is evicted. */
@@ -31,3 +34,32 @@ test('[W3] [K26] when another master takes the slot', () => {
   run.forAnother(6);
   expect(lost()).toEqual(['{b}kept']);
 });
+
+test.each(['allkeys-lru', 'allkeys-lfu', 'allkeys-random'])(
+  '[K26] a full cache with %s fails over, and a checkpoint replays it',
+  (policy) => {
+    const parameters = { maxmemory: '1665000', 'maxmemory-policy': policy, 'repl-backlog-size': '16kb' };
+    const types: string[] = [];
+    const simulation = create({ rate: 400, 'cluster-node-timeout': 2000, parameters }, 2, {
+      listener: { note: ({ type }) => void types.push(type) },
+      checkers: promises,
+    });
+    simulation.runUntil(4_000_000 as Instant);
+    const checkpoint = simulation.checkpoint();
+    const goOn = (): string => {
+      simulation.act({ type: 'kill', id: 'n1' });
+      simulation.runUntil(14_000_000 as Instant);
+      return simulation.hash();
+    };
+    const hash = goOn();
+    const evicted = simulation.state.processes.map(
+      ({ state }) => (state as Partial<ServerProcess>).server?.statistics.evictedKeys ?? 0,
+    );
+    expect(Math.min(...evicted.slice(1, 4))).toBeGreaterThan(0);
+    expect(types).toContain('promoted');
+    expect(types).not.toContain('writeLost');
+    expect(simulation.violations()).toEqual([]);
+    simulation.restore(checkpoint);
+    expect(goOn()).toBe(hash);
+  },
+);

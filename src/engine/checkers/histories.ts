@@ -120,3 +120,7 @@ function concerns({ slots, deleted }: Erasure, write: Written): boolean {
   if (!deleted) return slots.includes(write.slot);
   return deleted.has(`${write.db}`) || deleted.has(`${write.db} ${write.key}`);
 }
+
+/** K26. When the server last gave up the key's slot, it had evicted or deleted the key. Known only of servers that evict. */
+export const wasGoneFromSlot = ({ erased }: Pick<Extent, 'erased'>, { slot, key = '' }: Written): boolean =>
+  erased.findLast(({ slots }) => slots?.includes(slot ?? -1))?.held?.has(key) === false;

@@ -7,7 +7,7 @@ import { countKeys, markOf } from '../server/persistence/rdbFile';
 import type { Extent, Mark } from '../server/persistence/shapes';
 import type { Gone } from './causes';
 import { memoryOf, storesOf } from './copies';
-import { holds, includes, reaches } from './histories';
+import { holds, includes, reaches, wasGoneFromSlot } from './histories';
 import type { Histories, Written } from './histories';
 import { underWay } from './underWay';
 import { ownersIn, serverAt, serversOf } from './world';
@@ -155,7 +155,12 @@ function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: G
     untouchedIn(dataset).filter((key) => {
       const place = preloaded.places.get(key) ?? placeAt(mark, key);
       const wasThere = had.some((extent) => holds(histories, extent, place));
-      return wasThere && !holds(histories, server, place) && !isWritten(key);
+      return (
+        wasThere &&
+        !holds(histories, server, place) &&
+        !isWritten(key) &&
+        !wasGoneFromSlot(server, placeAt(mark, key))
+      );
     }),
   );
 }

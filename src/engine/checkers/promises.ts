@@ -12,7 +12,7 @@ import { replicasOf } from '../server/replication/attached';
 import { contains } from './copies';
 import type { Histories } from './histories';
 import type { Ledger } from './ledger';
-import { checkSurvival, createSurvival, noteWritten } from './survival';
+import { checkSurvival, createSurvival, noteEvictions, noteWritten } from './survival';
 import type { Survival } from './survival';
 import { checkSentinelNote, checkSentinelEpochs, createWatchers, forgetPatience } from './watchers';
 import type { SentinelNote, Tell, Watchers } from './watchers';
@@ -66,10 +66,9 @@ const createPromises = (): Promises => ({
 /** Checks one server after it has handled an input. */
 function checkAfter(promises: Promises, world: Observed, index: number, say: Say): void {
   const seen = nodeAt(world, index);
-  if (!seen) {
-    const server = serverAt(world, index);
-    return server ? checkHistory(promises, world, server, say) : undefined;
-  }
+  const server = seen ?? serverAt(world, index);
+  if (server) noteEvictions(promises.survival, server);
+  if (!seen) return server ? checkHistory(promises, world, server, say) : undefined;
   const memory = memoryOf(promises, seen);
   const { cluster } = seen.node;
   if (memory.ownership !== cluster.ownership || memory.configEpoch !== ownEpoch(cluster)) {

@@ -2,6 +2,9 @@
 // Source: SPEC P13. Boundary: looks at the keys in memory, on disks and in messages; knows no histories.
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
+import { EMPTY_TABLE, findInTable } from '../server/keyspace/table';
+import type { Table } from '../server/keyspace/table';
+import { mayEvict } from '../server/reports/memory';
 import type { ServerMessage } from '../server/messages';
 import type { ServerState } from '../server/state';
 import { forsakenFile } from './copies';
@@ -19,9 +22,11 @@ import { isSlotHidden } from '../server/keyspace/imports';
 export interface Survival {
   readonly written: Map<string, Write>;
   readonly lost: Map<string, Write>;
+  /** By process index, for servers that may evict: their count and their keys after their last input. */
+  readonly caches: Map<number, { readonly evicted: number; readonly keys: readonly Table<null>[] }>;
 }
 
-export const createSurvival = (): Survival => ({ written: new Map(), lost: new Map() });
+export const createSurvival = (): Survival => ({ written: new Map(), lost: new Map(), caches: new Map() });
 
 /** Only a workload's writes can be told apart by their values. */
 export function noteWritten({ written, lost }: Survival, write: Write): void {
@@ -29,6 +34,20 @@ export function noteWritten({ written, lost }: Survival, write: Write): void {
   lost.delete(place);
   if (write.version === null || write.expiresAt !== null) written.delete(place);
   else written.set(place, write);
+}
+
+/** K26. A key that a server has lost in an input in which it has evicted need not be anywhere. */
+export function noteEvictions({ written, caches }: Survival, { index, server }: SeenServer): void {
+  if (!mayEvict(server) && !caches.has(index)) return;
+  const before = caches.get(index);
+  const evicted = server.statistics.evictedKeys;
+  const keys = server.dataset.databases.map((database) => database.index);
+  caches.set(index, { evicted, keys });
+  if (evicted <= (before?.evicted ?? 0)) return;
+  const has = (tables: readonly Table<null>[], { db, key }: Write): boolean =>
+    findInTable(tables[db] ?? EMPTY_TABLE, key) !== null;
+  for (const [place, write] of written)
+    if ((before === undefined || has(before.keys, write)) && !has(keys, write)) written.delete(place);
 }
 
 export interface Copy {
