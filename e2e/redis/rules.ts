@@ -283,7 +283,11 @@ export const masks: readonly Mask[] = [
     show: '<ms>',
     why: 'an average that the expiry cycle draws from samples',
   },
-  inInfo('total_eviction_exceeded_time', 'the time beyond maxmemory is not counted'),
+  // Only the scenario `eviction` asks in these words. Everywhere else the figure is compared.
+  {
+    ...inInfo('total_eviction_exceeded_time', 'the time beyond maxmemory is not counted'),
+    of: /^info stats cluster$/i,
+  },
   inInfo('expired_stale_perc', 'an average that the expiry cycle draws from samples'),
   {
     of: /^info/i,

@@ -90,7 +90,6 @@ stream-node-max-entries 100
 active-expire-effort 1
 @integer 1 128
 io-threads# 1
-@integer 1 2147483647
 @integer 1 9223372036854775807
 active-defrag-max-scan-fields 1000
 @integer 1 99
