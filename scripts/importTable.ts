@@ -62,7 +62,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/names': [],
   'engine/servers': ['engine/names', 'engine/versions', 'type:engine/actions/ranges'],
   'engine/actions/ranges': [],
-  'engine/server': base,
+  'engine/server': [...base, 'engine/lua'],
   'engine/cluster': onServer,
   'engine/sentinel': onServer,
   'engine/client': onServer,

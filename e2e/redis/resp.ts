@@ -76,13 +76,15 @@ function readReply(reading: Reading): Reply {
       };
     case ',':
       return { type: 'double', text: rest };
+    case '(':
+      return { type: 'bigNumber', text: rest };
     case '#':
       return { type: 'boolean', value: rest === 't' };
     case '_':
       return { type: 'null' };
     case '=': {
       const bytes = readBytes(reading, Number(rest));
-      return { type: 'verbatim', format: bytes.startsWith('mkd') ? 'mkd' : 'txt', text: bytes.slice(4) };
+      return { type: 'verbatim', format: bytes.slice(0, 3), text: bytes.slice(4) };
     }
     default:
       throw new Error(`a server does not say ${JSON.stringify(line)}`);

@@ -35,6 +35,8 @@ export function replyText(reply: Reply): string {
       return '(nil)';
     case 'double':
       return `(double) ${reply.text}`;
+    case 'bigNumber':
+      return `(big number) ${reply.text}`;
     case 'boolean':
       return `(${reply.value})`;
     case 'verbatim':

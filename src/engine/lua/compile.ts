@@ -12,7 +12,7 @@ type Target = Ast.AssignmentStatement['variables'][number];
 
 class Statements extends Expressions {
   protected function({ identifier, parameters, body }: Ast.FunctionDeclaration): Unit {
-    const inner = new Statements(this.program.chunk, this.tree, this);
+    const inner = new Statements(this.program, this.tree, this);
     inner.line = this.line;
     if (identifier?.type === 'MemberExpression' && identifier.indexer === ':') inner.declare('self');
     for (const parameter of parameters) if (parameter.type === 'Identifier') inner.declare(parameter.name);
@@ -218,11 +218,11 @@ class Statements extends Expressions {
 const longestSource = 4 * 1024 * 1024;
 
 /** A program, or the text of a syntax error. `chunk` names the source in errors. */
-export function compile(source: string, chunk: string): Program | string {
+export function compile(source: string, chunk: string, fullName = `@${chunk}`): Program | string {
   if (source.length > longestSource) return `${chunk}:1: chunk is longer than ${longestSource} bytes`;
   try {
     const tree = parse(source);
-    const unit = new Statements(chunk, tree);
+    const unit = new Statements({ chunk, source: fullName }, tree);
     unit.body(tree.body);
     return unit.program;
   } catch (error) {

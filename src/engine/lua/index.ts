@@ -12,7 +12,7 @@ import { stringLibrary } from './libraries/string';
 import { structLibrary } from './libraries/struct';
 import { tableLibrary } from './libraries/table';
 import { Halt, defaultLimits } from './limits';
-import type { Limits } from './limits';
+import type { Limits, Meter } from './limits';
 import { Closure, Machine } from './machine';
 import type { Program } from './machine';
 import { LuaError, Table } from './values';
@@ -21,6 +21,7 @@ import type { Position, Value } from './values';
 export type { Arguments, HostFunction, Library } from './arguments';
 export { compile } from './compile';
 export { protectedCall } from './libraries/base';
+export { Halt } from './limits';
 export type { Limits } from './limits';
 export type { Program } from './machine';
 export { printNumber, toLong } from './numbers';
@@ -35,9 +36,17 @@ export interface Lasting {
 
 export const createLasting = (): Lasting => ({ random: createRandomState(), json: createJsonSettings() });
 
-export type Outcome<T> =
+export type Outcome<T> = Ending<T> & { readonly steps: number };
+
+type Ending<T> =
   | { readonly type: 'returned'; readonly result: T }
-  | { readonly type: 'failed'; readonly error: Value; readonly at: Position | undefined }
+  /** `text` is the error as `tostring` prints it, without metamethods. */
+  | {
+      readonly type: 'failed';
+      readonly error: Value;
+      readonly text: string;
+      readonly at: Position | undefined;
+    }
   /** A limit was reached, or something is left out. */
   | {
       readonly type: 'halted';
@@ -49,12 +58,15 @@ export type Outcome<T> =
 export class Lua {
   private readonly machine: Machine;
   readonly globals: Table;
+  /** The host counts its own work for a script here. */
+  readonly meter: Meter;
 
   constructor(lasting: Lasting = createLasting(), limits: Partial<Limits> = {}) {
     const machine = new Machine({ ...defaultLimits, ...limits });
     const { globals } = machine;
     this.machine = machine;
     this.globals = globals;
+    this.meter = machine.meter;
     openBase(machine);
     globals.set('string', this.library(stringLibrary));
     machine.strings.set('__index', globals.get('string'));
@@ -93,18 +105,26 @@ export class Lua {
    * since a small table can unfold into a huge reply. It must bound its own depth.
    */
   run<T>(program: Program, read: (results: Value[]) => T): Outcome<T> {
+    const { meter } = this;
+    meter.reset(true);
+    try {
+      return { ...this.attempt(program, read), steps: Math.min(meter.steps, meter.limits.steps) };
+    } finally {
+      meter.reset(false);
+    }
+  }
+
+  private attempt<T>(program: Program, read: (results: Value[]) => T): Ending<T> {
     const { machine } = this;
-    machine.meter.reset(true);
     machine.failedAt = undefined;
     try {
       return { type: 'returned', result: read(machine.call(new Closure(program, []), [])) };
     } catch (error) {
       const at = machine.failedAt;
-      if (error instanceof LuaError) return { type: 'failed', error: error.value, at };
+      if (error instanceof LuaError)
+        return { type: 'failed', error: error.value, text: machine.print(error.value), at };
       if (error instanceof Halt) return { type: 'halted', reason: error.reason, message: error.message, at };
       throw error;
-    } finally {
-      machine.meter.reset(false);
     }
   }
 }

@@ -91,7 +91,7 @@ describe('a host', () => {
     const lua = new Lua();
     lua.globals.set('host', lua.library({ twice: (args) => [2 * args.number(1)] }));
     expect(lua.run(programOf('return host.twice(4)'), (results) => results)).toMatchObject({ result: [8] });
-    expect(lua.run(programOf('local a\n\nhost.twice(a)'), () => 0)).toEqual({
+    expect(lua.run(programOf('local a\n\nhost.twice(a)'), () => 0)).toMatchObject({
       type: 'failed',
       error: "mine:3: bad argument #1 to 'twice' (number expected, got nil)",
       at: { chunk: 'mine', line: 3 },
@@ -106,7 +106,11 @@ describe('a host', () => {
   test('gets fresh limits in each run', () => {
     const lua = new Lua(undefined, limits);
     expect(lua.run(programOf('while true do end'), () => 0).type).toBe('halted');
-    expect(lua.run(programOf('return 1'), ([first]) => first)).toEqual({ type: 'returned', result: 1 });
+    expect(lua.run(programOf('return 1'), ([first]) => first)).toEqual({
+      type: 'returned',
+      result: 1,
+      steps: 6,
+    });
   });
 
   test('reads results within the limits', () => {

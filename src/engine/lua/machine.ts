@@ -21,6 +21,7 @@ export interface Origin {
 /** A compiled function. It holds no state, and any machine can run it. */
 export interface Program {
   readonly chunk: string;
+  readonly source: string;
   readonly code: Instruction[];
   readonly lines: number[];
   parameters: number;
@@ -86,7 +87,9 @@ export class Frame {
 
   position(): Position | undefined {
     const program = this.closure?.program;
-    return program && { chunk: program.chunk, line: program.lines[this.next - 1] ?? 0 };
+    return (
+      program && { chunk: program.chunk, source: program.source, line: program.lines[this.next - 1] ?? 0 }
+    );
   }
 }
 
@@ -128,7 +131,7 @@ export class Machine {
       }
       return base.take(base.spread);
     } catch (error) {
-      if (error !== this.failure) this.failedAt = this.position();
+      if (error !== this.failure) this.failedAt = error instanceof LuaError ? this.blamed() : this.position();
       this.failure = error;
       throw error;
     } finally {
@@ -170,6 +173,13 @@ export class Machine {
     if (count <= 32) return;
     this.meter.step(count);
     this.meter.allocate(8 * count);
+  }
+
+  /** The running function, or the caller of a library function. */
+  private blamed(): Position {
+    return (
+      this.frame.position() ?? this.frame.caller?.position() ?? { chunk: '[C]', source: '=[C]', line: -1 }
+    );
   }
 
   /** The line of the innermost Lua function. */
@@ -230,6 +240,12 @@ export class Machine {
     if (typeof value !== 'number') return typeof value === 'string' ? value : undefined;
     this.meter.step(isShort(value) ? 2 : 200);
     return printNumber(value);
+  }
+
+  /** As `tostring` does without a metamethod. It is not counted. */
+  print(value: Value): string {
+    if (typeof value === 'object') return `${typeOf(value)}: ${this.addressOf(value)}`;
+    return typeof value === 'number' ? printNumber(value) : String(value ?? 'nil');
   }
 
   /** An address for `tostring`, the same in every run. */

@@ -30,8 +30,8 @@ export class Unit {
   line = 1;
   readonly uses = { varargs: false };
 
-  constructor(chunk: string, tree: Tree, outer?: Unit) {
-    this.program = { chunk, code: [], lines: [], parameters: 0, size: 0 };
+  constructor({ chunk, source }: Pick<Program, 'chunk' | 'source'>, tree: Tree, outer?: Unit) {
+    this.program = { chunk, source, code: [], lines: [], parameters: 0, size: 0 };
     this.tree = tree;
     this.outer = outer;
     this.depth = outer?.depth ?? 0;

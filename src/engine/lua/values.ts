@@ -13,7 +13,9 @@ export class Userdata {
 }
 
 export interface Position {
+  /** The chunk's name as errors print it, and in full. */
   readonly chunk: string;
+  readonly source: string;
   readonly line: number;
 }
 

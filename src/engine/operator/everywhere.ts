@@ -25,6 +25,7 @@ function rawText(reply: Reply): string {
     case 'simple':
     case 'verbatim':
     case 'double':
+    case 'bigNumber':
       return reply.text;
     case 'error':
       return `${reply.text}\n`;

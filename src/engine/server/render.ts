@@ -30,6 +30,14 @@ export function renderVerdict(verdict: Refusal): Reply {
 
 export const READONLY_REPLICA = error("READONLY You can't write against a read only replica.");
 
+export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
+
+export const NOREPLICAS = error('NOREPLICAS Not enough good replicas to write.');
+
+export const MASTERDOWN = error(
+  "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.",
+);
+
 export const SYNTAX_ERROR = error('ERR syntax error');
 
 export const SAME_OBJECT = error('ERR source and destination objects are the same');

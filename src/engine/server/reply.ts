@@ -24,7 +24,9 @@ export type Reply =
   /** `text` is the number as it is printed. */
   | { readonly type: 'double'; readonly text: string }
   | { readonly type: 'boolean'; readonly value: boolean }
-  | { readonly type: 'verbatim'; readonly format: 'txt' | 'mkd'; readonly text: string }
+  | { readonly type: 'verbatim'; readonly format: string; readonly text: string }
+  /** Only a script gives one. */
+  | { readonly type: 'bigNumber'; readonly text: string }
   /** A message that answers no request. In RESP2 it is an array. */
   | { readonly type: 'push'; readonly items: readonly Reply[] }
   /**
@@ -85,6 +87,7 @@ export function inResp2(reply: Reply): Reply {
     case 'null':
       return bulk(null);
     case 'double':
+    case 'bigNumber':
     case 'verbatim':
       return bulk(reply.text);
     case 'boolean':
@@ -116,6 +119,7 @@ export function inResp3(reply: Reply): Reply {
     case 'integer':
     case 'null':
     case 'double':
+    case 'bigNumber':
     case 'boolean':
     case 'verbatim':
     case 'documents':

@@ -39,6 +39,7 @@ export function replyBytes(reply: Reply): number {
     case 'null':
       return 3;
     case 'double':
+    case 'bigNumber':
       return reply.text.length + 3;
     case 'boolean':
       return 4;

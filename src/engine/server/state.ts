@@ -26,6 +26,7 @@ import type {
   Transaction,
   WatchedKey,
 } from './clients/shapes';
+import type { Scripts } from './scripts/shapes';
 import type { Version } from '../versions';
 
 /** A connection on the client port, as the server keeps it. Source: struct client. */
@@ -231,6 +232,13 @@ export interface Failover {
   readonly cause: NoteNumber;
 }
 
+/** R3. A change on its way to the replicas and the append-only file, or only to one of them. */
+export interface Propagated {
+  readonly db: number;
+  readonly argv: readonly string[];
+  readonly only?: 'file' | 'replicas';
+}
+
 /** A process that holds a server; deployments extend it. */
 export interface ServerProcess {
   readonly server: ServerState;
@@ -290,7 +298,7 @@ export interface ServerState {
   /** The database that our master's stream has selected. */
   selectedByMaster: number;
   /** Commands that are not sent yet: first those of the current call, then those of the current turn. */
-  propagating: { readonly db: number; readonly argv: readonly string[] }[];
+  propagating: Propagated[];
   unsent: (readonly string[])[];
   /** A2. The changes since the source of an atomic slot migration last looked. Null if this server is no source. */
   exported: (readonly string[])[] | null;
@@ -324,6 +332,8 @@ export interface ServerState {
   serviceTime: ServiceTime;
   /** N18. Memory that data from before time 0 takes. */
   earlierBytes?: number;
+  /** J1. Missing until the first script is loaded. */
+  scripts?: Scripts;
   /** K26. The best keys to evict that samples have shown. */
   evictionPool?: readonly Candidate[];
   /** How many clients are replicas of ours, and how many of those have little lag. */

@@ -44,6 +44,8 @@ function format(reply: Reply, indent: string): string {
       return '(nil)';
     case 'double':
       return `(double) ${reply.text}`;
+    case 'bigNumber':
+      return `(big number) ${reply.text}`;
     case 'boolean':
       return reply.value ? '(true)' : '(false)';
     case 'verbatim':

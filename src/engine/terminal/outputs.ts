@@ -25,6 +25,7 @@ export function formatRaw(reply: Reply): string {
       return `${reply.text}\n`;
     case 'simple':
     case 'double':
+    case 'bigNumber':
     case 'verbatim':
       return reply.text;
     case 'integer':
@@ -58,6 +59,7 @@ function formatCsv(reply: Reply): string {
     case 'verbatim':
       return represent(reply.text);
     case 'double':
+    case 'bigNumber':
       return reply.text;
     case 'integer':
       return reply.digits ?? String(reply.value);
@@ -87,6 +89,7 @@ function formatJson(reply: Reply, quote: (text: string) => string): string {
     case 'verbatim':
       return quote(reply.text);
     case 'double':
+    case 'bigNumber':
       return reply.text;
     case 'integer':
       return reply.digits ?? String(reply.value);

@@ -37,6 +37,9 @@ export function encode(reply: Reply, out: string[]): void {
     case 'double':
       out.push(`,${reply.text}\r\n`);
       return;
+    case 'bigNumber':
+      out.push(`(${reply.text}\r\n`);
+      return;
     case 'boolean':
       out.push(reply.value ? '#t\r\n' : '#f\r\n');
       return;

@@ -73,6 +73,7 @@ function valueOf(reply: Reply): ReplyValue {
     case 'error':
     case 'verbatim':
     case 'double':
+    case 'bigNumber':
       return textOf(reply.text);
     case 'integer':
       return reply.digits ?? reply.value;

@@ -36,7 +36,7 @@ function chunkName(name: string): string {
 function load(machine: Machine, source: string, name: string): Value[] {
   machine.meter.step(500 + 30 * source.length);
   machine.meter.allocate(200 * source.length);
-  const program = compile(source, chunkName(name));
+  const program = compile(source, chunkName(name), name);
   return typeof program === 'string' ? [undefined, program] : [new Closure(program, [])];
 }
 
@@ -118,8 +118,7 @@ const functions: Library = {
     const handler = machine.metamethod(value, '__tostring');
     if (handler !== undefined) return [machine.call(handler, [value])[0]];
     machine.meter.allocate(32);
-    if (typeof value === 'object') return [`${typeOf(value)}: ${machine.addressOf(value)}`];
-    return [machine.toText(value) ?? String(value ?? 'nil')];
+    return [machine.toText(value) ?? machine.print(value)];
   },
   type: (args) => [typeOf(args.any(1))],
   unpack: (args) => {

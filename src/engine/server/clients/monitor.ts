@@ -1,6 +1,6 @@
 // MONITOR: a connection that sees every command. Source: SPEC C58; monitorCommand, replicationFeedMonitors in replication.c.
 import { endpoint } from '../../kernel/hosts';
-import type { Outbox } from '../../kernel/process';
+import type { Address, Outbox } from '../../kernel/process';
 import { unixTimeMs } from '../keyspace/expiry';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -27,13 +27,13 @@ export function stopMonitoring(server: ServerState, client: Connected): void {
 /** C58. One line for each command that was carried out. */
 export function feedMonitors(
   server: ServerState,
-  { from, db }: Pick<Connected, 'from' | 'db'>,
+  { from, db }: { readonly from: Address | 'lua'; readonly db: number },
   argv: readonly string[],
   out: Outbox,
 ): void {
   const us = String(out.now % 1_000_000).padStart(6, '0');
   const seconds = Math.floor(unixTimeMs(server, out.now) / 1000);
-  const line = `${seconds}.${us} [${db} ${endpoint(from)}] ${redacted(argv).map(quoted).join(' ')}`;
+  const line = `${seconds}.${us} [${db} ${from === 'lua' ? from : endpoint(from)}] ${redacted(argv).map(quoted).join(' ')}`;
   for (const connection of server.monitors) {
     const monitoring = server.clients.get(connection);
     if (monitoring !== undefined && monitoring.replies !== 'off') pushTo(monitoring, simple(line), out);

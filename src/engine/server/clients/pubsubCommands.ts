@@ -6,7 +6,7 @@ import { matchesGlob } from '../keyspace/glob';
 import { refusal } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import { propagate } from '../replication/stream';
+import { propagateMessage } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { deliver, subscribe, unsubscribe } from './pubsub';
 import type { SubscriptionKind } from './pubsub';
@@ -49,7 +49,7 @@ function publish(call: ServerCall, sharded: boolean): Reply {
   const receivers = deliver(process.server, published, out);
   call.work += receivers;
   if (process.server.parameters['cluster-enabled']) reports.publish(process, published, out);
-  else propagate(process.server, argv, call.client.db);
+  else propagateMessage(process.server, argv, call.client.db);
   return integer(receivers);
 }
 

@@ -5,6 +5,10 @@ import type { Call } from './table';
 
 const nothing = (): null => null;
 
+function noScript(): never {
+  throw new Error('only the request of a client can run a script');
+}
+
 type Needed = 'process' | 'reports' | 'argv' | 'client' | 'out';
 
 export const createCall = <P extends ServerProcess>(
@@ -21,11 +25,23 @@ export const createCall = <P extends ServerProcess>(
   denyBlocking: given.denyBlocking ?? false,
   readyKey: given.readyKey ?? null,
   carryOut: given.carryOut ?? nothing,
+  inScript: given.inScript ?? noScript,
+  script: given.script ?? null,
   work: 0,
   time: 0,
+  timeInside: 0,
+  hasCountedErrors: false,
   wrote: null,
   hasSwapped: false,
   changes: [],
   because: NO_NOTE,
   further: [],
 });
+
+/** C42, J6. What a command of a transaction or script has done counts as the work of EXEC or EVAL. */
+export function adopt<P extends ServerProcess>(outer: Call<P>, inner: Call<P>): void {
+  outer.wrote ??= inner.wrote;
+  outer.hasSwapped ||= inner.hasSwapped;
+  for (const change of inner.changes) outer.changes.push(change);
+  outer.further.push(...inner.further);
+}

@@ -39,6 +39,7 @@ export { memoryCommands } from './memory';
 export { databaseCommands } from './databases';
 export { restoreCommands } from './restore';
 export { migrateCommands } from '../migrate/command';
+export { scriptCommands } from '../scripts/commands';
 export { functionCommands } from './functions';
 export { connectionCommands } from './connection';
 export { transactionCommands } from '../clients/transaction';

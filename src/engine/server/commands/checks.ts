@@ -12,10 +12,11 @@ import { evict } from '../keyspace/eviction';
 import { note } from '../notes';
 import { isLoading, isLoadingAside } from '../persistence/loading';
 import { lacksReplicas } from '../replication/attached';
-import { READONLY_REPLICA, renderVerdict } from '../render';
+import { MASTERDOWN, NOREPLICAS, OUT_OF_MEMORY, READONLY_REPLICA, renderVerdict } from '../render';
 import { isOutOfMemory } from '../reports/memory';
 import { error } from '../reply';
 import type { Reply } from '../reply';
+import { asDeclared } from '../scripts/cache';
 import type { Connected, ServerProcess } from '../state';
 import { findCommand, hasFlag, isReply, keysOf } from './lookup';
 import type { Found } from './lookup';
@@ -49,7 +50,7 @@ export function queuedOf<P extends ServerProcess>(
   if (name !== 'exec' || client.transaction === null) return NONE;
   return client.transaction.queue.flatMap(({ argv }) => {
     const found = findCommand(deployment, process.server, argv);
-    return isReply(found) ? [] : [found];
+    return isReply(found) ? [] : [asDeclared(found, process.server, argv)];
   });
 }
 
@@ -99,6 +100,20 @@ const shardCommands: ReadonlySet<string> = new Set(['ssubscribe', 'sunsubscribe'
 const namesOtherDatabase = (argv: readonly string[]): boolean =>
   argv.some((word, i) => i >= 3 && word.toLowerCase() === 'db' && (argv[i + 1] ?? '0') !== '0');
 
+export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly string[]): Query {
+  const { call, found } = asked;
+  return {
+    name: found.name,
+    keys,
+    write: does(asked, 'write'),
+    shardChannels: shardCommands.has(found.name),
+    readonlyClient: call.client.readonly,
+    asking: call.client.asking || hasFlag(found, 'asking'),
+    queued: call.client.transaction !== null && found.name !== 'exec',
+    changesDatabase: found.name === 'move' || (found.name === 'copy' && namesOtherDatabase(call.argv)),
+  };
+}
+
 /** S11. Asks the deployment about commands with keys. For EXEC these are the keys of all queued commands. */
 const redirection: Check = (asked) => {
   const { call, found, queued, deployment } = asked;
@@ -109,17 +124,7 @@ const redirection: Check = (asked) => {
         )
       : keysOf(found.command, call.argv);
   if (keys.length === 0) return null;
-  const query: Query = {
-    name: found.name,
-    keys,
-    write: does(asked, 'write'),
-    shardChannels: shardCommands.has(found.name),
-    readonlyClient: call.client.readonly,
-    asking: call.client.asking || hasFlag(found, 'asking'),
-    queued: call.client.transaction !== null && found.name !== 'exec',
-    changesDatabase: found.name === 'move' || (found.name === 'copy' && namesOtherDatabase(call.argv)),
-  };
-  const verdict = deployment.route(call.process, query, call.out);
+  const verdict = deployment.route(call.process, queryOf(asked, keys), call.out);
   if (verdict.type === 'here') return null;
   return {
     reply: renderVerdict(verdict),
@@ -165,15 +170,11 @@ const outOfMemory: Check = (asked) => {
   evict(call.process.server, call.out);
   if (!isOutOfMemory(call.process.server)) return null;
   const isQueued = call.client.transaction !== null && !notQueued.has(found.name);
-  return isQueued || does(asked, 'denyoom')
-    ? error("OOM command not allowed when used memory > 'maxmemory'.")
-    : null;
+  return isQueued || does(asked, 'denyoom') ? OUT_OF_MEMORY : null;
 };
 
 const tooFewReplicas: Check = (asked) =>
-  does(asked, 'write') && lacksReplicas(asked.call.process.server)
-    ? error('NOREPLICAS Not enough good replicas to write.')
-    : null;
+  does(asked, 'write') && lacksReplicas(asked.call.process.server) ? NOREPLICAS : null;
 
 /** C6. A replica refuses writes of its clients. */
 const readOnlyReplica: Check = (asked) => {
@@ -205,9 +206,7 @@ const subscriberContext: Check = ({ found: { name }, call: { client } }) => {
 const masterDown: Check = (asked) => {
   const { master, parameters } = asked.call.process.server;
   if (master === null || master.state === 'connected' || parameters['replica-serve-stale-data']) return null;
-  return lacks(asked, 'stale')
-    ? error("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.")
-    : null;
+  return lacks(asked, 'stale') ? MASTERDOWN : null;
 };
 
 /** D9. While the server loads its data it refuses most commands. */
@@ -222,13 +221,13 @@ const notLoaded: Check = (asked) => {
 const replicasOwn: Check = (asked) => {
   const { client } = asked.call;
   if (typeOfClient(client) !== 'replica' && !client.monitor) return null;
-  return does(asked, 'write') || does(asked, 'readonly')
+  return does(asked, 'write') || does(asked, 'readonly') || [asked.found, ...asked.queued].some(mayReplicate)
     ? error("ERR Replica can't interact with the keyspace")
     : null;
 };
 
 /** Commands that count as writes for a pause although they change no key here. */
-const mayReplicate: ReadonlySet<string> = new Set([
+const replicating: ReadonlySet<string> = new Set([
   'publish',
   'spublish',
   'pfcount',
@@ -237,14 +236,15 @@ const mayReplicate: ReadonlySet<string> = new Set([
   'fcall',
 ]);
 
+export const mayReplicate = <P extends ServerProcess>({ name, isDeclared }: Found<P>): boolean =>
+  replicating.has(name) && !isDeclared;
+
 /** C53. Replicas are never paused. EXEC is paused if one of its commands would be. */
 export function isPaused<P extends ServerProcess>(asked: Asked<P>): boolean {
   const { call, found, queued } = asked;
   const paused = pausedNow(call.process.server);
   if (paused === null || typeOfClient(call.client) === 'replica') return false;
-  return (
-    paused === 'all' || does(asked, 'write') || [found, ...queued].some(({ name }) => mayReplicate.has(name))
-  );
+  return paused === 'all' || does(asked, 'write') || [found, ...queued].some(mayReplicate);
 }
 
 /** C2. The first refusal in Redis's order, or null. */

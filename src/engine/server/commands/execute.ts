@@ -27,10 +27,13 @@ import type { Mark } from '../persistence/shapes';
 import { markLocalWrite } from '../replication/localWrites';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
+import { isOutOfMemory } from '../reports/memory';
+import { asDeclared, runsScript } from '../scripts/cache';
+import { commandsOfScripts } from '../scripts/inner';
 import type { Connected, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
-import { createCall } from './call';
+import { adopt, createCall } from './call';
 import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, refuse } from './checks';
 import type { Refused } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
@@ -129,7 +132,8 @@ function processCommand<P extends ServerProcess>(
     cause,
     room,
   });
-  const asked = { call, found, queued: queuedOf(found, call, deployment), deployment };
+  const declared = asDeclared(found, process.server, request.argv);
+  const asked = { call, found: declared, queued: queuedOf(found, call, deployment), deployment };
   if (awaitsNewMaster(asked)) return postpone(client, request);
   const refused = refuse(asked);
   if (refused !== null) return reject(process.server, client, { ...refused, exchange, found }, out);
@@ -180,10 +184,7 @@ function carryOut<P extends ServerProcess>(
 ): boolean {
   const { client, out, process, exchange } = call;
   const { server } = process;
-  const whole: Call<P> =
-    found.name === 'exec'
-      ? { ...call, carryOut: (queued: Request) => runQueued(whole, queued, deployment) }
-      : call;
+  const whole = found.name === 'exec' || runsScript(found.name) ? containing(call, deployment) : call;
   const { offset } = server;
   const reply = run(whole, found);
   const isLocal = whole.wrote !== null && server.master !== null && !client.isMaster;
@@ -198,6 +199,16 @@ function carryOut<P extends ServerProcess>(
   }
   if (server.caches.own.length > 0) tellOwnChanges(server, client, out);
   return reply !== null;
+}
+
+/** The call of EXEC or EVAL, which can carry out other commands. */
+function containing<P extends ServerProcess>(call: Call<P>, deployment: Deployment<P>): Call<P> {
+  const whole: Call<P> = {
+    ...call,
+    carryOut: (queued) => runQueued(whole, queued, deployment),
+    inScript: commandsOfScripts({ deployment, wasOutOfMemory: isOutOfMemory(call.process.server) }, run),
+  };
+  return whole;
 }
 
 function writeOf({ replid, offset, unheard }: Mark, call: Call<ServerProcess>, key: string): WriteAside {
@@ -221,10 +232,7 @@ function runQueued<P extends ServerProcess>(
   if (isReply(found)) return found;
   const call = createCall({ ...exec, ...asRequested(queued), denyBlocking: true });
   const reply = run(call, found);
-  exec.wrote ??= call.wrote;
-  exec.hasSwapped ||= call.hasSwapped;
-  for (const change of call.changes) exec.changes.push(change);
-  exec.further.push(...call.further);
+  adopt(exec, call);
   return reply;
 }
 
@@ -237,7 +245,7 @@ function run<P extends ServerProcess>(call: Call<P>, found: Found<P>): Reply | n
   if (call.readyKey === null) server.commandsProcessed += 1;
   out.spend(serviceTime.command as Duration);
   const reply = found.command.run(call);
-  if (server.keyEvents.length > 0) tellKeyEvents(server, client, out);
+  if (server.keyEvents.length > 0) tellKeyEvents(server, call.script?.caller ?? client, out);
   // A FLUSHALL that saves leaves `dirty` at 0, as it may have been before.
   if ((server.dirty !== before || server.dataset !== dataset) && hasFlag(found, 'write'))
     call.wrote ??= writtenKey(call, keysOf(found.command, argv));
@@ -245,13 +253,13 @@ function run<P extends ServerProcess>(call: Call<P>, found: Found<P>): Reply | n
   const work = workOf(call.work, argv, reply);
   const more = (timeFor(serviceTime, work) + call.time) as Duration;
   if (more > 0) out.spend(more);
-  countError(statistics, reply);
+  if (!call.hasCountedErrors) countError(statistics, reply);
   const done = {
     name: found.name,
     flags: found.command.flags,
     argv,
     client,
-    usec: serviceTime.command + more,
+    usec: serviceTime.command + more + call.timeInside,
   };
   if (call.readyKey === null) {
     recordCall(server, done, out.now);
@@ -267,12 +275,16 @@ const writtenKey = ({ client, process }: Call<ServerProcess>, keys: readonly str
 };
 
 /** C58, C64. Shows the command to monitors, and remembers which keys a client with CLIENT TRACKING has read. */
-function observe<P extends ServerProcess>({ argv, client, out, process }: Call<P>, found: Found<P>): void {
+function observe<P extends ServerProcess>(
+  { argv, client, out, process, script }: Call<P>,
+  found: Found<P>,
+): void {
   const { server } = process;
   if (server.monitors.length > 0 && !hasFlag(found, 'admin') && !hasFlag(found, 'skip_monitor'))
-    feedMonitors(server, client, argv, out);
-  if (client.tracking !== null && hasFlag(found, 'readonly'))
-    rememberKeys(server, client, keysOf(found.command, argv));
+    feedMonitors(server, script ? { from: 'lua', db: client.db } : client, argv, out);
+  const reader = script?.caller ?? client;
+  if (reader.tracking !== null && hasFlag(found, 'readonly') && !runsScript(found.name))
+    rememberKeys(server, reader, script?.keys ?? keysOf(found.command, argv));
 }
 
 /** C48. Commands that waited for a key that is ready are carried out again, each with its own changes in the stream. */

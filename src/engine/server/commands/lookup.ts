@@ -14,6 +14,8 @@ import type { Command } from './table';
 export interface Found<P extends ServerProcess> {
   readonly command: Command<P>;
   readonly name: string;
+  /** J5. Its flags are those of a script's shebang. */
+  readonly isDeclared?: true;
 }
 
 /** The parts of a deployment in which commands are found. */

@@ -6,6 +6,7 @@ import type { Published } from '../clients/pubsub';
 import type { ParameterName } from '../config/definitions';
 import type { Request } from '../messages';
 import type { Reply } from '../reply';
+import type { Running } from '../scripts/running';
 import { findKeys } from '../specs/keys';
 import { readAnySpec } from '../specs/parse';
 import type { CommandFlag, CommandSpec, KeyRange } from '../specs/parse';
@@ -41,13 +42,17 @@ export interface Call<P extends ServerProcess> {
   readonly out: Outbox;
   /** Carries out a queued command of the transaction (EXEC). */
   readonly carryOut: (queued: Request) => Reply | null;
+  /** Checks and carries out a command of the script that `outer` runs (EVAL). */
+  inScript(this: void, outer: Call<P>, running: Running, argv: readonly string[]): Reply;
+  /** The script whose command this is, or null. */
+  readonly script: Running | null;
   /** The note that led to the request, or 0. */
   readonly cause: NoteNumber;
   /** The client's exchange that it belongs to. A later answer repeats this number. */
   readonly exchange: number;
   /** R33. What the request says of a replica's room for the stream. */
   readonly room: number;
-  /** The command is part of a transaction, so it may not wait. */
+  /** The command is part of a transaction or a script, so it may not wait. */
   readonly denyBlocking: boolean;
   /** The key that has become ready, if a waiting command is carried out again. Null the first time. */
   readonly readyKey: string | null;
@@ -55,6 +60,10 @@ export interface Call<P extends ServerProcess> {
   work: number;
   /** C60. Further microseconds that the command takes: DEBUG SLEEP. */
   time: number;
+  /** J7. Microseconds that the commands of its script have spent. */
+  timeInside: number;
+  /** J6. The errors in its answer are in the statistics already. */
+  hasCountedErrors: boolean;
   /** C7. The first key that it has changed, or null. */
   wrote: string | null;
   /** For the ledger: it has exchanged two databases. */

@@ -74,7 +74,8 @@ function migrate(call: Call<ServerProcess>): Reply | null {
   if ('type' in order) return order;
   const keys = options.keys.filter((key) => lookupKeyRead(call, key) !== null);
   if (keys.length === 0) return simple('NOKEY');
-  if (call.denyBlocking) return error('ERR MIGRATE within a transaction is not simulated');
+  if (call.denyBlocking)
+    return error(`ERR MIGRATE within a ${call.script ? 'script' : 'transaction'} is not simulated`);
   const { server } = process;
   const target = targetOf(order);
   if (!isIp(target.ip)) return CONNECTING; // a name that does not resolve

@@ -5,7 +5,7 @@
 import type { Outbox } from '../../kernel/process';
 import { note } from '../notes';
 import { respBytes } from '../resp';
-import type { ServerState } from '../state';
+import type { Propagated, ServerState } from '../state';
 import { fork, hasChild, killRewrite } from './child';
 import { isPostponed, stallLeft } from './stall';
 import { unixTime } from './clock';
@@ -27,11 +27,12 @@ const TRANSACTION = respBytes(['MULTI']) + respBytes(['EXEC']);
 /** D6. Appends the changes of one command in the form that replicas get. Several changes become a transaction. */
 export function appendToFile(
   { persistence: { aof } }: ServerState,
-  changes: readonly { readonly db: number; readonly argv: readonly string[] }[],
+  changes: readonly Propagated[],
   together: boolean,
 ): void {
   if (together && changes.length > 1) aof.buffered += TRANSACTION;
-  for (const { db, argv } of changes) {
+  for (const { db, argv, only } of changes) {
+    if (only === 'replicas') continue;
     aof.buffered += respBytes(argv);
     if (db === ANY_DB || aof.selected === db) continue;
     aof.buffered += respBytes(['SELECT', String(db)]);

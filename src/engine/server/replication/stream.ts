@@ -18,6 +18,11 @@ export function propagate(server: ServerState, argv: readonly string[], db = 0):
   if (server.master === null || server.persistence.aof.state !== 'off') server.propagating.push({ db, argv });
 }
 
+/** C45. The same for what changes no data. */
+export function propagateMessage(server: ServerState, argv: readonly string[], db: number): void {
+  if (server.master === null) server.propagating.push({ db, argv, only: 'replicas' });
+}
+
 /** Counts the changes of a command and propagates them, in a form that means the same at any time. */
 export function propagateChange(
   { process: { server }, client, argv }: Scope & { readonly argv: readonly string[] },
@@ -55,7 +60,8 @@ function commit(server: ServerState, together: boolean): void {
   if (isAppending(server)) appendToFile(server, propagating, together);
   if (server.master !== null) return; // our own replicas get our master's stream unchanged
   if (server.isRelaying) return;
-  if (server.exported !== null) for (const { argv } of propagating) server.exported.push(argv);
+  if (server.exported !== null)
+    for (const { argv, only } of propagating) if (only !== 'file') server.exported.push(argv);
   if (server.backlog === null) {
     server.unheard += propagating.length; // no replica could ever ask for it, so the offset does not count it
     const framing = together && propagating.length > 1 ? 2 : 0;
@@ -65,10 +71,10 @@ function commit(server: ServerState, together: boolean): void {
   const framed = together && propagating.length > 1;
   const selectsInside = framed && traitsOf(server).compactStream;
   if (selectsInside) append(server, MULTI);
-  propagating.forEach(({ db, argv }, i) => {
-    select(server, db);
+  propagating.forEach(({ db, argv, only }, i) => {
+    if (framed || only !== 'file') select(server, db);
     if (framed && i === 0 && !selectsInside) append(server, MULTI);
-    append(server, argv);
+    if (only !== 'file') append(server, argv);
   });
   if (framed) append(server, EXEC);
 }

@@ -21,7 +21,7 @@ export function memoryLines({ process: { server } }: Reported): readonly string[
     `allocator_active:${total}`,
     `allocator_resident:${total}`,
     ...sized('total_system_memory', 0),
-    ...withoutScripts,
+    ...scriptLines(server.scripts?.bySha.size ?? 0),
     ...sized('maxmemory', maxmemory),
     `maxmemory_policy:${server.parameters['maxmemory-policy']}`,
     ...withoutFragments,
@@ -44,13 +44,13 @@ const sized = (name: string, bytes: number): readonly string[] => [
   `${name}_human:${humanBytes(bytes)}`,
 ];
 
-/** Scripts and functions are not counted. */
-const withoutScripts: readonly string[] = [
+/** The memory of scripts is not counted. */
+const scriptLines = (cached: number): readonly string[] => [
   'used_memory_lua:0',
   'used_memory_vm_eval:0',
   'used_memory_lua_human:0B',
   'used_memory_scripts_eval:0',
-  'number_of_cached_scripts:0',
+  `number_of_cached_scripts:${cached}`,
   'number_of_functions:0',
   'number_of_libraries:0',
   'used_memory_vm_functions:0',

@@ -60,6 +60,7 @@ function readOptions(call: ServerCall, inGroup: boolean): Reading | Reply {
     const word = argv[at]?.toUpperCase();
     const more = argv.length - at - 1;
     if (word === 'BLOCK' && more > 0) {
+      if (call.script) return refusal`ERR ${argv[0]} command is not allowed with BLOCK option from scripts`;
       const timeout = readTimeoutMs(argv[++at] ?? '');
       if (typeof timeout !== 'number') return timeout;
       reading.timeout = timeout;

@@ -21,6 +21,7 @@ export function shown(reply: Reply | undefined): string {
     case 'simple':
     case 'error':
     case 'double':
+    case 'bigNumber':
     case 'verbatim':
       return reply.text;
     case 'integer':
@@ -107,6 +108,7 @@ export function plain(reply: Reply | undefined): Plain {
       return reply.items === null ? null : reply.items.map(plain);
     case 'simple':
     case 'double':
+    case 'bigNumber':
     case 'verbatim':
       return reply.text;
   }

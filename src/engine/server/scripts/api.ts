@@ -1,0 +1,179 @@
+// What a script finds beside Lua's own libraries: `redis`, Redis's pcall, KEYS and ARGV. Source: SPEC J2; luaRegisterRedisAPI.
+// Boundary: commands are checked and carried out by whoever gives `carryOut`.
+import { Lua, Table, printNumber, protectedCall } from '../../lua';
+import type { Arguments, HostFunction, Library, Value } from '../../lua';
+import { traitsOf } from '../../versions';
+import { inProtocol } from '../clients/answer';
+import type { Reply } from '../reply';
+import { specsOf } from '../specs/all';
+import type { ServerState } from '../state';
+import { scriptsOf } from './cache';
+import { record, untilZero, valueOf, withoutLineEnds } from './convert';
+import { costs } from './limits';
+import { sha1 } from './sha1';
+import type { Running } from './running';
+
+interface Host {
+  readonly lua: Lua;
+  readonly server: ServerState;
+  readonly running: Running;
+  readonly carryOut: (argv: readonly string[]) => Reply;
+}
+
+const TO_FILE = 1;
+const TO_REPLICAS = 2;
+const levels: readonly string[] = ['LOG_DEBUG', 'LOG_VERBOSE', 'LOG_NOTICE', 'LOG_WARNING'];
+
+const failure = (lua: Lua, text: string): Table => record(lua, [['err', `ERR ${text}`]]);
+
+const raise = (lua: Lua, { machine }: Arguments, text: string): never => machine.raise(failure(lua, text));
+
+/** J3. The words of a command, or the error. Numbers keep all their digits. */
+function wordsOf(lua: Lua, { values }: Arguments): string[] | Table {
+  if (values.length === 0)
+    return failure(lua, 'Please specify at least one argument for this redis lib call');
+  const words: string[] = [];
+  for (const value of values) {
+    if (typeof value !== 'string' && typeof value !== 'number')
+      return failure(lua, 'Lua redis lib command arguments must be strings or integers');
+    const isPlain = typeof value === 'string' || (Number.isSafeInteger(value) && value !== 0);
+    const word = isPlain ? String(value) : printNumber(value, 17);
+    lua.meter.step((isPlain ? costs.item : costs.fraction) + (word.length >> 2));
+    words.push(word);
+  }
+  return words;
+}
+
+const calling =
+  ({ lua, running, carryOut }: Host, raises: boolean): HostFunction =>
+  (args) => {
+    const argv = wordsOf(lua, args);
+    if (argv instanceof Table) return raises ? args.machine.raise(argv) : [argv];
+    const reply = carryOut(argv);
+    const value = valueOf(lua, inProtocol(running.client, reply));
+    return raises && reply.type === 'error' ? args.machine.raise(value) : [value];
+  };
+
+/** A reply from exactly one string. */
+const replying =
+  (lua: Lua, make: (text: string) => Table): HostFunction =>
+  ({ values }) => {
+    const [text] = values;
+    if (values.length !== 1 || typeof text !== 'string')
+      return [failure(lua, 'wrong number or type of arguments')];
+    lua.meter.step(text.length >> 2);
+    return [make(text)];
+  };
+
+/** The first word is the error's code, if there is a second one. */
+function withCode(given: string): string {
+  const text = untilZero(given).replace(/^-/, '');
+  const blank = text.indexOf(' ');
+  return `${blank === -1 ? 'ERR' : text.slice(0, blank)} ${withoutLineEnds(text.slice(blank + 1))}`;
+}
+
+const integerAt = (args: Arguments, at: number): number =>
+  Math.trunc(args.machine.toNumber(args.get(at)) ?? 0);
+
+const settings = ({ lua, running }: Host): Library => ({
+  setresp: (args) => {
+    if (args.values.length !== 1) raise(lua, args, 'redis.setresp() requires one argument.');
+    const protocol = integerAt(args, 1);
+    if (protocol !== 2 && protocol !== 3) return raise(lua, args, 'RESP version must be 2 or 3.');
+    running.client.protocol = protocol;
+    return [];
+  },
+  set_repl: (args) => {
+    if (args.values.length !== 1) raise(lua, args, 'redis.set_repl() requires two arguments.');
+    const targets = integerAt(args, 1);
+    if (!(targets >= 0 && targets <= TO_FILE + TO_REPLICAS))
+      raise(lua, args, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.');
+    running.toFile = (targets & TO_FILE) !== 0;
+    running.toReplicas = (targets & TO_REPLICAS) !== 0;
+    return [];
+  },
+  replicate_commands: () => [true],
+  breakpoint: () => [false],
+  debug: () => [],
+});
+
+const helpers = ({ lua, server }: Host): Library => ({
+  error_reply: replying(lua, (text) => record(lua, [['err', withCode(text)]])),
+  status_reply: replying(lua, (text) => record(lua, [['ok', text]])),
+  sha1hex: (args) => {
+    if (args.values.length !== 1) raise(lua, args, 'wrong number of arguments');
+    const text = args.machine.toText(args.get(1)) ?? '';
+    lua.meter.step(costs.fraction + text.length);
+    return [sha1(text)];
+  },
+  log: (args) => {
+    if (args.values.length < 2) raise(lua, args, 'redis.log() requires two arguments or more.');
+    if (args.machine.toNumber(args.get(1)) === undefined)
+      raise(lua, args, 'First argument must be a number (log level).');
+    if (levels[integerAt(args, 1)] === undefined) raise(lua, args, 'Invalid debug level.');
+    return [];
+  },
+  // The only user may do everything.
+  acl_check_cmd: (args) => {
+    const argv = wordsOf(lua, args);
+    if (argv instanceof Table) return args.machine.raise(argv);
+    const [name = '', sub] = argv.slice(0, 2).map((word) => word.toLowerCase());
+    const subcommands = specsOf(server.version).get(name)?.subcommands;
+    const isKnown =
+      sub !== undefined && subcommands?.length
+        ? subcommands.some((each) => each.name === `${name}|${sub}`)
+        : subcommands;
+    return isKnown ? [true] : raise(lua, args, 'Invalid command passed to redis.acl_check_cmd()');
+  },
+});
+
+function constantsOf(server: ServerState): [string, Value][] {
+  const release = traitsOf(server).redisRelease;
+  return [
+    ...levels.map((name, level): [string, Value] => [name, level]),
+    ['REPL_NONE', 0],
+    ['REPL_AOF', TO_FILE],
+    ['REPL_SLAVE', TO_REPLICAS],
+    ['REPL_REPLICA', TO_REPLICAS],
+    ['REPL_ALL', TO_FILE + TO_REPLICAS],
+    ['REDIS_VERSION', release],
+    ['REDIS_VERSION_NUM', release.split('.').reduce((sum, part) => 256 * sum + Number(part), 0)],
+  ];
+}
+
+/** J2. Of an error of Redis it gives the text. */
+const pcall: HostFunction = ({ machine, values }) => {
+  const outcome = protectedCall(machine, values[0], values.slice(1));
+  const [isOk, error] = outcome;
+  if (isOk || !(error instanceof Table)) return outcome;
+  const text = error.get('err');
+  return typeof text === 'string' || typeof text === 'number' ? [false, text] : [false, error, text];
+};
+
+const missingGlobal: HostFunction = (args) => {
+  const name = args.machine.toText(args.get(2));
+  if (name === undefined)
+    return args.fail('Second argument to luaProtectedTableError must be a string or number');
+  args.machine.meter.scan(name.length);
+  return args.fail(`Script attempted to access nonexistent global variable '${untilZero(name)}'`);
+};
+
+/** J2. Every run has a Lua of its own, so nothing but `lasting` can reach the next one. */
+export function openLua(given: Omit<Host, 'lua'>, args: readonly string[]): Lua {
+  const lua = new Lua(scriptsOf(given.server).lasting);
+  const host = { ...given, lua };
+  const redis = lua.library({
+    call: calling(host, true),
+    pcall: calling(host, false),
+    ...settings(host),
+    ...helpers(host),
+  });
+  for (const [name, value] of constantsOf(given.server)) redis.set(name, value);
+  lua.globals.set('redis', redis);
+  lua.globals.set('pcall', lua.function(pcall));
+  lua.globals.metatable = lua.library({ __index: missingGlobal });
+  lua.seal();
+  lua.globals.set('KEYS', lua.table(given.running.keys));
+  lua.globals.set('ARGV', lua.table(args));
+  return lua;
+}

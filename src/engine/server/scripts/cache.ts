@@ -1,0 +1,95 @@
+// The scripts that a server knows, and the flags of their shebangs. Source: SPEC J1, J5; luaCreateFunction, evalGetCommandFlags.
+// Boundary: the state has the texts. What is compiled from them is kept beside it, and can always be made again.
+import { compile, createLasting } from '../../lua';
+import type { Program } from '../../lua';
+import type { Found } from '../commands/lookup';
+import { splitArguments } from '../quoting';
+import { refusal } from '../render';
+import { error } from '../reply';
+import type { Reply } from '../reply';
+import type { CommandFlag } from '../specs/parse';
+import type { ServerProcess, ServerState } from '../state';
+import { sha1 } from './sha1';
+import type { Script, ScriptFlag, Scripts } from './shapes';
+
+/** Computes once for each script. No run can tell, and checkpoints share their scripts. */
+function perScript<T>(compute: (script: Script) => T): (script: Script) => T {
+  const known = new WeakMap<Script, T>();
+  return (script) => {
+    const value = known.get(script) ?? compute(script);
+    known.set(script, value);
+    return value;
+  };
+}
+
+/** The program, or the text of its syntax error. */
+export const programOf = perScript<Program | string>(({ source }) => compile(source, 'user_script'));
+
+export const scriptsOf = (server: ServerState): Scripts =>
+  (server.scripts ??= { bySha: new Map(), lasting: createLasting() });
+
+export const findScript = ({ scripts }: ServerState, sha: string): Script | undefined =>
+  scripts?.bySha.get(sha.toLowerCase());
+
+/** J1. The script with this text. It is kept if it compiles. */
+export function loadScript(server: ServerState, text: string): Script | Reply {
+  const sha = sha1(text);
+  const known = findScript(server, sha);
+  if (known) return known;
+  const flags = readShebang(text);
+  if (flags !== null && 'type' in flags) return flags;
+  const source = flags === null ? text : text.slice(text.indexOf('\n'));
+  const script: Script = { immutable: true, sha, source, flags };
+  const program = programOf(script);
+  if (typeof program === 'string') return refusal`ERR Error compiling script (new function): ${program}`;
+  scriptsOf(server).bySha.set(sha, script);
+  return script;
+}
+
+const knownFlags: readonly ScriptFlag[] = [
+  'no-writes',
+  'allow-oom',
+  'allow-stale',
+  'no-cluster',
+  'allow-cross-slot-keys',
+];
+
+/** J5. Null if there is no shebang. */
+function readShebang(text: string): ScriptFlag[] | Reply | null {
+  if (!text.startsWith('#!')) return null;
+  const line = /^[^\n\0]*(?=\n)/.exec(text)?.[0];
+  if (line === undefined) return error('ERR Invalid script shebang');
+  const [engine, ...options] = splitArguments(line) ?? [];
+  if (engine === undefined) return error('ERR Invalid engine in script shebang');
+  if (engine !== '#!lua') return refusal`ERR Unexpected engine in script shebang: ${engine}`;
+  const flags: ScriptFlag[] = [];
+  for (const option of options) {
+    if (!option.startsWith('flags=')) return refusal`ERR Unknown lua shebang option: ${option}`;
+    for (const name of option === 'flags=' ? [] : option.slice('flags='.length).split(',')) {
+      const flag = knownFlags.find((each) => each === name);
+      if (flag === undefined) return refusal`ERR Unexpected flag in script shebang: ${name}`;
+      flags.push(flag);
+    }
+  }
+  return flags;
+}
+
+export const runsScript = (name: string): boolean => name.startsWith('eval');
+
+/** J5. The command as the checks see it: a shebang says whether it writes, needs memory, and accepts stale data. */
+export function asDeclared<P extends ServerProcess>(
+  found: Found<P>,
+  server: ServerState,
+  argv: readonly string[],
+): Found<P> {
+  if (!runsScript(found.name)) return found;
+  const [, given = ''] = argv;
+  const declared = found.name.startsWith('evalsha') ? findScript(server, given)?.flags : readShebang(given);
+  if (!declared || 'type' in declared) return found;
+  const flags: CommandFlag[] = found.command.flags.filter(
+    (flag) => flag !== 'stale' || declared.includes('allow-stale'),
+  );
+  if (!declared.includes('no-writes')) flags.push('write');
+  if (!declared.includes('no-writes') && !declared.includes('allow-oom')) flags.push('denyoom');
+  return { name: found.name, command: { ...found.command, flags }, isDeclared: true };
+}

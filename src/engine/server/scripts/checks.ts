@@ -1,0 +1,109 @@
+// The checks that may refuse a script as it begins, and each of its commands. Source: SPEC J4, J5; scriptPrepareForRun, scriptCall.
+// Boundary: EVAL itself has passed commands/checks.ts. Nothing is evicted here.
+import { mayReplicate, queryOf } from '../commands/checks';
+import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from '../commands/lookup';
+import type { Found } from '../commands/lookup';
+import type { Call } from '../commands/table';
+import type { Deployment } from '../deployment';
+import { keySlot } from '../keyspace/slot';
+import { MASTERDOWN, NOREPLICAS, OUT_OF_MEMORY, READONLY_REPLICA } from '../render';
+import { lacksReplicas } from '../replication/attached';
+import { error } from '../reply';
+import type { Reply } from '../reply';
+import type { ServerProcess, ServerState } from '../state';
+import type { Running } from './running';
+import type { Script } from './shapes';
+
+const isStale = ({ master, parameters }: ServerState): boolean =>
+  master !== null && master.state !== 'connected' && !parameters['replica-serve-stale-data'];
+
+/** J5. What a shebang says of writes, memory and stale data has been checked with the command. */
+export function refuseScript(
+  server: ServerState,
+  { flags }: Script,
+  isReadOnlyCommand: boolean,
+): Reply | null {
+  if (flags === null) return isStale(server) ? MASTERDOWN : null;
+  if (flags.includes('no-cluster') && server.parameters['cluster-enabled'])
+    return error("ERR Can not run script on cluster, 'no-cluster' flag is set.");
+  return isReadOnlyCommand && !flags.includes('no-writes')
+    ? error('ERR Can not execute a script with write flag using *_ro command.')
+    : null;
+}
+
+/** What holds for all scripts of one request. */
+export interface Setting<P extends ServerProcess> {
+  readonly deployment: Deployment<P>;
+  readonly wasOutOfMemory: boolean;
+  /** The one slot of scripts with a shebang, once it is known. */
+  slot?: number;
+}
+
+interface Asked<P extends ServerProcess> {
+  readonly call: Call<P>;
+  readonly found: Found<P>;
+  readonly running: Running;
+  readonly setting: Setting<P>;
+}
+
+export const UNKNOWN_IN_SCRIPT = error('ERR Unknown Redis command called from script');
+
+/** J4. The first refusal in Redis's order, or null. */
+export function refuseInScript<P extends ServerProcess>(asked: Asked<P>): Reply | null {
+  const { call, found, running } = asked;
+  if (wrongNumber(found, call.argv))
+    return error('ERR Wrong number of args calling Redis command from script');
+  if (hasFlag(found, 'noscript')) return error('ERR This Redis command is not allowed from script');
+  if (isStale(call.process.server) && !hasFlag(found, 'stale'))
+    return error('ERR Can not execute the command on a stale replica');
+  if (running.isReadOnly && (hasFlag(found, 'write') || mayReplicate(found)))
+    return error('ERR Write commands are not allowed from read-only scripts.');
+  const refused = running.hasWritten ? null : refuseFirstWrite(asked);
+  if (refused) return refused;
+  running.hasWritten ||= hasFlag(found, 'write');
+  return call.process.server.parameters['cluster-enabled'] ? refuseKeys(asked) : null;
+}
+
+function refuseFirstWrite<P extends ServerProcess>({
+  call,
+  found,
+  running,
+  setting,
+}: Asked<P>): Reply | null {
+  const { server } = call.process;
+  if (hasFlag(found, 'write')) {
+    if (server.master !== null && server.parameters['replica-read-only']) return READONLY_REPLICA;
+    if (lacksReplicas(server)) return NOREPLICAS;
+  }
+  const needsRoom = hasFlag(found, 'denyoom') && !running.script.flags?.includes('allow-oom');
+  return needsRoom && setting.wasOutOfMemory ? OUT_OF_MEMORY : null;
+}
+
+const attempted = (what: string): Reply => error(`ERR Script attempted to ${what}`);
+
+/** J4. A script cannot be redirected, since it may have written already. */
+function refuseKeys<P extends ServerProcess>(asked: Asked<P>): Reply | null {
+  const { call, found, running, setting } = asked;
+  const { deployment } = setting;
+  const keys = keysOf(found.command, call.argv);
+  if (keys[0] === undefined) return null;
+  const query = queryOf({ call: { ...call, client: running.caller }, found, queued: [], deployment }, keys);
+  const verdict = deployment.route(call.process, { ...query, queued: false }, call.out);
+  if (verdict.type === 'down' && verdict.why === 'state')
+    return attempted('execute a command while the cluster is down');
+  if (verdict.type === 'down' && verdict.why === 'readOnlyState')
+    return attempted('execute a write command while the cluster is down and readonly');
+  if (verdict.type !== 'here') return attempted('access a non local key in a cluster node');
+  if (running.script.flags?.includes('allow-cross-slot-keys') !== false) return null;
+  setting.slot ??= keySlot(declaredKeys(asked)[0] ?? keys[0]);
+  return setting.slot === keySlot(keys[0])
+    ? null
+    : attempted('access keys that do not hash to the same slot');
+}
+
+/** The keys of the script, or of the whole transaction that it is part of. */
+const declaredKeys = <P extends ServerProcess>({ call, running, setting }: Asked<P>): readonly string[] =>
+  running.caller.transaction?.queue.flatMap(({ argv }) => {
+    const found = findCommand(setting.deployment, call.process.server, argv);
+    return isReply(found) ? [] : keysOf(found.command, argv);
+  }) ?? running.keys;

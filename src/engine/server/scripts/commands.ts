@@ -1,0 +1,77 @@
+// EVAL, its relatives, and SCRIPT. Source: SPEC J1; evalGenericCommand, scriptCommand in eval.c.
+import { createLasting } from '../../lua';
+import { feedMonitors } from '../clients/monitor';
+import { container } from '../commands/container';
+import { readLong } from '../commands/integers';
+import { command } from '../commands/table';
+import type { Call, Command } from '../commands/table';
+import { notSimulated } from '../render';
+import { OK, array, bulk, error, integer } from '../reply';
+import type { Reply } from '../reply';
+import type { ServerProcess } from '../state';
+import { findScript, loadScript } from './cache';
+import { refuseScript } from './checks';
+import { runScript } from './run';
+
+type ServerCall = Call<ServerProcess>;
+
+const NOSCRIPT = error('NOSCRIPT No matching script. Please use EVAL.');
+const SHA_LENGTH = 40;
+
+/** J1. Monitors see the script before its commands. */
+function evaluate(call: ServerCall, name: string): Reply {
+  const { argv, client, out } = call;
+  const { server } = call.process;
+  const [, given = '', number = '', ...words] = argv;
+  const isNamed = name.startsWith('evalsha');
+  if (server.monitors.length > 0) feedMonitors(server, client, argv, out);
+  if (isNamed && given.length !== SHA_LENGTH) return NOSCRIPT;
+  const count = readLong(number);
+  if (typeof count !== 'number') return count;
+  if (count > words.length) return error("ERR Number of keys can't be greater than number of args");
+  if (count < 0) return error("ERR Number of keys can't be negative");
+  const script = isNamed ? (findScript(server, given) ?? NOSCRIPT) : loadScript(server, given);
+  if ('type' in script) return script;
+  return (
+    refuseScript(server, script, name.endsWith('_ro')) ??
+    runScript(call, { name, script, keys: words.slice(0, count), args: words.slice(count) })
+  );
+}
+
+function load({ argv: [, , text = ''], process }: ServerCall): Reply {
+  const script = loadScript(process.server, text);
+  return 'type' in script ? script : bulk(script.sha);
+}
+
+const exists = ({ argv, process }: ServerCall): Reply =>
+  array(argv.slice(2).map((sha) => integer(findScript(process.server, sha) ? 1 : 0)));
+
+/** J1. The random numbers go on. Replicas keep their own scripts. */
+function flush({ argv: [, , how = 'sync', ...more], process: { server } }: ServerCall): Reply {
+  if (more.length > 0 || !/^a?sync$/i.test(how))
+    return error('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
+  if (server.scripts)
+    server.scripts = {
+      bySha: new Map(),
+      lasting: { ...createLasting(), random: server.scripts.lasting.random },
+    };
+  return OK;
+}
+
+function debug({ argv: [, , mode = ''] }: ServerCall): Reply {
+  if (/^(?:yes|sync)$/i.test(mode)) return notSimulated('SCRIPT DEBUG');
+  return mode.toLowerCase() === 'no' ? OK : error('ERR Use SCRIPT DEBUG YES/SYNC/NO');
+}
+
+export const scriptCommands: readonly Command<ServerProcess>[] = [
+  ...['eval', 'evalsha', 'eval_ro', 'evalsha_ro'].map((name) =>
+    command<ServerProcess>(name, (call) => evaluate(call, name)),
+  ),
+  container<ServerProcess>('script', {
+    load,
+    exists,
+    flush,
+    debug,
+    kill: () => error('NOTBUSY No scripts in execution right now.'),
+  }),
+];

@@ -1,0 +1,79 @@
+// One run of a script, from its arguments to its answer. Source: SPEC J2, J6, J7; luaCallFunction.
+// Boundary: its commands go through `call.inScript`; all their changes are committed together, after the answer is made.
+import type { ConnectionId } from '../../kernel/process';
+import { Table } from '../../lua';
+import type { Lua, Outcome, Program } from '../../lua';
+import { createClient } from '../clients/client';
+import { countError, countOf } from '../clients/statistics';
+import type { Call } from '../commands/table';
+import type { Reply } from '../reply';
+import type { ServerProcess } from '../state';
+import { openLua } from './api';
+import { programOf } from './cache';
+import { Answer, failureOf, untilZero } from './convert';
+import type { Failure } from './convert';
+import { costs, stepsPerMicrosecond } from './limits';
+import type { Running } from './running';
+import type { Script } from './shapes';
+
+type ServerCall = Call<ServerProcess>;
+
+interface Order {
+  readonly name: string;
+  readonly script: Script;
+  readonly keys: readonly string[];
+  readonly args: readonly string[];
+}
+
+export function runScript(call: ServerCall, { name, script, keys, args }: Order): Reply {
+  const { client: caller, out } = call;
+  const { server } = call.process;
+  const client = createClient(-1 as ConnectionId, { ip: '?', port: 0 }, { id: 0, now: out.now });
+  client.db = caller.db;
+  client.noTouch = caller.noTouch;
+  const isReadOnly = name.endsWith('_ro') || script.flags?.includes('no-writes') === true;
+  const running = {
+    script,
+    caller,
+    client,
+    keys,
+    isReadOnly,
+    hasWritten: false,
+    toFile: true,
+    toReplicas: true,
+  };
+  const lua: Lua = openLua({ server, running, carryOut: (argv) => carryOut(call, lua, running, argv) }, args);
+  const outcome = lua.run(programOf(script) as Program, ([value]) => {
+    const answer = new Answer(lua, client.protocol);
+    return { reply: answer.of(value), failures: answer.failures };
+  });
+  call.time += Math.floor(outcome.steps / stepsPerMicrosecond);
+  const { reply, failures } = outcome.type === 'returned' ? outcome.result : alone(endOf(outcome, script));
+  for (const failure of failures)
+    if (failure.isCounted) countOf(server.statistics, name).failed += 1;
+    else countError(server.statistics, failure.reply);
+  call.hasCountedErrors = true;
+  return reply;
+}
+
+const alone = (failure: Failure) => ({ reply: failure.reply, failures: [failure] });
+
+function carryOut(call: ServerCall, lua: Lua, running: Running, argv: readonly string[]): Reply {
+  const { timeInside } = call;
+  lua.meter.step(costs.command);
+  const reply = call.inScript(call, running, argv);
+  lua.meter.step((call.timeInside - timeInside) * costs.microsecond);
+  return reply;
+}
+
+/** J2. The error that has ended a script, with the script's name and the place. */
+function endOf(outcome: Exclude<Outcome<unknown>, { type: 'returned' }>, { sha }: Script): Failure {
+  const { at } = outcome;
+  const place = at ? ` script: ${sha}, on ${untilZero(at.source)}:${at.line}.` : '';
+  if (outcome.type === 'halted') return failureOf(`ERR ${outcome.message}${place}`);
+  const { error, text } = outcome;
+  if (!(error instanceof Table)) return failureOf(`ERR ${untilZero(text)}${place}`);
+  const said = error.get('err');
+  const isText = typeof said === 'string' || typeof said === 'number';
+  return failureOf((isText ? untilZero(String(said)) : 'ERR unknown error') + place, error);
+}

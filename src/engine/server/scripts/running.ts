@@ -1,0 +1,18 @@
+// The script that runs. Source: scriptRunCtx. Boundary: types only.
+import type { Connected } from '../state';
+import type { Script } from './shapes';
+
+/** A script runs within one event, so this is never part of the state. */
+export interface Running {
+  readonly script: Script;
+  /** The client that has sent the script, and the one in whose name its commands run. */
+  readonly caller: Connected;
+  readonly client: Connected;
+  readonly keys: readonly string[];
+  readonly isReadOnly: boolean;
+  /** It has passed the checks for a write, so nothing stops it halfway. */
+  hasWritten: boolean;
+  /** Where its changes go: redis.set_repl. */
+  toFile: boolean;
+  toReplicas: boolean;
+}

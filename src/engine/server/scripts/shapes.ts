@@ -1,0 +1,19 @@
+// What a server keeps of scripts. Source: luaCtx, luaScript. Boundary: types only.
+import type { Lasting } from '../../lua';
+
+export type ScriptFlag = 'no-writes' | 'allow-oom' | 'allow-stale' | 'no-cluster' | 'allow-cross-slot-keys';
+
+export interface Script {
+  readonly immutable: true;
+  readonly sha: string;
+  /** Without its shebang. */
+  readonly source: string;
+  /** Null without a shebang. */
+  readonly flags: readonly ScriptFlag[] | null;
+}
+
+/** Plain data. It lives in memory only: no file and no replica gets it. */
+export interface Scripts {
+  readonly bySha: Map<string, Script>;
+  readonly lasting: Lasting;
+}
