@@ -30,7 +30,13 @@ withRedis.describe('a real server', () => {
       await kill(real);
       rmSync(folder, { recursive: true });
     });
-    writeDirectives(real, new Map(Object.entries({ port: String(port), bind: '127.0.0.1', logfile: 'log' })));
+    const directives = {
+      port: String(port),
+      bind: '127.0.0.1',
+      logfile: 'log',
+      'enable-debug-command': 'yes',
+    };
+    writeDirectives(real, new Map(Object.entries(directives)));
     await start(real);
     expect(await endAfter({ port, signal: (what) => void real.child?.kill(signals[what]) }, steps)).toBe(end);
   });

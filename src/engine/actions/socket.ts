@@ -2,10 +2,13 @@
 // Boundary: refuses actions that make no sense; does not look at the commands on a connection.
 import { isServer } from '../checkers/world';
 import type { SocketAction, SocketsState } from '../client/sockets';
+import { SERVER, lastArrival } from '../kernel/connections';
 import type { KernelNote } from '../kernel/notes';
+import { isCut, pathBetween } from '../kernel/paths';
 import type { ProcessAction } from '../kernel/process';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { messagesUnderWay } from '../kernel/tamper';
 import type { Action } from '../record';
 import { CLIENTS, clientsIn } from './clients';
 import type { Context } from './context';
@@ -36,6 +39,32 @@ export function waitingAt({ processes }: RunState, socket: number): number {
   const found = clients?.sockets.get(socket);
   const backlog = processes.find(({ name }) => name === found?.to)?.backlog ?? [];
   return backlog.filter((input) => input.type === 'message' && input.connection === found?.connection).length;
+}
+
+/** C82. What a busy server sends only when its work is done. */
+interface Unsent {
+  /** When the first of it arrives. */
+  readonly arrivesAt: number;
+  /** When the program would learn of a kill now, after all that has been sent. Null behind a cut. */
+  readonly closedAt: number | null;
+}
+
+export function unsentAt(run: RunState, socket: number): Unsent | null {
+  const { processes, paths, now } = run;
+  const clients = processes.findIndex(({ kind }) => kind === 'sockets');
+  const found = (processes[clients]?.state as SocketsState | undefined)?.sockets.get(socket);
+  const server = processes.findIndex(({ name }) => name === found?.to);
+  const busyUntil = processes[server]?.busyUntil ?? 0;
+  if (!found || busyUntil <= now) return null;
+  const { latency } = pathBetween(paths, server, clients);
+  if (lastArrival(run.connections, found.connection, SERVER) < busyUntil + latency) return null;
+  const times = messagesUnderWay(run)
+    .filter(({ connection, end }) => connection === found.connection && end === SERVER)
+    .map(({ arrivesAt }) => arrivesAt);
+  const arrivesAt = times.find((at) => at >= busyUntil + latency);
+  if (arrivesAt === undefined) return null;
+  const closedAt = Math.max(now + latency, times.findLast((at) => at < arrivesAt) ?? 0);
+  return { arrivesAt, closedAt: isCut(paths, server, clients) ? null : closedAt };
 }
 
 /** C88. What the server at the other end allows on this connection, in bytes and seconds. 0 = any number. */

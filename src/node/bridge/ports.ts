@@ -4,98 +4,24 @@
 // Source: networking.c for what ends a connection. Boundary: bytes here, commands there; clock.ts keeps time.
 import type { Buffer } from 'node:buffer';
 import { createServer } from 'node:net';
-import type { Server, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { isStranger, limitsAt } from '../../engine';
 import type { Note } from '../../engine/record';
 import { actNow, behind, catchUp, follow, rest } from './clock';
-import type { WallClock } from './clock';
 import { createDecoder, decode } from './decode';
-import type { Decoded, Decoder } from './decode';
-import { encode } from './encode';
+import type { Decoded } from './decode';
 import type { Reply } from './encode';
-import { encodeInTurns, isLong } from './encodeLong';
+import { TOO_FAR_BEHIND, clockOf, drop } from './lines';
+import type { Line, Ports } from './lines';
 import { carry, isNobodyThere, readOrder } from './migrate';
-import type { Order, Restore } from './migrate';
-import { clearTimeout, nextTurn, setImmediate, setTimeout, unixMs } from './realTime';
+import type { Order } from './migrate';
+import { OUTPUT_LIMIT, flush, put, putBytes } from './output';
+import { clearTimeout, setImmediate, setTimeout } from './realTime';
 import { createIntake, endSocket, isReset, onArrived } from './unread';
-import type { Intake } from './unread';
+import { withholdUnsent } from './unsent';
 
-/**
- * A client that does not read is disconnected when more bytes than this wait for it, whatever client-output-buffer-limit says,
- * since one process serves all. A single reply may be larger, as long as the client has read those before it.
- */
-export const OUTPUT_LIMIT = 32 * 1024 * 1024;
 /** The server's limit for a program that copies it. */
 const COPY_LIMIT = 256 * 1024 * 1024;
-const BUFFER = 16 * 1024; // replies up to here are not counted for client-output-buffer-limit: PROTO_REPLY_CHUNK_BYTES
-/** When the run is more than so many milliseconds behind real time, clients are not read until it has caught up. */
-const TOO_FAR_BEHIND = 50;
-
-/** The connection of a real client. */
-interface Line {
-  readonly number: number;
-  /** The server that it is connected to. */
-  readonly to: string;
-  readonly socket: Socket;
-  readonly decoder: Decoder;
-  readonly intake: Intake;
-  /** The replies that go out after this turn, as byte strings, and their length. */
-  out: string[];
-  length: number;
-  /** A long reply that goes out in many turns, and what has to wait behind it. */
-  readonly later: (Reply | string)[];
-  /** How much of that reply has gone out. It counts for the server's limit until all of it has. */
-  said: number;
-  /** Ends the connection once everything has gone out. Null while the server keeps it open. */
-  end: (() => void) | null;
-  /** Bytes that may wait for it. */
-  limit: number;
-  /** C88. Since when more waits than the soft limit allows, in ms of the wall clock. */
-  fullSince: number | null;
-  /** The commands that arrive while the bridge carries out a MIGRATE for it; null otherwise. */
-  kept: Decoded[] | null;
-  /** It has hung up during that MIGRATE. */
-  hungUp: boolean;
-  /** How many commands have no reply yet. */
-  owed: number;
-  /** The bridge itself waits for a reply, which comes after `left` - 1 others. */
-  asker: { left: number; readonly done: (reply: Reply | null) => void } | null;
-}
-
-export interface Ports {
-  readonly host: string;
-  /** Whether an address belongs to the run: MIGRATE may name one of its servers. */
-  isInside: (host: string, port: number) => boolean;
-  /** The command that gives keys to a server outside. */
-  readonly restore: Restore;
-  /** Set before the first connection is accepted. */
-  clock: WallClock | null;
-  readonly servers: Map<string, Server>;
-  readonly lines: Map<number, Line>;
-  /** Connections with replies to send after this turn, and those that are not read at present. */
-  readonly written: Set<Line>;
-  readonly paused: Set<Line>;
-  /** Connections with commands that have no reply yet. */
-  readonly asking: Set<Line>;
-  /** Connections over their soft limit. */
-  readonly full: Set<Line>;
-  /** How many connections have been accepted. */
-  admitted: number;
-}
-
-export const createPorts = (host: string, restore: Restore): Ports => ({
-  host,
-  restore,
-  isInside: () => true,
-  clock: null,
-  servers: new Map(),
-  lines: new Map(),
-  written: new Set(),
-  paused: new Set(),
-  asking: new Set(),
-  full: new Set(),
-  admitted: 0,
-});
 
 /** Listens for a process; resolves once it does, rejects when the port is taken. */
 export function openPort(ports: Ports, name: string, port: number): Promise<void> {
@@ -128,11 +54,6 @@ export async function closePorts({ servers, lines }: Ports): Promise<void> {
   servers.clear();
   await Promise.all(closed);
 }
-
-const clockOf = ({ clock }: Ports): WallClock => {
-  if (clock === null) throw new Error('the clock runs before anybody is let in');
-  return clock;
-};
 
 function admit(ports: Ports, name: string, socket: Socket): void {
   const clock = clockOf(ports);
@@ -281,28 +202,27 @@ function onHungUp(ports: Ports, line: Line): void {
   actNow(clock, { type: 'socket', socket: line.number, does: 'close' }); // refused when its node has ended it already
 }
 
-function drop(line: Line): void {
-  line.out = [];
-  line.socket.destroy();
-}
-
 /** Hears every note of the run. */
 export function onNote(ports: Ports, note: Note): void {
+  if ((note.type === 'killed' || note.type === 'unplugged') && ports.clock)
+    return withholdUnsent(ports.clock, ports.lines, note, (line) => endLine(ports, line, 'closed'));
   if (note.type !== 'socketReply' && note.type !== 'socketCopied' && note.type !== 'socketClosed') return;
   const line = ports.lines.get(note.socket);
   if (!line) return;
+  if (note.type === 'socketClosed') return endLine(ports, line, note.how);
+  if (note.at >= line.intake.silentFrom) return;
   if (note.type === 'socketReply') return onReply(ports, line, note.reply);
-  if (note.type === 'socketCopied') {
-    line.limit = COPY_LIMIT;
-    if (line.later.length > 0) line.later.push(note.text);
-    else putBytes(ports, line, [note.text]);
-    return;
-  }
-  ports.lines.delete(note.socket);
+  line.limit = COPY_LIMIT;
+  if (line.later.length > 0) line.later.push(note.text);
+  else putBytes(ports, line, [note.text]);
+}
+
+function endLine(ports: Ports, line: Line, how: 'refused' | 'closed'): void {
+  ports.lines.delete(line.number);
   ports.asking.delete(line);
   line.asker?.done(null);
   flush(ports);
-  if (note.how === 'refused' || isReset(line.intake)) return void line.socket.resetAndDestroy();
+  if (how === 'refused' || isReset(line.intake)) return void line.socket.resetAndDestroy();
   const end = (): void => endSocket(line.socket, line.intake);
   if (line.later.length > 0) line.end = end;
   else end();
@@ -317,81 +237,4 @@ function onReply(ports: Ports, line: Line, reply: Reply): void {
   line.owed = 0; // CLIENT REPLY SKIP: the commands before have no reply
   line.asker = null;
   asker.done(reply);
-}
-
-function put(ports: Ports, line: Line, reply: Reply): void {
-  const { later } = line;
-  if (later.length === 0 && !isLong(reply)) {
-    const pieces: string[] = [];
-    encode(reply, pieces);
-    return putBytes(ports, line, pieces);
-  }
-  later.push(reply);
-  if (later.length === 1) void sayLater(ports, line);
-}
-
-/** Sends a long reply and what waits behind it, a part in each turn. */
-async function sayLater(ports: Ports, line: Line): Promise<void> {
-  const { later, socket } = line;
-  for (let next = later[0]; next !== undefined && !socket.destroyed; next = later[0]) {
-    for (const pieces of typeof next === 'string' ? [[next]] : encodeInTurns(next)) {
-      putBytes(ports, line, pieces);
-      flush(ports);
-      await nextTurn();
-      if (socket.destroyed) break;
-    }
-    line.said = 0;
-    later.shift();
-  }
-  later.length = 0;
-  line.end?.();
-}
-
-function putBytes(ports: Ports, line: Line, pieces: readonly string[]): void {
-  const { socket, out } = line;
-  if (socket.destroyed) return;
-  const waiting = line.said > 0 ? 0 : line.length + socket.writableLength; // the rest of a reply may always follow
-  for (const piece of pieces) {
-    out.push(piece);
-    line.length += piece.length;
-  }
-  ports.written.add(line);
-  if (line.later.length > 0) line.said += line.length;
-  const held = Math.max(line.said, line.length + socket.writableLength);
-  if ((waiting > 0 && held > line.limit) || (held > BUFFER && isOverLimit(ports, line))) drop(line);
-}
-
-/** C88. Whether a client is to be disconnected by client-output-buffer-limit. Source: checkClientOutputBufferLimits. */
-function isOverLimit(ports: Ports, line: Line): boolean {
-  const limits = limitsAt(clockOf(ports).simulation.state, line.number);
-  const held = Math.max(line.said, line.length + line.socket.writableLength);
-  if (limits === null) return false;
-  if (limits.hard > 0 && held >= limits.hard) return true;
-  const isFull = limits.soft > 0 && held >= limits.soft;
-  line.fullSince = isFull ? (line.fullSince ?? unixMs()) : null;
-  if (isFull) ports.full.add(line);
-  else ports.full.delete(line);
-  return line.fullSince !== null && unixMs() - line.fullSince > limits.seconds * 1000;
-}
-
-/** Writes all pieces as one, unless a string could not hold them. */
-function write({ socket, out, length }: Line): void {
-  if (out.length === 0) return;
-  if (length <= OUTPUT_LIMIT) return void socket.write(out.join(''), 'latin1');
-  for (const piece of out) socket.write(piece, 'latin1');
-}
-
-/** Sends the replies of this turn. Once the run is in time again, clients that were not read are read again. */
-export function flush(ports: Ports): void {
-  const { written, paused } = ports;
-  for (const line of written) {
-    write(line);
-    line.out = [];
-    line.length = 0;
-  }
-  written.clear();
-  for (const line of ports.full) if (isOverLimit(ports, line)) drop(line);
-  if (paused.size === 0 || behind(clockOf(ports)) > TOO_FAR_BEHIND / 5) return;
-  for (const { socket } of paused) socket.resume();
-  paused.clear();
 }

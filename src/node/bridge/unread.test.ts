@@ -1,6 +1,7 @@
 // [C82] How a kill ends a connection. e2e/redis/killed.long.test.ts holds a real server to the same table.
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Duration } from '../../engine/record';
 import type { Bridge } from './bridge';
@@ -9,7 +10,10 @@ import { endAfter, kills } from './testdata/kills';
 import type { Victim } from './testdata/kills';
 
 async function victim(): Promise<Victim & { readonly bridge: Bridge }> {
-  const bridge = await openBridge({ deployment: 'standalone', port: 0 }, () => null);
+  const bridge = await openBridge(
+    { deployment: 'standalone', port: 0, 'enable-debug-command': 'yes' },
+    () => null,
+  );
   onTestFinished(() => bridge.close());
   return {
     bridge,
@@ -44,4 +48,22 @@ test('[C82] so is one that is under way when its server freezes', async () => {
   await bridge.skip(2_000_000);
   signal('kill');
   await expect(once(socket, 'close')).rejects.toMatchObject({ code: 'ECONNRESET' });
+});
+
+test('[C82] a reply that has left before the kill arrives, and a write without one is not acknowledged', async () => {
+  const { port, signal, bridge } = await victim();
+  const socket = connect(port, '127.0.0.1');
+  socket.write('MULTI\r\nSET a b\r\nDEBUG SLEEP 60\r\n');
+  await sleep(50);
+  socket.resume();
+  await sleep(50);
+  let said = '';
+  socket.on('data', (bytes) => (said += String(bytes)));
+  bridge.act({ type: 'link', from: 'n1', to: 'clients', latency: 200_000 as Duration });
+  socket.write('PING\r\nEXEC\r\n');
+  await sleep(300);
+  signal('kill');
+  await once(socket, 'close');
+  await bridge.skip(61_000_000);
+  expect([said, bridge.survey().totals.writesAcknowledged]).toEqual(['+QUEUED\r\n', 0]);
 });

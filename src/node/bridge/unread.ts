@@ -14,9 +14,17 @@ export interface Intake {
   isArriving: boolean;
   /** Null while its server has not been killed. */
   atKill: 'read' | 'unread' | null;
+  /** What arrives from this instant on was never sent: see unsent.ts. */
+  silentFrom: number;
 }
 
-export const createIntake = (): Intake => ({ latest: 0, hasStalled: false, isArriving: false, atKill: null });
+export const createIntake = (): Intake => ({
+  latest: 0,
+  hasStalled: false,
+  isArriving: false,
+  atKill: null,
+  silentFrom: Infinity,
+});
 
 interface Line {
   readonly number: number;

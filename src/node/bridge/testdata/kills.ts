@@ -19,6 +19,11 @@ export const kills: readonly (readonly [steps: readonly string[], end: 'closed' 
   [['BLPOP a 0\r\n', 'freeze'], 'closed'],
   [['freeze', 'BLPOP a 0\r\n', 'thaw'], 'closed'],
   [['CLIENT PAUSE 5000\r\n', 'GET a\r\n'], 'closed'],
+  [['DEBUG SLEEP 2\r\n'], 'closed'],
+  [['DEBUG SLEEP 2\r\nPING\r\n'], 'closed'],
+  [['DEBUG SLEEP 2\r\n', 'PING\r\n'], 'ECONNRESET'],
+  [['DEBUG SLEEP 2\r\n', 'freeze'], 'closed'],
+  [['MULTI\r\nSET a b\r\nDEBUG SLEEP 2\r\n', 'EXEC\r\n'], 'closed'],
 ];
 
 export async function endAfter(victim: Victim, steps: readonly string[]): Promise<string> {
@@ -31,8 +36,15 @@ export async function endAfter(victim: Victim, steps: readonly string[]): Promis
     await sleep(50);
   }
   victim.signal('kill');
-  return once(socket, 'close').then(
-    () => 'closed',
-    (error: NodeJS.ErrnoException) => String(error.code),
-  );
+  let said = '';
+  socket.on('data', (bytes) => (said += String(bytes)));
+  const end = await Promise.race([
+    once(socket, 'close').then(
+      () => 'closed',
+      (error: NodeJS.ErrnoException) => String(error.code),
+    ),
+    sleep(1000, 'still open', { ref: false }),
+  ]);
+  socket.destroy();
+  return said === '' ? end : `${end} after ${said}`;
 }

@@ -1,0 +1,94 @@
+// What goes out to real clients: the replies of a turn in one write, a long reply in many turns, and the limits of both.
+// Source: SPEC C88; networking.c. Boundary: encode.ts makes the bytes.
+import { limitsAt } from '../../engine';
+import { behind } from './clock';
+import { encode } from './encode';
+import type { Reply } from './encode';
+import { encodeInTurns, isLong } from './encodeLong';
+import { TOO_FAR_BEHIND, clockOf, drop } from './lines';
+import type { Line, Ports } from './lines';
+import { nextTurn, unixMs } from './realTime';
+
+/**
+ * A client that does not read is disconnected when more bytes than this wait for it, whatever client-output-buffer-limit says,
+ * since one process serves all. A single reply may be larger, as long as the client has read those before it.
+ */
+export const OUTPUT_LIMIT = 32 * 1024 * 1024;
+const BUFFER = 16 * 1024; // replies up to here are not counted for client-output-buffer-limit: PROTO_REPLY_CHUNK_BYTES
+
+export function put(ports: Ports, line: Line, reply: Reply): void {
+  const { later } = line;
+  if (later.length === 0 && !isLong(reply)) {
+    const pieces: string[] = [];
+    encode(reply, pieces);
+    return putBytes(ports, line, pieces);
+  }
+  later.push(reply);
+  if (later.length === 1) void sayLater(ports, line);
+}
+
+/** Sends a long reply and what waits behind it, a part in each turn. */
+async function sayLater(ports: Ports, line: Line): Promise<void> {
+  const { later, socket } = line;
+  for (let next = later[0]; next !== undefined && !socket.destroyed; next = later[0]) {
+    for (const pieces of typeof next === 'string' ? [[next]] : encodeInTurns(next)) {
+      putBytes(ports, line, pieces);
+      flush(ports);
+      await nextTurn();
+      if (socket.destroyed) break;
+    }
+    line.said = 0;
+    later.shift();
+  }
+  later.length = 0;
+  line.end?.();
+}
+
+export function putBytes(ports: Ports, line: Line, pieces: readonly string[]): void {
+  const { socket, out } = line;
+  if (socket.destroyed) return;
+  const waiting = line.said > 0 ? 0 : line.length + socket.writableLength; // the rest of a reply may always follow
+  for (const piece of pieces) {
+    out.push(piece);
+    line.length += piece.length;
+  }
+  ports.written.add(line);
+  if (line.later.length > 0) line.said += line.length;
+  const held = Math.max(line.said, line.length + socket.writableLength);
+  if ((waiting > 0 && held > line.limit) || (held > BUFFER && isOverLimit(ports, line))) drop(line);
+}
+
+/** C88. Whether a client is to be disconnected by client-output-buffer-limit. Source: checkClientOutputBufferLimits. */
+function isOverLimit(ports: Ports, line: Line): boolean {
+  const limits = limitsAt(clockOf(ports).simulation.state, line.number);
+  const held = Math.max(line.said, line.length + line.socket.writableLength);
+  if (limits === null) return false;
+  if (limits.hard > 0 && held >= limits.hard) return true;
+  const isFull = limits.soft > 0 && held >= limits.soft;
+  line.fullSince = isFull ? (line.fullSince ?? unixMs()) : null;
+  if (isFull) ports.full.add(line);
+  else ports.full.delete(line);
+  return line.fullSince !== null && unixMs() - line.fullSince > limits.seconds * 1000;
+}
+
+/** Writes all pieces as one, unless a string could not hold them. */
+function write({ socket, out, length }: Line): void {
+  if (out.length === 0) return;
+  if (length <= OUTPUT_LIMIT) return void socket.write(out.join(''), 'latin1');
+  for (const piece of out) socket.write(piece, 'latin1');
+}
+
+/** Sends the replies of this turn. Once the run is in time again, clients that were not read are read again. */
+export function flush(ports: Ports): void {
+  const { written, paused } = ports;
+  for (const line of written) {
+    write(line);
+    line.out = [];
+    line.length = 0;
+  }
+  written.clear();
+  for (const line of ports.full) if (isOverLimit(ports, line)) drop(line);
+  if (paused.size === 0 || behind(clockOf(ports)) > TOO_FAR_BEHIND / 5) return;
+  for (const { socket } of paused) socket.resume();
+  paused.clear();
+}
