@@ -1,5 +1,6 @@
-// `port: 0`: the same world on ports that the system chooses. They do not follow each other, so the world lists its servers.
+// `port: 0`: the same world on ports that the system chooses. They do not follow each other, so the world lists its servers if it can.
 // Boundary: the ports are free when this returns; open.ts tries again if another program is faster.
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
@@ -8,25 +9,26 @@ import type { Config } from '../../engine';
 import { isSentinelName } from '../../engine/names';
 import type { GivenServer } from '../../engine/servers';
 import { checkWorld } from '../../runs/transcript/world';
-import { WrongWorld } from './world';
 
 const BUS_OFFSET = 10_000;
 /** The highest value of the setting `port`. A port up to here also leaves room for the usual bus port. */
 const HIGHEST = 54_000;
 /** Some systems give only higher ports for a long time. */
 const TRIES = 8;
+/** Where a row of ports is looked for: with its bus ports, it is below those that systems give to connections. */
+const ROWS = { from: 10_000, to: 20_000 };
 
-/** `isBusReal`: the nodes will listen on their bus ports, too. Throws WrongWorld, or the system's error. */
+/** `isBusReal`: the nodes will listen on their bus ports, too. Throws the system's error. */
 export async function onFreePorts(config: Config, host: string, isBusReal: boolean): Promise<Config> {
+  const { deployment, formed, spares } = config;
+  if (config.servers.length === 0 && deployment === 'cluster' && (!formed || spares > 0))
+    return inRow(config, host, isBusReal);
   const listed = listOf(config);
   const held: Server[] = [];
   const taken = new Set<number>();
   const draw = async (): Promise<number> => {
     for (let tries = 1; ; tries++) {
-      const server = createServer((socket) => socket.destroy());
-      held.push(server);
-      await once(server.listen({ host, port: 0 }), 'listening');
-      const { port } = server.address() as AddressInfo;
+      const port = await hold(held, host, 0);
       if (taken.has(port) || taken.has(port + BUS_OFFSET) || (port > HIGHEST && tries < TRIES)) continue;
       taken.add(port).add(port + BUS_OFFSET);
       return port;
@@ -43,15 +45,43 @@ export async function onFreePorts(config: Config, host: string, isBusReal: boole
     const first = (await draw()) - servers.filter(({ name }) => !isSentinelName(name)).length;
     return checkWorld({ ...config, port: Math.min(first, HIGHEST), servers });
   } finally {
-    await Promise.all(held.map((server) => new Promise((done) => server.close(done))));
+    await release(held);
   }
 }
+
+/** Listed nodes all know each other. So a world with others gets free ports that follow each other. */
+async function inRow(config: Config, host: string, isBusReal: boolean): Promise<Config> {
+  const count = config.masters * (1 + config.replicas) + config.spares;
+  for (let tries = 1; ; tries++) {
+    const held: Server[] = [];
+    try {
+      const port = randomInt(ROWS.from, ROWS.to - count);
+      for (let next = port; next < port + count; next++) {
+        await hold(held, host, next);
+        if (isBusReal) await hold(held, host, next + BUS_OFFSET);
+      }
+      return checkWorld({ ...config, port });
+    } catch (error) {
+      if (tries === TRIES || (error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
+    } finally {
+      await release(held);
+    }
+  }
+}
+
+async function hold(held: Server[], host: string, port: number): Promise<number> {
+  const server = createServer((socket) => socket.destroy());
+  held.push(server);
+  await once(server.listen({ host, port }), 'listening');
+  return (server.address() as AddressInfo).port;
+}
+
+const release = (held: readonly Server[]): Promise<unknown> =>
+  Promise.all(held.map((server) => new Promise((done) => server.close(done))));
 
 /** Every server and sentinel of the world at time 0. */
 function listOf(config: Config): readonly GivenServer[] {
   const isCounted = config.servers.length === 0;
-  if (isCounted && config.deployment === 'cluster' && (!config.formed || config.spares > 0))
-    throw new WrongWorld('port: 0 needs a cluster that is formed and has no spares; choose a port');
   const { nodes, sentinels } = create({ ...config, preload: 0 }, 1).survey();
   const unlisted = sentinels
     .filter(({ name }) => !config.servers.some((server) => server.name === name))
