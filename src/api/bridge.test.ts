@@ -5,10 +5,11 @@ import { Cluster, Redis } from 'ioredis';
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { programAt, replayed } from '../node/bridge/testdata/testing';
 import { serve, worldOf } from './bridge';
-import type { Note, Served, ServeOptions } from './bridge';
+import type { Fixture, Note, Served, ServeOptions } from './bridge';
 import { create } from './engine';
+import type { notes } from './testdata/released';
 
-async function served(options: ServeOptions): Promise<Served> {
+async function served(options: ServeOptions): Promise<Fixture> {
   const redis = await serve({ port: 0, ...options });
   onTestFinished(() => redis.close());
   return redis;
@@ -43,10 +44,19 @@ test.each<ServeOptions>([
     for (const name of Object.keys(redis.addresses)) expect(await ask(redis, name, 'PING')).toBe('+PONG');
 });
 
-test('port 0 refuses nodes that have not met', async () => {
-  for (const options of [{ formed: false }, { spares: 1 }])
-    await expect(serve({ port: 0, ...options })).rejects.toThrow('port: 0 needs a cluster that is formed');
-});
+test.each([{ formed: false }, { spares: 1 }])(
+  'port 0 serves nodes that have not met: %j',
+  async (options) => {
+    for (const redis of await Promise.all([served(options), served(options)])) {
+      const last = Object.keys(redis.addresses).at(-1) ?? '';
+      const known = () => redis.state().nodes.map(({ view }) => ('knows' in view ? view.knows : 0))[0];
+      const before = known();
+      expect(await ask(redis, last, `CLUSTER MEET 127.0.0.1 ${placeOf(redis, 'n1').port}`)).toBe('+OK');
+      await redis.advance('5s');
+      expect(known()).toBe((before ?? NaN) + 1);
+    }
+  },
+);
 
 test('a failover at the default timeout is skipped, a client follows it, and the timeline replays it', async () => {
   const redis = await served({});
@@ -157,4 +167,8 @@ test('misspelled names are refused by the compiler and at run time', async () =>
     if (note.type === 'promoted') expectTypeOf(note.epoch).toBeNumber();
   });
   redis.notes((note: Note & Readonly<Record<string, unknown>>) => note);
+});
+
+test('programs written for the first types still compile', () => {
+  expectTypeOf<typeof notes>().returns.resolves.toEqualTypeOf<Served>();
 });

@@ -11,9 +11,9 @@ import { isWrongAction, readAction } from '../runs/transcript';
 import { isNoteType } from '../runs/transcript/notes';
 import { parseTime } from '../runs/transcript/quantities';
 import type { Action, Note } from './engine';
-import type { NoteOf, NoteType, Served, State, Time, UntilOptions } from './served';
+import type { Fixture, NoteOf, NoteType, Served, State, Time, UntilOptions } from './served';
 
-export type { Action, Note, NoteOf, NoteType, Served, ServeOptions, State, Time, UntilOptions };
+export type { Action, Fixture, Note, NoteOf, NoteType, Served, ServeOptions, State, Time, UntilOptions };
 export type { Version } from '../engine/versions/names';
 export type { WorldOptions } from '../runs/transcript/options';
 export { worldOf, WrongWorld } from '../node/bridge/world';
@@ -23,9 +23,9 @@ export { startBridge } from '../node/bridge';
 /** Jest's sandbox lacks the symbol in Node 20. */
 const DISPOSE: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('nodejs.asyncDispose');
 
-type Follower = Parameters<Served['notes']>[0];
+type Follower = Parameters<Fixture['notes']>[0];
 
-interface Fixture {
+interface Held {
   bridge: Opened;
   readonly isJoined: boolean;
   readonly followers: Set<{ readonly follower: Follower }>;
@@ -40,51 +40,51 @@ interface Fixture {
  * Starts a simulated Redis in real time and resolves once it listens. Rejects with WrongWorld for invalid options, and with the
  * system's error when a port is taken. With `port: 0` the system chooses all ports, so that many can run side by side.
  */
-export async function serve(options: ServeOptions = {}): Promise<Served> {
-  const fixture: Fixture = {
-    bridge: await openBridge(options as ServeOptions & Readonly<Record<string, unknown>>, () => null),
+export async function serve(options: ServeOptions = {}): Promise<Fixture> {
+  const held: Held = {
+    bridge: await openBridge(options, () => null),
     isJoined: options.join !== undefined,
     followers: new Set(),
     returned: new WeakSet(),
     changing: Promise.resolve(),
     isClosed: false,
   };
-  follow(fixture);
+  follow(held);
   const close = (): Promise<void> =>
-    inTurn(fixture, () => {
-      fixture.isClosed = true;
-      return fixture.bridge.close();
+    inTurn(held, () => {
+      held.isClosed = true;
+      return held.bridge.close();
     });
   return {
     get addresses() {
-      return fixture.bridge.addresses();
+      return held.bridge.addresses();
     },
-    act: (action) => act(fixture, action),
+    act: (action) => act(held, action),
     notes(follower) {
       const entry = { follower };
-      fixture.followers.add(entry);
-      return () => void fixture.followers.delete(entry);
+      held.followers.add(entry);
+      return () => void held.followers.delete(entry);
     },
-    state: () => fixture.bridge.state(),
-    masterOf: (key) => masterOf(fixture, key),
-    until: (type, wanted) => until(fixture, type, wanted),
-    advance: async (time) => alone(fixture).skip(microsecondsOf('advance', time)),
-    reset: () => inTurn(fixture, () => reset(fixture)),
-    timeline: () => fixture.bridge.timeline(),
-    timelineInPieces: () => fixture.bridge.timelineInPieces(),
+    state: () => held.bridge.state(),
+    masterOf: (key) => masterOf(held, key),
+    until: (type, wanted) => until(held, type, wanted),
+    advance: async (time) => alone(held).skip(microsecondsOf('advance', time)),
+    reset: () => inTurn(held, () => reset(held)),
+    timeline: () => held.bridge.timeline(),
+    timelineInPieces: () => held.bridge.timelineInPieces(),
     close,
     [DISPOSE]: close,
   };
 }
 
-function act({ bridge }: Fixture, action: Action): number {
+function act({ bridge }: Held, action: Action): number {
   const result = bridge.act(action as EngineAction); // a program's times are plain numbers
   if ('at' in result) return result.at;
   const read = readAction(action);
   throw new Error(isWrongAction(read) ? read.wrong : result.error);
 }
 
-function masterOf({ bridge }: Fixture, key: string | Uint8Array): string {
+function masterOf({ bridge }: Held, key: string | Uint8Array): string {
   const slot = keySlot(Buffer.from(key).toString('latin1'));
   const owner = bridge.survey().ring.find(({ first, last }) => first <= slot && slot <= last)?.owner;
   if (!owner) throw new Error(`no master has slot ${slot}`);
@@ -92,12 +92,12 @@ function masterOf({ bridge }: Fixture, key: string | Uint8Array): string {
 }
 
 async function until<Type extends NoteType>(
-  fixture: Fixture,
+  held: Held,
   type: Type,
   { where = () => true, within = '10m' }: UntilOptions<Type> = {},
 ): Promise<NoteOf<Type>> {
-  const { returned } = fixture;
-  const bridge = alone(fixture);
+  const { returned } = held;
+  const bridge = alone(held);
   if (!isNoteType(type)) throw new RangeError(`until: there is no note ${type}`);
   if (type === 'promoted' && bridge.config.deployment !== 'cluster')
     throw new RangeError(
@@ -118,7 +118,7 @@ async function until<Type extends NoteType>(
 }
 
 /** The bridge, if its time may be skipped. */
-function alone({ bridge, isJoined }: Fixture): Opened {
+function alone({ bridge, isJoined }: Held): Opened {
   if (isJoined) throw new Error('time cannot be skipped with join, since real servers would stay behind');
   return bridge;
 }
@@ -129,20 +129,20 @@ function microsecondsOf(name: string, time: Time): number {
   throw new RangeError(`${name}: expected a time such as '61s', or whole microseconds, not ${time}`);
 }
 
-function inTurn(fixture: Fixture, change: () => Promise<void>): Promise<void> {
-  const done = fixture.changing.then(change);
-  fixture.changing = done.catch(() => {}); // its caller gets the error
+function inTurn(held: Held, change: () => Promise<void>): Promise<void> {
+  const done = held.changing.then(change);
+  held.changing = done.catch(() => {}); // its caller gets the error
   return done;
 }
 
-async function reset(fixture: Fixture): Promise<void> {
-  if (fixture.isClosed) throw new Error('the simulation has ended');
-  await fixture.bridge.close();
-  fixture.bridge = await fixture.bridge.openAgain();
-  follow(fixture);
+async function reset(held: Held): Promise<void> {
+  if (held.isClosed) throw new Error('the simulation has ended');
+  await held.bridge.close();
+  held.bridge = await held.bridge.openAgain();
+  follow(held);
 }
 
-function follow({ bridge, followers }: Fixture): void {
+function follow({ bridge, followers }: Held): void {
   bridge.notes.follow((note) => {
     for (const { follower } of followers) notify(follower, note);
   });

@@ -303,9 +303,11 @@ player.addEventListener('pause', () => player.play());
 test.each(['program.mts', 'program.cts'])('TypeScript reads its types in %s', async (file) => {
   const cwd = projects['a packed file'];
   writeFileSync(join(cwd, file), typed);
+  const released = readFileSync(join(root, 'src/api/testdata/released.ts'), 'utf8');
+  writeFileSync(join(cwd, `released-${file}`), released.replaceAll("'../bridge'", "'hashslot/bridge'"));
   const tsc = join(root, 'node_modules/typescript/bin/tsc');
   const options = '--ignoreConfig --strict --noEmit --target es2022 --module node16'.split(' ');
-  const checked = await run(process.execPath, [tsc, ...options, file], { cwd }).catch(
+  const checked = await run(process.execPath, [tsc, ...options, file, `released-${file}`], { cwd }).catch(
     (error: unknown) => error,
   );
   expect(checked).toMatchObject({ stdout: '' });

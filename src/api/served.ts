@@ -1,7 +1,7 @@
 // What serve() returns. Boundary: types only, which a program must be able to read without Node's types.
 import type { Note as EngineNote, NoteType } from '../engine/record';
 import type { NodeView } from '../engine/survey/view';
-import type { Action } from './engine';
+import type { Action, Note } from './engine';
 
 export type { NoteType };
 
@@ -53,11 +53,27 @@ type Disposal = Record<
   () => Promise<void>
 >;
 
-export interface Served extends Disposal {
+/** The part of a fixture that a helper can ask for and a mock can supply. It gets no new members, since they would break such mocks. */
+export interface Served {
   /** By name: n1 → 127.0.0.1:7000. An IPv6 address has the form of MOVED: ::1:7000. */
   readonly addresses: Readonly<Record<string, string>>;
   /** Carries out an action at once and returns its instant in µs. Throws an Error with the reason when it is refused. */
   act(action: Action): number;
+  /** Calls back with every new note; returns how to stop. */
+  notes(follower: (note: Note & Readonly<Record<string, unknown>>) => void): () => void;
+  /**
+   * The transcript that replays this session up to now (`hashslot run`); null when the session is too long. The servers stand still
+   * until it is made, which takes seconds after a million commands.
+   */
+  timeline(): string | null;
+  /** The same text in pieces, to be written to a file or a socket. The servers go on between them. */
+  timelineInPieces(): AsyncIterable<string> | null;
+  /** Ends every connection and frees the ports. */
+  close(): Promise<void>;
+}
+
+/** What serve() returns. */
+export interface Fixture extends Served, Disposal {
   /** Calls back with every new note; returns how to stop. */
   notes(follower: (note: NoteOf & Readonly<Record<string, unknown>>) => void): () => void;
   /** All servers and sentinels as an observer sees them now. */
@@ -73,13 +89,4 @@ export interface Served extends Disposal {
   advance(time: Time): Promise<void>;
   /** Begins again with the same options on the same ports. All connections end; followers of notes stay. */
   reset(): Promise<void>;
-  /**
-   * The transcript that replays this session up to now (`hashslot run`); null when the session is too long. The servers stand still
-   * until it is made, which takes seconds after a million commands.
-   */
-  timeline(): string | null;
-  /** The same text in pieces, to be written to a file or a socket. The servers go on between them. */
-  timelineInPieces(): AsyncIterable<string> | null;
-  /** Ends every connection and frees the ports. */
-  close(): Promise<void>;
 }

@@ -8,7 +8,7 @@ import { Wrong } from '../../runs/transcript/script';
 import { checkWorld, isField, parseField } from '../../runs/transcript/world';
 import { unixMs } from './realTime';
 
-export interface ServeOptions extends WorldOptions {
+export type ServeOptions = WorldOptions & {
   /** The port of the first server; the others follow, and sentinels from 26379 on. 0: the system chooses all of them. Default: 7000. */
   readonly port?: number;
   /** The address on which servers listen. Default: 127.0.0.1. 0.0.0.0 and :: mean all addresses. */
@@ -17,7 +17,7 @@ export interface ServeOptions extends WorldOptions {
   readonly ip?: string;
   /** IP:PORT of a node of a real cluster (7.0). n1 meets it, and all nodes listen on their bus ports, too. Best with formed: false. */
   readonly join?: string;
-}
+};
 
 /** Thrown for invalid options. The message names the option and the allowed values. */
 export class WrongWorld extends Error {}
