@@ -10,6 +10,7 @@ export const lessonNames = [
   'lost',
   'majority',
   'partition',
+  'lock',
   'gossip',
   'spare',
   'growing',
