@@ -7,6 +7,7 @@ import { readLink } from '../../src/runs/share/codec';
 import type { HashslotPlayer } from '../../src/web/player/element';
 import * as inPage from './inPage';
 import { browsers, launch, whyMissing } from './launch';
+import { scriptedRun } from './scriptedRun';
 import { dist, serveSite } from './site';
 import { keys, patience } from './webdriver';
 import type { Session } from './webdriver';
@@ -105,6 +106,16 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await open('?scenario=split-brain&t=30s&autoplay=no&worker=off');
     await page.find('.clock', '0:30');
     await expectSameHashInNode(await sharedLink());
+  });
+
+  test('scripts, a stream and eviction have the same hash', async () => {
+    const run = await scriptedRun();
+    expect(run.keys).toBeGreaterThan(run.scripts);
+    expect(run.keys).toBeLessThan(run.scripts + 60);
+    await open(`#${run.link}`);
+    await page.find('.clock', '0:03');
+    await page.click('button', 'Share');
+    await soon(() => page.text('.share-hash')).toContain(run.hash);
   });
 
   test('the single file runs from a disk', async () => {
