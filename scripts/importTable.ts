@@ -45,7 +45,11 @@ const node = ['node/bridge', 'node/cli', 'api'];
 const inOrder = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, index) => [name, [...publicFiles, ...names.slice(0, index)]]));
 
-const viewParts = ['type:engine/survey/relationsView', 'type:engine/survey/dataView'];
+const viewParts = [
+  'type:engine/survey/relationsView',
+  'type:engine/survey/dataView',
+  'type:engine/survey/clientView',
+];
 
 /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
 const folders: Readonly<Record<string, readonly string[]>> = {
@@ -74,6 +78,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/survey/facts': [],
   'engine/survey/relationsView': ['type:engine/versions'],
   'engine/survey/dataView': [],
+  'engine/survey/clientView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
   'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],

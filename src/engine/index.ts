@@ -42,6 +42,7 @@ export type { KeyCopy, Stored } from './insight/keyCopies';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';
 export { redacted } from './server/clients/redacted';
+export { failureIn } from './client/programs';
 export { firstKey, isWrite } from './client/keys';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';

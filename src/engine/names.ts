@@ -5,6 +5,10 @@ export const isClientName = (name: string): boolean => /^c\d+$/.test(name);
 /** N20. The client that has the cuts of the workload. */
 export const BESIDE_WORKLOAD = 'c0';
 export const isWorkloadName = (name: string): boolean => /^w\d+$/.test(name);
+/** C80. One process stands for all real programs, so cuts and links treat them alike. */
+export const CLIENTS = 'clients';
+/** It sends requests all the time, from the middle of the stage: a workload, or real programs. */
+export const isTrafficName = (name: string): boolean => name === CLIENTS || isWorkloadName(name);
 export const isSentinelName = (name: string): boolean => /^s\d+$/.test(name);
 /** L2. A server of the lab has its port as its name, and a sentinel s and its port. */
 export const isPortName = (name: string): boolean => /^[1-9]\d{3,4}$/.test(name);

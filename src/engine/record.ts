@@ -139,6 +139,8 @@ export interface NoteContext extends Inheritance {
   readonly isOwner?: boolean;
   /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */
   readonly isRetry?: boolean;
+  /** Real programs are connected, and a note has caused the request: unless a person did, one of them sent it. */
+  readonly isProgram?: boolean;
   /** The redirect goes to a redis-cli that was started with -c. */
   readonly isFollowed?: boolean;
   /** redis-cli --cluster create is at work. */

@@ -34,6 +34,7 @@ import type { WritesTexts } from './writes';
 import type { YoursTexts } from './yours';
 import type { ArticleTexts } from './articles';
 import type { EmbedTexts } from './embed';
+import type { ServedTexts } from './served';
 import type { StartTexts } from './start';
 import type { MigrationNote } from './migration';
 
@@ -124,6 +125,7 @@ export interface Catalogue {
   readonly writes: WritesTexts;
   readonly yours: YoursTexts;
   readonly articles: ArticleTexts;
+  readonly served: ServedTexts;
   readonly start: StartTexts;
   readonly embed: EmbedTexts;
   /** The reader as the subject: `you`. Empty in a language that leaves it out. */

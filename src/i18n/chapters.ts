@@ -315,6 +315,7 @@ export type ChapterSummary =
       readonly remembers: boolean;
       /** No person has asked. */
       readonly isWorkload: boolean;
+      readonly isProgram?: true;
     }
   | { readonly type: 'answered'; readonly from: string; readonly text: string; readonly isError: boolean }
   | { readonly type: 'abandoned'; readonly isLoop: boolean }

@@ -17,7 +17,7 @@ type Sides = readonly Side[];
 /** The turning point before or after now; null when none is known. */
 export function turnBeside(sides: Sides, now: number, back: boolean): Found | null {
   const found = sides.flatMap((side) => {
-    const turns = turnsOn(side.framing.strip, side.player.actions);
+    const turns = turnsOn(side.framing.strip, side.served?.acted ?? side.player.actions);
     const turn = back ? turns.findLast(({ at }) => at < now) : turns.find(({ at }) => at > now);
     return turn ? [{ side, at: turn.at, n: turn.n }] : [];
   });

@@ -18,7 +18,9 @@ import type { Director } from './director';
 import { favourRedirect } from './exchanges';
 import { ageFraming, frame, paintStrip } from './frames';
 import type { Frame, StepBy } from './protocol';
-import { createSide, waitOf } from './side';
+import { JUMP_US, SLACK_US } from './served';
+import type { Served } from './served';
+import { createSide, leave, waitOf } from './side';
 import type { Ear, Opening, Side } from './side';
 import type { Found } from './backward';
 import { isTurnComing, mostUrgent } from './situation';
@@ -58,6 +60,8 @@ interface Moving {
   playing: boolean;
   speed: number;
   directed: boolean;
+  /** It stays with the present of a served run, at real speed. */
+  isLive: boolean;
   /** Where the run is hurrying to, as fast as it can. */
   rush: Rush | null;
   /** Where play pauses once; Infinity for nowhere. */
@@ -97,6 +101,7 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
     playing: true,
     speed: 1,
     directed: true,
+    isLive: false,
     last: Infinity,
     owed: 0,
     fresh: true,
@@ -143,7 +148,7 @@ function onNote(
     moving.rush = { ...rush, replies: rush.replies - 1 };
     moving.stop = rush.replies === 1;
   }
-  if (rush && rush.to !== 'note' && rush.to !== 'event') return;
+  if (moving.isLive || (rush && rush.to !== 'note' && rush.to !== 'event')) return;
   const hasWeight = hear(director, note);
   if (director.holding === note.n) moving.holder = side;
   if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
@@ -174,11 +179,7 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
   if (moving.playing) ageAnswering(clock.answering, elapsedMs);
   const atStart = moving.fresh && elapsedMs === 0;
   moving.fresh = false;
-  const arrived = atStart
-    ? false
-    : moving.rush
-      ? hurry(clock, elapsedMs)
-      : !moving.playing || flow(clock, elapsedMs);
+  const arrived = !atStart && move(clock, elapsedMs);
   const { playing, directed, rush, steppedTo, holder } = moving;
   const movement = rush?.to === 'instant' ? 'jumping' : rush || playing ? 'flowing' : 'paused';
   if (movement === 'paused') finishInstant(clock);
@@ -190,6 +191,7 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
         playing: playing || (rush !== null && rush.to !== 'answer' && rush.to !== 'instant'),
         speed: paceOf(clock),
         director: directed,
+        ...(moving.isLive && { isLive: true }),
         behind: !arrived,
         holding: holder === side ? holding : 0,
       },
@@ -197,6 +199,31 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
     ),
   );
 }
+
+/** False when there is more to do in the next tick. */
+function move(clock: Clock, elapsedMs: number): boolean {
+  const { moving, sides } = clock;
+  const [{ served }] = sides;
+  if (served && moving.isLive && !moving.rush && served.until - nowOf(clock) > JUMP_US) {
+    leave(sides[0], served.until);
+    moving.rush = { until: served.until, to: 'instant' };
+  }
+  if (moving.rush) return hurry(clock, elapsedMs);
+  if (!moving.playing) return true;
+  const arrived = served && moving.isLive ? keepUp(clock, served, elapsedMs) : flow(clock, elapsedMs);
+  if (served && nowOf(clock) >= served.until) {
+    moving.playing = moving.isLive = !served.isOver;
+    reset(clock.director);
+  }
+  return arrived;
+}
+
+const keepUp = (clock: Clock, { until }: Served, elapsedMs: number): boolean =>
+  advance(clock, Math.max(nowOf(clock) + Math.round(elapsedMs * 1000), until - SLACK_US), elapsedMs);
+
+/** The instant, or the latest one that the servers of a served run are known to have reached. */
+const withinReach = ({ sides: [{ served }] }: Clock, at: number): number =>
+  Math.min(at, served?.until ?? Infinity);
 
 /** A slice or a step may end between two events of one instant. A paused run shows all of them, as a jump does. */
 function finishInstant({ sides, moving }: Clock): void {
@@ -207,7 +234,7 @@ function finishInstant({ sides, moving }: Clock): void {
 }
 
 const paceOf = ({ moving, director, answering }: Clock): number =>
-  moving.directed ? answerPace(answering, pace(director), director.usual) : moving.speed;
+  moving.isLive ? 1 : moving.directed ? answerPace(answering, pace(director), director.usual) : moving.speed;
 
 /** One slice at the present pace. False when it ended early because the wall clock ran out. */
 function flow(clock: Clock, elapsedMs: number): boolean {
@@ -229,7 +256,8 @@ function flow(clock: Clock, elapsedMs: number): boolean {
 }
 
 /** True when it got there. The strip is painted on the way, since a fast slice may pass over a whole outage. */
-function advance(clock: Clock, until: number, elapsedMs: number): boolean {
+function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
+  const until = withinReach(clock, goal);
   const { sides, moving, wall } = clock;
   const end = wall.now() + Math.max(wall.sliceMs, wall.share * elapsedMs);
   let events = 0;
@@ -247,7 +275,8 @@ function advance(clock: Clock, until: number, elapsedMs: number): boolean {
 }
 
 /** Like `advance`, but nothing on the way stops it. Its strides are longer, so that any instant is reached at once. */
-function rushTo(clock: Clock, until: number, elapsedMs: number): boolean {
+function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
+  const until = withinReach(clock, goal);
   const { sides, moving, wall } = clock;
   const isNear = wall.share > 0 && until <= sides[0].player.end;
   const end = wall.now() + Math.max(isNear ? JUMP_SLICE_MS : wall.sliceMs, wall.share * elapsedMs);

@@ -64,6 +64,10 @@ function replaces(request: Request, shown: Request, age: number): boolean {
   return how === 'stale' || rank > before || age >= stays[before];
 }
 
+/** A real program repeats a redirected command under another id. */
+const isSame = (a: Request, b: Request): boolean =>
+  a.id === b.id || (a.program !== undefined && b.program !== undefined && a.number === b.number);
+
 /** A request has changed. */
 export function offer(all: Exchanges, request: Request): void {
   const { shown, age, favoured } = all;
@@ -71,7 +75,7 @@ export function offer(all: Exchanges, request: Request): void {
   if (favoured && last && isRedirect(last))
     Object.assign(all, createExchanges(request), { held: request.hops.length - 1 });
   // All lookups of a client have one id. Each begins its own time, so that the last one is read: it names the new master.
-  else if (shown?.id === request.id)
+  else if (shown && isSame(shown, request))
     Object.assign(all, { shown: request, age: request.number === 0 ? 0 : age });
   else if (!shown || replaces(request, shown, age))
     Object.assign(all, createExchanges(request), { favoured });
@@ -96,7 +100,9 @@ export function playingRequest({ shown: whole, held }: Exchanges, now: number): 
 }
 
 /** A request as the page gets it. With `slotted`, keys have slots. */
-export function reportRequest({ client, number, argv, hops, done }: Request, slotted: boolean): Followed {
+export function reportRequest(request: Request, slotted: boolean): Followed {
+  const { client, program, number, argv, hops, done } = request;
   const key = firstKey(argv);
-  return { client, number, argv, key, slot: slotted && key !== null ? keySlot(key) : null, hops, done };
+  const slot = slotted && key !== null ? keySlot(key) : null;
+  return { client, ...(program && { program }), number, argv, key, slot, hops, done };
 }

@@ -9,6 +9,7 @@ import { changesIn, nothingSent } from './changes';
 import type { Sent } from './changes';
 import { METRIC_STRIDE } from './protocol';
 import type { BranchList, Frame } from './protocol';
+import type { Served } from './served';
 import { isTurnComing, situationOf } from './situation';
 import { beginsDeployment, isShown, ofPresentDeployment } from './story';
 import { createStrip, markConditions, markNote, paint, printStrip } from './strip';
@@ -143,18 +144,23 @@ export function ageFraming(framing: Framing, elapsedMs: number): void {
   ageTraffic(framing.traffic, elapsedMs);
 }
 
-type Tempo = Pick<Frame, 'playing' | 'speed' | 'director' | 'behind' | 'holding'>;
+type Tempo = Pick<Frame, 'playing' | 'speed' | 'director' | 'behind' | 'holding' | 'isLive'>;
 
 interface Framed {
   readonly framing: Framing;
   readonly player: Player;
   readonly branching: Branching;
+  readonly served?: Served | null;
 }
 
 /** Whether the run is on its way to another instant, lets time pass, or stands still. */
 export type Movement = 'jumping' | 'flowing' | 'paused';
 
-export function frame({ framing, player, branching }: Framed, tempo: Tempo, movement: Movement): Frame {
+export function frame(
+  { framing, player, branching, served }: Framed,
+  tempo: Tempo,
+  movement: Movement,
+): Frame {
   const { traffic } = framing;
   const { now, config, processes } = player.simulation;
   const isPaused = movement === 'paused';
@@ -190,8 +196,8 @@ export function frame({ framing, player, branching }: Framed, tempo: Tempo, move
     ...(framing.key !== null && {
       keyView: keyViewOf(framing.key, player.simulation, survey, framing.ownWrites),
     }),
-    strip: changedStrip(framing, player),
-    branches: changedBranches(framing, player, branching),
+    strip: changedStrip(framing, served?.acted ?? player.actions),
+    branches: changedBranches(framing, served ? null : player, branching),
   };
 }
 
@@ -248,21 +254,21 @@ function countsOf(
   return { data, totals: framing.piled };
 }
 
-function changedStrip(framing: Framing, player: Player): Frame['strip'] {
+function changedStrip(framing: Framing, actions: Player['actions']): Frame['strip'] {
   const { strip, stripAge } = framing;
   if (!strip.changed && !(strip.grown && stripAge >= STRIP_EVERY_MS)) return null;
   framing.stripAge = 0;
-  return printStrip(strip, player.actions);
+  return printStrip(strip, actions);
 }
 
-/** The branches, if they changed. Each action that is carried out changes what Undo would take back. */
+/** The branches, if they changed. Each action that is carried out changes what Undo would take back; without a player, nothing can be undone. */
 function changedBranches(
   framing: Framing,
-  { actions, applied }: Player,
+  player: Player | null,
   { branches }: Branching,
 ): BranchList | null {
   const before = framing.sentBranches;
-  const undo = actions[applied - 1] ?? null;
+  const undo = player?.actions[player.applied - 1] ?? null;
   const redo = redoneOf(branches);
   const isSame = before?.undo === undo && before.redo === redo && framing.tree === branches;
   if (isSame) return null;

@@ -6,7 +6,8 @@ import type { Clock, Wall } from './clock';
 import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
 import type { FromWorker, RunNumber, ToWorker } from './protocol';
-import { actOn, lookAt, nameBranch, openedAs, recordOf, tripleOf } from './side';
+import { grow } from './served';
+import { actOn, asSent, lookAt, nameBranch, openedAs, recordOf, tripleOf } from './side';
 import type { Side } from './side';
 import { steer, turnTo } from './steering';
 import { createTracer } from './trace/tracer';
@@ -81,7 +82,16 @@ function answer(
   const { clock, side } = held;
   const { run } = message;
   switch (message.type) {
+    case 'grow':
+      if (!side.served) return;
+      side.served.isOver = message.isOver;
+      if (grow(side.served, message.actions, message.until)) side.framing.strip.changed = true;
+      return;
     case 'act': {
+      if (side.served) {
+        const action = asSent(side, message.action);
+        return holding.post({ type: 'forServers', run, action, isLive: clock.moving.isLive });
+      }
       settle(clock);
       const refusal = actOn(side, message.action);
       if (refusal) holding.post({ type: 'refused', run, error: refusal });

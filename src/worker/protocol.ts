@@ -33,7 +33,19 @@ export type ToWorker =
       readonly branches?: PrintedBranches;
       /** A person's commands do not drop the actions that lie ahead, as in a preset. */
       readonly isScheduled?: true;
+      /** It is the run of `hashslot serve`, known up to this instant: see served.ts. */
+      readonly servedUntil?: number;
     }
+  /** The served run has gone on. No later action is before `until`. */
+  | {
+      readonly type: 'grow';
+      readonly run: RunNumber;
+      readonly actions: readonly TimedAction[];
+      readonly until: number;
+      readonly isOver: boolean;
+    }
+  /** Goes to the served run's present, and stays with it. */
+  | { readonly type: 'goLive'; readonly run: RunNumber }
   /** Closes a run that was opened beside another. */
   | { readonly type: 'close'; readonly run: RunNumber }
   /**
@@ -113,6 +125,13 @@ export type FromWorker =
     }
   /** An action was refused, with the reason. */
   | { readonly type: 'refused'; readonly run: RunNumber; readonly error: ActionRefusal }
+  /** An action on a served run comes back, for the servers. Unless `isLive`, it was done in the past. */
+  | {
+      readonly type: 'forServers';
+      readonly run: RunNumber;
+      readonly action: Action;
+      readonly isLive: boolean;
+    }
   | { readonly type: 'frame'; readonly run: RunNumber; readonly frame: Frame }
   /** The hash of the run at the end of `triple`, once everything of that instant has happened. */
   | { readonly type: 'hash'; readonly run: RunNumber; readonly hash: string; readonly triple: RunSoFar }
@@ -173,6 +192,8 @@ export const METRIC_STRIDE = 5;
 /** The client request in the middle of the stage, as it was on the wire; wording.ts makes text of it on the page. */
 export interface Followed {
   readonly client: string;
+  /** What a real program calls itself. */
+  readonly program?: string;
   readonly number: number;
   readonly argv: readonly string[];
   readonly key: string | null;
@@ -200,6 +221,8 @@ export interface Frame {
   /** Virtual seconds per wall second right now. The director chooses it while it is on. */
   readonly speed: number;
   readonly director: boolean;
+  /** It stays with the present of a served run. */
+  readonly isLive?: true;
   /** The engine has not got as far as it should have, so the next tick may come at once. */
   readonly behind: boolean;
   /** The director holds the picture at this note's number, or 0. */
@@ -263,5 +286,6 @@ export interface Strip {
   readonly unserved: readonly (readonly [from: number, to: number])[];
   /** The last stretch has not ended where the known time ends. */
   readonly open: boolean;
+  /** Of a served run, only those of people. */
   readonly actions: readonly TimedAction[];
 }

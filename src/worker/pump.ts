@@ -87,6 +87,7 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       if (message.type === 'open' && message.beside !== undefined) beside = message.run;
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
+      if (message.type === 'grow') return; // a paused picture stays as it is
       untold = unanswered;
       const isUrgent = message.type === 'open' || (message.type === 'seek' && remote.place !== 'page');
       schedule(isUrgent ? clock.soon : clock.requestFrame); // a person waits for that picture

@@ -1,10 +1,11 @@
 // Follows client requests over their hops. It reads only messages and notes, and is saved with each checkpoint, so it is the same
 // however an instant was reached. Boundary: exchanges.ts and pausedRequest.ts choose the one that is shown.
-import { readSpec } from '../engine';
+import { failureIn, readSpec, redacted } from '../engine';
 import type { ServerMessage } from '../engine';
-import { isWorkloadName } from '../engine/names';
+import { isTrafficName } from '../engine/names';
 import type { Flight, Note } from '../engine/record';
 import { splitText } from '../runs/transcript/words';
+import { isGreeting, repeatedBy } from './programRequests';
 import type { FollowedHop } from './protocol';
 import type { Places } from './watching';
 
@@ -17,6 +18,8 @@ export interface Request {
   readonly id: number;
   /** Empty for a command that was given to a node and is not sent yet. */
   readonly client: string;
+  /** What a real program calls itself. */
+  readonly program?: string;
   readonly number: number;
   readonly argv: readonly string[];
   readonly hops: readonly FollowedHop[];
@@ -134,13 +137,16 @@ export function followFlight(all: Requests, flight: Flight, places: Places): Req
 function onRequest(
   all: Requests,
   { from, to, sentAt: at }: Flight,
-  { argv, aside }: RequestMessage,
+  { argv: sent, aside }: RequestMessage,
   { names, sentinels }: Places,
 ): Request | null {
-  const number = aside.exchange;
+  const { exchange: number, program } = aside;
+  if (program !== undefined && isGreeting(sent)) return null;
+  const argv = program === undefined ? sent : redacted(sent);
   if (number === 0 && !(sentinels.has(to) && argv[0] === 'SENTINEL')) return null;
   const [id, client] = [idOf(from, number), names[from] ?? ''];
-  const before = number > 0 ? find(all, id) : undefined;
+  const repeated = program === undefined ? undefined : repeatedBy(argv, all.notable);
+  const before = repeated ?? (number > 0 ? find(all, id) : undefined);
   const hop: FollowedHop = {
     to: names[to] ?? '',
     askedAt: at,
@@ -149,12 +155,13 @@ function onRequest(
     reply: null,
   };
   const ended = before?.hops.filter(({ how }) => how !== 'waiting').slice(1 - MOST_HOPS);
-  const cause = aside.cause > 0 && !isWorkloadName(client) ? aside.cause : 0;
+  const cause = aside.cause > 0 && !isTrafficName(client) ? aside.cause : 0;
   forgetOld(all, at);
   return keep(all, {
     id,
     client,
-    number,
+    ...(program !== undefined && { program }),
+    number: repeated?.number ?? number,
     argv,
     hops: ended ? [...ended, hop] : [hop],
     done: false,
@@ -173,8 +180,14 @@ function onReply(
   const last = found?.hops.at(-1);
   if (!found || last?.how !== 'waiting' || last.to !== names[from] || arrivesAt === null) return null;
   const error = reply.type === 'error' ? reply.text : null;
-  const how =
-    error === null ? 'ok' : error.startsWith('ASK ') ? 'ask' : error.startsWith('MOVED ') ? 'moved' : 'error';
+  const isFailure = found.program === undefined ? error !== null : failureIn(reply) !== null;
+  const how = error?.startsWith('ASK ')
+    ? 'ask'
+    : error?.startsWith('MOVED ')
+      ? 'moved'
+      : isFailure
+        ? 'error'
+        : 'ok';
   const hops = withLast(found, { ...last, answeredAt: arrivesAt, how, reply: beginning(reply) });
   return keep(all, { ...found, hops, done: error === null || !isRetried(error), at });
 }
@@ -200,6 +213,10 @@ export function followNote(all: Requests, note: Note): Request | null {
       return onTrouble(all, note, 'refused');
     case 'clientDisconnected':
       return onTrouble(all, note, 'disconnected');
+    case 'socketClosed':
+      // Requests are not known by their connection. A server that has stopped ends them all.
+      if (all.stoppedAt.get(note.by) !== (all.changedAt.get(note.by) ?? NaN)) return null;
+      return onTrouble(all, { ...note, to: note.by }, 'disconnected');
     case 'killed':
     case 'unplugged':
     case 'exited':

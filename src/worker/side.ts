@@ -28,6 +28,8 @@ import { createFraming, hearNote, lastSurvey, startOver, surveySoon } from './fr
 import type { Framing } from './frames';
 import type { RunSoFar, ToWorker } from './protocol';
 import { outlastsIn } from './scheduled';
+import { createServed, isWorthKeeping } from './served';
+import type { Served } from './served';
 import { situationOf } from './situation';
 import type { Situation } from './situation';
 import { stripUpTo } from './strip';
@@ -42,6 +44,8 @@ export interface Side {
   readonly outlasts: Outlasts;
   /** The strips of the branches that are not shown. */
   readonly strips: Map<number, StripLog>;
+  /** Null unless the run is computed by `hashslot serve`. */
+  readonly served: Served | null;
   /** When the latest message was sent. */
   sentAt: number;
 }
@@ -55,13 +59,14 @@ export interface Ear {
 }
 
 export function createSide(
-  { config, seed, timeline, branches: kept, isScheduled }: Opening,
+  { config, seed, timeline, branches: kept, isScheduled, servedUntil }: Opening,
   create: CreateSimulation,
   ear: Ear,
   front?: Side,
 ): Side {
-  const branches = kept ? revive(kept) : rootOf(timeline);
-  const { actions } = currentOf(branches);
+  const served = servedUntil === undefined ? null : createServed(timeline, servedUntil);
+  const branches = kept ? revive(kept) : rootOf(served ? [] : timeline);
+  const { actions } = served ?? currentOf(branches);
   const framing = createFraming(() => side?.player.simulation.processes ?? []);
   const early: [Note, boolean][] = [];
   let side: Side | null = null;
@@ -81,11 +86,20 @@ export function createSide(
         if (side) side.sentAt = flight.sentAt;
         ear.flight();
       },
+      keeps: served ? isWorthKeeping : undefined,
       save: () => saveFraming(framing),
     },
   );
   const outlasts = front?.outlasts ?? outlastsIn(branches, isScheduled);
-  side = { player, framing, branching: createBranching(branches), outlasts, strips: new Map(), sentAt: -1 };
+  side = {
+    player,
+    framing,
+    branching: createBranching(branches),
+    outlasts,
+    strips: new Map(),
+    served,
+    sentAt: -1,
+  };
   for (const [note, isInStory] of early) ear.note(side, note, isInStory);
   return side;
 }
@@ -99,9 +113,12 @@ function saveFraming(framing: Framing): () => void {
   };
 }
 
-export function actOn({ player, framing, branching, outlasts, strips }: Side, action: Action): Refusal {
-  const sent =
-    action.type === 'command' ? player.simulation.read(({ run }) => overLiveConnection(run, action)) : action;
+export const asSent = ({ player }: Side, action: Action): Action =>
+  action.type === 'command' ? player.simulation.read(({ run }) => overLiveConnection(run, action)) : action;
+
+export function actOn(side: Side, action: Action): Refusal {
+  const { player, framing, branching, outlasts, strips } = side;
+  const sent = asSent(side, action);
   const { strip } = framing;
   const { current } = branching.branches;
   if (isInPast(player)) framing.strip = stripUpTo(strip, player.simulation.now, player.log.now);
@@ -174,9 +191,10 @@ export const lookAt = ({ player: { simulation, log } }: Side, question: Question
   simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
 
 /** What is needed to compute the run again up to its present instant. */
-export function tripleOf({ player }: Side): RunSoFar {
+export function tripleOf({ player, served }: Side): RunSoFar {
   const { config, seed, actions } = timelineOf(player);
-  return { config, seed, timeline: actions, end: player.simulation.now };
+  const timeline = served ? actions.filter(({ at }) => at <= player.end) : actions; // no more than was shown
+  return { config, seed, timeline, end: player.simulation.now };
 }
 
 /** The triple and its hash, from a run of its own: a slice may have left half of this instant undone in the one that is shown. */

@@ -10,7 +10,7 @@ import type { Side, Turn } from './side';
 
 type Steering = Extract<
   ToWorker,
-  { type: 'play' | 'pause' | 'pauseAt' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' }
+  { type: 'play' | 'pause' | 'pauseAt' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' | 'goLive' }
 >;
 
 /** A step that finds no note to stop at ends after this much virtual time. */
@@ -20,9 +20,14 @@ const CRON_EVERY_US = 100_000;
 /** "Just before": long enough to see the calm. */
 const LEAD_US = 300_000;
 
+const looksBack: ReadonlySet<Steering['type']> = new Set(['pause', 'step', 'seek', 'watchAgain'] as const);
+
 export function steer(clock: Clock, message: Steering): void {
   const { moving } = clock;
+  if (looksBack.has(message.type)) moving.isLive = false;
   switch (message.type) {
+    case 'goLive':
+      return goLive(clock);
     case 'play':
       moving.playing = true;
       moving.steppedTo = 0;
@@ -47,12 +52,20 @@ export function steer(clock: Clock, message: Steering): void {
     case 'seek':
       return goTo(clock, message.at);
     case 'watchAgain': {
-      const last = clock.sides[0].player.actions.at(-1);
+      const [{ served, player }] = clock.sides;
+      const last = (served?.acted ?? player.actions).at(-1);
       if (!last) return;
       moving.playing = true;
       return goTo(clock, Math.max(0, last.at - LEAD_US));
     }
   }
+}
+
+function goLive(clock: Clock): void {
+  const [{ served }] = clock.sides;
+  if (!served) return;
+  clock.moving.playing = clock.moving.isLive = true;
+  goTo(clock, served.until);
 }
 
 /** Gives up a step that has not found its end. */
@@ -102,6 +115,12 @@ function stepToEvent(clock: Clock): void {
 
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
 export function turnTo(clock: Clock, side: Side, message: Turn): void {
+  if (side.served) {
+    // It has one branch, the servers' own. Its beginning can be watched again.
+    if (message.type !== 'restart') return;
+    [clock.moving.playing, clock.moving.isLive] = [true, false];
+    return goTo(clock, message.at);
+  }
   settle(clock);
   const at = turn(side, message);
   if (at === null) return;

@@ -1,5 +1,6 @@
 // Which notes the page shows. weights.ts says how many of a kind.
 // Boundary: decides what the page is sent; the catalogue says how a note reads.
+import { failureIn } from '../engine';
 import type { Note, NoteType } from '../engine/record';
 import { weightOf } from './weights';
 import { isClientName } from '../engine/names';
@@ -32,7 +33,8 @@ export function isShown(note: Note, before: Map<string, number>): boolean {
   if (isLateVote(note, before)) return false;
   if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
   if (note.type === 'fullResync') before.delete(`replicaLinkUp ${note.process}`);
-  const most = weightOf(note.type).maxShown ?? Infinity;
+  const isFailure = note.type === 'socketReply' && failureIn(note.reply) !== null;
+  const most = weightOf(isFailure ? 'clientError' : note.type).maxShown ?? Infinity;
   if (most === 0 || most === Infinity) return most > 0;
   if (note.causes.length > 0 && isClientName(note.process)) return true; // a person's own command
   if (
@@ -92,6 +94,8 @@ function topicOf(note: Note, command: number): string {
     case 'redirected':
     case 'redirectFollowed':
       return `${note.type} ${note.to}`;
+    case 'socketReply':
+      return `${note.type} ${failureIn(note.reply)?.split(' ', 1)[0]}`; // the rest may have a key in it
     case 'clientError':
       return `${note.type} ${note.error}`;
     default:

@@ -7,7 +7,7 @@ import type { Followed, FollowedHop } from './protocol';
 
 export interface Exchange extends Pick<
   Followed,
-  'client' | 'number' | 'key' | 'slot' | 'done' | 'changedAt'
+  'client' | 'program' | 'number' | 'key' | 'slot' | 'done' | 'changedAt'
 > {
   /** As typed: `SET foo bar`, shortened for the eye. */
   readonly text: string;
@@ -21,8 +21,19 @@ export interface Hop extends Omit<FollowedHop, 'reply'> {
 
 const TEXT_LENGTH = 40;
 
-export const inWords = ({ client, number, argv, key, slot, hops, done, changedAt }: Followed): Exchange => ({
+export const inWords = ({
   client,
+  program,
+  number,
+  argv,
+  key,
+  slot,
+  hops,
+  done,
+  changedAt,
+}: Followed): Exchange => ({
+  client,
+  ...(program && { program }),
   number,
   text: commandLine(argv),
   key: key === null ? null : shorten(toText(key) ?? quoteText(key)),

@@ -2,10 +2,9 @@
 import { createSockets } from '../client/sockets';
 import type { Address } from '../kernel/process';
 import { addProcess } from '../kernel/state';
+import { CLIENTS } from '../names';
 import type { Context } from './context';
 
-/** One process stands for all real programs, so cuts and links treat them alike. */
-export const CLIENTS = 'clients';
 const ADDRESS: Address = { ip: '127.0.0.1', port: 59_998 }; // nothing connects to it
 
 /** Returns its index. It is created when it is first needed. */

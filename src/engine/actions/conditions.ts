@@ -5,9 +5,10 @@ import { indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 import { resumeHeld } from '../kernel/network';
 import { cutPath, healPath, pathBetween, setPath } from '../kernel/paths';
+import { CLIENTS } from '../names';
 import type { Refusal, ActionRefusal } from './refusals';
 import type { Action, Duration, Instant } from '../record';
-import { CLIENTS, clientsIn } from './clients';
+import { clientsIn } from './clients';
 import { stallDiskOf } from '../server/persistence/stall';
 import type { ServerProcess } from '../server/state';
 

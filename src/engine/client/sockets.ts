@@ -6,8 +6,11 @@ import type { Address, Behaviour, ConnectionId, Input, NoteNumber, Outbox } from
 import type { PushMessage, ReplyMessage, Request, ServerMessage, SnapshotMessage } from '../server/messages';
 import { drawId } from '../server/lifecycle';
 import { writeSnapshot } from '../server/payload/snapshot';
+import type { Reply } from '../server/reply';
 import { createRequest } from '../server/resp';
 import { isWrite } from './keys';
+import { MOST_NAMES, addCounts, failureIn, hearCommand, isRedirect, nameOf, newCaller } from './programs';
+import type { Caller, Counts } from './programs';
 import { tell } from './said';
 
 interface Socket {
@@ -16,12 +19,17 @@ interface Socket {
   readonly to: string;
   readonly address: Address;
   readonly connection: ConnectionId;
+  readonly caller: Caller;
 }
 
 export interface SocketsState {
   readonly kind: 'sockets';
   /** By the number that the opener chose: 1 … 2³⁰. */
   readonly sockets: Map<number, Socket>;
+  /** What connections that have ended met with, by their name. */
+  readonly ended: Map<string, Counts>;
+  /** By the first word of the error. */
+  readonly errorsBy: Map<string, number>;
   requests: number;
   redirects: number;
   errors: number;
@@ -32,6 +40,8 @@ export interface SocketsState {
 export const createSockets = (): SocketsState => ({
   kind: 'sockets',
   sockets: new Map(),
+  ended: new Map(),
+  errorsBy: new Map(),
   requests: 0,
   redirects: 0,
   errors: 0,
@@ -68,23 +78,30 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     const connection = out.connect(action.address, 'client');
     out.tag(connection, action.socket);
     const { socket: number, to, address } = action;
-    sockets.set(number, { number, to, address, connection });
+    sockets.set(number, { number, to, address, connection, caller: newCaller() });
     return;
   }
   const socket = sockets.get(action.socket);
   if (!socket) return; // the node closed it while this was on the way
   if (action.type === 'close') {
-    sockets.delete(action.socket);
+    forget(state, socket);
     return out.close(socket.connection);
   }
   state.requests += 1;
-  const aside = { exchange: state.requests, cause };
+  hearCommand(socket.caller, action.type === 'say' ? action.argv : []);
+  const aside = { exchange: state.requests, cause, program: nameOf(socket.caller) };
   if (action.type === 'garble') {
     const garbled: Request = { ...createRequest([], aside), malformed: action.error };
     return out.send(socket.connection, garbled);
   }
   if (isWrite(action.argv)) state.writesSent += 1;
   out.send(socket.connection, createRequest(action.argv, aside));
+}
+
+function forget({ sockets, ended }: SocketsState, { number, caller }: Socket): void {
+  sockets.delete(number);
+  const name = nameOf(caller);
+  addCounts(ended, ended.has(name) || ended.size < MOST_NAMES ? name : '', caller);
 }
 
 function onMessage(state: SocketsState, number: number, message: ServerMessage, out: Outbox): void {
@@ -127,12 +144,14 @@ const copy = ({ number, to }: Socket, text: string, out: Outbox): void =>
 /** C81. Replies are noted in the order of sending, so a reader can match them to commands, as on a wire. */
 function onAnswer(
   state: SocketsState,
-  { number, to }: Socket,
+  { number, to, caller }: Socket,
   { kind, reply, aside }: ReplyMessage | PushMessage,
   out: Outbox,
 ): void {
   const causes = [aside.cause];
-  if (reply.type === 'error') countError(state, reply.text);
+  if (caller.hasTransactions && reply.type === 'array')
+    for (const item of reply.items ?? []) countError(state, caller, item);
+  if (reply.type === 'error') countError(state, caller, reply);
   else if (kind === 'reply' && aside.write) {
     state.writesAcknowledged += 1;
     const { key, offset } = aside.write;
@@ -141,16 +160,22 @@ function onAnswer(
   tell({ type: 'socketReply', socket: number, from: to, reply, causes }, out);
 }
 
-function countError(state: SocketsState, text: string): void {
-  if (text.startsWith('MOVED ') || text.startsWith('ASK ')) state.redirects += 1;
-  else state.errors += 1;
+function countError(state: SocketsState, caller: Caller, reply: Reply): void {
+  if (reply.type !== 'error') return;
+  if (isRedirect(reply.text)) for (const counts of [state, caller]) counts.redirects += 1;
+  if (failureIn(reply) === null) return;
+  for (const counts of [state, caller]) counts.errors += 1;
+  const { errorsBy } = state;
+  const [word = 'ERR'] = /^[A-Z]{1,20}\b/.exec(reply.text) ?? [];
+  const kind = errorsBy.has(word) || errorsBy.size < MOST_NAMES ? word : 'ERR';
+  errorsBy.set(kind, (errorsBy.get(kind) ?? 0) + 1);
 }
 
 /** C82. The program sees the same: its connection is refused or closed. */
 function onLost(state: SocketsState, number: number, how: 'refused' | 'closed', out: Outbox): void {
   const socket = state.sockets.get(number);
   if (!socket) return;
-  state.sockets.delete(number);
+  forget(state, socket);
   tell(
     { type: 'socketClosed', socket: number, by: socket.to, how, causes: [out.blame(socket.address)] },
     out,

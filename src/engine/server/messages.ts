@@ -15,6 +15,8 @@ export interface Request extends Message {
     readonly exchange: number;
     /** The note that led to the request, or 0. */
     readonly cause: NoteNumber;
+    /** C80. What a real program calls itself; empty if it has not said. */
+    readonly program?: string;
     /** R33. How much of the stream a replica reads during its copy. A real master learns it when its socket is full. */
     readonly room?: number;
   };

@@ -1,9 +1,11 @@
 // What an observer sees of the clients. Boundary: reads only.
+import { addCounts, nameOf } from '../client/programs';
+import type { SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import type { Address } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import type { ClientView } from './view';
+import type { ClientView, ProgramView } from './view';
 
 const clientStates = (run: RunState): { name: string; state: ClientState }[] =>
   run.processes
@@ -14,7 +16,30 @@ const clientStates = (run: RunState): { name: string; state: ClientState }[] =>
 const targetOf = (run: RunState, link: Address | undefined): string | null =>
   link ? (run.processes[listenerAt(run, link)]?.name ?? `${link.ip}:${link.port}`) : null;
 
-export const clients = (run: RunState): ClientView[] =>
+function programsIn({ sockets, ended }: SocketsState): ProgramView[] {
+  const [counts, open] = [new Map(ended), new Map<string, number>()];
+  for (const { caller } of sockets.values()) {
+    const name = nameOf(caller);
+    addCounts(counts, name, caller);
+    open.set(name, (open.get(name) ?? 0) + 1);
+  }
+  return [...counts].map(([name, own]) => ({ name, connections: open.get(name) ?? 0, ...own }));
+}
+
+function real({ processes }: RunState): ClientView[] {
+  const found = processes.find(({ kind }) => kind === 'sockets');
+  if (!found) return [];
+  const state = found.state as SocketsState;
+  const { requests, errors, redirects } = state;
+  const counts = { requests, errors, errorsBy: Object.fromEntries(state.errorsBy), redirects };
+  return [
+    { name: found.name, ...counts, master: null, staleReads: 0, stalest: 0, programs: programsIn(state) },
+  ];
+}
+
+export const clients = (run: RunState): ClientView[] => [...simulated(run), ...real(run)];
+
+const simulated = (run: RunState): ClientView[] =>
   clientStates(run).map(({ name, state: { requests, errors, errorsBy, redirects, group, nodes } }) => ({
     name,
     requests,

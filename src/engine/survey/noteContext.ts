@@ -344,6 +344,8 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
       refusing: refusingAmong(run, [to]),
       isWaiting: waitsInVain(run),
       ...(isFollowed(run, note) && { isFollowed: true }),
+      ...(note.causes.length > 0 &&
+        run.processes.some(({ kind }) => kind === 'sockets') && { isProgram: true }),
       isRetry:
         note.how === 'MOVED' &&
         run.processes.some(({ kind, state }) => kind === 'workload' && retries(state as ClientState)),

@@ -1,5 +1,6 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
+import type { ClientView, ProgramView } from './clientView';
 import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
@@ -285,19 +286,7 @@ export interface Outlook {
   readonly need: number;
 }
 
-export interface ClientView {
-  readonly name: string; // c1, w1
-  readonly requests: number;
-  readonly errors: number;
-  /** Counted by the first word of the error, or by the reason why there was no reply: timeout, unreachable, hops. */
-  readonly errorsBy: Readonly<Record<string, number>>;
-  readonly redirects: number;
-  /** Without a cluster: name of the master that it writes to, or the address if no server is there. Null while it looks for one, and in a cluster. */
-  readonly master: string | null;
-  /** Reads that missed a write of the same client, and the greatest age of such a write when it was missed, µs. */
-  readonly staleReads: number;
-  readonly stalest: number;
-}
+export type { ClientView, ProgramView };
 
 /** What has become of all writes so far. `lost` and the five places from `everywhere` to `superseded` add up to `acknowledged`. */
 export interface LedgerTotals {

@@ -24,7 +24,9 @@ const LAST_MS = 4000;
 
 /** Where a figure that ends at `end` starts by default. */
 export const startOf = ({ timeline, view }: FigureRun, end: number): number =>
-  leadIn(timeline.filter(({ at }) => at <= end && !view?.setUp?.includes(at)));
+  leadIn(
+    timeline.filter(({ at, action }) => at <= end && action.type !== 'socket' && !view?.setUp?.includes(at)),
+  );
 
 /** A message that decides something is under way, or another one that is drawn, while time is slow enough to follow it. */
 function isTravelling({ flights, at, speed }: Frame): boolean {

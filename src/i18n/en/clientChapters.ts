@@ -47,8 +47,10 @@ export const abandoned = {
 export const redirected = {
   title: ({ by, to, how }: SummaryOf<'redirected'>) =>
     how === 'ASK' ? `${by} answers: ask ${to} this once` : `${by} answers: moved to ${to}`,
-  line({ by, to, how, slot, isOwner, remembers, isWorkload }: SummaryOf<'redirected'>) {
-    const asked = isWorkload ? `A background client asked for a key in slot ${slot}. ` : '';
+  line({ by, to, how, slot, isOwner, remembers, isWorkload, isProgram }: SummaryOf<'redirected'>) {
+    const asked = isWorkload
+      ? `${isProgram ? 'The program' : 'A background client'} asked for a key in slot ${slot}. `
+      : '';
     const which = isWorkload ? 'that slot' : `slot ${slot}`;
     if (how === 'ASK')
       return `${asked}${isWorkload ? 'That slot' : `Slot ${slot}`} is moving, and ${by} does not have this key.`;

@@ -31,6 +31,7 @@ import { why } from './why';
 import { writes } from './writes';
 import { yours } from './yours';
 import { articles } from './articles';
+import { served } from './served';
 import { start } from './start';
 import { embed } from './embed';
 
@@ -72,6 +73,7 @@ export const catalogue: Catalogue = {
   writes,
   yours,
   articles,
+  served,
   start,
   embed,
   you: 'you',

@@ -1,12 +1,12 @@
 // What can be done now, in English.
 import type { OfferTexts } from '../offers';
 import { count, length } from './format';
-import { isWorkloadName, isZoneName } from '../../engine/names';
+import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${who.replace(/^zone-/, '')}` : who);
 /** The picture does not show the workload's name. */
-const peer = (name: string): string => (isWorkloadName(name) ? 'the client' : name);
+const peer = (name: string): string => (isTrafficName(name) ? 'the client' : name);
 const size = (bytes: number): string =>
   bytes === 0 ? 'no limit' : bytes < 1 << 20 ? `${bytes >> 10} kB` : `${bytes >> 20} MB`;
 const time = (us: number): string => length(us).replace('.0', '');

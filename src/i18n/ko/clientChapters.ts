@@ -31,8 +31,10 @@ export const redirected = {
     how === 'ASK'
       ? `${josa(by, '이/가')} 이번 요청만 ${josa(to, '으로/로')} 보냅니다`
       : `${josa(by, '이/가')} MOVED로 ${josa(to, '을/를')} 알려 줍니다`,
-  line({ by, to, how, slot, isOwner, remembers, isWorkload }: SummaryOf<'redirected'>) {
-    const asked = isWorkload ? `백그라운드 클라이언트가 슬롯 ${slot}의 키를 요청했습니다. ` : '';
+  line({ by, to, how, slot, isOwner, remembers, isWorkload, isProgram }: SummaryOf<'redirected'>) {
+    const asked = isWorkload
+      ? `${isProgram ? '프로그램이' : '백그라운드 클라이언트가'} 슬롯 ${slot}의 키를 요청했습니다. `
+      : '';
     const which = isWorkload ? '이 슬롯' : `슬롯 ${slot}`;
     if (how === 'ASK') return `${asked}${josa(which, '을/를')} 옮기는 중이고, 이 키는 ${by}에 없습니다.`;
     const owner = `${josa(which, '은/는')} ${to} 담당입니다.`;

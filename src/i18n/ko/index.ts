@@ -32,6 +32,7 @@ import { why } from './why';
 import { writes } from './writes';
 import { yours } from './yours';
 import { articles } from './articles';
+import { served } from './served';
 import { start } from './start';
 import { embed } from './embed';
 
@@ -70,6 +71,7 @@ export const catalogue: Catalogue = {
   writes,
   yours,
   articles,
+  served,
   start,
   embed,
   you: '',

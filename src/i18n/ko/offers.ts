@@ -2,11 +2,11 @@
 import { josa } from '../josa';
 import type { OfferTexts } from '../offers';
 import { length } from './format';
-import { isWorkloadName, isZoneName } from '../../engine/names';
+import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 
 const named = (who: string): string => (isZoneName(who) ? `존 ${who.replace(/^zone-/, '')}` : who);
-const peer = (name: string): string => (isWorkloadName(name) ? '클라이언트' : name);
+const peer = (name: string): string => (isTrafficName(name) ? '클라이언트' : name);
 const size = (bytes: number): string =>
   bytes === 0 ? '제한 없음' : bytes < 1 << 20 ? `${bytes >> 10}kB` : `${bytes >> 20}MB`;
 const time = (us: number): string => length(us).replace('.0', '');

@@ -12,7 +12,9 @@ import type { Buses } from './bus';
 import { actNow, catchUp, overdue, startClock, stopClock } from './clock';
 import type { WallClock } from './clock';
 import { createControl } from './control';
-import type { Steered } from './control';
+import type { Site, Steered } from './control';
+import { createFeed } from './feed';
+import type { Feed } from './feed';
 import { createPorts } from './lines';
 import type { Ports } from './lines';
 import { flush } from './output';
@@ -34,6 +36,8 @@ export interface BridgeOptions {
   readonly control: number | null;
   /** Whether nodes also listen on their bus ports, and connect to those of real servers. */
   readonly bus?: boolean;
+  /** The page, which the control serves, too. */
+  readonly site?: Site | undefined;
 }
 
 /** A process as GET /state shows it. */
@@ -102,13 +106,13 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
   const { config, control } = options;
   const parts = makeParts(options);
   const { simulation, ports, buses } = parts;
-  const held: { control: Server | null } = { control: null };
+  const held: { control?: Server; feed?: Feed } = {};
   const end = async (): Promise<void> => {
     if (ports.clock) stopClock(ports.clock);
     await Promise.all([
       closePorts(ports),
       buses && shutBuses(buses),
-      held.control && endControl(held.control),
+      held.feed?.finish().then(() => held.control && endControl(held.control)),
     ]);
   };
   const ending = endingOf();
@@ -136,7 +140,8 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
     }
     const bridge = bridgeOf(parts, ports.clock, { end, ended: ending.promise });
     if (control === null) return bridge;
-    held.control = createControl(bridge);
+    held.feed = createFeed(ports.clock, { type: 'world', config, seed: options.seed });
+    held.control = createControl({ steered: bridge, feed: held.feed, site: options.site });
     return Object.assign(bridge, { control: await listenForControl(held.control, control) });
   } catch (error) {
     await end();
@@ -221,6 +226,7 @@ function bridgeOf(
       return error === null ? { at: now } : { error };
     },
     lastActed: () => lastActed,
+    lastRefusal: () => (clock.stopped ? null : clock.refused),
     state: () => stateOf(simulation),
     timeline() {
       const timeline = readTimeline(clock.timeline);

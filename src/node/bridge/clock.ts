@@ -1,6 +1,6 @@
 // Keeps the run in step with real time: a microsecond there is a microsecond here. It does what is due in turns of a few
 // milliseconds, and sockets get their turn in between. Boundary: knows no sockets.
-import type { Simulation } from '../../engine';
+import type { Refusal, Simulation } from '../../engine';
 import { refusalText } from '../../engine';
 import type { Action, Instant } from '../../engine/record';
 import { clearImmediate, clearTimeout, setImmediate, setTimeout, steadyMs, unixMs } from './realTime';
@@ -39,6 +39,8 @@ export interface WallClock {
   askedAt: number;
   /** Somebody waits for a reply to it. */
   isAsked: boolean;
+  /** Why the latest refused action was refused. */
+  refused: Refusal;
   /** Runs after every turn, so that replies of the run can go out. */
   readonly afterTurn: () => void;
   /** The engine threw: the run has ended. */
@@ -60,6 +62,7 @@ export function startClock(
     immediate: null,
     askedAt: -Infinity,
     isAsked: false,
+    refused: null,
     afterTurn,
     onPanic,
   };
@@ -102,7 +105,7 @@ export function actNow(clock: WallClock, action: Action): string | null {
     const at = simulation.now;
     simulation.runUntil(at); // an action comes after every event of its instant
     const why = simulation.act(action);
-    if (why) refusal = refusalText(why);
+    if (why) refusal = refusalText((clock.refused = why));
     else append(clock.timeline, { at, action });
   });
   clock.askedAt = steadyMs();

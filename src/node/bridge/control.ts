@@ -1,12 +1,16 @@
-// Control of a bridged run over HTTP: act, look, listen, and get the session as a transcript (GET /timeline). JSON only, from
-// this machine only. Boundary: a web page must not control it, so Host must be loopback and a POST must say that it is JSON.
+// Control of a bridged run over HTTP: act, look, listen, get the session as a transcript (GET /timeline), and watch it on the page.
+// Boundary: from this machine only, and from no other page than its own: see origins.ts. A POST must say that it is JSON.
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Readable, pipeline } from 'node:stream';
 import { isNotText, isWrongAction, readAction, readText } from '../../runs/transcript';
+import type { Refusal } from '../../engine';
 import type { Action } from '../../engine/record';
+import { LIVE } from '../../runs/timeline/feed';
+import type { Feed } from './feed';
 import { lineOf } from './noteLines';
 import type { Notes } from './notes';
+import { isForeign, isLoopback, isVisit, sealed } from './origins';
 import { setImmediate } from './realTime';
 
 const MAX_BODY = 8 * 1024 * 1024;
@@ -16,10 +20,21 @@ export interface Steered {
   readonly seed: number;
   readonly notes: Notes;
   act(action: Action): { readonly at: number } | { readonly error: string };
+  /** The reason behind the latest error of `act`. */
+  lastRefusal(): Refusal;
   /** Returns what becomes JSON. */
   state(): object;
   /** Null when the session is too long. */
   timelineInPieces(): AsyncIterable<string> | null;
+}
+
+/** Answers with a file of the built page, or calls `missing`. */
+export type Site = (request: IncomingMessage, response: ServerResponse, missing: () => void) => void;
+
+interface Controlled {
+  readonly steered: Steered;
+  readonly feed: Feed;
+  readonly site: Site | undefined;
 }
 
 /** An answer that ends the request. */
@@ -35,16 +50,21 @@ const wrong = (status: number, error: string, allow?: string): Answer => ({
   ...(allow !== undefined && { allow }),
 });
 
-export function createControl(steered: Steered): Server {
+const NOT_FOUND = wrong(404, 'there is only POST /act, GET /state, GET /notes and GET /timeline');
+
+export function createControl(controlled: Controlled): Server {
   return createServer({ requestTimeout: 30_000 }, (request, response) => {
     request.on('error', () => {});
     response.on('error', () => {});
+    for (const [name, value] of Object.entries(sealed)) response.setHeader(name, value);
     if (!isLoopback(request.headers.host))
       return reply(response, wrong(403, 'Host must name this machine: 127.0.0.1, localhost or [::1]'));
     const url = URL.parse(request.url ?? '', 'http://127.0.0.1');
     if (!url) return reply(response, wrong(400, 'this is not a valid address'));
+    if (isForeign(request) && !isVisit(request, url))
+      return reply(response, wrong(403, 'a page of another origin may not use this control'));
     try {
-      const answer = route(steered, request, response, url);
+      const answer = route(controlled, request, response, url);
       if (answer) reply(response, answer);
     } catch {
       reply(response, wrong(500, 'the answer is too long'));
@@ -54,7 +74,7 @@ export function createControl(steered: Steered): Server {
 
 /** null when the answer is a stream, which writes itself. */
 function route(
-  steered: Steered,
+  { steered, feed, site }: Controlled,
   request: IncomingMessage,
   response: ServerResponse,
   url: URL,
@@ -64,7 +84,7 @@ function route(
   switch (pathname) {
     case '/act':
       if (request.method !== 'POST') return wrong(405, '/act takes POST', 'POST');
-      takeAction(steered, request, response);
+      takeAction(request, response, (body) => act(steered, body, searchParams.has(LIVE)));
       return null;
     case '/state':
       return isGet ? { status: 200, body: steered.state() } : wrong(405, '/state takes GET', 'GET');
@@ -82,15 +102,23 @@ function route(
       if (from !== null && !/^\d{1,15}$/.test(from)) return wrong(400, 'from: expected the number of a note');
       return stream(steered, response, from === null ? null : Number(from));
     }
+    case `/${LIVE}`:
+      if (!isGet) return wrong(405, `/${LIVE} takes GET`, 'GET');
+      feed.send(response.writeHead(200, headersFor('application/x-ndjson')));
+      return null;
     default:
-      return wrong(404, 'there is only POST /act, GET /state, GET /notes and GET /timeline');
+      if (!site || !(isGet || request.method === 'HEAD')) return NOT_FOUND;
+      if (request.url === '/') response.writeHead(302, { location: `/?${LIVE}` }).end();
+      else site(request, response, () => reply(response, NOT_FOUND));
+      return null;
   }
 }
 
-/** Whether Host names loopback, with any port. A page of another site that resolves to this machine sends its own name there. */
-const isLoopback = (host = ''): boolean => /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d{1,5})?$/i.test(host);
-
-function takeAction(steered: Steered, request: IncomingMessage, response: ServerResponse): void {
+function takeAction(
+  request: IncomingMessage,
+  response: ServerResponse,
+  take: (body: Buffer) => Answer,
+): void {
   if (!/^application\/json(?:\s*;|$)/i.test(request.headers['content-type'] ?? '')) {
     request.resume();
     return reply(response, wrong(415, 'expected content-type: application/json'));
@@ -103,11 +131,12 @@ function takeAction(steered: Steered, request: IncomingMessage, response: Server
   });
   request.on('end', () => {
     if (length > MAX_BODY) return reply(response, wrong(413, 'an action takes at most 8 MiB'));
-    reply(response, act(steered, Buffer.concat(pieces)));
+    reply(response, take(Buffer.concat(pieces)));
   });
 }
 
-function act(steered: Steered, body: Uint8Array): Answer {
+/** The page has its own words for a refusal, so it gets the reason. */
+function act(steered: Steered, body: Uint8Array, isForPage: boolean): Answer {
   const text = readText(body);
   if (isNotText(text)) return wrong(400, 'expected JSON in UTF-8 or UTF-16');
   let value: unknown;
@@ -119,6 +148,7 @@ function act(steered: Steered, body: Uint8Array): Answer {
   const action = readAction(value);
   if (isWrongAction(action)) return wrong(400, action.wrong);
   const result = steered.act(action);
+  if (isForPage) return { status: 200, body: { refusal: 'error' in result ? steered.lastRefusal() : null } };
   return 'error' in result ? wrong(400, result.error) : { status: 200, body: result };
 }
 

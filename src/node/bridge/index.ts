@@ -1,5 +1,6 @@
 // What src/node/bridge exports: real ports for a simulated Redis.
 export { startBridge } from './bridge';
+export type { Site } from './control';
 export { openBridge } from './open';
 export type { Opened } from './open';
 export type { Bridge, BridgeOptions, StateOfProcess } from './bridge';

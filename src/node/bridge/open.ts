@@ -4,6 +4,7 @@ import { isIP } from 'node:net';
 import type { Config } from '../../engine';
 import { startBridge } from './bridge';
 import type { Bridge } from './bridge';
+import type { Site } from './control';
 import { onFreePorts } from './freePorts';
 import { placesOf } from './places';
 import { WrongWorld, worldOf } from './world';
@@ -26,6 +27,7 @@ const TRIES = 5;
 export async function openBridge(
   { host, ip, join, ...options }: Addresses & Readonly<Record<string, unknown>>,
   controlOf: (port: number) => number | null,
+  site?: Site,
 ): Promise<Opened> {
   const places = await placesOf({
     ...(host !== undefined && { host: String(host) }),
@@ -42,6 +44,7 @@ export async function openBridge(
       seed: world.seed,
       host: places.host,
       control,
+      site,
       bus: peer !== null,
     });
     if (peer) bridge.act({ type: 'command', id: 'n1', argv: ['CLUSTER', 'MEET', ...peer] });

@@ -107,6 +107,26 @@ async function* someAtOnce(actions: readonly TimedAction[]): AsyncGenerator<read
   }
 }
 
+/** A reader's place. The latest actions become the next batch, so it holds when they are packed. */
+export interface Cursor {
+  batch: number;
+  offset: number;
+}
+
+/** The actions from a place to the end of its batch; the place moves on. Null when the session was too long. */
+export async function readFrom(
+  { packed, latest, overflowed }: Timeline,
+  cursor: Cursor,
+): Promise<{ readonly actions: readonly TimedAction[]; readonly isAll: boolean } | null> {
+  if (overflowed) return null;
+  const { batch, offset } = cursor;
+  const found = packed[batch];
+  Object.assign(cursor, found ? { batch: batch + 1, offset: 0 } : { offset: latest.length });
+  if (!found) return { actions: latest.slice(offset), isAll: true };
+  const actions = deserialize(found.isCompressed ? await inflate(found.bytes) : found.bytes) as TimedAction[];
+  return { actions: actions.slice(offset), isAll: false };
+}
+
 /** An estimate: only what real clients send is large. */
 const bytesOf = ({ action }: TimedAction): number =>
   'argv' in action ? action.argv.reduce((sum, { length }) => sum + length, 64) : 64;

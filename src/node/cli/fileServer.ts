@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { RequestListener } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
@@ -55,7 +55,8 @@ export async function serveFiles({ folder, port = 0, base = '/' }: Options): Pro
 const isTaken = (error: unknown): boolean =>
   ['EADDRINUSE', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '');
 
-function respondFrom(folder: string, base: string): RequestListener {
+/** `missing` answers in its place when there is no such file. */
+export function respondFrom(folder: string, base = '/') {
   const sendFile = sirv(folder, {
     dev: true, // looks at the disk for each request; with etag, it sends `no-cache`
     etag: true,
@@ -64,13 +65,14 @@ function respondFrom(folder: string, base: string): RequestListener {
       if (path.endsWith('.css')) response.setHeader('content-type', 'text/css; charset=utf-8');
     },
   });
-  return (request, response) => {
+  return (request: IncomingMessage, response: ServerResponse, missing?: () => void): void => {
     const refuse = (status: number, text: string): void =>
       void response.writeHead(status, { 'content-type': 'text/plain', allow: 'GET, HEAD' }).end(text);
+    const notFound = missing ?? (() => refuse(404, 'not found'));
     if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(405, 'GET only');
     const [, address = '', query = ''] = /^([^?]*)(.*)$/.exec(request.url ?? '') ?? [];
     const path = decodePath(address);
-    if (path === null || !`${path}/`.startsWith(base)) return refuse(404, 'not found');
+    if (path === null || !`${path}/`.startsWith(base)) return notFound();
     const inside = path.slice(base.length - 1);
     // A service worker would go on showing this build when the server has stopped. The page removes one that an earlier server
     // has left. A 404 would do the same, but browsers log it as an error.
@@ -79,7 +81,7 @@ function respondFrom(folder: string, base: string): RequestListener {
       return void response.writeHead(308, { location: `${address}/${query}` }).end(); // relative links need the slash
     request.url = encodeURI(inside);
     delete request.headers.range; // sirv throws on a range that ends before it begins
-    sendFile(request, response, () => refuse(404, 'not found'));
+    sendFile(request, response, notFound);
   };
 }
 

@@ -8,10 +8,14 @@ import { UsageError } from './options';
 /** The package has the site beside this program. `npm run hashslot` runs it from node_modules/.cache/hashslot/NAME in a checkout. */
 const sites = ['site', '../../../../dist'];
 
-export function builtSite(): string {
-  const site = sites
+/** Undefined in a checkout that is not built. */
+export const findSite = (): string | undefined =>
+  sites
     .map((path) => join(import.meta.dirname, path))
     .find((folder) => existsSync(join(folder, 'hashslot.js')));
+
+export function builtSite(): string {
+  const site = findSite();
   if (site === undefined) throw new UsageError('the page is not built yet: run npm run build');
   return site;
 }

@@ -23,6 +23,9 @@ interface Program {
   readonly ended: Promise<number | null>;
 }
 
+/** Only a checkout that is built has a page. e2e/browser/served.spec.ts follows this line. */
+const WATCH = /^hashslot: watch it at .*\n/;
+
 function hashslot(...words: readonly (string | number)[]): Program {
   const child = spawn(
     process.execPath,
@@ -36,7 +39,7 @@ function hashslot(...words: readonly (string | number)[]): Program {
   const said = new Promise<string>((done) => {
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (bytes: Buffer) => {
-        text += bytes.toString('utf8');
+        text += bytes.toString('utf8').replace(WATCH, '');
         if (text.includes('\n')) done(text);
       });
   });
@@ -83,7 +86,8 @@ test('--port 0 lists the ports, and Ctrl-C ends with a summary', { timeout: 60_0
   child.stderr?.on('data', (bytes) => warned.push(String(bytes)));
   child.kill('SIGINT');
   await once(child, 'close');
-  if (AFTER_CTRL_C === 0) expect(warned.join('')).toBe('hashslot: no pause, 0 errors, 0 lost writes\n');
+  if (AFTER_CTRL_C === 0)
+    expect(warned.join('').replace(WATCH, '')).toBe('hashslot: no pause, 0 errors, 0 lost writes\n');
 });
 
 test(

@@ -2,12 +2,15 @@
 import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { WrongWorld, openBridge } from '../bridge';
-import type { Bridge } from '../bridge';
+import type { Bridge, Site } from '../bridge';
 import { MAX_SEED, versionedIn } from '../../engine/config';
 import { DEFAULT_VERSION, versionsAmong } from '../../engine/versions';
 import { isSentinelName } from '../../engine/names';
 import { describeHint, hintsOnWorld } from '../../runs/transcript';
 import type { Hint } from '../../runs/transcript';
+import { LIVE } from '../../runs/timeline/feed';
+import { respondFrom } from './fileServer';
+import { findSite } from './open';
 import { UsageError, parseCount } from './options';
 import type { Arguments } from './options';
 import { warn } from './output';
@@ -26,15 +29,18 @@ export async function serve(args: Arguments): Promise<number> {
   const { 'cluster-node-timeout': _timeout, ...withoutTimeout } = options;
   const rest = { ...('node-timeout' in own ? withoutTimeout : options), ...own };
   const seed = rest['seed'] ?? String(Math.floor(Math.random() * (MAX_SEED + 1)));
-  const bridge = await open({ ...rest, seed }, control);
+  const site = findSite();
+  const bridge = await open({ ...rest, seed }, control, site === undefined ? site : respondFrom(site));
   const summary = watchClients(bridge, (line) => warn([line]));
   await applyDamage(bridge, damage).catch(async (error: unknown) => {
     await bridge.close();
     throw error;
   });
   warn([...remarks, ...hintsOn(own).map((hint) => `--${describeHint(hint)}`)]);
+  const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), bridge.ended]);
   process.stdout.write(`${readyLine(bridge)}\n`);
-  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), bridge.ended]);
+  if (site !== undefined) warn([`watch it at http://${bridge.control}/?${LIVE}`]);
+  await stopped;
   await bridge.close();
   const broken = bridge.broken();
   if (broken === null) warn([summary()]);
@@ -51,6 +57,7 @@ const hintsOn = ({ deployment = 'cluster', ...rest }: Readonly<Record<string, st
 async function open(
   options: Readonly<Record<string, string | undefined>>,
   control: string | undefined,
+  site: Site | undefined,
 ): Promise<Bridge> {
   let controlPort = 0;
   const controlOf = (port: number): number => {
@@ -59,7 +66,7 @@ async function open(
     return controlPort;
   };
   try {
-    return await openBridge(options, controlOf);
+    return await openBridge(options, controlOf, site);
   } catch (error) {
     if (error instanceof WrongWorld) throw new UsageError(error.message);
     const { code, port, address } = error as NodeJS.ErrnoException & { port?: number; address?: string };

@@ -32,3 +32,20 @@ test('the summary has the pause of a failover, and the write that no replica got
   await bridge.skip(60_000_000);
   expect(summary()).toMatch(/^longest pause [5-9]\.\d s, 0 errors, 1 lost write$/);
 });
+
+test('what libraries expect is no error, and connections are counted by their name', async () => {
+  const { bridge, summary, program } = await watched();
+  const [named, bare] = [await programAt(bridge, 'n1'), await programAt(bridge, 'n1')];
+  program.say(`CLIENT SETINFO LIB-NAME ioredis\r\nEVALSHA ${'0'.repeat(40)} 0\r\nGET user:8\r\nPING\r\n`);
+  named.say('CLIENT SETINFO LIB-NAME ioredis\r\nHELLO 2 SETNAME shop\r\nGET\r\nPING\r\n');
+  bare.say('PING\r\n');
+  await Promise.all([program, named, bare].map((each) => each.until('PONG')));
+  expect(summary()).toBe('no pause, 1 error (1 ERR), 0 lost writes');
+  const { totals, clients } = bridge.survey();
+  expect(totals.errors).toBe(1);
+  expect(clients[0]?.programs).toEqual([
+    { name: 'ioredis', connections: 1, requests: 4, redirects: 1, errors: 0 },
+    { name: 'shop', connections: 1, requests: 4, redirects: 0, errors: 1 },
+    { name: '', connections: 1, requests: 1, redirects: 0, errors: 0 },
+  ]);
+});

@@ -1,6 +1,7 @@
 // What `hashslot serve` tells about its clients: each command that is not simulated, which libraries tend to hide, and a summary.
 // Boundary: words only; serve.ts prints them.
 import type { Note } from '../../engine/record';
+import type { ClientView } from '../../engine/survey/view';
 import type { Bridge } from '../bridge';
 
 type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
@@ -12,13 +13,8 @@ const MOST_KINDS = 5;
 /** Calls `say` once for each thing that is refused as not simulated. Returns how to get the summary. */
 export function watchClients(bridge: Bridge, say: (line: string) => void): () => string {
   const named = new Set<string>();
-  const errors = new Map<string, number>();
   const hear = (reply: Reply): void => {
     if (reply.type !== 'error') return;
-    const [kind = ''] = /^[A-Z]{1,20}\b/.exec(reply.text) ?? ['ERR'];
-    if (kind === 'MOVED' || kind === 'ASK') return;
-    const counted = errors.has(kind) || errors.size < MOST_NAMES ? kind : 'ERR';
-    errors.set(counted, (errors.get(counted) ?? 0) + 1);
     const [, line, name] = /^ERR ((.{1,80}) is not simulated(?: \(.{1,80}?\))?)/.exec(reply.text) ?? [];
     if (line === undefined || name === undefined || named.has(name) || named.size >= MOST_NAMES) return;
     named.add(name);
@@ -29,8 +25,10 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
     hear(note.reply);
     if (note.reply.type === 'array') note.reply.items?.forEach(hear); // of EXEC
   });
-  return () =>
-    [pauseIn(bridge), errorsIn(errors), count(bridge.survey().totals.writesLost, 'lost write')].join(', ');
+  return () => {
+    const { clients, totals } = bridge.survey(); // the page has its numbers from there, too
+    return [pauseIn(bridge), errorsIn(clients), count(totals.writesLost, 'lost write')].join(', ');
+  };
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
@@ -46,7 +44,10 @@ function pauseIn(bridge: Bridge): string {
   return `longest pause ${length}${longest === present ? ' (not over)' : ''}`;
 }
 
-function errorsIn(errors: ReadonlyMap<string, number>): string {
+function errorsIn(clients: readonly ClientView[]): string {
+  const errors = new Map<string, number>();
+  for (const [kind, number] of clients.flatMap(({ errorsBy }) => Object.entries(errorsBy)))
+    errors.set(kind, (errors.get(kind) ?? 0) + number);
   const kinds = [...errors].toSorted(([, a], [, b]) => b - a);
   const all = count(
     kinds.reduce((sum, [, number]) => sum + number, 0),

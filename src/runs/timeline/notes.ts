@@ -22,6 +22,12 @@ const everyday: ReadonlySet<NoteType> = new Set(['writeAcknowledged', 'replicasC
 
 export const emptyLog = (): NoteLog => ({ notes: [], bytes: 0, last: 0, now: 0, dropped: 0 });
 
+/** Counts a note without keeping it. */
+export function pass(log: NoteLog, { n }: Note): void {
+  log.now = n;
+  log.last = Math.max(log.last, n);
+}
+
 export function append(log: NoteLog, note: Note, budget = BUDGET_BYTES): void {
   log.now = note.n;
   if (note.n <= log.last) return; // running again

@@ -7,7 +7,7 @@ import type { Action, Flight, Instant, Listener, Note, TimedAction } from '../..
 import type { Simulation } from '../../engine/simulation';
 import { DENSE_EVERY_US, addPlace, noCheckpoints, placeBefore, spacingAt } from './checkpoints';
 import type { Checkpoints, Place } from './checkpoints';
-import { append, emptyLog, isForgotten, logUpTo } from './notes';
+import { append, emptyLog, isForgotten, logUpTo, pass } from './notes';
 import type { NoteLog } from './notes';
 import type { Timeline } from './timeline';
 
@@ -37,6 +37,8 @@ export interface Player {
 export interface Audience {
   note?(note: Note): void;
   flight?(flight: Flight): void;
+  /** False for a note that the log can do without. */
+  keeps?: ((note: Note) => boolean) | undefined;
   /** Called at each checkpoint. What it returns is called whenever the run has gone back or ahead to that one. */
   save?(): () => void;
 }
@@ -46,7 +48,8 @@ export function createPlayer(create: CreateSimulation, timeline: Timeline, audie
   const listener: Listener = {
     withContext: true,
     note(note) {
-      append(log, note);
+      if (audience.keeps?.(note) === false) pass(log, note);
+      else append(log, note);
       audience.note?.(note);
     },
   };

@@ -3,7 +3,7 @@
 import { actionTable, rowOf } from '../../engine/actions/fields';
 import type { Field } from '../../engine/actions/fields';
 import type { Action } from '../../engine/record';
-import { fromJson } from './bytes';
+import { fromJson, toJson } from './bytes';
 
 /** The message says what is wrong. */
 export interface WrongAction {
@@ -93,4 +93,16 @@ export function readAction(value: unknown): Action | WrongAction {
     action[key] = found.value;
   }
   return action as unknown as Action;
+}
+
+/** What readAction reads. */
+export function actionToJson(action: Action): object {
+  const takes = rowOf(action)?.takes ?? {};
+  const printed = ([key, value]: [string, unknown]): [string, unknown] => {
+    const kind = takes[key]?.kind;
+    const reader = value === undefined ? undefined : kind && readers[kind];
+    if (reader === words) return [key, (value as readonly string[]).map(toJson)];
+    return [key, reader === bytes ? toJson(value as string) : value];
+  };
+  return Object.fromEntries(Object.entries(action).map(printed));
 }

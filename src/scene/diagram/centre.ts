@@ -59,14 +59,14 @@ function commandLines(text: string, y: number, drawn: Drawn, isFollowed: boolean
 }
 
 export type DetailKind =
-  'timeout' | 'refused' | 'disconnected' | 'error' | 'stale' | 'seeks' | 'slot' | 'none';
+  'timeout' | 'refused' | 'disconnected' | 'error' | 'stale' | 'seeks' | 'program' | 'slot' | 'none';
 
 interface Detail extends Pick<CentreLine, 'text'>, Pick<CentreShape, 'tone'> {
   readonly kind: DetailKind;
 }
 
-/** What became of the request, if it failed or was stale; else the key's slot. */
-export function detailOf({ text, slot, hops }: Exchange, texts: StageTexts): Detail {
+/** What became of the request, if it failed or was stale; else the real program that sent it, or the key's slot. */
+export function detailOf({ text, slot, hops, program }: Exchange, texts: StageTexts): Detail {
   if (isShutDown({ text, hops })) return { kind: 'none', text: '', tone: 'quiet' };
   const last = hops.at(-1);
   switch (last?.how) {
@@ -80,6 +80,7 @@ export function detailOf({ text, slot, hops }: Exchange, texts: StageTexts): Det
       return { kind: 'stale', text: texts.stale(last.to), tone: 'quiet' };
     default:
       if (seeksMaster.test(text)) return { kind: 'seeks', text: texts.seeks, tone: 'quiet' };
+      if (program) return { kind: 'program', text: program, tone: 'quiet' };
       if (slot === null) return { kind: 'none', text: '', tone: 'quiet' };
       return { kind: 'slot', text: texts.slot(slot), tone: 'quiet' };
   }
@@ -87,7 +88,7 @@ export function detailOf({ text, slot, hops }: Exchange, texts: StageTexts): Det
 
 /** The client that has sent the request in the middle, or without one the first client. A command to a node has none until it is sent. */
 export const clientIn = (processes: readonly string[], exchange: Exchange | null): string | null =>
-  (exchange ? exchange.client : processes.find((process) => /^[cw]\d+$/.test(process))) || null;
+  (exchange ? exchange.client : processes.find((process) => /^(?:[cw]\d+|clients)$/.test(process))) || null;
 
 /** The largest circle that leaves the numbers of the slots free, in radii of the ring. */
 const widest = 0.52;

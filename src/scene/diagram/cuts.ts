@@ -1,6 +1,6 @@
 // What the cuts in force amount to: sides that are walled off, borders that some nodes get past, and single links.
 // Source: Survey.cuts. Boundary: pure; names only. walls.ts gives them shapes.
-import { isClientName, isWorkloadName } from '../../engine/names';
+import { isClientName, isTrafficName } from '../../engine/names';
 import type { Cut, NodeView } from '../run';
 
 type Names = readonly string[];
@@ -86,7 +86,7 @@ const within = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
 function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
   const isCut = cutTest(cuts);
   const isApart: IsCut = (a, b) => isCut(a, b) || isCut(b, a);
-  const clients = cuts.flatMap(({ from, to }) => [...from, ...to].filter(isWorkloadName));
+  const clients = cuts.flatMap(({ from, to }) => [...from, ...to].filter(isTrafficName));
   const hidden = (side: Names) => side.filter((name) => clients.some((each) => isApart(each, name))).length;
   const isOneLink = names.length === 2 && hidden(names) !== 1;
   const votes = (side: Names) => side.length - without(side, voters).length;
@@ -142,6 +142,6 @@ export function isCutFromClients(node: string, cuts: readonly Cut[]): boolean {
   const names = cuts.flatMap(({ from, to }) => [...from, ...to]);
   const isCut = cutTest(cuts);
   return names
-    .filter(names.some(isWorkloadName) ? isWorkloadName : isClientName)
+    .filter(names.some(isTrafficName) ? isTrafficName : isClientName)
     .some((client) => isCut(client, node) || isCut(node, client));
 }

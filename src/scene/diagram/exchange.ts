@@ -1,6 +1,6 @@
 // The client's request as rays: out to the node that it asks, and back on the same ray, with the last answer in the one pill.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
-import { isClientName, isWorkloadName } from '../../engine/names';
+import { isClientName, isTrafficName } from '../../engine/names';
 import { cutTest, isCutFromClients } from './cuts';
 import { fenceRadius, towards } from './geometry';
 import type { Layout } from './layout';
@@ -106,7 +106,7 @@ export function raysOf(exchange: Exchange | null, drawn: Drawn, cuts: readonly C
   const ray = said && rays.findLast(({ server, kind }) => server === said.to && !isOutward(kind));
   const pill = ray && pillOf(said, { ...ray, tone: toneOf[ray.kind] }, drawn);
   // A terminal or a node's own redis-cli is not in the middle: its command has crossed no cut on the way from there.
-  const isInMiddle = isClientName(exchange.client) || isWorkloadName(exchange.client);
+  const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
   return {
     rays: rays.filter(({ server }) => isInMiddle || !isCutFromClients(server, cuts)),
     pills: pill ? [pill] : [],

@@ -1,5 +1,6 @@
 // The client's request in the middle, step by step: asked, answered, asked again elsewhere; each step long enough to be read.
 // Boundary: pure; the worker chooses the request, and the caller keeps the value and hands in wall milliseconds.
+import { isTrafficName } from '../../engine/names';
 import { isOutdated } from '../../worker/exchanges';
 import { ARRIVING_US } from '../../worker/requests';
 import type { Exchange, Hop, StageInput } from './stage';
@@ -61,7 +62,7 @@ const isRedirected = ({ hops }: Exchange): boolean =>
   hops.some(({ how }) => how === 'moved' || how === 'ask');
 /** A person's last command comes first, then a redirect. */
 const urgency = (exchange: Exchange): number =>
-  exchange.client.startsWith('w') ? (isRedirected(exchange) ? 1 : 0) : 2;
+  isTrafficName(exchange.client) ? (isRedirected(exchange) ? 1 : 0) : 2;
 
 /** The headline and the key's chips tell the result of a person's command at once, so its picture may not lag. */
 const isTold = (exchange: Exchange): boolean => exchange.done && urgency(exchange) === 2;

@@ -1,6 +1,6 @@
 // What the stage keeps from one input to the next: places, the request in the middle, moving messages and the last scene.
 // While the run is paused, all of it follows from the input alone. Boundary: no DOM; wall time is handed in.
-import { isWorkloadName } from '../../engine/names';
+import { isTrafficName } from '../../engine/names';
 import { clientShapes } from './client';
 import { isVoting } from './flights';
 import type { Layout } from './layout';
@@ -79,7 +79,7 @@ export const headOn = ({ geometry }: Layout): number => Math.min(13, Math.max(6.
 
 function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   const { shown } = showcase;
-  if (!input.playing) return isVoting(input) && isWorkloadName(shown?.client ?? '');
+  if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
   // A sample stays for seconds of wall time, in which its server may stop.
   const answered = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
   if (input.nodes.some(({ name, process }) => name === answered && process !== 'up')) return true;

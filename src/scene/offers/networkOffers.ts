@@ -27,9 +27,9 @@ export function healings({ name }: NodeView, context: OfferContext): readonly Of
 
 export function cuttings(
   { name, cutOff, process }: NodeView,
-  { nodes, isolated, config }: OfferContext,
+  { nodes, isolated, config, hasPrograms }: OfferContext,
 ): readonly Offer[] {
-  const hasPeer = nodes.length > 1 ? !isolated.has(name) : !cutOff && config?.rate !== 0;
+  const hasPeer = nodes.length > 1 ? !isolated.has(name) : !cutOff && (hasPrograms || config?.rate !== 0);
   return hasPeer && process !== 'dead'
     ? [offer('cutOff', { who: name }, { type: 'cut', from: [name], to: ['*'], oneWay: false })]
     : [];

@@ -21,6 +21,8 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
   readonly sentinels: readonly SentinelView[];
   /** Null until a run is open. */
   readonly config: RunInfo['config'] | null;
+  /** Real programs have connected. */
+  readonly hasPrograms?: boolean;
   /** Why writes fail; empty while all succeed. */
   readonly blockers: readonly Blocker[];
   /** The nodes without a way to the largest side of the network. */

@@ -9,6 +9,8 @@ import { useDrawer } from '../store/drawer';
 import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
+import { isLiveAddress } from '../ui/address';
+import { useIsServed } from '../ui/served';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
 import { PageNotices } from './Offline';
@@ -24,6 +26,7 @@ import { Present } from '../panels/present/Present';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { LanguageProvider, useWords } from '../ui/words';
 
+const ServedNotices = part(() => import('../panels/served').then((parts) => parts.ServedNotices), null);
 const comparison = () => import('../panels/compare/Comparison');
 const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
 const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
@@ -40,6 +43,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
+  const isWatching = useIsServed() || isLiveAddress(); // the notice also says that no servers run here
   const panel = useShownPanel();
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
@@ -68,7 +72,12 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       <Header />
       <PageNotices />
       <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
-        <Scene fallen={fallen} name={comparing && <FrontName />} field={!presenting} />
+        <Scene
+          fallen={fallen}
+          name={comparing && <FrontName />}
+          field={!presenting}
+          notices={isWatching && <ServedNotices />}
+        />
         {comparing && <OtherScene />}
       </main>
       <Panel />

@@ -3,6 +3,7 @@ import { presetNamed } from '../../runs/share/presets';
 import { controls, panelOf, useStore } from '../store';
 import { useDialogs } from '../ui/dialogs';
 import { closePopover } from '../ui/popover';
+import { useIsServed } from '../ui/served';
 import { useWords } from '../ui/words';
 
 /** The button for all worlds, with the name of the present one. */
@@ -12,7 +13,14 @@ export function WorldButton() {
   const preset = useStore((state) => state.run?.preset ?? null);
   const name = presetNamed(preset ?? '')?.name;
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
-  const title = name ? labels.presets[name] : inLesson ? labels.page.scenario : labels.own;
+  const isServed = useIsServed();
+  const title = isServed
+    ? 'hashslot serve'
+    : name
+      ? labels.presets[name]
+      : inLesson
+        ? labels.page.scenario
+        : labels.own;
   return (
     <button
       type="button"

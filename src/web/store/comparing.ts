@@ -3,7 +3,7 @@ import { isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 import { forgetAllBut } from './look';
-import { openAt, openBeside, checked } from './opening';
+import { open, openAt, openBeside, opened, checked } from './opening';
 import { session, send } from './session';
 import type { Opening } from './session';
 import { useStore } from './stores';
@@ -13,6 +13,9 @@ import { play } from './time';
 export function compareWith(opening: Opening): ConfigError | null {
   const config = checked(opening);
   if (isConfigError(config)) return config;
+  const world = session.front?.opening.served && opened();
+  // Real programs talk to one world only, so a served run is compared without them.
+  if (world) open({ ...world, timeline: useStore.getState().strip.actions });
   const from = session.front?.opening.from ?? 0;
   send({ type: 'seek', at: from });
   openBeside({ ...opening, from });

@@ -18,13 +18,13 @@ export interface HandedOver {
   readonly director: boolean;
 }
 
-/** Null for a run whose engine threw: it would throw again. */
+/** Null for a run whose engine threw: it would throw again. Null for a served run, too: the servers keep it. */
 export function keptRunOf(
-  { run, branches, problem }: ReturnType<RunStores['state']['getState']>,
+  { run, branches, problem, opened }: ReturnType<RunStores['state']['getState']>,
   frames: RunStores['frames'],
 ): KeptRun | null {
   const { at, hash = null } = frames.current() ?? {};
-  if (!run || at === undefined || problem?.kind === 'panic') return null;
+  if (!run || at === undefined || problem?.kind === 'panic' || opened?.world.served) return null;
   const { config, seed, preset } = run;
   const { current, given, all } = branches;
   return { rules: RULES, config, seed, preset, at, hash, current, given, branches: all };

@@ -51,6 +51,10 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
     if (message.type === 'ready') return;
     if (message.type === 'seen' || message.type === 'hash') return answered(message);
     const { front: first, beside: second } = session;
+    if (message.type === 'forServers')
+      return message.run === first?.run
+        ? first.opening.served?.act(message.action, message.isLive)
+        : undefined;
     if (message.type === 'frame' && !message.frame.behind) seeking.onArrival();
     if (message.run === first?.run || message.run === 0)
       receive(front, message, first?.opening.preset ?? null, first?.opening.setUp);
@@ -95,7 +99,7 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
     compared: null,
     shared: null,
   });
-  const { seed, timeline, from, branches, isScheduled } = opening;
+  const { seed, timeline, from, branches, isScheduled, served } = opening;
   seeking.forget();
   send({
     type: 'open',
@@ -105,12 +109,14 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
     from,
     ...(branches && { branches }),
     ...(isScheduled && { isScheduled }),
+    ...(served && { servedUntil: 0 }),
   });
   if (!opening.lesson) followForLesson(null);
   tellFollowed(session.front);
   send({ type: 'speed', speed: chosen });
   send({ type: 'director', on });
-  send({ type: playing ? 'play' : 'pause' });
+  send({ type: served ? 'goLive' : playing ? 'play' : 'pause' });
+  served?.begin();
   return null;
 }
 
@@ -167,8 +173,8 @@ function endLesson(): void {
 /** The same world with the same seed, as it was opened. */
 export const again = (): void => restartAs((opening) => opening);
 
-/** The opening without what a person did: the branches of a run that went on, and actions repeated from another world. */
-const anew = ({ branches: _, repeated, ...opening }: Opening): Opening =>
+/** The opening without a served run's servers, and without what a person did: branches, and actions repeated from another world. */
+const anew = ({ branches: _, served: _served, repeated, ...opening }: Opening): Opening =>
   repeated
     ? { ...opening, timeline: opening.timeline.filter((timed) => !repeated.includes(timed)) }
     : opening;

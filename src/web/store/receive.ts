@@ -40,6 +40,7 @@ export function receive(
       store.setState({ problem: { kind: 'panic', report: reportOf(message) }, playing: false });
       return;
     case 'ready':
+    case 'forServers':
     case 'hash':
     case 'scripted':
     case 'studied':
@@ -125,6 +126,8 @@ function changes(frame: Frame, state: State): Partial<State> {
   const { keyView = null } = frame;
   if (JSON.stringify(keyView) !== JSON.stringify(state.keyView)) changed.keyView = keyView;
   if (frame.playing !== state.playing) changed.playing = frame.playing;
+  const { isLive = false } = frame;
+  if (isLive !== state.isLive) changed.isLive = isLive;
   const isJumping = frame.behind && !frame.playing;
   if (isJumping !== state.isJumping) changed.isJumping = isJumping;
   if (frame.director !== state.director) changed.director = frame.director;

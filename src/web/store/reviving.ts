@@ -96,8 +96,8 @@ function rest(engine: Reviving, why: Lost): void {
 
 /** Returns the instant from which the run goes on, or null when there is none. */
 async function replace(engine: Reviving): Promise<number | null> {
-  const openings = whatIsOpen(engine);
-  const { playing, speed, director: on, selection, as, followed: key } = useStore.getState();
+  const openings = whatIsOpen(engine).map(withServed);
+  const { playing, isLive, speed, director: on, selection, as, followed: key } = useStore.getState();
   engine.underWay = openings;
   engine.leave();
   const meanwhile: ToWorker[] = [];
@@ -120,11 +120,19 @@ async function replace(engine: Reviving): Promise<number | null> {
     ...(key === null ? [] : openings.map((one) => ({ type: 'follow', run: one.run, key }) as const)),
     { type: 'speed', run, speed },
     { type: 'director', run, on },
-    { type: playing ? 'play' : 'pause', run },
+    { type: isLive ? 'goLive' : playing ? 'play' : 'pause', run },
   ];
+  if (session.front?.opening.served?.isOver)
+    meanwhile.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
   for (const message of [...openings, ...pace, ...meanwhile]) session.pump.send(message);
   watch(engine, remote);
   return first?.from ?? null;
+}
+
+/** A served run has grown, also while there was no worker. */
+function withServed(opening: Opening): Opening {
+  const served = session.front?.opening.served;
+  return served ? { ...opening, timeline: [...served.actions], servedUntil: served.until } : opening;
 }
 
 const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>

@@ -1,5 +1,5 @@
 // The connection to the engine: which runs are open, and how a message reaches one of them.
-import type { TimedAction } from '../../engine/record';
+import type { Action, TimedAction } from '../../engine/record';
 import type { ToWorker } from '../../worker/protocol';
 import { pageClock } from '../../worker/pump';
 import type { Pump } from '../../worker/pump';
@@ -28,6 +28,20 @@ export interface Opening {
   readonly branches?: Kept;
   /** The step of a lesson that the run shows. */
   readonly lesson?: LessonPlace;
+  /** It is the run of `hashslot serve`, which grows. */
+  readonly served?: ServedRun;
+}
+
+/** served.ts fills it. */
+export interface ServedRun {
+  /** All actions so far, also those of real programs. No later one is before `until`. */
+  readonly actions: TimedAction[];
+  until: number;
+  isOver: boolean;
+  /** The run has been opened. */
+  begin(): void;
+  /** A person has acted, in the present or in the past. */
+  act(action: Action, isLive: boolean): void;
 }
 
 export interface LessonPlace {

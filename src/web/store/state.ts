@@ -106,6 +106,8 @@ export interface State extends RunView {
   readonly opened: { readonly world: Opening; readonly other: Opening | null } | null;
   readonly branches: BranchList;
   readonly playing: boolean;
+  /** It stays with the present of `hashslot serve`. */
+  readonly isLive: boolean;
   /** It does not play, but is being computed up to a later instant. */
   readonly isJumping: boolean;
   /** The speed that the person chose. Live.speed is the one that the director makes of it. */

@@ -18,6 +18,7 @@ export const emptyRun = {
   holding: 0,
   coming: false,
   isJumping: false,
+  isLive: false,
   selection: null,
   highlight: null,
   as: null,

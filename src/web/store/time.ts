@@ -6,6 +6,8 @@ import { useStore } from './stores';
 
 export const play = (): void => send({ type: 'play' });
 export const pause = (): void => send({ type: 'pause' });
+/** Goes to the present of a served run, and stays with it. */
+export const goLive = (): void => send({ type: 'goLive' });
 /** Play pauses once, exactly at that instant. */
 export const pauseAt = (at: number): void => send({ type: 'pauseAt', at });
 export const toggle = (): void => (useStore.getState().playing ? pause() : play());

@@ -2,12 +2,17 @@
 import { otherWorld, versionOfWorld } from '../../runs/share/compared';
 import { firstPresets, preloaded, presetNamed, versioned } from '../../runs/share/presets';
 import type { Query, QueryProblem } from '../../runs/share/query';
+import { LIVE } from '../../runs/timeline/feed';
 import { controls, later, whenMissing, useStore } from '../store';
 import { lessons } from './lessons';
 import type { Opening, Start } from '../store';
 
 /** Whether the hash of an address holds a run, and not the name of a place on the page. */
 export const isLink = (hash: string): boolean => /:|%(25)*3a|.{40}/i.test(hash);
+
+/** Whether the address asks for the run of `hashslot serve`. */
+export const isLiveAddress = (): boolean =>
+  new URLSearchParams(location.search).has(LIVE) && !isLink(location.hash);
 
 const known = { address: '' };
 
@@ -49,6 +54,11 @@ export async function startOf(query: Query, panes: 'one' | 'two'): Promise<First
     const opening = await begin(query, '');
     if (opening && !('why' in opening))
       return { opening, playing: false, speed: speed ?? 1, director: speed === null };
+  }
+  if (panes === 'two' && isLiveAddress()) {
+    const { servedOpening } = await later(() => import('../store/served'), whenMissing('part'));
+    const opening = await servedOpening();
+    if (opening) return { opening };
   }
   const name = scenario ?? firstPresets[deployment ?? 'cluster'];
   const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one

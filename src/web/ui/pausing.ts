@@ -11,10 +11,12 @@ export function usePause(wanted: boolean): void {
   useEffect(() => {
     if (!wanted || isHeld || !useStore.getState().playing) return;
     isHeld = true;
+    const { isLive } = useStore.getState();
     controls.pause();
     return () => {
       isHeld = false;
-      controls.play();
+      if (isLive && useStore.getState().opened?.world.served) controls.goLive();
+      else controls.play();
     };
   }, [wanted]);
 }

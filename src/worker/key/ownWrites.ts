@@ -2,7 +2,7 @@
 // followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
 import type { Flight, KeyCopy, Note, ServerMessage, Simulation, Stored } from '../../engine';
 import { keyCopies, storedAt } from '../../engine';
-import { hasSeat, isWorkloadName } from '../../engine/names';
+import { hasSeat, isTrafficName } from '../../engine/names';
 import { moveOf, takeoverOf, withSent } from './milestones';
 import type { Delivery, Expiry, Move, Receipt } from './milestones';
 import { isSameValue, shortValue } from './values';
@@ -229,7 +229,7 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   const { write } = message.aside;
   const { offset } = write;
   const storedIn = (key: string) => run.read((seen) => storedAt(seen.run, flight.from, key));
-  const isPerson = !isWorkloadName(client);
+  const isPerson = !isTrafficName(client);
   if (isPerson && hasSeat(client)) {
     if (write.db === 0 && all.has(write.key))
       follow(all, write.key, storedIn(write.key), { by, offset }, run);
@@ -340,7 +340,7 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   if (note.type === 'keysDeleted') return retractSurvival(all, run);
   if (note.type === 'becameReplica') return hearDemotion(all, note);
   if (endings.has(note.type)) return hearEnd(all, note, run);
-  const isReply = note.type === 'writeAcknowledged' && !isWorkloadName(note.process);
+  const isReply = note.type === 'writeAcknowledged' && !isTrafficName(note.process);
   if (!isReply && !deciding.has(note.type)) return;
   const { n, at, causes, process } = note;
   for (const [key, { write, fates, receipts }] of all) {

@@ -99,6 +99,8 @@ const lines: Readonly<Record<DetailKind, Claim>> = {
     said.key !== null &&
     said.text.split(' ').indexOf(said.key) > 0 &&
     said.slot === keySlot(keyOf(said) ?? said.key),
+  program: ({ program }, _, { run }) =>
+    run.notes.some((note) => note.type === 'socketSaid' && note.argv.includes(program ?? '')),
   none: () => true,
 };
 

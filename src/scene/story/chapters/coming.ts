@@ -1,5 +1,5 @@
 // What the steps to come are made of, in every deployment. Pure.
-import { isWorkloadName } from '../../../engine/names';
+import { isTrafficName } from '../../../engine/names';
 import type { Ahead, Never } from '../../../i18n/chapters';
 import type { NodeView, RunInfo, RunView, ServerView } from '../../run';
 
@@ -28,5 +28,5 @@ export const serversOf = (nodes: readonly NodeView[]): ServerView[] =>
   nodes.filter((node) => node.role !== 'sentinel');
 
 /** The processes that a cut keeps from such a client, in either direction. */
-export const cutFromClients = ({ cuts }: Now, isClient = isWorkloadName): string[] =>
+export const cutFromClients = ({ cuts }: Now, isClient = isTrafficName): string[] =>
   cuts.flatMap(({ from, to }) => [...(from.some(isClient) ? to : []), ...(to.some(isClient) ? from : [])]);

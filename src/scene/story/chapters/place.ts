@@ -184,6 +184,9 @@ const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, known: Known): Cho
 /** While nodes are missing, these errors only repeat what the story has told. */
 const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 
+const errorPlace = (error: string, known: Known): Choice =>
+  isCalm(known) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null;
+
 const did = (): Place => begins('did');
 const choosing = ({ process }: Note): Place => joins('chosen', process);
 
@@ -323,8 +326,7 @@ const places: Places = {
     successors.has(master) ? (context?.isIdle ? joins : opens)('followed', master) : null,
   reply: replyPlace,
   gaveUp: gaveUpPlace,
-  clientError: ({ error }, known) =>
-    isCalm(known) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null,
+  clientError: ({ error }, known) => errorPlace(error, known),
   staleRead: (note) => opens('stale', note.from),
   violation: (note) => opens('fault', note.rule),
   handshakeFailed: null,
@@ -347,7 +349,7 @@ const places: Places = {
   pushed: null,
   socketOpened: null,
   socketSaid: null,
-  socketReply: null,
+  socketReply: ({ reply }, known) => (reply.type === 'error' ? errorPlace(reply.text, known) : null),
   socketCopied: null,
   socketGarbled: null,
   socketEnded: null,

@@ -1,5 +1,5 @@
 // What is still to come without a cluster: by the sentinels' outlook, or by the reader's hand. Pure.
-import { isClientName, isWorkloadName } from '../../../engine/names';
+import { isClientName, isTrafficName } from '../../../engine/names';
 import type { SentinelOutlook } from '../../../engine/survey/view';
 import type { Never } from '../../../i18n/chapters';
 import type { OutageCause, ServerView } from '../../run';
@@ -101,7 +101,7 @@ export function byHand(now: Now): Coming {
   if (!blocker || !gone.has(blocker.cause)) return nothing;
   const servers = serversOf(now.nodes).filter(({ spare }) => !spare);
   if (isHandingOver(now)) return nothing;
-  const hidden = cutFromClients(now, (name) => isWorkloadName(name) || isClientName(name));
+  const hidden = cutFromClients(now, (name) => isTrafficName(name) || isClientName(name));
   const isUsable = ({ name, process, cutOff }: ServerView): boolean =>
     process === 'up' && !(blocker.client === null ? cutOff : hidden.includes(name));
   const usable = servers.filter(isUsable).toSorted((a, b) => b.slots.length - a.slots.length);

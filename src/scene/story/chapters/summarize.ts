@@ -1,5 +1,6 @@
 // What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
 // The page gets only some notes of a kind (worker/story.ts), so totals come from a note's context, never from counting.
+import { failureIn } from '../../../engine';
 import type { ChapterSummary, Side } from '../../../i18n/chapters';
 import { commandText, replyText } from '../../../i18n/wire';
 import type { Note } from '../../run';
@@ -130,6 +131,7 @@ const redirected: Summarize<'redirected'> = (chapter) => {
     isOwner: note.context?.isOwner === true,
     remembers,
     isWorkload: chapter.about === '',
+    ...(note.context?.isProgram && { isProgram: true }),
   };
 };
 
@@ -236,7 +238,8 @@ const summarizers: Summarizers<NotedType> = {
     return note ? { from: note.from, key: note.key, behind: note.behind } : null;
   },
   refused: (chapter) => {
-    const note = all(chapter, 'clientError')[0];
+    const note = all(chapter, 'clientError', 'socketReply')[0];
+    if (note?.type === 'socketReply') return { from: note.from, error: failureIn(note.reply) ?? '' };
     return note ? { from: note.from, error: note.error } : null;
   },
   fault: ({ about }) => ({ rule: about }),

@@ -3,6 +3,8 @@ import { controls } from '../../store';
 import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
 import { useRunState, useRunLive } from '../../ui/runStores';
+import { useHasPrograms } from '../../ui/served';
+import { Programs } from '../served/Programs';
 import { useWords } from '../../ui/words';
 import { BeliefsPart } from './Beliefs';
 import { NodeTable } from './NodeTable';
@@ -11,7 +13,7 @@ import { WirePart } from './WireSection';
 
 function Clients() {
   const { details: texts, number, labels } = useWords();
-  const clients = useRunLive((live) => live.clients);
+  const clients = useRunLive((live) => live.clients).filter(({ programs }) => !programs);
   if (clients.length === 0) return null;
   return (
     <table aria-label={texts.clients}>
@@ -45,10 +47,12 @@ function Clients() {
 
 export function All() {
   const deployment = useRunState((state) => state.run?.config.deployment);
+  const hasPrograms = useHasPrograms();
   const believe = deployment === 'cluster' || deployment === 'sentinel';
   return (
     <>
       <NodeTable />
+      {hasPrograms && <Programs />}
       <Clients />
       <Said />
       <div>

@@ -7,7 +7,7 @@ import { Link } from './Link';
 import { Machine } from './Machine';
 import { Members } from './Members';
 import { Traffic } from './Traffic';
-import { hasSeat, isClientName, isWorkloadName } from '../../../engine/names';
+import { hasSeat, isClientName, isTrafficName } from '../../../engine/names';
 import { useWords } from '../../ui/words';
 
 export function NetworkTool() {
@@ -16,7 +16,7 @@ export function NetworkTool() {
   const run = useRunState((state) => state.run);
   if (!run) return null;
   const { config, processes } = run;
-  const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isWorkloadName(name));
+  const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isTrafficName(name));
   return (
     <div className="column">
       <Cut texts={texts.cut} nodes={nodes} names={names} />

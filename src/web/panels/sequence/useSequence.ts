@@ -49,7 +49,7 @@ function connect(onAnswer: (answered: Answered | Error) => void) {
 export function useSequence(isHeld: boolean): Sequence | null {
   const [words, chapters] = [useWords(), useChapters()];
   const run = useRunState((state) => state.run);
-  const timeline = useRunState(({ strip }) => strip.actions);
+  const timeline = useRunState(({ strip, opened }) => opened?.world.served?.actions ?? strip.actions);
   const key = useRunState(({ followed }) => followed);
   const end = useRunLive(({ at }) => at) as Instant;
   const [answered, setAnswered] = useState<Answered | Error | null>(null);

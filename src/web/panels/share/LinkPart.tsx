@@ -4,6 +4,8 @@ import type { ShareTexts } from '../../../i18n';
 import { limits } from '../../../runs/share/refusal';
 import type { SharedRun } from '../../../runs/share/run';
 import { isLocal } from '../../../runs/share/snippet';
+import { useIsServed } from '../../ui/served';
+import { useWords } from '../../ui/words';
 import type { Copying } from './copying';
 import { addressOf } from './sharing';
 
@@ -32,6 +34,7 @@ function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt'])
 export function LinkPart({ run, texts: { link, computing, local }, copying }: Props) {
   const [plays, setPlays] = useState(run.view.playing);
   const address = useAddress(run, plays, copying.attempt);
+  const [isServed, { served }] = [useIsServed(), useWords()];
   const length = address?.length ?? 0;
   return (
     <section className="share-part" aria-label={link.heading}>
@@ -63,7 +66,7 @@ export function LinkPart({ run, texts: { link, computing, local }, copying }: Pr
             </label>
             <span className="muted">{length > 0 && link.length(length)}</span>
           </div>
-          {isLocal(location.href) && <p className="share-warning">{local}</p>}
+          {isLocal(location.href) && <p className="share-warning">{isServed ? served.share.link : local}</p>}
           {length > limits.comfortable && <p className="notice">{link.long}</p>}
         </>
       )}

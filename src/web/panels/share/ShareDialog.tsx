@@ -6,6 +6,7 @@ import { isLessonLink } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
+import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { Outcome, useCopying } from './copying';
 import type { Copying } from './copying';
@@ -51,15 +52,17 @@ function OpenFile({ label }: { readonly label: string }) {
 }
 
 function FilePart({ run, texts: { file }, copying }: PartProps) {
+  const { tooLarge } = useWords().served.share;
+  const [opens, setOpens] = useState(true);
   return (
     <Part heading={file.heading}>
       <div className="actions">
-        <button type="button" onClick={() => copying.attempt(() => saveRun(run))}>
+        <button type="button" onClick={() => copying.attempt(() => setOpens(saveRun(run)))}>
           {file.save}
         </button>
         <OpenFile label={file.open} />
       </div>
-      <p className="muted">{file.hint}</p>
+      {opens ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
     </Part>
   );
 }
@@ -164,7 +167,8 @@ function Ways({ isNamed, isJudged, link, ...parts }: WaysProps) {
 }
 
 export function ShareDialog() {
-  const texts = useWords().share;
+  const { share: texts, served } = useWords();
+  const isServed = useIsServed();
   const copying = useCopying();
   const [isNamed, setNamed] = useState(false);
   const { isOwn, shared } = useShared(isNamed);
@@ -175,6 +179,7 @@ export function ShareDialog() {
   const parts = shared && { run: shared.run, shared, texts, copying };
   return (
     <DialogFrame title={texts.title}>
+      {isServed && <p className="share-warning">{served.share.copy}</p>}
       {!run && <p>{texts.computing}</p>}
       {isOwn && (
         <label className="check">

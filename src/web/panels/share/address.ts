@@ -6,6 +6,7 @@ import type { RunStart } from '../../../runs/share/compared';
 import { presetNamed } from '../../../runs/share/presets';
 import { isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
+import { LIVE } from '../../../runs/timeline/feed';
 import type { Remote } from '../../../worker/remote';
 import { startEngine } from '../../../worker/start';
 import { controls, later, whenMissing, useStore } from '../../store';
@@ -75,6 +76,7 @@ function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [st
 
 /** Whether Back should lead from one to the other. */
 function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNullable<Opened>): boolean {
+  if (before.served) return true;
   if (before.lesson || world.lesson)
     return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
   return !isSameWorld(runStartOf(before), runStartOf(world));
@@ -108,6 +110,12 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
   return ['', link ? `#${link}` : ''];
 }
 
+const printRest = (params: URLSearchParams): string =>
+  params
+    .toString()
+    .replaceAll('%2F', '/')
+    .replace(new RegExp(`(^|&)${LIVE}=(?=&|$)`), `$1${LIVE}`);
+
 async function write(before: State): Promise<void> {
   const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
   const given = parseQuery(location.search);
@@ -127,10 +135,10 @@ async function write(before: State): Promise<void> {
   let names = '';
   const isNew = opened && opened !== before.opened && opened !== followed.opened;
   if (isNew) {
-    for (const field of namingFields) params.delete(field);
+    for (const field of [...namingFields, LIVE]) params.delete(field);
     [names, hash] = await namesOf(opened);
   }
-  const search = [names, params.toString().replaceAll('%2F', '/')].filter((part) => part !== '').join('&');
+  const search = [names, printRest(params)].filter((part) => part !== '').join('&');
   const address = `${location.pathname}${search && `?${search}`}${hash}`;
   if (location.href !== href || presentEntry()?.yours !== present?.yours) return; // Back was pressed meanwhile
   const next = isNew && before.opened ? (yoursEntries.get(opened.world.timeline) ?? null) : present;

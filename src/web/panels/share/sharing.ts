@@ -6,6 +6,7 @@ import type { Catalogue } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
 import { FILE_ENDING, printFile } from '../../../runs/share/file';
 import { presetNamed } from '../../../runs/share/presets';
+import { limits } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
@@ -18,7 +19,7 @@ import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
 import { saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
-import { ledgerOf, notesOf } from './texts';
+import { ledgerOf, notesOf, transcriptOf } from './texts';
 import { MAX_START_US, printQuery } from '../../../runs/share/query';
 import type { Choices } from './useFigures';
 import { DEFAULT_VERSION } from '../../../engine/versions';
@@ -59,8 +60,14 @@ export async function addressOf(run: SharedRun): Promise<string | null> {
 const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
   `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
 
-export const saveRun = (run: SharedRun): void =>
-  saveFile(nameOf(run, FILE_ENDING), 'application/json', toBytes(printFile(run)));
+/** A run with more than such a file may hold is saved as its transcript. False if the page cannot open that either. */
+export function saveRun(run: SharedRun): boolean {
+  const json = run.timeline.length <= limits.actions ? toBytes(printFile(run)) : null;
+  const fits = json !== null && json.length <= limits.fileBytes;
+  const bytes = fits ? json : toBytes(transcriptOf(run));
+  saveFile(nameOf(run, fits ? FILE_ENDING : '.txt'), fits ? 'application/json' : 'text/plain', bytes);
+  return bytes.length <= limits.fileBytes;
+}
 
 /** The file of a pasted deployment also says what was assumed. */
 export async function saveCompose({ config }: SharedRun, words: Catalogue, hasNames: boolean): Promise<void> {

@@ -33,7 +33,10 @@ export function firstChoices(run: SharedRun): Choices {
   } = useStore.getState();
   const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
   const moves =
-    view === 'ring' && run.timeline.some(({ at }) => at < run.at && !run.view.setUp?.includes(at));
+    view === 'ring' &&
+    run.timeline.some(
+      ({ at, action }) => at < run.at && action.type !== 'socket' && !run.view.setUp?.includes(at),
+    );
   return { view, moves, from: startOf(run, run.at), until: run.at, theme: isDark ? 'dark' : 'light' };
 }
 

@@ -7,6 +7,7 @@ import { controls } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
 import { useRunLive, useRunState } from '../../ui/runStores';
+import { useHasPrograms } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { markCut } from './markCut';
 
@@ -96,8 +97,9 @@ function useShowsErrors(): boolean {
 }
 
 export function Counters() {
-  const { labels } = useWords();
+  const { labels, served } = useWords();
   const { counters } = labels;
+  const hasPrograms = useHasPrograms();
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
   const hasLong = useRunLive(({ totals }) => isLong(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
@@ -111,7 +113,9 @@ export function Counters() {
     >
       <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
       {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
-      {showsErrors && <Counter of="errors">{counters.errors}</Counter>}
+      {(showsErrors || hasPrograms) && (
+        <Counter of="errors">{hasPrograms ? served.programs.errorReplies : counters.errors}</Counter>
+      )}
       <Writes />
       {hasLostKeys && (
         <Counter of="keysLost" isBad>

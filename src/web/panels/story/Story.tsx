@@ -2,6 +2,8 @@
 import { useState } from 'react';
 import type { ChapterTexts } from '../../../i18n/chapters';
 import { useRunState } from '../../ui/runStores';
+import { part } from '../../ui/part';
+import { useHasPrograms, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
 import type { Chapter } from '../../../scene/story/chapters';
@@ -16,6 +18,8 @@ import { useFollowing } from './useFollowing';
 import { isKeyChapter, setChapterOf, setText, withFates } from '../../../scene/key/chapters';
 import { FateItem, WhySlot } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
+
+const Programs = part(() => import('../served/Programs').then((parts) => parts.Programs), null);
 
 /** If there are more voters, they are counted instead of named. */
 const mostNamed = 5;
@@ -114,6 +118,7 @@ export function Story() {
   const start = useStart(chapters, coming);
   const story = useFollowing();
   const view = useRunState((state) => state.keyView);
+  const [isServed, hasPrograms] = [useIsServed(), useHasPrograms()];
   if (!coming) return <div ref={story} />;
   const entries = withFates(withoutGreeting(chapters), view);
   const explained = view && endOfKeyRequest(chapters, view);
@@ -122,6 +127,7 @@ export function Story() {
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
+      {(isServed || hasPrograms) && <Programs isBrief />}
       <ol className="chapters" id="story">
         {start && (
           <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>

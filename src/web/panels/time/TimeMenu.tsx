@@ -123,10 +123,11 @@ function Zoom() {
 export function TimeMenu() {
   const { transport } = useWords().labels;
   const size = useBarSize();
+  const isLive = useStore((state) => state.isLive);
   const versions = useStore(({ branches }) => branches.all.length);
   return (
     <div className="time-menu">
-      {size !== 'wide' && (
+      {size !== 'wide' && !isLive && (
         <div>
           <Director />
           <Row name={transport.speed}>

@@ -2,6 +2,8 @@
 import { controls, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { LatestText } from '../../ui/live';
+import { part } from '../../ui/part';
+import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { clockText } from '../../ui/clock';
 import { Events } from './Events';
@@ -9,6 +11,8 @@ import { Pace } from './Pace';
 import { useBarSize } from './barSize';
 import { TimeEnd } from './TimeEnd';
 import { Track } from './Track';
+
+const LiveMark = part(() => import('../served').then((parts) => parts.LiveMark), null);
 
 const signs = {
   play: 'M8.5 5l11 7-11 7z',
@@ -42,12 +46,15 @@ const clockOf = ({ at }: Latest): string => clockText(at);
 export function Transport() {
   const { transport } = useWords().labels;
   const size = useBarSize();
+  const isServed = useIsServed();
+  const isLive = useStore((state) => state.isLive);
   return (
-    <section className="transport" aria-label={transport.name}>
+    <section className="transport" aria-label={transport.name} data-live={isLive}>
       <PlayButton />
       {size !== 'small' && <Events />}
       <LatestText read={clockOf} className="clock" />
       <Track />
+      {isServed && <LiveMark />}
       {size === 'wide' && <Pace />}
       <TimeEnd />
     </section>

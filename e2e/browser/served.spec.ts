@@ -1,0 +1,195 @@
+// Watching one's own program: the built `hashslot serve`, ioredis, and the page that the control serves.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { Cluster, Redis } from 'ioredis';
+import { root } from '../../scripts/install.mjs';
+import { expect, firstFrame, node, openPage, openTool, seriousViolations, test as base } from './fixtures';
+
+interface Serving {
+  readonly address: string;
+  readonly ports: readonly number[];
+  act(action: object): Promise<unknown>;
+  /** What `GET /state` says of n1's process. */
+  first(): Promise<string | undefined>;
+  /** Presses Ctrl-C, and returns the summary. */
+  end(): Promise<string>;
+}
+
+const test = base.extend<{ serve: (...options: string[]) => Promise<Serving> }>({
+  async serve({ complaints }, use) {
+    const ends: (() => void)[] = [];
+    await use(async (...options) => {
+      const words = [join(root, 'dist/package/cli.mjs'), 'serve', '--port', '0', '--seed', '7', ...options];
+      const child = spawn(process.execPath, words);
+      const said = { out: '', error: '' };
+      child.stdout.on('data', (bytes) => (said.out += String(bytes)));
+      child.stderr.on('data', (bytes) => (said.error += String(bytes)));
+      await expect.poll(() => said.error).toMatch(/^hashslot: watch it at \S+\n$/);
+      const address = /http\S+/.exec(said.error)?.[0] ?? '';
+      const { origin } = new URL(address);
+      ends.push(() => {
+        child.kill();
+        complaints.push(...complaints.splice(0).filter((line) => !line.startsWith(`asked for ${origin}/`)));
+      });
+      const state = async () =>
+        ((await (await fetch(`${origin}/state`)).json()) as { nodes: { address: string; process: string }[] })
+          .nodes;
+      const headers = { 'content-type': 'application/json' };
+      return {
+        address,
+        ports: (await state()).map((each) => Number(each.address.split(':')[1])),
+        act: (action) => fetch(`${origin}/act`, { method: 'POST', headers, body: JSON.stringify(action) }),
+        first: async () => (await state())[0]?.process,
+        async end() {
+          child.kill('SIGINT');
+          await once(child, 'close');
+          return said.error.split('\n').at(-2) ?? '';
+        },
+      };
+    });
+    for (const end of ends) end();
+  },
+});
+
+const mark = (page: Page) => page.locator('.live-mark');
+const counter = (page: Page, of: string) => page.locator(`[data-figure="${of}"] dd`);
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function choose(page: Page, id: string, name: string): Promise<void> {
+  await node(page, id).click();
+  await page.locator('.node-menu').getByRole('button', { name }).first().click();
+}
+
+async function watch(page: Page, address: string): Promise<void> {
+  await openPage(page, address);
+  await expect(mark(page)).toHaveAttribute('data-state', 'live');
+}
+
+/** The run that a reload or another tab would be offered. */
+const keptRuns = (page: Page) =>
+  page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]).includes('kill'));
+
+test('a program is watched through a failover, looked back at, and shared', async ({ page, serve, site }) => {
+  const served = await serve('--node-timeout', '1s');
+  const client = new Cluster([{ port: served.ports[1] }], { redisOptions: { connectionName: 'shop' } });
+  const gone: unknown[] = [];
+  client.on('error', () => {}).on('-node', ({ options }: Redis) => gone.push(options.port));
+  await watch(page, served.address);
+  await client.set('{user:7}0', 'safe');
+  await expect(page.locator('.programs li').first()).toContainText(/^shop \d connections?/);
+  await expect(page.locator('.hs-client')).toContainText(/set.*shop/);
+  await expect(counter(page, 'errors')).toHaveText('0');
+
+  await served.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
+  const keys = [0, 1, 2, 3].map((i) => `{user:7}${i}`);
+  for (const key of keys.slice(1)) await client.set(key, 'only on n1');
+  await choose(page, 'n1', 'Kill n1');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  await expect.poll(() => client.get('{user:7}0').catch(String)).toBe('safe');
+  expect(gone).toContain(served.ports[0]);
+  const missing = (await client.mget(keys)).filter((value) => value === null).length;
+  expect(missing).toBe(3);
+  await expect(counter(page, 'lost')).toHaveText(`${missing}`);
+  await expect(page.locator('[data-chapter="promoted"]')).toBeVisible();
+  await client.incr('{user:7}0').catch(String);
+  await expect(page.locator('[data-chapter="refused"]').last()).toContainText('not an integer');
+  expect(await seriousViolations(page)).toEqual([]);
+
+  await page.locator('.chapter-time').first().click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
+  await expect(mark(page)).toHaveText('Go live');
+  await choose(page, 'n2', 'Kill n2');
+  await expect(page.getByText('Nothing was sent: you are looking back')).toBeVisible();
+  expect(await client.set('user:8', 'meanwhile')).toBe('OK');
+  await mark(page).click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await expect(node(page, 'n2')).toHaveAttribute('data-process', 'up');
+
+  await page.reload();
+  await expect(mark(page)).toHaveText('Live');
+  await expect(counter(page, 'lost')).toHaveText(`${missing}`);
+  expect(await keptRuns(page)).toBe(false);
+
+  await button(page, 'Share').click();
+  await expect(page.getByRole('dialog')).toContainText('with its data and passwords');
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: /^Save.* file/ }).click();
+  const file = await (await saving).path();
+  await page.keyboard.press('Escape');
+  await expect(mark(page)).toHaveText('Live');
+
+  client.disconnect();
+  const summary = await served.end();
+  await expect(page.getByText('The servers have ended.')).toBeVisible();
+  expect(summary).toContain(`, ${await counter(page, 'errors').textContent()} error`);
+  expect(summary).toContain(`, ${missing} lost writes`);
+
+  await openPage(page, site);
+  await button(page, 'Share').click();
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await expect(counter(page, 'lost')).toHaveText(`${missing}`);
+  await expect(page.locator('.programs')).toContainText('shop');
+  await expect(page.locator('.notice')).toHaveCount(0); // another hash would be told
+});
+
+test('the terminal types at the servers, and another world leaves them alone @long', async ({
+  page,
+  serve,
+}) => {
+  const served = await serve('--deployment', 'standalone');
+  const client = new Redis(served.ports[0] ?? 0);
+  await watch(page, served.address);
+  await openTool(page, 'Terminal');
+  const line = page.locator('.panel').getByRole('textbox').first();
+  await expect(page.locator('.panel')).toContainText(`${served.ports[0]}>`);
+  await line.fill('SET name 한글');
+  await line.press('Enter');
+  await expect.poll(() => client.get('name')).toBe('한글');
+  client.disconnect();
+
+  await page.locator('.world-door').first().click();
+  await page
+    .getByRole('button', { name: /^Three sentinels/ })
+    .first()
+    .click();
+  await expect(mark(page)).toHaveCount(0);
+  await choose(page, 'n1', 'Kill n1');
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  expect(await served.first()).toBe('up');
+  await page.goBack();
+  await expect(mark(page)).toHaveText('Live');
+  await expect(node(page, 's1')).toHaveCount(0);
+});
+
+test('a page of another origin can neither read, act nor frame', async ({
+  page,
+  serve,
+  host,
+  complaints,
+}) => {
+  const served = await serve('--deployment', 'standalone');
+  await page.goto(`${host}nothing`);
+  const read = await page.evaluate(async (address) => {
+    const body = '{"type":"kill","id":"n1"}';
+    const tries: [string, RequestInit][] = [
+      ['live', {}],
+      ['state', { mode: 'no-cors' }],
+      ['act', { method: 'POST', body, mode: 'no-cors' }],
+      ['act', { method: 'POST', body, headers: { 'content-type': 'application/json' } }],
+    ];
+    const frame = Object.assign(document.createElement('iframe'), { src: address });
+    await new Promise((done) => document.body.appendChild(frame).addEventListener('load', done));
+    const all = await Promise.allSettled(tries.map(([path, init]) => fetch(new URL(path, address), init)));
+    return all.map(({ status }) => status);
+  }, served.address);
+  expect(read).toEqual(['rejected', 'rejected', 'rejected', 'rejected']);
+  expect(page.frames()[1]?.url()).not.toBe(served.address);
+  expect(await served.first()).toBe('up');
+  complaints.splice(0);
+
+  await page.evaluate((address) => location.assign(new URL('/', address)), served.address); // as a link does
+  await firstFrame(page);
+  await expect(mark(page)).toHaveText('Live');
+});

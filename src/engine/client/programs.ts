@@ -1,0 +1,62 @@
+// What real programs call themselves, and what they have met with, by name. Source: SPEC C80.
+// Boundary: counts for observers; nothing in a run depends on it.
+import type { Reply } from '../server/reply';
+
+export interface Counts {
+  requests: number;
+  redirects: number;
+  errors: number;
+}
+
+/** Of one connection. */
+export interface Caller extends Counts {
+  /** From CLIENT SETNAME or HELLO, and from CLIENT SETINFO, also if the server does not know that. Empty without one. */
+  name: string;
+  library: string;
+  /** Its replies may have errors inside. */
+  hasTransactions: boolean;
+}
+
+export const noCounts = (): Counts => ({ requests: 0, redirects: 0, errors: 0 });
+export const newCaller = (): Caller => ({ ...noCounts(), name: '', library: '', hasTransactions: false });
+export const nameOf = ({ name, library }: Caller): string => name || library;
+
+const LONGEST_NAME = 60;
+/** Programs can invent names, and scripts errors, without end. */
+export const MOST_NAMES = 100;
+
+/** Reads a command for what it says about its connection. */
+export function hearCommand(caller: Caller, argv: readonly string[]): void {
+  caller.requests += 1;
+  const [command = '', first = '', second = '', third = ''] = argv;
+  if (command.length === 3 || !/^(?:client|hello|exec)$/i.test(command)) return;
+  const learn = (field: 'name' | 'library', text: string): void => {
+    if (/^[!-~]*$/.test(text)) caller[field] = text.slice(0, LONGEST_NAME);
+  };
+  const words = `${command} ${first}`.toLowerCase();
+  if (words === 'exec ') caller.hasTransactions = true;
+  else if (words === 'client setname') learn('name', second);
+  else if (words === 'client setinfo' && second.toLowerCase() === 'lib-name') learn('library', third);
+  else if (words.startsWith('hello ')) {
+    const at = second.toLowerCase() === 'auth' ? 5 : 2;
+    if (argv[at]?.toLowerCase() === 'setname') learn('name', argv[at + 1] ?? '');
+  }
+}
+
+export const isRedirect = (text: string): boolean => text.startsWith('MOVED ') || text.startsWith('ASK ');
+
+/** Libraries expect these: an older server does not know their greeting, and after NOSCRIPT they send the script. */
+const expected = /^(?:NOSCRIPT |ERR unknown subcommand '(?:setinfo|maint_notifications|capa)')/i;
+
+/** The text of an error that a program's user may get to see; else null. */
+export const failureIn = (reply: Reply): string | null =>
+  reply.type === 'error' && !isRedirect(reply.text) && !expected.test(reply.text) ? reply.text : null;
+
+export function addCounts(all: Map<string, Counts>, name: string, counts: Counts): void {
+  const sum = all.get(name) ?? noCounts();
+  all.set(name, {
+    requests: sum.requests + counts.requests,
+    redirects: sum.redirects + counts.redirects,
+    errors: sum.errors + counts.errors,
+  });
+}

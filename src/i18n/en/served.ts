@@ -1,0 +1,37 @@
+// What the page says while it shows the run of `hashslot serve`, and of real programs in any run.
+import type { ServedTexts } from '../served';
+import { count } from './format';
+
+export const served: ServedTexts = {
+  mark: { live: 'Live', behind: 'Behind', goLive: 'Go live', ended: 'Ended', tooLong: 'Not live' },
+  over: {
+    ended: 'The servers have ended. You can still look back and share the run.',
+    tooLong:
+      'This session is too long to follow. The servers go on; start hashslot serve again to watch them.',
+    absent: 'No servers run at this address. Start hashslot serve, and open the address that it prints.',
+  },
+  notSent: {
+    past: 'Nothing was sent: you are looking back, and the servers have gone on.',
+    behind: 'Nothing was sent: this tab is still catching up with the servers.',
+    over: 'Nothing was sent: this page no longer follows the servers.',
+  },
+  programs: {
+    heading: 'Connected programs',
+    waiting: 'No program has connected yet.',
+    unnamed: 'without a name',
+    connections: (n) => (n === 0 ? 'disconnected' : count(n, 'connection', 'connections')),
+    counts: (commands, redirects, errors) =>
+      [
+        count(commands, 'command', 'commands'),
+        ...(redirects > 0 ? [count(redirects, 'redirect', 'redirects')] : []),
+        ...(errors > 0 ? [count(errors, 'error', 'errors')] : []),
+      ].join(' · '),
+    more: (n) => `and ${count(n, 'more name', 'more names')}`,
+    errorReplies: 'error replies',
+  },
+  share: {
+    copy: 'You share a copy; the servers go on. It has every command as it was sent, with its data and passwords.',
+    link: 'This link opens only on this computer, while hashslot serve runs. A file opens on any Hashslot page.',
+    tooLarge: 'This file is too large for the page to open. hashslot run replays it.',
+  },
+};

@@ -1,0 +1,37 @@
+// What the page says while it shows the run of `hashslot serve`, and of real programs in any run.
+import type { ServedTexts } from '../served';
+import { number } from './format';
+
+export const served: ServedTexts = {
+  mark: { live: '실시간', behind: '지연 중', goLive: '실시간으로', ended: '종료됨', tooLong: '중단됨' },
+  over: {
+    ended: '서버가 종료됐습니다. 지난 기록은 계속 보고 공유할 수 있습니다.',
+    tooLong:
+      '세션이 너무 길어 더 이상 표시할 수 없습니다. 서버는 계속 실행 중입니다. 다시 보려면 hashslot serve를 재시작하세요.',
+    absent: '이 주소에서 실행 중인 서버가 없습니다. hashslot serve를 실행하고 출력된 주소를 여세요.',
+  },
+  notSent: {
+    past: '지난 시점을 보고 있어 서버에 보내지 않았습니다.',
+    behind: '이 탭이 아직 서버를 따라잡는 중이라 보내지 않았습니다.',
+    over: '서버와 연결이 끊어져 보내지 않았습니다.',
+  },
+  programs: {
+    heading: '연결된 프로그램',
+    waiting: '아직 연결한 프로그램이 없습니다.',
+    unnamed: '이름 없음',
+    connections: (n) => (n === 0 ? '연결 끊김' : `연결 ${number(n)}개`),
+    counts: (commands, redirects, errors) =>
+      [
+        `명령 ${number(commands)}개`,
+        ...(redirects > 0 ? [`리다이렉트 ${number(redirects)}회`] : []),
+        ...(errors > 0 ? [`오류 ${number(errors)}건`] : []),
+      ].join(' · '),
+    more: (n) => `외 ${number(n)}개`,
+    errorReplies: '오류 응답',
+  },
+  share: {
+    copy: '사본을 공유하며 서버는 계속 실행됩니다. 사본에는 보낸 명령이 데이터와 비밀번호까지 그대로 들어 있습니다.',
+    link: '이 링크는 hashslot serve가 실행 중일 때 이 컴퓨터에서만 열립니다. 파일은 어느 Hashslot 페이지에서나 열 수 있습니다.',
+    tooLarge: '파일이 너무 커서 페이지에서는 열 수 없습니다. hashslot run으로 재생하세요.',
+  },
+};

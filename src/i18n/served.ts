@@ -1,0 +1,24 @@
+// What the page says while it shows the run of `hashslot serve`, and of real programs in any run.
+export interface ServedTexts {
+  /** The mark in the time bar: the picture is the present, is on its way there, or is the past. */
+  readonly mark: Readonly<Record<'live' | 'behind' | 'goLive' | 'ended' | 'tooLong', string>>;
+  /** Why the picture has stopped for good. */
+  readonly over: Readonly<Record<'ended' | 'tooLong' | 'absent', string>>;
+  /** Why an action was not sent to the servers. */
+  readonly notSent: Readonly<Record<'past' | 'behind' | 'over', string>>;
+  readonly programs: {
+    readonly heading: string;
+    readonly waiting: string;
+    readonly unnamed: string;
+    readonly connections: (count: number) => string;
+    readonly counts: (commands: number, redirects: number, errors: number) => string;
+    readonly more: (count: number) => string;
+    /** The counter: a program's timeouts and refused connections are not known. */
+    readonly errorReplies: string;
+  };
+  readonly share: {
+    readonly copy: string;
+    readonly link: string;
+    readonly tooLarge: string;
+  };
+}

@@ -1,0 +1,19 @@
+// What the control of `hashslot serve` streams to the page, one JSON value a line. Both ends are of the same build.
+import type { Config } from '../../engine/config';
+import type { TimedAction } from '../../engine/record';
+
+/** The route, and the parameter of the page's address that follows it. */
+export const LIVE = 'live';
+
+export type FeedLine =
+  /** The first line. */
+  | { readonly type: 'world'; readonly config: Config; readonly seed: number }
+  /** The next actions, if any. No later one is before `until`. The servers are at `now`. */
+  | {
+      readonly type: 'actions';
+      readonly actions: readonly TimedAction[];
+      readonly until: number;
+      readonly now: number;
+    }
+  /** The last line, if the session has outgrown what is kept of it. */
+  | { readonly type: 'tooLong' };

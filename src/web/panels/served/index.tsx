@@ -1,0 +1,50 @@
+// While the page shows the run of `hashslot serve`: the mark that says whether the picture is the present, and its notices.
+import { useState } from 'react';
+import { controls, useStore } from '../../store';
+import { useFollowing } from '../../store/served';
+import { Notice } from '../../ui/Notice';
+import { useWords } from '../../ui/words';
+
+const forget = (): void => useFollowing.setState({ notSent: null });
+
+function goLive(): void {
+  forget();
+  controls.goLive();
+}
+
+/** It stays the same element, so it keeps the focus. Once the stream is over, it leads to its last instant. */
+export function LiveMark() {
+  const { mark } = useWords().served;
+  const isLive = useStore((state) => state.isLive);
+  const { over, isBehind } = useFollowing();
+  if (over === 'absent') return null;
+  const state = over ?? (!isLive ? 'goLive' : isBehind ? 'behind' : 'live');
+  return (
+    <button
+      type="button"
+      className="live-mark"
+      data-state={state}
+      aria-disabled={isLive}
+      onClick={isLive ? undefined : goLive}
+    >
+      {mark[state]}
+    </button>
+  );
+}
+
+export function ServedNotices() {
+  const texts = useWords().served;
+  const { over, notSent } = useFollowing();
+  const [isClosed, setClosed] = useState(false);
+  if (notSent)
+    return (
+      <Notice text={texts.notSent[notSent]} onClose={forget}>
+        {notSent === 'past' && !over && (
+          <button type="button" onClick={goLive}>
+            {texts.mark.goLive}
+          </button>
+        )}
+      </Notice>
+    );
+  return over && !isClosed && <Notice text={texts.over[over]} onClose={() => setClosed(true)} />;
+}

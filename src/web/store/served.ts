@@ -1,0 +1,130 @@
+// Follows the run of `hashslot serve`: reads its stream into the engine, and sends a person's actions to the servers.
+// Boundary: loaded on demand. An action shows only when it comes back in the stream; worker/served.ts replays it.
+import { create } from 'zustand';
+import type { ActionRefusal } from '../../engine/actions/refusals';
+import type { Action } from '../../engine/record';
+import { LIVE } from '../../runs/timeline/feed';
+import type { FeedLine } from '../../runs/timeline/feed';
+import { actionToJson } from '../../runs/transcript/actionJson';
+import { session } from './session';
+import type { Opening, ServedRun } from './session';
+import { frames, useStore } from './stores';
+
+interface Following {
+  /** Why nothing more will come. */
+  readonly over: 'ended' | 'tooLong' | 'absent' | null;
+  /** The picture is seconds older than the servers. */
+  readonly isBehind: boolean;
+  /** Why the latest action was not sent. */
+  readonly notSent: 'past' | 'behind' | 'over' | null;
+}
+
+const atFirst: Following = { over: null, isBehind: false, notSent: null };
+export const useFollowing = create<Following>(() => atFirst);
+
+const BEHIND_US = 3_000_000;
+/** With so many actions still to be replayed, reading waits. So a paused or hidden tab takes nothing more from the servers. */
+const MOST_AHEAD = 20_000;
+const WAIT_MS = 50;
+
+async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLine, undefined> {
+  const [reader, decoder] = [body.getReader(), new TextDecoder()];
+  let begun = '';
+  try {
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      const [first = '', ...others] = decoder.decode(read.value, { stream: true }).split('\n');
+      const lines = [begun + first, ...others];
+      begun = lines.pop() ?? '';
+      for (const line of lines) yield JSON.parse(line) as FeedLine;
+    }
+  } catch {
+    // The servers were killed, or this is some other page than the stream. Either is its end.
+  } finally {
+    reader.cancel().catch(() => null);
+  }
+}
+
+/** Null when no servers run here. Reading begins once the run is open, and ends when another one is. */
+export async function servedOpening(): Promise<Opening | null> {
+  const response = await fetch(LIVE).catch(() => null);
+  const lines = response?.ok && response.body ? linesIn(response.body) : null;
+  const world = (await lines?.next())?.value;
+  useFollowing.setState({ ...atFirst, over: world?.type === 'world' ? null : 'absent' });
+  if (!lines || world?.type !== 'world') return null;
+  const served: ServedRun = {
+    actions: [],
+    until: 0,
+    isOver: false,
+    act: inTurn(),
+    begin: () => void read(lines, served),
+  };
+  // The page allows DEBUG unless a world says otherwise, and a copy must replay the same refusals.
+  const parameters = { 'enable-debug-command': 'no', ...world.config.parameters };
+  return {
+    config: { ...world.config, parameters },
+    seed: world.seed,
+    timeline: [],
+    from: 0,
+    preset: null,
+    served,
+  };
+}
+
+/** The latest frame of this run. */
+function shown() {
+  const latest = frames.current();
+  return latest?.run === session.front?.run ? latest : null;
+}
+
+async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<void> {
+  const isOpen = (): boolean => session.front?.opening.served === served;
+  const tell = (actions: ServedRun['actions']): void => {
+    const { until, isOver } = served;
+    if (isOpen()) session.pump?.send({ type: 'grow', run: session.front?.run ?? 0, actions, until, isOver });
+  };
+  let over: Following['over'] = 'ended';
+  for await (const line of lines) {
+    if (!isOpen()) return;
+    if (line.type === 'tooLong') over = 'tooLong';
+    if (line.type !== 'actions') continue;
+    for (const timed of line.actions) served.actions.push(timed);
+    served.until = Math.max(served.until, line.until);
+    tell([...line.actions]);
+    const isFull = (): boolean => (served.actions.at(-MOST_AHEAD)?.at ?? 0) > (shown()?.end ?? 0);
+    say({ isBehind: isFull() || line.now - (shown()?.at ?? 0) > BEHIND_US });
+    while (isFull() && isOpen()) await new Promise((done) => setTimeout(done, WAIT_MS));
+  }
+  served.isOver = true;
+  tell([]);
+  if (isOpen()) useFollowing.setState({ over, isBehind: false });
+}
+
+function say({ isBehind }: Pick<Following, 'isBehind'>): void {
+  if (isBehind !== useFollowing.getState().isBehind) useFollowing.setState({ isBehind });
+}
+
+/** The actions of an offer, and typed lines, must arrive in their order. */
+function inTurn(): ServedRun['act'] {
+  let last = Promise.resolve();
+  return (action, isLive) => {
+    const { over, isBehind } = useFollowing.getState();
+    const notSent = over ? 'over' : !isLive ? 'past' : isBehind ? 'behind' : null;
+    useFollowing.setState({ notSent });
+    if (!notSent)
+      last = last.then(() => post(action)).catch(() => useFollowing.setState({ notSent: 'over' }));
+  };
+}
+
+async function post(action: Action): Promise<void> {
+  const response = await fetch(`act?${LIVE}`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(actionToJson(action)),
+  });
+  const { refusal, error } = (await response.json()) as { refusal?: ActionRefusal | null; error?: string };
+  if (refusal) useStore.setState({ problem: { kind: 'action', error: refusal } });
+  else if (error)
+    useStore.setState({
+      problem: { kind: 'action', error: { why: 'outOfRange', about: action.type, allowed: error } },
+    });
+}
