@@ -69,7 +69,7 @@ async function watch(page: Page, address: string): Promise<void> {
 
 /** The run that a reload or another tab would be offered. */
 const keptRuns = (page: Page) =>
-  page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]).includes('kill'));
+  page.evaluate(() => JSON.stringify([localStorage, sessionStorage]).includes('kill'));
 
 test('a program is watched through a failover, looked back at, and shared', async ({ page, serve, site }) => {
   const served = await serve('--node-timeout', '1s');

@@ -26,6 +26,10 @@ export const pageClock: PumpClock = {
   isHidden: () => document.hidden,
 };
 
+/** A person waits for that picture. */
+const isUrgent = ({ type }: ToWorker, { place }: Remote): boolean =>
+  type === 'open' || (type === 'seek' && place !== 'page');
+
 export function createPump(remote: Remote, clock: PumpClock, listener: (message: FromWorker) => void): Pump {
   let run: RunNumber = 0;
   /** The run that was opened beside `run`. Its frames come with those of `run`. */
@@ -89,8 +93,7 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       remote.send(message);
       if (message.type === 'grow') return; // a paused picture stays as it is
       untold = unanswered;
-      const isUrgent = message.type === 'open' || (message.type === 'seek' && remote.place !== 'page');
-      schedule(isUrgent ? clock.soon : clock.requestFrame); // a person waits for that picture
+      schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
     },
   };
 }

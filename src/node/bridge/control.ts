@@ -61,7 +61,8 @@ export function createControl(controlled: Controlled): Server {
       return reply(response, wrong(403, 'Host must name this machine: 127.0.0.1, localhost or [::1]'));
     const url = URL.parse(request.url ?? '', 'http://127.0.0.1');
     if (!url) return reply(response, wrong(400, 'this is not a valid address'));
-    if (isForeign(request) && !isVisit(request, url))
+    // No route takes OPTIONS, so a preflight gets its 405.
+    if (isForeign(request) && !isVisit(request, url) && request.method !== 'OPTIONS')
       return reply(response, wrong(403, 'a page of another origin may not use this control'));
     try {
       const answer = route(controlled, request, response, url);

@@ -32,11 +32,14 @@ export function createFeed(clock: WallClock, world: Extract<FeedLine, { type: 'w
         .finally(() => sending.delete(sent));
       sending.add(sent);
     },
-    finish: () =>
-      new Promise((done) => {
-        const timer = setTimeout(done, LAST_WORDS_MS);
-        void Promise.all(sending).then(() => done(clearTimeout(timer)));
-      }),
+    async finish() {
+      let timer: NodeJS.Timeout | undefined;
+      await Promise.race([
+        Promise.all(sending),
+        new Promise((done) => (timer = setTimeout(done, LAST_WORDS_MS))),
+      ]);
+      clearTimeout(timer);
+    },
   };
 }
 
