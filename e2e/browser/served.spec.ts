@@ -114,8 +114,9 @@ test('a program is watched through a failover, looked back at, and shared', asyn
 
   await button(page, 'Share').click();
   await expect(page.getByRole('dialog')).toContainText('with its data and passwords');
+  await page.locator('summary', { hasText: 'File' }).click();
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: /^Save.* file/ }).click();
+  await button(page, 'Save as a file').click();
   const file = await (await saving).path();
   await page.keyboard.press('Escape');
   await expect(mark(page)).toHaveText('Live');
