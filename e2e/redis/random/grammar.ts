@@ -83,6 +83,22 @@ const things: Readonly<Record<string, Words>> = {
   next: oneOf('1-*', '2-*', '3-*', '4-*', '5-*', '7-*', '7-*'), // never the clock
   offset: mostly(oneOf('0', '1', '7', '8', '13', '100', '#1'), fc.oneof(odd, oneOf('-1', '4294967296'))),
   width: mostly(oneOf('u1', 'i1', 'u4', 'i5', 'u8', 'i16', 'u63', 'i64'), oneOf('u64', 'i0', 'I8', '8')),
+  script: oneOf(
+    'return 1',
+    'return {KEYS, ARGV}',
+    "return redis.call('incr', KEYS[1])",
+    '#!lua\nreturn 1',
+    '#!',
+  ),
+  sha: oneOf('e0e1f9fabfc9d4800c877a703b823ac0578ff8db', '2bab3b661081db58bd2341920e0ba7cf5dc77b25', 'e0'),
+  caller: oneOf(
+    'return redis.call(unpack(ARGV))',
+    'return {redis.pcall(unpack(ARGV))}',
+    'return {pcall(redis.call, unpack(ARGV))}',
+    'local r = redis.call(unpack(ARGV)) return {type(r), r}',
+    'for i, a in ipairs(ARGV) do ARGV[i] = a:find("^[-%d.]+$") and tonumber(a) or a end return redis.call(unpack(ARGV))',
+    '#!lua flags=no-writes\nreturn redis.call(unpack(ARGV))',
+  ),
   bound,
   letter,
   pattern: oneOf('*', '?', '[a-c]', '[^a]', '{x}*', '\\a', 'a?', '[', '*1', ''),
@@ -195,6 +211,11 @@ XPENDING stream g
 XCLAIM stream g c|d 0 {id} [FORCE] [JUSTID]
 XAUTOCLAIM stream g c|d 0 id [COUNT count] [JUSTID]
 XINFO GROUPS|STREAM stream
+EVAL|EVAL_RO script count {key}
+EVALSHA|EVALSHA_RO sha count {key}
+SCRIPT LOAD script
+SCRIPT EXISTS {sha}
+SCRIPT FLUSH|KILL [SYNC|ASYNC|X]
 KEYS pattern
 DBSIZE
 MULTI
@@ -240,5 +261,14 @@ const spoilt = (words: Words): Words =>
             : given,
     );
 
+const plain: Words = fc.oneof(...grammar.trim().split('\n').map(row).map(spoilt));
+
+/** Replies of these are sorted or masked by the name of their command, which a script would hide. */
+const isCompared = ([name = '']: readonly string[]): boolean =>
+  !/^(?:keys|smembers|sinter|sunion|sdiff|scan|xinfo)$/i.test(name);
+
+/** Any request, made by a script. */
+const scripted: Words = inRow([row('EVAL|EVAL|EVAL|EVAL_RO caller 0'), plain.filter(isCompared)]);
+
 /** A request that this grammar allows, or nearly. */
-export const request: Words = fc.oneof(...grammar.trim().split('\n').map(row).map(spoilt));
+export const request: Words = mostly(plain, scripted, 5);

@@ -1,7 +1,7 @@
 // Which argument of a command decides its slot. Source: SPEC C22; the key positions of COMMAND, which clients ask for.
 // Boundary: an unknown command has no keys and goes to any node.
 import { findKeys } from '../server/specs/keys';
-import { readSpec } from '../server/specs/parse';
+import { mayWrite, readSpec } from '../server/specs/parse';
 import type { CommandSpec } from '../server/specs/parse';
 
 /** The commands that a workload sends thousands of times, looked up only once. */
@@ -25,8 +25,7 @@ export function firstKey(argv: readonly string[]): string | null {
 }
 
 /** Whether the command may change something. */
-export const isWrite = (argv: readonly string[]): boolean =>
-  specOf(argv[0] ?? '')?.flags.includes('write') === true;
+export const isWrite = (argv: readonly string[]): boolean => mayWrite(specOf(argv[0] ?? ''));
 
 /** Whether a replica may answer it, too. */
 export const isRead = (argv: readonly string[]): boolean =>

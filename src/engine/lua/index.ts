@@ -22,7 +22,7 @@ export type { Arguments, HostFunction, Library } from './arguments';
 export { compile } from './compile';
 export { protectedCall } from './libraries/base';
 export { Halt } from './limits';
-export type { Limits } from './limits';
+export type { Limits, Meter } from './limits';
 export type { Program } from './machine';
 export { printNumber, toLong } from './numbers';
 export { Table, typeOf } from './values';

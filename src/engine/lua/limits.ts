@@ -9,7 +9,7 @@ export interface Limits {
   readonly depth: number;
 }
 
-export const defaultLimits: Limits = { steps: 50_000_000, bytes: 256 * 1024 * 1024, depth: 20_000 };
+export const defaultLimits: Limits = { steps: 20_000_000, bytes: 64 * 1024 * 1024, depth: 20_000 };
 
 /** Lua 5.1's limit of nested syntax, and of calls through library functions and metamethods. */
 export const mostLevels = 200;

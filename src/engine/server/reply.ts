@@ -62,8 +62,13 @@ export const push = (items: readonly Reply[]): Reply => ({ type: 'push', items }
 
 /** The replies after a conversion. Most lists are of texts, which stay as they are, so a long one is not copied. */
 function converted(items: readonly Reply[], convert: (item: Reply) => Reply): readonly Reply[] {
-  const first = items.findIndex((item) => convert(item) !== item);
-  return first === -1 ? items : items.map(convert);
+  let copy: Reply[] | undefined;
+  // Each item is converted once. Twice would double the work at each level of a nested answer.
+  items.forEach((item, i) => {
+    const made = convert(item);
+    if (made !== item) (copy ??= [...items])[i] = made;
+  });
+  return copy ?? items;
 }
 
 /** The same reply for a client that has not sent HELLO 3. */

@@ -4,7 +4,7 @@
 import { NO_NOTE } from '../kernel/process';
 import type { Instant, NoteBody, NoteNumber, Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
-import { readSpec } from '../server/specs/parse';
+import { mayWrite, readSpec } from '../server/specs/parse';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import type { Reply } from '../server/reply';
@@ -68,8 +68,7 @@ export function takeUp(
   return 'on';
 }
 
-const isWrite = ([name = '']: readonly string[]): boolean =>
-  !name.includes('|') && readSpec(name)?.flags.includes('write') === true;
+const isWrite = ([name = '']: readonly string[]): boolean => !name.includes('|') && mayWrite(readSpec(name));
 
 function connect(session: Session, job: Job, out: Outbox): void {
   hangUp(session, out);

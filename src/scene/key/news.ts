@@ -3,6 +3,7 @@ import { isAction } from '../../engine/actions/notes';
 import type { Catalogue, Said, Situation, SlotlessSituation } from '../../i18n';
 import type { Copy, KeyNews, KeySaid, Spread } from '../../i18n/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
+import { namedKey } from '../namedKey';
 import type { Note } from '../run';
 import { isLoss } from '../story/facts';
 import type { Known } from '../story/facts';
@@ -12,9 +13,8 @@ import { keyText, valueText } from './text';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
-/** Nearly all commands have their first key right after their name. */
 export const isAbout = (note: Note, key: string): note is CommandNote =>
-  note.type === 'command' && note.process !== 'op' && note.argv[1] === key;
+  note.type === 'command' && note.process !== 'op' && namedKey(note.argv) === key;
 
 export const isSet = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpperCase() === 'SET';
 

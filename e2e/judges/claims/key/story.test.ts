@@ -6,6 +6,7 @@ import { parseConfig } from '../../../../src/engine';
 import type { Action, Config } from '../../../../src/engine';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import { fateText, withFates } from '../../../../src/scene/key/chapters';
+import { latestCommand } from '../../../../src/scene/key/news';
 import { senderOf } from '../../../../src/scene/key/sender';
 import { chaptersOf } from '../../../../src/scene/story/chapters';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
@@ -41,6 +42,16 @@ test('in a split brain, a person writes where the clients do, and loses that wri
   page.press({ type: 'seek', at: 40_000_000 });
   expect(page.titles()).toContain('Your write to Mina is lost');
   expect(senderOf(page.picture(), page.picture().clients)).toBe('c1');
+});
+
+test('the write of a script is followed like any other', () => {
+  const page = open('split-brain', 12_100_000);
+  page.send(['EVAL', "redis.call('set', KEYS[1], 'one') return 1", '1', 'Mina']);
+  expect(page.picture().keyView?.write?.by).toBe('n1');
+  expect(latestCommand(page.picture().notes, 'Mina')?.argv[0]).toBe('EVAL');
+  page.act({ type: 'heal' });
+  page.press({ type: 'seek', at: 40_000_000 });
+  expect(page.titles()).toContain('Your write to Mina is lost');
 });
 
 test.each([['EXPIRE Mina 500'], ['DEL Mina']])(

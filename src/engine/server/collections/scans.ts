@@ -21,7 +21,7 @@ function scan(call: ServerCall, type: 'set' | 'zset'): Reply {
   const value = readTyped(call, key, type);
   if (value === 'wrongtype') return WRONGTYPE;
   if (value === null) return scanReply(0, []);
-  const options = readScanOptions(call.argv, 3);
+  const options = readScanOptions(call, 3);
   if (isRefusal(options)) return options;
   return value.type === 'set' ? scanSet(value, cursor, options) : scanSorted(value, cursor, options);
 }

@@ -14,6 +14,7 @@ import { SAME_OBJECT, SYNTAX_ERROR } from '../render';
 import { OK, array, bulk, error, integer, simple } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
+import { countMatch } from '../scripts/limits';
 import type { ServerProcess } from '../state';
 import { OUT_OF_RANGE, isDatabase, refusesDatabases } from './databases';
 import { readInt } from './integers';
@@ -65,6 +66,7 @@ function keys(call: ServerCall): Reply {
   if (pattern === '*' && over.size === 0) return textsOf('array', index, ({ key }) => key);
   const found: Reply[] = [];
   eachItem(index, ({ key }) => {
+    countMatch(call, pattern, key);
     if ((pattern === '*' || matchesGlob(pattern, key)) && !over.has(key)) found.push(bulk(key));
   });
   return array(found);

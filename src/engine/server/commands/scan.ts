@@ -10,6 +10,7 @@ import { typeOf } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
+import { countMatch } from '../scripts/limits';
 import type { ServerProcess } from '../state';
 import { readLong } from './integers';
 import { command } from './table';
@@ -38,10 +39,11 @@ export function readCursor(text = ''): number | Reply {
 
 /** The options from argument `from` on, or an error. Only SCAN has TYPE. */
 export function readScanOptions(
-  argv: readonly string[],
+  call: ServerCall,
   from: number,
   { withType = false }: { readonly withType?: boolean } = {},
 ): ScanOptions | Reply {
+  const { argv } = call;
   let count = 10;
   let pattern = '*';
   let type: string | null = null;
@@ -57,7 +59,11 @@ export function readScanOptions(
       count = given;
     } else return SYNTAX_ERROR;
   }
-  return { count, type, matches: (text) => pattern === '*' || matchesGlob(pattern, text) };
+  const matches = (text: string): boolean => {
+    countMatch(call, pattern, text);
+    return pattern === '*' || matchesGlob(pattern, text);
+  };
+  return { count, type, matches };
 }
 
 export const isRefusal = (read: object | number): read is Reply =>
@@ -84,7 +90,7 @@ export function scanPart<V>(
 function scan(call: ServerCall): Reply {
   const cursor = readCursor(call.argv[1]);
   if (typeof cursor !== 'number') return cursor;
-  const options = readScanOptions(call.argv, 2, { withType: true });
+  const options = readScanOptions(call, 2, { withType: true });
   if (isRefusal(options)) return options;
   const reply = scanPart(databaseOf(call).index, cursor, options, (key) => {
     if (isHidden(call.process.server.dataset, key)) return [];
@@ -109,7 +115,7 @@ function hscan(call: ServerCall): Reply {
   const hash = readTyped(call, key, 'hash');
   if (hash === 'wrongtype') return WRONGTYPE;
   if (hash === null) return scanReply(0, []);
-  const options = readScanOptions(call.argv, 3);
+  const options = readScanOptions(call, 3);
   if (isRefusal(options)) return options;
   if (hash.encoding === 'hashtable')
     return scanPart(hash.fields, cursor, options, (field, value) => [field, value]);

@@ -1,13 +1,12 @@
 // What a script finds beside Lua's own libraries: `redis`, Redis's pcall, KEYS and ARGV. Source: SPEC J2; luaRegisterRedisAPI.
 // Boundary: commands are checked and carried out by whoever gives `carryOut`.
-import { Lua, Table, printNumber, protectedCall } from '../../lua';
-import type { Arguments, HostFunction, Library, Value } from '../../lua';
+import { Table, printNumber, protectedCall } from '../../lua';
+import type { Arguments, HostFunction, Library, Lua, Value } from '../../lua';
 import { traitsOf } from '../../versions';
 import { inProtocol } from '../clients/answer';
 import type { Reply } from '../reply';
 import { specsOf } from '../specs/all';
 import type { ServerState } from '../state';
-import { scriptsOf } from './cache';
 import { record, untilZero, valueOf, withoutLineEnds } from './convert';
 import { costs } from './limits';
 import { sha1 } from './sha1';
@@ -158,22 +157,19 @@ const missingGlobal: HostFunction = (args) => {
   return args.fail(`Script attempted to access nonexistent global variable '${untilZero(name)}'`);
 };
 
-/** J2. Every run has a Lua of its own, so nothing but `lasting` can reach the next one. */
-export function openLua(given: Omit<Host, 'lua'>, args: readonly string[]): Lua {
-  const lua = new Lua(scriptsOf(given.server).lasting);
-  const host = { ...given, lua };
+export function openRedis(host: Host, args: readonly string[]): void {
+  const { lua, server, running } = host;
   const redis = lua.library({
     call: calling(host, true),
     pcall: calling(host, false),
     ...settings(host),
     ...helpers(host),
   });
-  for (const [name, value] of constantsOf(given.server)) redis.set(name, value);
+  for (const [name, value] of constantsOf(server)) redis.set(name, value);
   lua.globals.set('redis', redis);
   lua.globals.set('pcall', lua.function(pcall));
   lua.globals.metatable = lua.library({ __index: missingGlobal });
   lua.seal();
-  lua.globals.set('KEYS', lua.table(given.running.keys));
+  lua.globals.set('KEYS', lua.table(running.keys));
   lua.globals.set('ARGV', lua.table(args));
-  return lua;
 }

@@ -1,10 +1,10 @@
-// One command of a script: found, checked, carried out. Source: SPEC J4, J6; scriptCall.
-// Boundary: `run` is that of commands/execute.ts, so the command is counted and seen like any other.
+// One command of a script: found, checked, carried out, counted. Source: SPEC J4, J6, J7; scriptCall.
+// Boundary: `run` is that of commands/execute.ts, so statistics and monitors see the command like any other.
 import type { Duration } from '../../kernel/time';
 import { Halt } from '../../lua';
 import { countRefusal } from '../clients/statistics';
 import { adopt, createCall } from '../commands/call';
-import { findCommand, hasFlag, isReply } from '../commands/lookup';
+import { findCommand, hasFlag, isReply, keysOf } from '../commands/lookup';
 import type { Found } from '../commands/lookup';
 import type { Call } from '../commands/table';
 import { NULL } from '../reply';
@@ -12,6 +12,7 @@ import type { Reply } from '../reply';
 import type { ServerProcess, ServerState } from '../state';
 import { UNKNOWN_IN_SCRIPT, refuseInScript } from './checks';
 import type { Setting } from './checks';
+import { costs, stepsAhead, storedBytes } from './limits';
 import type { Running } from './running';
 
 type Run<P extends ServerProcess> = (call: Call<P>, found: Found<P>) => Reply | null;
@@ -19,8 +20,9 @@ type Run<P extends ServerProcess> = (call: Call<P>, found: Found<P>) => Reply | 
 export const commandsOfScripts =
   <P extends ServerProcess>(setting: Setting<P>, run: Run<P>): Call<P>['inScript'] =>
   (outer, running, argv) => {
-    const { process, out } = outer;
-    const { server } = process;
+    const { server } = outer.process;
+    const { meter } = running;
+    meter.step(costs.command);
     const found = findCommand(setting.deployment, server, argv);
     if (isReply(found)) return reject(server, null, UNKNOWN_IN_SCRIPT);
     const call = createCall({ ...outer, argv, client: running.client, script: running, denyBlocking: true });
@@ -31,13 +33,16 @@ export const commandsOfScripts =
         'left out',
         'a write that redis.set_repl keeps from the append-only file is not simulated',
       );
-    const { expiredKeys, propagating } = server;
-    const earlier = propagating.length;
-    const began = out.spend(0 as Duration);
+    meter.step(stepsAhead(call, found.name, () => keysOf(found.command, argv)));
+    const before = { bytes: storedBytes(server), time: outer.out.spend(0 as Duration) };
+    const sent = server.propagating.length - server.expiredKeys;
     const reply = run(call, found);
-    outer.timeInside += out.spend(0 as Duration) - began;
-    if (!running.toReplicas) withhold(server, earlier + server.expiredKeys - expiredKeys, running);
-    adopt(outer, call);
+    if (running.toReplicas) adopt(outer, call);
+    else withhold(server, sent + server.expiredKeys, running);
+    outer.timeInside += outer.out.spend(0 as Duration) - before.time;
+    // Only now may a limit end the script: the command is complete.
+    meter.step(costs.element * (call.work + call.changes.length));
+    meter.allocate(Math.max(0, storedBytes(server) - before.bytes));
     return reply ?? NULL;
   };
 

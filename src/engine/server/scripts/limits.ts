@@ -1,21 +1,75 @@
-// What the server's work for a script counts against the limits of lua/limits.ts. Source: SPEC J7; measured.
+// What the server's work for a script counts against the limits of lua/limits.ts. Source: SPEC J7; measured here, so that a
+// step takes about as long whatever it is spent on. Boundary: none of this is simulated time.
+import type { Call } from '../commands/table';
+import { databaseAt, findEntry, keysIn } from '../keyspace/dataset';
+import { elementCount, valueBytes } from '../keyspace/value';
+import type { Value } from '../keyspace/value';
+import type { ServerProcess, ServerState } from '../state';
 
 /** In steps, unless they say bytes. */
 export const costs = {
-  command: 250,
-  /** For each microsecond that a command takes in the simulation. */
-  microsecond: 20,
+  command: 200,
+  /** An element that a command goes through, or a key that it changes. */
+  element: 20,
   /** An argument, or an item of a reply. */
-  item: 6,
+  item: 8,
   itemBytes: 64,
   /** A status or an error. */
   line: 40,
   /** Printing a number that is not a small integer. */
   fraction: 200,
+  report: 10_000,
 } as const;
 
 /** Tables within tables of an answer. Every reader of a reply descends on JavaScript's stack. */
 export const deepestReply = 200;
 
+/** In bytes. The rest of an error that ends a script is cut off. */
+export const longestError = 1024 * 1024;
+
 /** J7. How fast a real server runs Lua. */
 export const stepsPerMicrosecond = 200;
+
+type ServerCall = Call<ServerProcess>;
+type Cost = (values: readonly Value[], call: ServerCall) => number;
+
+const bytesPerStep =
+  (bytes: number): Cost =>
+  (values) =>
+    values.reduce((sum, value) => sum + valueBytes(value) / bytes, 0);
+
+const each = (names: string, cost: Cost) => names.split(' ').map((name) => [name, cost] as const);
+
+/** Commands that may do much more than their arguments, their answer and their count of elements show. */
+const heavy: ReadonlyMap<string, Cost> = new Map([
+  ...each('setbit setrange bitfield', bytesPerStep(32)),
+  ...each('bitcount bitpos bitop dump', bytesPerStep(1)),
+  ...each('sunion sunionstore sinter sinterstore sintercard sdiff sdiffstore', bytesPerStep(4)),
+  ...each('zunion zunionstore zinter zinterstore zintercard zdiff zdiffstore', bytesPerStep(4)),
+  ...each('lcs', ([a = '', b = '']) => (valueBytes(a) * valueBytes(b)) / 4),
+  ...each('xpending', ([stream = '']) => elementCount(stream)),
+  ...each('restore restore-asking', (_, { argv }) => 2 * (argv[3]?.length ?? 0)),
+  // Long doubles are computed with integers of up to 16,384 bits.
+  ...each('incrbyfloat hincrbyfloat', () => 3000),
+  ...each(
+    'info memory cluster command flushall flushdb',
+    (_, { process: { server }, client }) => costs.report + keysIn(databaseAt(server.dataset, client.db)),
+  ),
+]);
+
+/** What a command counts before it runs. */
+export function stepsAhead(call: ServerCall, name: string, keys: () => readonly string[]): number {
+  const cost = heavy.get(name.split('|', 1)[0] ?? '');
+  if (cost === undefined) return 0;
+  const database = databaseAt(call.process.server.dataset, call.client.db);
+  const values = keys().map((key) => findEntry(database, key)?.value ?? '');
+  return Math.floor(cost(values, call));
+}
+
+/** A pattern may be tried at each place of a text. */
+export function countMatch({ script }: ServerCall, pattern: string, text: string): void {
+  script?.meter.step(costs.item + Math.floor((pattern.length * text.length) / 16));
+}
+
+export const storedBytes = ({ dataset }: ServerState): number =>
+  dataset.databases.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -1,18 +1,18 @@
 // One run of a script, from its arguments to its answer. Source: SPEC J2, J6, J7; luaCallFunction.
 // Boundary: its commands go through `call.inScript`; all their changes are committed together, after the answer is made.
 import type { ConnectionId } from '../../kernel/process';
-import { Table } from '../../lua';
-import type { Lua, Outcome, Program } from '../../lua';
+import { Lua, Table } from '../../lua';
+import type { Outcome, Program } from '../../lua';
 import { createClient } from '../clients/client';
 import { countError, countOf } from '../clients/statistics';
 import type { Call } from '../commands/table';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
-import { openLua } from './api';
-import { programOf } from './cache';
+import { openRedis } from './api';
+import { programOf, scriptsOf } from './cache';
 import { Answer, failureOf, untilZero } from './convert';
 import type { Failure } from './convert';
-import { costs, stepsPerMicrosecond } from './limits';
+import { longestError, stepsPerMicrosecond } from './limits';
 import type { Running } from './running';
 import type { Script } from './shapes';
 
@@ -25,6 +25,7 @@ interface Order {
   readonly args: readonly string[];
 }
 
+/** J2. Every run has a Lua of its own, so nothing but `lasting` can reach the next one. */
 export function runScript(call: ServerCall, { name, script, keys, args }: Order): Reply {
   const { client: caller, out } = call;
   const { server } = call.process;
@@ -32,7 +33,9 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
   client.db = caller.db;
   client.noTouch = caller.noTouch;
   const isReadOnly = name.endsWith('_ro') || script.flags?.includes('no-writes') === true;
-  const running = {
+  const lua = new Lua(scriptsOf(server).lasting);
+  const running: Running = {
+    meter: lua.meter,
     script,
     caller,
     client,
@@ -42,7 +45,7 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
     toFile: true,
     toReplicas: true,
   };
-  const lua: Lua = openLua({ server, running, carryOut: (argv) => carryOut(call, lua, running, argv) }, args);
+  openRedis({ lua, server, running, carryOut: (argv) => call.inScript(call, running, argv) }, args);
   const outcome = lua.run(programOf(script) as Program, ([value]) => {
     const answer = new Answer(lua, client.protocol);
     return { reply: answer.of(value), failures: answer.failures };
@@ -58,22 +61,17 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
 
 const alone = (failure: Failure) => ({ reply: failure.reply, failures: [failure] });
 
-function carryOut(call: ServerCall, lua: Lua, running: Running, argv: readonly string[]): Reply {
-  const { timeInside } = call;
-  lua.meter.step(costs.command);
-  const reply = call.inScript(call, running, argv);
-  lua.meter.step((call.timeInside - timeInside) * costs.microsecond);
-  return reply;
-}
+/** The script has ended, so no limit counts this work any more. */
+const shown = (text: string): string => untilZero(text.slice(0, longestError));
 
 /** J2. The error that has ended a script, with the script's name and the place. */
 function endOf(outcome: Exclude<Outcome<unknown>, { type: 'returned' }>, { sha }: Script): Failure {
   const { at } = outcome;
-  const place = at ? ` script: ${sha}, on ${untilZero(at.source)}:${at.line}.` : '';
+  const place = at ? ` script: ${sha}, on ${shown(at.source)}:${at.line}.` : '';
   if (outcome.type === 'halted') return failureOf(`ERR ${outcome.message}${place}`);
   const { error, text } = outcome;
-  if (!(error instanceof Table)) return failureOf(`ERR ${untilZero(text)}${place}`);
+  if (!(error instanceof Table)) return failureOf(`ERR ${shown(text)}${place}`);
   const said = error.get('err');
   const isText = typeof said === 'string' || typeof said === 'number';
-  return failureOf((isText ? untilZero(String(said)) : 'ERR unknown error') + place, error);
+  return failureOf((isText ? shown(String(said)) : 'ERR unknown error') + place, error);
 }

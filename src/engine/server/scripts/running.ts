@@ -1,4 +1,5 @@
 // The script that runs. Source: scriptRunCtx. Boundary: types only.
+import type { Meter } from '../../lua';
 import type { Connected } from '../state';
 import type { Script } from './shapes';
 
@@ -8,6 +9,7 @@ export interface Running {
   /** The client that has sent the script, and the one in whose name its commands run. */
   readonly caller: Connected;
   readonly client: Connected;
+  readonly meter: Meter;
   readonly keys: readonly string[];
   readonly isReadOnly: boolean;
   /** It has passed the checks for a write, so nothing stops it halfway. */

@@ -101,6 +101,10 @@ export const readSpec = (fullName: string): CommandSpec | null => readFrom(lines
 export const readAnySpec = (fullName: string): CommandSpec | null =>
   readSpec(fullName) ?? readFrom([...linesOf70, ...laterLines], fullName);
 
+/** What a client knows beforehand: the command writes, or runs a script that could. */
+export const mayWrite = (spec: CommandSpec | null): boolean =>
+  spec !== null && (spec.flags.includes('write') || spec.name === 'eval' || spec.name === 'evalsha');
+
 /** A later line takes the place of an earlier one with the same name. */
 export function parseSpecs(text: string): ReadonlyMap<string, CommandSpec> {
   const specs = new Map<string, CommandSpec>();

@@ -24,5 +24,5 @@ script|exists | 2.6.0 | O(N) | sha1:string* | Which scripts the server knows
 script|flush | 2.6.0 | O(N) | async:oneof^6.2.0?(async:pure-token=ASYNC sync:pure-token=SYNC) | Forgets all scripts
 script|help | 5.0.0 | O(1) | - | Says what the subcommands do
 script|kill | 2.6.0 | O(1) | - | Stops the script that runs
-script|load | 2.6.0 | O(N) | script:string | Has the server know a script
+script|load | 2.6.0 | O(N) | script:string | Keeps a script for EVALSHA, and answers with its digest
 `;

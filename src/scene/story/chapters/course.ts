@@ -4,6 +4,7 @@ import { isClientName } from '../../../engine/names';
 import type { NoteOf } from '../../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../../i18n/course';
 import { commandText } from '../../../i18n/wire';
+import { namedKey } from '../../namedKey';
 import type { Note } from '../../run';
 import type { Chapter } from './chapter';
 
@@ -17,7 +18,7 @@ interface Pending {
 }
 
 const isSameKey = (a: NoteOf<'command'>, b: NoteOf<'command'>): boolean =>
-  a.context?.isKeyless !== true && b.context?.isKeyless !== true && a.argv[1] === b.argv[1];
+  a.context?.isKeyless !== true && b.context?.isKeyless !== true && namedKey(a.argv) === namedKey(b.argv);
 
 /** An error may be the first refusal itself, so only a result shows that there was a retry. */
 function lateAnswer(
