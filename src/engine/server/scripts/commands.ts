@@ -5,7 +5,7 @@ import { container } from '../commands/container';
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
-import { notSimulated } from '../render';
+import { notSimulated, refusal } from '../render';
 import { OK, array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
@@ -58,7 +58,10 @@ function flush({ argv: [, , how = 'sync', ...more], process: { server } }: Serve
   return OK;
 }
 
-function debug({ argv: [, , mode = ''] }: ServerCall): Reply {
+/** Only Valkey takes the name of an engine. */
+function debug({ argv: [, , mode = '', engine = 'lua'] }: ServerCall): Reply {
+  if (engine.toLowerCase() !== 'lua')
+    return refusal`ERR No scripting engine found with name '${engine}' to enable debug`;
   if (/^(?:yes|sync)$/i.test(mode)) return notSimulated('SCRIPT DEBUG');
   return mode.toLowerCase() === 'no' ? OK : error('ERR Use SCRIPT DEBUG YES/SYNC/NO');
 }
