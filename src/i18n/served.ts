@@ -6,6 +6,8 @@ export interface ServedTexts {
   readonly over: Readonly<Record<'ended' | 'tooLong' | 'absent', string>>;
   /** Why an action was not sent to the servers. */
   readonly notSent: Readonly<Record<'past' | 'behind' | 'over', string>>;
+  /** After the clients were pointed at another master. */
+  readonly repointed: (master: string) => string;
   readonly programs: {
     readonly heading: string;
     readonly waiting: string;

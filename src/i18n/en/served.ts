@@ -15,6 +15,8 @@ export const served: ServedTexts = {
     behind: 'Nothing was sent: this tab is still catching up with the servers.',
     over: 'Nothing was sent: this page no longer follows the servers.',
   },
+  repointed: (master) =>
+    `Service is now measured at ${master}. This does not move your program: give it that address yourself.`,
   programs: {
     heading: 'Connected programs',
     waiting: 'No program has connected yet.',

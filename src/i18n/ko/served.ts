@@ -15,6 +15,8 @@ export const served: ServedTexts = {
     behind: '이 탭이 아직 서버를 따라잡는 중이라 보내지 않았습니다.',
     over: '서버와 연결이 끊어져 보내지 않았습니다.',
   },
+  repointed: (master) =>
+    `이제 ${master} 기준으로 서비스 상태를 측정합니다. 프로그램의 접속 주소는 바뀌지 않으므로 직접 변경하세요.`,
   programs: {
     heading: '연결된 프로그램',
     waiting: '아직 연결한 프로그램이 없습니다.',

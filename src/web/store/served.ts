@@ -17,9 +17,11 @@ interface Following {
   readonly isBehind: boolean;
   /** Why the latest action was not sent. */
   readonly notSent: 'past' | 'behind' | 'over' | null;
+  /** The master at which the latest action has pointed the clients. Real programs do not follow. */
+  readonly repointed: string | null;
 }
 
-const atFirst: Following = { over: null, isBehind: false, notSent: null };
+const atFirst: Following = { over: null, isBehind: false, notSent: null, repointed: null };
 export const useFollowing = create<Following>(() => atFirst);
 
 const BEHIND_US = 3_000_000;
@@ -109,7 +111,7 @@ function inTurn(): ServedRun['act'] {
   return (action, isLive) => {
     const { over, isBehind } = useFollowing.getState();
     const notSent = over ? 'over' : !isLive ? 'past' : isBehind ? 'behind' : null;
-    useFollowing.setState({ notSent });
+    useFollowing.setState({ notSent, repointed: !notSent && action.type === 'repoint' ? action.id : null });
     if (!notSent)
       last = last.then(() => post(action)).catch(() => useFollowing.setState({ notSent: 'over' }));
   };

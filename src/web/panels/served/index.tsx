@@ -5,7 +5,7 @@ import { useFollowing } from '../../store/served';
 import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 
-const forget = (): void => useFollowing.setState({ notSent: null });
+const forget = (): void => useFollowing.setState({ notSent: null, repointed: null });
 
 function goLive(): void {
   forget();
@@ -34,7 +34,7 @@ export function LiveMark() {
 
 export function ServedNotices() {
   const texts = useWords().served;
-  const { over, notSent } = useFollowing();
+  const { over, notSent, repointed } = useFollowing();
   const [isClosed, setClosed] = useState(false);
   if (notSent)
     return (
@@ -46,5 +46,6 @@ export function ServedNotices() {
         )}
       </Notice>
     );
+  if (repointed && !over) return <Notice text={texts.repointed(repointed)} onClose={forget} />;
   return over && !isClosed && <Notice text={texts.over[over]} onClose={() => setClosed(true)} />;
 }
