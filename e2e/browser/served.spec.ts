@@ -142,6 +142,11 @@ test('the terminal types at the servers, and another world leaves them alone @lo
   const served = await serve('--deployment', 'standalone');
   const client = new Redis(served.ports[0] ?? 0);
   await watch(page, served.address);
+  await button(page, 'Sequence').click();
+  await expect(page.locator('.stage-frame')).not.toContainText('frozen');
+  for (const type of ['freeze', 'thaw']) await served.act({ type, id: 'n1' });
+  await expect(page.locator('.stage-frame')).toContainText('frozen');
+  await button(page, 'Ring').click();
   await openTool(page, 'Terminal');
   const line = page.locator('.panel').getByRole('textbox').first();
   await expect(page.locator('.panel')).toContainText(`${served.ports[0]}>`);

@@ -4,12 +4,15 @@ import { request } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
+import { PassThrough, Writable } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
 import { create } from '../../engine';
 import type { FeedLine } from '../../runs/timeline/feed';
 import { createHost } from '../../worker/host';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
 import type { Bridge } from './bridge';
+import { actNow, startClock, stopClock } from './clock';
+import { createFeed } from './feed';
 import { openBridge } from './open';
 import { programAt } from './testdata/testing';
 
@@ -87,6 +90,32 @@ test.each(['cluster', 'sentinel', 'replication', 'standalone'])(
   },
 );
 
+test('the middle follows a redirect over two connections, and shows no greeting and no password', async () => {
+  const bridge = await served({});
+  const { frames, send, tick } = follow(bridge);
+  const [wrong, right] = [await programAt(bridge, 'n2'), await programAt(bridge, 'n1')];
+  wrong.say('GET user:7\r\n');
+  await wrong.until('MOVED');
+  right.say('CLIENT SETNAME shop\r\nGET user:7\r\nPING\r\n');
+  await right.until('PONG');
+  const { at } = bridge.state();
+  await expect.poll(() => frames.at(-1)?.at).toBeGreaterThan(at);
+  send({ type: 'pause' });
+  send({ type: 'seek', at });
+  const hops = [
+    { to: 'n2', how: 'moved' },
+    { to: 'n1', how: 'ok' },
+  ];
+  expect(tick().exchanges).toMatchObject([{ program: 'shop', argv: ['GET', 'user:7'], hops }]);
+
+  await bridge.skip(2_000_000);
+  right.say('CONFIG SET masterauth secret\r\nAUTH secret\r\n');
+  await right.until('ERR AUTH');
+  const later = bridge.state().at;
+  await expect.poll(() => (send({ type: 'seek', at: later }), tick().at)).toBe(later);
+  expect(tick().exchanges).toMatchObject([{ argv: ['CONFIG', 'SET', 'masterauth', '(redacted)'] }]);
+});
+
 test('an action is handed back for the servers, and says whether it was done in the past', async () => {
   const bridge = await served({});
   const { heard, send, tick, frames } = follow(bridge);
@@ -107,7 +136,7 @@ test('an action is handed back for the servers, and says whether it was done in 
   expect(tick().nodes.map(({ process }) => process)).not.toContain('dead');
 });
 
-test('a reader that never reads holds up neither a client nor the end, and nothing piles up for it', async () => {
+test('a reader that never reads holds up neither a client nor the end', async () => {
   const bridge = await served({ deployment: 'standalone' });
   const reader = connect(Number(bridge.control?.split(':')[1]), '127.0.0.1').pause();
   onTestFinished(() => void reader.destroy());
@@ -118,11 +147,24 @@ test('a reader that never reads holds up neither a client nor the end, and nothi
     program.say(`${sets(100, value)}PING\r\n`);
     await program.until('PONG');
   }
-  await bridge.close();
-  let bytes = 0;
-  reader.on('data', ({ length }: Buffer) => (bytes += length)).on('error', () => {});
-  await once(reader.resume(), 'close');
-  expect(bytes).toBeLessThan(20_000_000); // of 40 MB: what the system's buffers hold
+  await expect(bridge.close()).resolves.toBeUndefined();
+});
+
+test('nothing piles up for such a reader', async () => {
+  const simulation = create({ deployment: 'standalone' }, 7);
+  const clock = startClock(simulation, { epoch: null, afterTurn() {}, onPanic() {} });
+  onTestFinished(() => stopClock(clock));
+  const feed = createFeed(clock, { type: 'world', config: simulation.config, seed: 7 });
+  actNow(clock, { type: 'socket', socket: 1, does: 'open', to: 'n1' });
+  for (let i = 0; i < 200; i++)
+    actNow(clock, { type: 'socket', socket: 1, does: 'say', argv: ['SET', 'k', 'x'.repeat(50_000)] });
+  let read = 0;
+  const stuck = new Writable({ write() {} });
+  feed.send(stuck);
+  feed.send(new PassThrough().on('data', ({ length }: Buffer) => (read += length)));
+  await expect.poll(() => read, { timeout: 20_000 }).toBeGreaterThan(10_000_000);
+  expect(stuck.writableLength).toBeLessThan(1_000_000);
+  stuck.destroy();
 });
 
 test('a session that outgrows its timeline says so', async () => {

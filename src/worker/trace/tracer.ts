@@ -22,10 +22,10 @@ function begin({ config, seed }: Triple, key: string | null, world: string): Rep
   return { ...listening, simulation, world, done: [] };
 }
 
-function fits({ done, simulation }: Replay, { timeline, end }: Triple): boolean {
+function fits({ done, simulation }: Replay, { timeline, end }: Triple, goesOn = false): boolean {
   const next = timeline[done.length];
   const isKnown = (action: string, i: number): boolean => action === JSON.stringify(timeline[i]);
-  return done.every(isKnown) && (!next || next.at >= simulation.now || next.at > end);
+  return (goesOn || done.every(isKnown)) && (!next || next.at >= simulation.now || next.at > end);
 }
 
 /** Chaos and the end of a process come without an input, so the processes are looked at after each note. */
@@ -41,10 +41,13 @@ function runUntil({ simulation, lookAtAll }: Replay, until: Instant): void {
 
 export function createTracer(): (wanted: TraceWanted) => Trace {
   let replay: Replay | null = null;
-  return (wanted) => {
-    const { triple, key } = wanted;
+  let timeline: Triple['timeline'] = [];
+  return (asked) => {
+    const { key, goesOn } = asked;
+    timeline = goesOn ? timeline.concat(asked.triple.timeline) : asked.triple.timeline;
+    const triple = { ...asked.triple, timeline };
     const world = JSON.stringify([triple.config, triple.seed, key]);
-    if (replay?.world !== world || !fits(replay, triple)) replay = begin(triple, key, world);
+    if (replay?.world !== world || !fits(replay, triple, goesOn)) replay = begin(triple, key, world);
     for (const timed of triple.timeline.slice(replay.done.length)) {
       if (timed.at > triple.end) break;
       runUntil(replay, timed.at);
@@ -53,6 +56,6 @@ export function createTracer(): (wanted: TraceWanted) => Trace {
       replay.done.push(JSON.stringify(timed));
     }
     if (triple.end >= replay.simulation.now) runUntil(replay, triple.end);
-    return traceOf(replay.recording, replay.simulation.state, wanted);
+    return traceOf(replay.recording, replay.simulation.state, { ...asked, triple });
   };
 }

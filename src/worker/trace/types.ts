@@ -65,6 +65,8 @@ export type Says =
 export interface TraceWanted {
   /** Its end is the instant that is asked about. */
   readonly triple: Triple;
+  /** The triple has only the actions that follow those of the question before. A served run has too many to send each time. */
+  readonly goesOn?: true;
   /** The followed key, as bytes. */
   readonly key: string | null;
   /** Numbers of notes that the page shows. */

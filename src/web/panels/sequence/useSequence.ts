@@ -28,7 +28,19 @@ function connect(onAnswer: (answered: Answered | Error) => void) {
   starting.catch((reason: unknown) => onAnswer(new Error(String(reason))));
   const engine = buffered(starting);
   const queue: Asked[] = [];
-  const send = (): void => queue[0] && engine.send({ type: 'trace', run: 0, wanted: queue[0].wanted });
+  const sent = { timeline: null as TraceWanted['triple']['timeline'] | null, count: 0 };
+  function send(): void {
+    if (!queue[0]) return;
+    const whole = queue[0].wanted;
+    const { timeline } = whole.triple; // that of a served run grows in place
+    const rest = {
+      ...whole,
+      triple: { ...whole.triple, timeline: timeline.slice(sent.count) },
+      goesOn: true,
+    } as const;
+    engine.send({ type: 'trace', run: 0, wanted: timeline === sent.timeline ? rest : whole });
+    Object.assign(sent, { timeline, count: timeline.length });
+  }
   engine.listen((message) => {
     if (message.type === 'panic') onAnswer(new Error(message.error));
     const asked = message.type === 'traced' && queue.shift();
