@@ -72,6 +72,7 @@ const keptRuns = (page: Page) =>
   page.evaluate(() => JSON.stringify([localStorage, sessionStorage]).includes('kill'));
 
 test('a program is watched through a failover, looked back at, and shared', async ({ page, serve, site }) => {
+  test.slow(); // three pages, and real time
   const served = await serve('--node-timeout', '1s');
   const client = new Cluster([{ port: served.ports[1] }], { redisOptions: { connectionName: 'shop' } });
   const gone: unknown[] = [];
