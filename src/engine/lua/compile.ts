@@ -215,7 +215,7 @@ class Statements extends Expressions {
 }
 
 /** The longest source, in bytes. */
-const longestSource = 4 * 1024 * 1024;
+const longestSource = 256 * 1024;
 
 /** A program, or the text of a syntax error. `chunk` names the source in errors. */
 export function compile(source: string, chunk: string, fullName = `@${chunk}`): Program | string {

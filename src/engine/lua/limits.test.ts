@@ -61,7 +61,7 @@ describe('limits', () => {
     'a.',
     'f"".',
   ])('a source nested with %s is refused', (part) => {
-    expect(compile(`return ${part.repeat(50_000)}a`, 's')).toBe('s:1: chunk has too many syntax levels');
+    expect(compile(`return ${part.repeat(14_000)}a`, 's')).toBe('s:1: chunk has too many syntax levels');
   });
 
   test.each([

@@ -134,6 +134,10 @@ describe('[J7] limits', () => {
     expect(evaluate('local t = {} t[1] = t return t')).toMatch(/^\[{200}ERR reached lua stack limit\]{200}$/);
   });
 
+  test('a source beyond 256 KiB is refused', () => {
+    expect(evaluate(' '.repeat(262_145))).toContain('chunk is longer than 262144 bytes');
+  });
+
   test('leave room for 50,000 writes', () => {
     const script = "for i = 1, 5e4 do redis.call('hset', 'job:' .. i % 100, i, 'x') end return 1";
     expect(evaluate(script)).toBe('1');
