@@ -23,6 +23,7 @@ import {
   definitionsOf,
   digitsOf,
   printValue,
+  shownEvents,
   readValue,
 } from './parameters';
 import {
@@ -68,6 +69,7 @@ function valueOf(server: ServerState, given: string): string | undefined {
   const name = parameterNamed(given, server.version);
   if (name === 'databases' && server.parameters['cluster-enabled'] && traitsOf(server).cutsDatabases)
     return '1';
+  if (name === 'notify-keyspace-events') return shownEvents(server.parameters[name]);
   if (name !== null) {
     const value = server.parameters[name];
     const digits = server.digits.get(name);
@@ -171,7 +173,11 @@ function readNames(server: ServerState, argv: readonly string[]): Change[] | Rep
 /** X4. The next start reads the values that are set at this moment. */
 function rewrite({ process: { server } }: ServerCall): Reply {
   if (server.launched?.confPath === null) return error('ERR The server is running without a config file');
-  const parameters = rewrittenFile(server.parameters, server.version);
+  const events = shownEvents(server.parameters['notify-keyspace-events']);
+  const parameters = rewrittenFile(
+    { ...server.parameters, 'notify-keyspace-events': events },
+    server.version,
+  );
   server.parameters.named = parameters.named;
   server.configFile = {
     immutable: true,

@@ -217,9 +217,12 @@ function readEvents(given: string, letters: string): string | Objection {
     return object(`Invalid event class character. Use '${letters}'.`);
   const has = (letter: string): boolean => given.includes(letter);
   const everyKind = 'g$lshzxetda'.split('').filter((letter) => letters.includes(letter));
-  const kinds = has('A') || everyKind.every(has) ? ['A'] : [...everyKind, 'n', 'o', 'c'].filter(has);
-  return [...kinds, ...'KEmSTIV'.split('').filter(has)].join('');
+  const kinds = has('A') || everyKind.every(has) ? ['A'] : everyKind.filter(has);
+  return [...kinds, ...'nocKEmSTIV'.split('').filter(has)].join('');
 }
+
+/** K22. Beside A, CONFIG GET and CONFIG REWRITE leave out n, o and c, although they are in effect. */
+export const shownEvents = (events: string): string => events.replace(/^A[noc]+/, 'A');
 
 function readPercentiles(given: string): string | Objection {
   const words = given === '' ? [] : given.split(' ');

@@ -64,6 +64,12 @@ describe('[K22] keyspace notifications', () => {
     expect(hears('SET k v')).toEqual([]);
   });
 
+  test('n beside A is in effect, although it is not printed', () => {
+    const { hears, say } = listener('AnE');
+    expect(hears('SET k v')).toEqual(['"__keyevent@0__:new" "k"', '"__keyevent@0__:set" "k"']);
+    expect(say('CONFIG GET notify-keyspace-events')).toContain('"AE"');
+  });
+
   test('the parameter is printed with its letters in the order of the server', () => {
     const { reads } = dialogue();
     reads([
