@@ -31,3 +31,4 @@ function needing(isThere: boolean, need: string): Runners {
 export const onLinux = needing(isLinux, NEEDS_LINUX);
 export const withRedis = needing(findRedis() !== null, NEEDS_REDIS);
 export const withValkey = needing(findServer('valkey-9.1') !== null, needsServer('valkey-9.1'));
+export const withRedis8 = needing(findServer('redis-8.8') !== null, needsServer('redis-8.8'));

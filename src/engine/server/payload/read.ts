@@ -21,13 +21,14 @@ import { readsFormat } from '../../versions';
 /** The value, or what is wrong: the payload itself, or its content. */
 export type Read = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
 
-const FORMAT_OF_7_2 = 11;
+/** The first format that has a type. */
+const formatWith = (type: number): number =>
+  type < TYPES.setListpack ? 0 : type < TYPES.streamOf88 ? 11 : 14;
 
 export function readPayload(payload: string, reader: Reader): Read {
   const text = readFooter(payload, reader);
   if (text === null) return { wrong: 'checksum' };
-  if (text.charCodeAt(0) >= TYPES.setListpack && !readsFormat(reader, FORMAT_OF_7_2))
-    return { wrong: 'format' };
+  if (!readsFormat(reader, formatWith(text.charCodeAt(0)))) return { wrong: 'format' };
   try {
     return { value: readValue({ text, at: 0 }, reader.parameters) };
   } catch (wrong) {
@@ -69,7 +70,8 @@ export function readValue(reading: Reading, parameters: Parameters): Value {
       return zsetOf(paired(unpacked(readString(reading))), parameters);
     case TYPES.stream:
     case TYPES.streamWithActiveTimes:
-      return readStream(sourceOf(reading), type !== TYPES.stream);
+    case TYPES.streamOf88:
+      return readStream(sourceOf(reading), type);
     default:
       throw BAD;
   }

@@ -19,6 +19,7 @@ import { MAX_PART, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { readListpack, writeListpack } from './listpack';
 import { bigEndian, littleEndian, readSigned, readUnsigned } from './numbers';
+import { TYPES } from './types';
 
 export interface Writer {
   readonly length: (value: number | bigint) => string;
@@ -72,8 +73,8 @@ const readId = ({ length }: Source): StreamId => idOf(length(), length());
 const readTime = ({ bytes }: Source): number => Number(readSigned(bytes(TIME_BYTES)));
 const counter = (value: bigint): number => Math.min(Number(value), Number.MAX_SAFE_INTEGER);
 
-/** `hasActiveTimes`: the form of 7.2, which has a second time for each consumer. */
-export function readStream(source: Source, hasActiveTimes: boolean): Stream {
+/** K67. What newer types have added is read and dropped. */
+export function readStream(source: Source, type: number): Stream {
   let stream = EMPTY_STREAM;
   for (let left = source.length(); left > 0; left--) {
     const node = readNode(source);
@@ -85,11 +86,28 @@ export function readStream(source: Source, hasActiveTimes: boolean): Stream {
   readId(source); // the first id, which the entries tell
   stream = { ...stream, lastId, maxDeletedId: readId(source), entriesAdded: counter(source.length()) };
   for (let left = source.length(); left > 0; left--) {
-    const group = readGroup(source, hasActiveTimes);
+    const group = readGroup(source, type);
     if (findKeyed(stream.groups, group.key) !== null) source.refuse();
     stream = withGroup(stream, group);
   }
+  if (type === TYPES.streamOf88) skipProducers(source);
   return stream;
+}
+
+/** What XADD IDMP remembers: two limits, each producer's names for its entries, and two counters. */
+function skipProducers(source: Source): void {
+  const { length, text } = source;
+  length();
+  length();
+  for (let producers = length(); producers > 0; producers--) {
+    text();
+    for (let left = length(); left > 0; left--) {
+      text();
+      readId(source);
+    }
+  }
+  length();
+  length();
 }
 
 function readNode({ text, refuse }: Source): StreamNode {
@@ -123,22 +141,28 @@ function readNode({ text, refuse }: Source): StreamNode {
   return { ...head, entries, live, bytes: entries.reduce((sum, entry) => sum + entryBytes(head, entry), 0) };
 }
 
-function readGroup(source: Source, hasActiveTimes: boolean): Group {
+function readGroup(source: Source, type: number): Group {
   const { length, text, bytes, refuse } = source;
   const [name, lastId, read] = [text(), readId(source), length()];
   let group = createGroup(name, lastId, read === MAX_PART ? null : counter(read));
   const unowned = new Map<StreamId, { readonly deliveredAt: number; readonly deliveries: number }>();
   for (let left = length(); left > 0; left--)
     unowned.set(idFromRaw(bytes(ID_BYTES)), { deliveredAt: readTime(source), deliveries: counter(length()) });
-  for (let left = length(); left > 0; left--) {
-    const consumer = text();
-    group = withConsumerSeen(group, consumer, readTime(source));
-    if (hasActiveTimes) readTime(source);
-    for (let owned = length(); owned > 0; owned--) {
+  function readOwned(consumer: string, seenAt: number, count: bigint): void {
+    group = withConsumerSeen(group, consumer, seenAt);
+    for (let left = count; left > 0; left--) {
       const key = idFromRaw(bytes(ID_BYTES));
       group = withPending(group, { key, consumer, ...(unowned.get(key) ?? refuse()) });
       unowned.delete(key);
     }
   }
+  for (let left = length(); left > 0; left--) {
+    const [consumer, seenAt] = [text(), readTime(source)];
+    if (type !== TYPES.stream) readTime(source); // when it last got an entry
+    readOwned(consumer, seenAt, length());
+  }
+  // Entries that XNACK has released have no consumer. XPENDING shows an empty name for them.
+  const released = type === TYPES.streamOf88 ? length() : 0n;
+  if (released > 0) readOwned('', 0, released);
   return unowned.size === 0 ? group : refuse();
 }

@@ -1,4 +1,4 @@
-// The types of values in an RDB file of Redis 7.0, and those that 7.2 has added. Source: RDB_TYPE_… in rdb.h.
+// The types of values in an RDB file of Redis 7.0, and newer ones. Source: RDB_TYPE_… in rdb.h.
 
 export const TYPES = {
   string: 0,
@@ -13,4 +13,5 @@ export const TYPES = {
   stream: 19,
   setListpack: 20,
   streamWithActiveTimes: 21,
+  streamOf88: 27,
 } as const;
