@@ -2,7 +2,7 @@
 // Source: SPEC S11, M4, M5, M7; getNodeByQuery, clusterRedirectBlockedClientIfNeeded. Boundary: the replies are server/render.ts.
 import type { Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
-import type { Query, Verdict } from '../server/deployment';
+import type { Query, Verdict, Waiting } from '../server/deployment';
 import { holdsKey, keySlot } from '../server';
 import { clientAddress, endpointOf } from './announce';
 import type { ClusterState, NodeState, OpenSlot } from './cluster';
@@ -83,7 +83,7 @@ function whenClosed(node: NodeState, query: Query, slot: number, names: Names): 
 }
 
 /** M7. A blocked client waits for a write. So it may also wait at a node that imports the slot and is about to own it. */
-export function routeWaiting(node: NodeState, key: string, names: Names): Verdict {
+export function routeWaiting(node: NodeState, { key, readsOnly }: Waiting, names: Names): Verdict {
   const { cluster } = node;
   const { ownership, why } = cluster;
   if (cluster.state === 'fail') return { type: 'down', why: 'state', cause: why.down };
@@ -91,6 +91,7 @@ export function routeWaiting(node: NodeState, key: string, names: Names): Verdic
   const owner = ownerOf(ownership, slot);
   if (owner === cluster.id || cluster.importing.has(slot)) return { type: 'here' };
   if (owner === NOBODY) return { type: 'down', why: 'unserved', cause: why.down };
+  if (readsOnly && !iAmMaster(cluster) && myMaster(cluster) === owner) return { type: 'here' };
   return elsewhere(node, 'moved', slot, claimOf(cluster, owner), names);
 }
 

@@ -44,6 +44,12 @@ export interface Query {
   readonly changesDatabase?: boolean;
 }
 
+/** M7. A client that waits for a key. `readsOnly`: it has sent READONLY, and its command does not write. */
+export interface Waiting {
+  readonly key: string;
+  readonly readsOnly: boolean;
+}
+
 /** What all servers without a cluster have in common: no other nodes, and every key is here. */
 export const withoutCluster = {
   busConnections: (): number => 0,
@@ -63,7 +69,7 @@ export interface Deployment<P extends ServerProcess> extends Reports<P> {
   /** Called for every command with keys. `names` turns interned ids into texts for the verdict. */
   route(process: P, query: Query, names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>): Verdict;
   /** M7. Whether a waiting client is still at the right node for its key. Source: clusterRedirectBlockedClientIfNeeded. */
-  routeWaiting(process: P, key: string, names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>): Verdict;
+  routeWaiting(process: P, waiting: Waiting, names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>): Verdict;
   /** Whether a server that starts is a replica, by what it knows from its disk. Source: iAmMaster. */
   startsAsReplica(process: P): boolean;
   /** Called at the start, when the data on the disk have been read. Source: verifyClusterConfigWithData. */

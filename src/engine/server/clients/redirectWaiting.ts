@@ -18,7 +18,8 @@ export function redirectWaiting<P extends ServerProcess>(
   for (const client of server.clients.values()) {
     const { blocked } = client;
     if (blocked?.type !== 'keys') continue;
-    const verdict = deployment.routeWaiting(process, blocked.keys[0] as string, out);
+    const readsOnly = client.readonly && blocked.awaited === 'stream'; // only XREAD waits without writing
+    const verdict = deployment.routeWaiting(process, { key: blocked.keys[0] as string, readsOnly }, out);
     if (verdict.type === 'here') continue;
     const cause = noteRedirection(verdict, blocked.request.aside.cause, out);
     endWaitingWith(server, client, renderVerdict(verdict), out, cause);

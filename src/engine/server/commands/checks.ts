@@ -115,7 +115,7 @@ export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly
 }
 
 /** S11. Asks the deployment about commands with keys. For EXEC these are the keys of all queued commands. */
-const redirection: Check = (asked) => {
+export const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused | null => {
   const { call, found, queued, deployment } = asked;
   const keys =
     found.name === 'exec'

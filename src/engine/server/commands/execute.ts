@@ -5,7 +5,7 @@ import { NO_NOTE } from '../../kernel/process';
 import { after } from '../../kernel/time';
 import type { Duration } from '../../kernel/time';
 import { answer, answerPlainly, pushTo } from '../clients/answer';
-import { serveReadyKeys } from '../clients/blocking';
+import { endWaitingWith, serveReadyKeys } from '../clients/blocking';
 import { closeClient } from '../clients/forget';
 import { feedMonitors } from '../clients/monitor';
 import { tellKeyEvents } from '../clients/keyEvents';
@@ -34,7 +34,7 @@ import type { Connected, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
 import { adopt, createCall } from './call';
-import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, refuse } from './checks';
+import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, redirection, refuse } from './checks';
 import type { Refused } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
 import type { Found } from './lookup';
@@ -311,11 +311,11 @@ export function serveReady<P extends ServerProcess>(
         const found = findCommand(deployment, process.server, request.argv);
         if (isReply(found)) return true;
         const asked = asRequested(request);
-        return carryOut(
-          createCall({ process, reports: deployment, client, out, ...asked, readyKey: key }),
-          found,
-          deployment,
-        );
+        const call = createCall({ process, reports: deployment, client, out, ...asked, readyKey: key });
+        const sent = traitsOf(server).routesWhenReady && redirection({ call, found, queued: [], deployment });
+        if (!sent) return carryOut(call, found, deployment);
+        endWaitingWith(server, client, sent.reply, out, sent.cause); // M7
+        return true;
       },
     },
     out,
