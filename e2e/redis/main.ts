@@ -20,8 +20,8 @@ import { differences, knownOn } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
 import type { Options, Random } from './options';
-import { randomScenario } from './random/scenario';
-import { walkScenario, withChance } from './random/walk';
+import { evictionScenario, randomScenario } from './random/scenario';
+import { isWalk, walkScenario, withChance } from './random/walk';
 import { runOnRedis } from './real';
 import { hasRedisCli } from './operator';
 import { unordered } from './orders';
@@ -74,7 +74,7 @@ async function main(options: Options): Promise<number> {
   // The engine first: while it computes, no real server's time may be measured.
   const told = scenarios.map((scenario) => ({ scenario, engine: runOnEngine(scenario.text) }));
   const how: How = { program, record: flags.has('--record') };
-  const walks = random !== null && random.of !== 'requests';
+  const walks = random !== null && isWalk(random.of);
   const first = await each(told, walks ? WALKS_AT_ONCE : AT_ONCE, ({ scenario, engine }) =>
     carryOut(scenario, engine, how),
   );
@@ -105,7 +105,9 @@ async function time(program: string | null, count: number, record: boolean): Pro
 const atRandom = ({ count, seed: first, of }: Random, version: Version): Scenario[] =>
   Array.from({ length: count }, (_, index) => {
     const seed = first + index;
-    const text = of === 'requests' ? randomScenario(seed) : walkScenario(of, seed);
+    const text = isWalk(of)
+      ? walkScenario(of, seed)
+      : (of === 'eviction' ? evictionScenario : randomScenario)(seed);
     return scenarioOf(`${of} at random, seed ${seed}`, 'nowhere', withVersion(text, version));
   });
 

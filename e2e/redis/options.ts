@@ -32,7 +32,7 @@ const oracle: Command = {
     seed: { value: 'S', help: 'seed of the first one (1)' },
     of: {
       value: 'WHAT',
-      help: 'requests (default, 500 each), or kills, restarts and failovers: cluster, replication, sentinel',
+      help: 'requests (default, 500 each), eviction, or kills, restarts and failovers: cluster, replication, sentinel',
     },
     timing: { value: 'N', help: 'times N real and simulated failovers for each kind of loss' },
   },
@@ -55,7 +55,7 @@ export interface Random {
   readonly count: number;
   /** Of the first scenario; the next has the next. */
   readonly seed: number;
-  readonly of: 'requests' | Walk;
+  readonly of: 'requests' | 'eviction' | Walk;
 }
 
 const isCount = (text: string | null): boolean => text === null || /^[1-9]\d{0,5}$/.test(text);
@@ -79,7 +79,7 @@ function optionsIn({ files: names, flags: set, values }: Arguments): Options | n
     of = 'requests',
     server: version = DEFAULT_VERSION,
   } = Object.fromEntries(values);
-  const drawn = (['requests', ...walks] as const).find((what) => what === of);
+  const drawn = (['requests', 'eviction', ...walks] as const).find((what) => what === of);
   if (!isVersion(version) || drawn === undefined || (random === null && of !== 'requests')) return null;
   if (report === '' || !isCount(timing) || !isCount(random) || !isCount(seed)) return null;
   const flags = new Set([...set].map((name) => `--${name}`));

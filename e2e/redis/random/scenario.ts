@@ -24,3 +24,47 @@ export function randomScenario(seed: number): string {
   const lines = drawn.map((words) => `node n1 ${words.map(quoteArgument).join(' ')}`);
   return [`# Requests at random, seed ${seed}.`, 'standalone seed=7', ...lines, ''].join('\n');
 }
+
+const policies = ['lru', 'lfu', 'random']
+  .flatMap((how) => [`allkeys-${how}`, `volatile-${how}`, `volatile-${how}`])
+  .concat('volatile-ttl', 'noeviction');
+const ROUNDS = 6;
+
+/**
+ * Rounds of requests, each followed by some with a limit of one byte. All that the policy allows is then evicted, so neither
+ * the estimate of memory nor chance decides. The order of evictions is chance, so only the events of one key are heard.
+ */
+export function evictionScenario(seed: number): string {
+  const ask = (requests: readonly (readonly string[])[]): string[] =>
+    requests
+      .filter(([name = '']) => !/^(?:multi|select|copy)$/i.test(name))
+      .map((words) => `node n1 ${words.map(quoteArgument).join(' ')}`);
+  const some = (count: number) => fc.array(request, { minLength: count, maxLength: count });
+  const round = fc.tuple(some(50), fc.subarray(['a', 'b', 'c', 's']), fc.constantFrom(...policies), some(25));
+  const rounds = fc
+    .sample(round, { seed, numRuns: ROUNDS })
+    .flatMap(([before, mortal, policy, after]) => [
+      ...ask(before),
+      ...mortal.map((key) => `node n1 EXPIRE ${key} 1000`),
+      `node n1 CONFIG SET maxmemory 1 maxmemory-policy ${policy}`,
+      'run for=100ms',
+      ...ask(after),
+      'node n1 CONFIG SET maxmemory 1gb',
+      'run for=100ms',
+      'node n1 KEYS *',
+      'node n2 KEYS *',
+    ]);
+  return [
+    `# Evictions at random, seed ${seed}.`,
+    'replication replicas=1 appendonly=yes appendfsync=always repl-ping-replica-period=3600 repl-diskless-sync-delay=0 seed=7',
+    'node n1 CONFIG SET notify-keyspace-events Ke',
+    'node n1#2 SUBSCRIBE __keyspace@0__:a',
+    ...rounds,
+    'node n1 INFO stats cluster',
+    'kill n1',
+    'restart n1',
+    'run for=1s',
+    'node n1 KEYS *',
+    '',
+  ].join('\n');
+}

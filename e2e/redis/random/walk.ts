@@ -6,6 +6,7 @@ import fc from 'fast-check';
 
 export const walks = ['cluster', 'replication', 'sentinel'] as const;
 export type Walk = (typeof walks)[number];
+export const isWalk = (what: string): what is Walk => walks.some((walk) => walk === what);
 
 type Step = readonly string[];
 interface Plan {

@@ -3,7 +3,7 @@ import { databaseOf } from '../keyspace/changes';
 import { commitEach } from '../replication/stream';
 import { matchesGlob } from '../keyspace/glob';
 import { hashPairs } from '../keyspace/hash';
-import { lookupKeyQuietly } from '../keyspace/lookup';
+import { lookupKeyQuietly, present } from '../keyspace/lookup';
 import { scanTable } from '../keyspace/table';
 import type { Table } from '../keyspace/table';
 import { typeOf } from '../keyspace/value';
@@ -94,7 +94,7 @@ function scan(call: ServerCall): Reply {
   if (isRefusal(options)) return options;
   const reply = scanPart(databaseOf(call).index, cursor, options, (key) => {
     if (isHidden(call.process.server.dataset, key)) return [];
-    const entry = lookupKeyQuietly(call, key);
+    const entry = (options.type === null ? present : lookupKeyQuietly)(call, key);
     const fits = entry !== null && (options.type === null || typeOf(entry.value) === options.type);
     return fits ? [key] : [];
   });

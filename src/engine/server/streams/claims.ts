@@ -133,13 +133,13 @@ function readSweep(call: ServerCall): (Claim & { most: number }) | Reply {
 }
 
 function xautoclaim(call: ServerCall): Reply {
+  const open = openGroup(call); // counts as a hit or a miss, even if the arguments are refused
   const idle = readNumber(call.argv[4] ?? '', 'min-idle-time', 'XAUTOCLAIM');
   if (typeof idle !== 'number') return idle;
   const from = readEnd(call.argv[5] ?? '', 'start');
   if (typeof from !== 'string') return from;
   const sweep = readSweep(call);
   if ('type' in sweep) return sweep;
-  const open = openGroup(call);
   if ('type' in open) return open;
   const { pending } = open.group;
   const claimed: Reply[] = [];
