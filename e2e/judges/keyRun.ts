@@ -7,7 +7,8 @@ import { hearFate, hearReply } from '../../src/worker/key/ownWrites';
 import type { OwnWrites } from '../../src/worker/key/ownWrites';
 import { createHistory, watchKey } from './claims/key/truth';
 import type { History } from './claims/key/truth';
-import { actionOf, runForClaims } from './randomRun';
+import { FIRST_CACHE_SEED } from './randomCache';
+import { VERSIONED_SEEDS, actionOf, runForClaims } from './randomRun';
 import type { RandomRun } from './randomRun';
 import { oneOf } from './randomWorld';
 
@@ -48,6 +49,28 @@ export function following(run: RandomRun, key: string): KeyRun {
   };
 }
 
+/** The key is evicted, or becomes a stream or a bitmap. */
+function drawCacheUse(
+  { key, value, owner, replica }: Readonly<Record<'key' | 'value' | 'owner' | 'replica', string>>,
+  chance: (below: number) => number,
+  count: number,
+): string[] {
+  const set = `client c1 SET ${key} ${value}${oneOf(chance, ['', ' EX 900', ' PX 2500'])}`;
+  const policy = oneOf(chance, ['allkeys-lru', 'volatile-ttl']);
+  const evict = [`maxmemory 1 maxmemory-policy ${policy}`, 'maxmemory 0'].map(
+    (pairs) => `node ${owner} CONFIG SET ${pairs}`,
+  );
+  const [del, add] = [`client c1 DEL ${key}`, `client c1 XADD ${key} ${count}-* f ${value}`];
+  const [cut, kill] = [`cut ${owner} | ${replica}`, `kill ${owner}`];
+  return oneOf(chance, [
+    [set, ...evict],
+    [set, cut, ...evict, kill, 'heal'],
+    [set, `node ${owner} SAVE`, ...evict, kill, `restart ${owner}${oneOf(chance, ['', ' disk=no'])}`],
+    [del, add, cut, add, kill, 'heal'],
+    [set, `client c1 SETBIT ${key} 2 0`],
+  ]).slice();
+}
+
 function drawLines(
   { key, simulation, view }: KeyRun,
   chance: (below: number) => number,
@@ -69,6 +92,8 @@ function drawLines(
           `node ${target.name} CLUSTER SETSLOT ${slot} NODE ${target.id}`,
         ]
       : [set];
+  if (simulation.seed % VERSIONED_SEEDS >= FIRST_CACHE_SEED && chance(2) === 0)
+    return drawCacheUse({ key, value, owner, replica }, chance, count);
   return oneOf(chance, [
     [set],
     [set, `kill ${owner}`, `restart ${owner}`],

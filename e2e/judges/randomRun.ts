@@ -12,6 +12,7 @@ import { brokenMigration, brokenReshard } from './brokenReshard';
 import type { PlannedMove } from './brokenReshard';
 import { keyLoss } from './keyLoss';
 import { drawLines } from './randomActions';
+import { FIRST_CACHE_SEED, drawCacheLines } from './randomCache';
 import { drawSetUp, isLabSeed } from './randomLab';
 import { FIRST_UNEVEN_SEED, drawSettings } from './randomSettings';
 import { FIRST_SOCKET_SEED, withSocketLoad } from './randomSocketLoad';
@@ -80,7 +81,7 @@ function firstMoves(simulation: Simulation, chance: Chance, breaksReshard: boole
 }
 
 /** A seed above it is the run of its remainder, with versions: 1000007 is seed 7 on Redis 8.8, on Valkey, or mixed with 7.0. */
-const VERSIONED_SEEDS = 1_000_000;
+export const VERSIONED_SEEDS = 1_000_000;
 
 function worldOf(given: number, chance: Chance, options: RunOptions): Omit<DrawnVersions, 'newer'> {
   const seed = given % VERSIONED_SEEDS;
@@ -119,6 +120,7 @@ export function randomRun(given: number, options: RunOptions = {}): RandomRun {
     act(drawSettings({ chance, config: simulation.config, survey: simulation.survey() }));
   const planned = firstMoves(simulation, chance, breaksReshard);
   function move(): void {
+    if (seed >= FIRST_CACHE_SEED) act(drawCacheLines({ chance, survey: simulation.survey() }));
     const next = planned.shift();
     if (next) {
       act([next.line]);

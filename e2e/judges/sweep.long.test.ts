@@ -40,6 +40,13 @@ test.each([300_008, 300_016])('[W12] lost initial keys are counted and told: see
   expect(run.simulation.survey().totals.keysLost).toBeGreaterThan(0);
 });
 
+test('the followed key is told truly in a full cache', () => {
+  const reached = new Map<string, number>();
+  for (const seed of [400_001, 400_002, 400_003, 400_004])
+    expect(checkClaims(keyRun(seed), [keyJudge], reached)).toEqual([]);
+  expect([...reached.keys()]).toContain('key/chapter evicted');
+});
+
 test('the followed key is told truly in the lab', () => {
   expect(checkClaims(keyRun(200_019), [keyJudge])).toEqual([]);
 });

@@ -55,6 +55,8 @@ export interface KeyNewsFields {
   /** The value may still be somewhere, but not on the key's master. */
   readonly missed: Missing;
   readonly expired: Pick<Held, 'key' | 'master'>;
+  /** `node` did it, as the key's master. */
+  readonly evicted: Pick<Held, 'key' | 'master'> & Pick<Copy, 'node'>;
   readonly absent: Pick<Held, 'key' | 'master' | 'slot' | 'odd'>;
 }
 
@@ -116,6 +118,7 @@ export interface KeyTexts {
     readonly set: (of: SetChapter) => Told;
     readonly moved: (of: Omit<Written, 'value'> & { readonly from: string; readonly slot: number }) => Told;
     readonly expired: (of: Omit<Written, 'node'>) => Told;
+    readonly evicted: (of: Written) => Told;
     readonly promoted: (of: Written) => Told;
     readonly loaded: (of: Written) => Told;
     readonly lost: (of: Written & Acknowledged & { readonly ttl: 'set' | 'removed' | null }) => Told;

@@ -3,6 +3,7 @@
 import type { Dataset } from '../server/keyspace/dataset';
 import type { Circumstances } from './causes';
 import { storesOf } from './copies';
+import { wasEvicted } from './evicted';
 import { areRelated, wasGoneFromSlot } from './histories';
 import { isLatestIn } from './ledger';
 import type { Ledger } from './ledger';
@@ -36,7 +37,7 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
   const isUndone = undoing(ledger, world, nowMs);
   return (write) => {
     if (isDeletion(write)) return !isUndone(write);
-    if (wasEvictedFromSlot(circumstances, write)) return true;
+    if (wasEvicted(ledger, write) || wasEvictedFromSlot(circumstances, write)) return true;
     const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write);
     if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
       return isReplaced && !circumstances.hadCompany; // an older value is lost only if another server might have shown it

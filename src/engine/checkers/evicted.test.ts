@@ -1,7 +1,10 @@
 // An evicted key is no lost write, however its server loses the rest.
 import { expect, test } from 'vitest';
-import { create } from '..';
+import { create, keyCopies } from '..';
+import { ledgerOf } from '../survey/observers';
 import type { ServerProcess } from '../server';
+import type { Action } from '../record';
+import { keysIn } from './preloaded';
 import type { Instant } from '../kernel/time';
 import { promises } from './promises';
 import { watched } from './testdata/watched';
@@ -35,6 +38,51 @@ test('[W3] [K26] when another master takes the slot', () => {
   expect(lost()).toEqual(['{b}kept']);
 });
 
+/** n1 evicts every key, also the initial ones, after `before` has left an older copy of them. */
+function withOlderCopy(config: Parameters<typeof watched>[1], before: Action) {
+  const run = watched(create, { preload: 20, keys: 20, rate: 0, ...config }, 2);
+  const act = (...actions: readonly (Action | string)[]): void => {
+    for (const each of actions) {
+      const [id = '', ...argv] = typeof each === 'string' ? each.split(' ') : [];
+      run.act(typeof each === 'string' ? { type: 'command', id, argv } : each);
+      run.forAnother(0.2);
+    }
+  };
+  run.until(1.5);
+  act('c1 SET k x', before, 'n1 CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru');
+  const { ledger } = run.checkers;
+  return { act, lost: () => [ledger.lost, keysIn(ledger.preloaded.losses)] };
+}
+
+const save: Action = { type: 'command', id: 'n1', argv: ['SAVE'] };
+const kill = (id: string): Action => ({ type: 'kill', id });
+const wiped = (id: string): Action => ({ type: 'restart', id, disk: false });
+
+test('[W15] when its last copy is an old file', () => {
+  const { act, lost } = withOlderCopy({ deployment: 'standalone' }, save);
+  act(kill('n1'), wiped('n1'));
+  expect(lost()).toEqual([0, 0]);
+});
+
+test('[W15] when its last copy is on a replica that has not heard of it', () => {
+  const pair = { deployment: 'replication', replicas: 1, parameters: { save: '' } };
+  const { act, lost } = withOlderCopy(pair, { type: 'freeze', id: 'n2' });
+  act(kill('n1'), kill('n2'));
+  expect(lost()).toEqual([0, 0]);
+});
+
+test('[W15] a key that has come back can be lost again', () => {
+  const { act, lost } = withOlderCopy({ deployment: 'standalone' }, save);
+  act(kill('n1'), { type: 'restart', id: 'n1' }, kill('n1'), wiped('n1'));
+  expect(lost()).toEqual([1, 20]);
+});
+
+test('[W15] a value that is written after the eviction can be lost', () => {
+  const { act, lost } = withOlderCopy({ deployment: 'standalone' }, save);
+  act('n1 CONFIG SET maxmemory 0', 'c1 SET k y', 'n1 SAVE', kill('n1'), wiped('n1'));
+  expect(lost()).toEqual([1, 0]);
+});
+
 test.each(['allkeys-lru', 'allkeys-lfu', 'allkeys-random'])(
   '[K26] a full cache with %s fails over, and a checkpoint replays it',
   (policy) => {
@@ -63,3 +111,35 @@ test.each(['allkeys-lru', 'allkeys-lfu', 'allkeys-random'])(
     expect(goOn()).toBe(hash);
   },
 );
+
+test('[K26] a run with streams, bitmaps and eviction is the same with and without checkpoints', () => {
+  const parameters = { maxmemory: '1740000', 'maxmemory-policy': 'allkeys-lfu', 'repl-backlog-size': '16kb' };
+  function play(isInterrupted: boolean) {
+    const simulation = create({ rate: 200, 'cluster-node-timeout': 2000, parameters }, 2);
+    const say = (id: string, line: string) => simulation.act({ type: 'command', id, argv: line.split(' ') });
+    for (let step = 1; step <= 40; step++) {
+      say('c1', `XADD b MAXLEN ~ 10 * n ${step}`);
+      say('c1', 'XGROUP CREATE b g 0');
+      say('c1', `SETBIT {b}${step} 40000 1`);
+      say('c2', 'XREADGROUP GROUP g c BLOCK 300 STREAMS b >');
+      if (step === 15) simulation.act(kill('n1'));
+      simulation.runUntil((step * 250_000) as Instant);
+      if (!isInterrupted) continue;
+      const checkpoint = simulation.checkpoint();
+      say('c1', 'XADD b * other future');
+      say('n2', 'CONFIG SET maxmemory 1');
+      simulation.runUntil((step * 250_000 + 100_000) as Instant);
+      simulation.restore(checkpoint);
+    }
+    const { evicted } = simulation.read(({ run }) => ledgerOf(run));
+    return {
+      hash: simulation.hash(),
+      evicted: [...evicted.keys()],
+      b: simulation.read(({ run }) => keyCopies(run, 'b')),
+    };
+  }
+  const straight = play(false);
+  expect(straight.evicted.length).toBeGreaterThan(5);
+  expect(straight.b.some(({ stored }) => stored !== null)).toBe(true);
+  expect(play(true)).toEqual(straight);
+});

@@ -3,6 +3,7 @@
 // when an action has been carried out. Promises are checked only if the caller hands them in. Their data are in the run's state.
 import type { ClientState } from '../client/state';
 import { traitsOf } from '../versions';
+import { learnEvictions } from './evicted';
 import { addFailures } from './failures';
 import type { Input, NoteBody, NoteNumber } from '../kernel/process';
 import type { ServerProcess } from '../server';
@@ -177,9 +178,11 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   const process = world.processes[index];
   if (state.ending) lookAtEnd(state, watch);
   if (state.turns.some(isTakeover)) learnHandover(ledger, world, index);
-  if (process && isServer(process.kind))
-    lookAfter(ledger, watch, index, (process.state as ServerProcess).server, input);
-  else if (process && isClient(process.kind)) {
+  if (process && isServer(process.kind)) {
+    const { server } = process.state as ServerProcess;
+    if (server.evictions) learnEvictions(ledger, process.name, server, world.now);
+    lookAfter(ledger, watch, index, server, input);
+  } else if (process && isClient(process.kind)) {
     const { failed } = process.state as ClientState;
     if (failed.length > 0) addFailures(ledger.failures, world, process, failed);
   }

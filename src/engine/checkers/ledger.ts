@@ -11,6 +11,7 @@ import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
 import { addEarlier, allEarlier, createEarlier, dropEarlier, foldEarlier } from './earlier';
 import type { Earlier } from './earlier';
+import type { Evicted } from './evicted';
 import { createFailures } from './failures';
 import type { Failures } from './failures';
 import { createHistories, holds, includes, reaches } from './histories';
@@ -55,6 +56,7 @@ export interface Ledger {
   /** By database and key: the last write that every server concerned has. */
   readonly last: Map<string, Write>;
   readonly earlier: Earlier;
+  readonly evicted: Map<string, Evicted>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
   readonly handed: Map<string, Handed>;
   /** By number: writes that no server has, but that are still under way, and the note to make if they do not arrive. */
@@ -99,6 +101,7 @@ export const createLedger = (): Ledger => ({
   isShaken: false,
   last: new Map(),
   earlier: createEarlier(),
+  evicted: new Map(),
   handed: new Map(),
   adrift: new Map(),
 });

@@ -4,6 +4,7 @@ import type { Extent } from '../server/persistence/shapes';
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
 import type { Circumstances, Gone } from './causes';
 import { extentsOf, memoryOf, storesOf } from './copies';
+import { forgetEvictionsIn } from './evicted';
 import { holds, includes } from './histories';
 import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
@@ -14,7 +15,7 @@ import { wasDeleted } from './deleted';
 import type { Memories } from './deleted';
 import { underWay } from './underWay';
 import { hasKey, unixMsIn } from './undone';
-import { serverNamed, serversOf } from './world';
+import { serverAt, serverNamed, serversOf } from './world';
 import type { Say, Observed } from './world';
 import type { LostWrite, Write } from './write';
 
@@ -24,7 +25,11 @@ export function judgeDepartures(
   { world, memories, say }: { readonly world: Observed; readonly memories: Memories; readonly say: Say },
   gone: readonly Gone[],
 ): void {
-  for (const each of gone) rememberDeparture(ledger.past, each);
+  for (const each of gone) {
+    rememberDeparture(ledger.past, each);
+    const [memory, server] = [memories[each.index], serverAt(world, each.index)?.server];
+    if (memory && each.disk === null && server?.master === null) forgetEvictionsIn(ledger, memory);
+  }
   if (ledger.preloaded.shares.length > 0)
     countLostKeys(ledger, { world, memories, isWritten: (key) => isWritten(ledger, key) }, gone);
   const took = ({ had }: Gone, write: Write): boolean => had.some((extent) => isAmong(ledger, extent, write));

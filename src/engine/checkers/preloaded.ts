@@ -7,6 +7,8 @@ import { countKeys, markOf } from '../server/persistence/rdbFile';
 import type { Extent, Mark } from '../server/persistence/shapes';
 import type { Gone } from './causes';
 import { memoryOf, storesOf } from './copies';
+import { wasEvicted } from './evicted';
+import type { Evicted } from './evicted';
 import { holds, includes, reaches, wasGoneFromSlot } from './histories';
 import type { Histories, Written } from './histories';
 import { underWay } from './underWay';
@@ -50,6 +52,7 @@ export const keysIn = (losses: readonly KeyLoss[]): number => losses.reduce((sum
 interface Watching {
   readonly preloaded: Preloaded;
   readonly histories: Histories;
+  readonly evicted: Map<string, Evicted>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
   readonly handed: ReadonlyMap<string, Mark>;
 }
@@ -124,7 +127,8 @@ export function countLostKeys(watching: Watching, looking: Looking, gone: readon
     if (each.way !== 'slots' && each.way !== 'reset' && copies.some(goesOn)) continue;
     const lost = keysTaken(watching, looking, each).filter((key) => {
       const [place, copy] = [placeOf(preloaded, key), handed.get(key)];
-      if (!place || coming.brings(key) || shows(owners.of(keySlot(key)), key)) return false;
+      if (!place || wasEvicted(watching, place)) return false;
+      if (coming.brings(key) || shows(owners.of(keySlot(key)), key)) return false;
       return ![place, placeAt(had, key), ...(copy ? [placeAt(copy, key)] : [])].some(isHeld);
     });
     for (const key of lost) preloaded.places.set(key, null);

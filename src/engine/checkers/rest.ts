@@ -4,7 +4,10 @@ import { iAmMaster, myShard } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import { databaseAt, entriesIn, findEntry } from '../server/keyspace/dataset';
 import type { Entry } from '../server/keyspace/dataset';
+import { itemsOf } from '../server/keyspace/sequence';
+import { EVERY_ID, entriesBetween } from '../server/keyspace/stream';
 import { keySlot } from '../server/keyspace/slot';
+import { wasEvicted } from './evicted';
 import { latestIn, versionOf } from './ledger';
 import type { Ledger } from './ledger';
 import { copiesOf, versionIn } from './survival';
@@ -18,13 +21,13 @@ export function atRest(world: Observed, ledger: Ledger, strangers: readonly numb
   return missingWrite(world, ledger) ?? strayKeyIn(world, strangers) ?? unequalCopy(world) ?? true;
 }
 
-/** P6. The owner has the last acknowledged write of every key, unless a note has reported it lost or it is stranded elsewhere. */
+/** P6. The owner has the last acknowledged write of every key, unless a note has reported it lost, or it is evicted or stranded elsewhere. */
 function missingWrite(world: Observed, ledger: Ledger): string | null {
   const owners = ownersIn(world);
   for (const write of latestIn(ledger)) {
     const { db, key, slot, by, offset, version, expiresAt } = write;
     const owner = owners.of(slot);
-    if (!owner || expiresAt !== null) continue;
+    if (!owner || expiresAt !== null || wasEvicted(ledger, write)) continue;
     const entry = findEntry(databaseAt(owner.server.dataset, db), key);
     const found = entry === null ? null : versionOf(entry);
     const isOlder = version !== null && found !== null && found < version;
@@ -105,7 +108,18 @@ function differingKey(world: Observed, { server: copy }: SeenServer, master: See
 }
 
 const text = (entry: Entry | null | undefined): string =>
-  entry ? JSON.stringify([plain(entry.value), entry.expiresAt]) : '';
+  entry ? JSON.stringify([plain(replicated(entry.value)), entry.expiresAt]) : '';
+
+/** K66. Of a stream's groups, replicas are not told each consumer, time and count. */
+function replicated(value: Entry['value']): unknown {
+  if (typeof value === 'string' || value.type !== 'stream') return value;
+  const groups = itemsOf(value.groups).map(({ key, lastId, pending }) => [
+    key,
+    lastId,
+    itemsOf(pending).map((held) => [held.key, held.consumer]),
+  ]);
+  return [entriesBetween(value, EVERY_ID), value.lastId, groups];
+}
 
 /** Turns maps into arrays, so that they can be printed. */
 function plain(value: unknown): unknown {

@@ -7,6 +7,7 @@ import { contains, storesOf } from './copies';
 import type { Store } from './copies';
 import { allEarlier } from './earlier';
 import { lasting } from './fates';
+import { wasEvicted } from './evicted';
 import { isAmong, isLatestIn, isOutdatedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { stopsIn } from './readers';
@@ -149,6 +150,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     const answering = stops.length === 1 ? stops[0] : stops.find((stop) => haveKey(stop, write));
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write)) return answering !== undefined && isLatest(write) && haveKey(answering, write);
+    if (wasEvicted(ledger, write)) return false;
     const isDoomed = hold(shown, write) && !hold(kept, write);
     if (isDoomed) return isStored(shown, write);
     // If both are left only in the files of running servers, they are lost together.

@@ -1,9 +1,13 @@
 // One key on every running server, as a read of database 0 would find it. Source: SPEC R13, M1.
 // Boundary: reads without touching: no key expires by it, and none counts as accessed.
+import { wasEvicted } from '../checkers/evicted';
+import type { Evicted } from '../checkers/evicted';
 import { mastersIn, serverAt, serversOf } from '../checkers/world';
 import type { Observed, SeenServer } from '../checkers/world';
+import { placeOf } from '../checkers/write';
 import { myMaster, openAt } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
+import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import { hasRunOut, unixTimeMs } from '../server/keyspace/expiry';
@@ -15,6 +19,8 @@ import { EVERY_ID, entriesBetween } from '../server/keyspace/stream';
 import { idText } from '../server/keyspace/streamId';
 import { membersOf } from '../server/keyspace/stringSet';
 import { isHidden } from '../server/keyspace/imports';
+import type { Mark } from '../server/persistence/shapes';
+import { ledgerOf } from '../survey/observers';
 
 export interface Stored {
   readonly value: Value;
@@ -36,6 +42,8 @@ export interface KeyCopy {
   readonly history: string | null;
   /** The node to which it is moving the key's slot. */
   readonly movesTo: string | null;
+  /** It has evicted the key in this instant. The ledger knows that only when the input has been handled. */
+  readonly hasJustEvicted: boolean;
 }
 
 function storedIn({ status, server }: SeenServer, key: string, now: number): Stored | null {
@@ -50,6 +58,13 @@ function storedIn({ status, server }: SeenServer, key: string, now: number): Sto
 export function storedAt(run: Observed, index: number, key: string): Stored | null {
   const seen = serverAt(run, index);
   return seen && storedIn(seen, key, run.now);
+}
+
+/** W15. The master that has evicted the key while it had the write with that mark, and when, µs. */
+export function evictionAfter(run: RunState, key: string, mark: Mark): Pick<Evicted, 'by' | 'at'> | null {
+  const ledger = ledgerOf(run);
+  const last = ledger.evicted.get(placeOf({ db: 0, key }));
+  return last && wasEvicted(ledger, { ...mark, db: 0, key, slot: keySlot(key) }) ? last : null;
 }
 
 export function keyCopies(run: Observed, key: string): KeyCopy[] {
@@ -71,6 +86,9 @@ export function keyCopies(run: Observed, key: string): KeyCopy[] {
         redirectsReads: !isMaster && !!cluster && ownerOf(cluster.ownership, slot) !== myMaster(cluster),
         history: isMaster || server.parameters['replica-read-only'] ? server.replid : null,
         movesTo: (target && servers.find((other) => other.cluster?.id === target)?.name) || null,
+        hasJustEvicted: (server.evictions ?? []).some(
+          ({ at, keys }) => at >= run.now && keys.some((each) => each.db === 0 && each.key === key),
+        ),
       };
     });
 }

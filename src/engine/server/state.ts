@@ -3,7 +3,7 @@
 import type { Address, ConnectionId, Input, NoteNumber } from '../kernel/process';
 import type { Duration, Instant } from '../kernel/time';
 import type { Backlog } from './replication/backlog';
-import type { Candidate } from './keyspace/entry';
+import type { Candidate, Eviction } from './keyspace/entry';
 import type { Dataset } from './keyspace/dataset';
 import type { Request, StreamMessage } from './messages';
 import type { ParameterName, Parameters } from './config/parameters';
@@ -336,6 +336,8 @@ export interface ServerState {
   scripts?: Scripts;
   /** K26. The best keys to evict that samples have shown. */
   evictionPool?: readonly Candidate[];
+  /** W15. For the ledger: those of the last instant that had any. */
+  evictions?: readonly Eviction[];
   /** How many clients are replicas of ours, and how many of those have little lag. */
   replicas: number;
   goodReplicas: number;

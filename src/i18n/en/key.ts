@@ -95,6 +95,10 @@ export const key: KeyTexts = {
       headline: `Your key ${name} has expired`,
       line: `Its time to live is over, so ${master} no longer returns it.`,
     }),
+    evicted: ({ key: name, node }) => ({
+      headline: `Your key ${name} was evicted`,
+      line: `${node} was over maxmemory, and removed it to free memory.`,
+    }),
     absent: ({ key: name, master, slot, odd }) => ({
       headline: `${master} has no key ${name}`,
       line: join(slotOf(slot), odd && has(odd)),
@@ -136,6 +140,10 @@ export const key: KeyTexts = {
     expired: ({ key: name, value }) => ({
       title: `Your key ${name} has expired`,
       line: `The time to live of ${value} ran out.`,
+    }),
+    evicted: ({ key: name, value, node }) => ({
+      title: `Your key ${name} was evicted`,
+      line: `${node} was over maxmemory, and removed ${value}. That is not a lost write.`,
     }),
     promoted: ({ key: name, value, node }) => ({
       title: `Your key ${name} survived`,

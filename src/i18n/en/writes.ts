@@ -41,7 +41,7 @@ export const writes: WritesTexts = {
     `The list leaves out the oldest writes: ${number(n)} so far. They are counted where they were last seen, and not as overwritten, deleted or expired.`,
   since: {
     overwritten: 'Overwritten since',
-    gone: 'The key is gone: deleted, expired or renamed',
+    gone: 'The key is gone: deleted, expired, evicted or renamed',
     superseded: 'Overwritten, deleted or expired since',
   },
   list: 'One by one',

@@ -102,6 +102,10 @@ export const key: KeyTexts = {
       headline: `${name} 키가 만료됐습니다`,
       line: `TTL이 끝나 ${josa(master, '이/가')} 더 이상 값을 반환하지 않습니다.`,
     }),
+    evicted: ({ key: name, node }) => ({
+      headline: `${name} 키가 축출됐습니다`,
+      line: `${josa(node, '이/가')} maxmemory를 넘어 메모리를 확보하려고 이 키를 지웠습니다.`,
+    }),
     absent: ({ key: name, master, slot, odd }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
       line: join(slotOf(slot), odd && has(odd)),
@@ -143,6 +147,10 @@ export const key: KeyTexts = {
     expired: ({ key: name, value }) => ({
       title: `${name} 키가 만료됐습니다`,
       line: `${value} 값의 TTL이 끝났습니다.`,
+    }),
+    evicted: ({ key: name, value, node }) => ({
+      title: `${name} 키가 축출됐습니다`,
+      line: `${josa(node, '이/가')} maxmemory를 넘어 ${value} 값을 지웠습니다. 쓰기 유실은 아닙니다.`,
     }),
     promoted: ({ key: name, value, node }) => ({
       title: `${name} 키가 보존됐습니다`,

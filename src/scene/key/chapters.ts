@@ -45,6 +45,8 @@ export function fateText(event: KeyEvent, name: string, words: Catalogue): Chapt
   const [{ chapters }, key] = [words.key, keyText(name)];
   if (event.type === 'moved') return chapters.moved({ ...event, key });
   if (event.type === 'expired') return chapters.expired({ key, value: valueText(event.value) });
+  if (event.type === 'evicted')
+    return chapters.evicted({ key, node: event.node, value: valueText(event.value) });
   const { type, node, value, isOk, ttl } = event;
   const of = { key, node, isOk, ttl };
   return value ? chapters[type]({ ...of, value: valueText(value) }) : chapters.lostDeletion(of);

@@ -56,6 +56,7 @@ function missing(view: KeyView, acting: CopyView): KeyNews | null {
   const [key, master, now] = [keyText(view.key), acting.name, copyOf(acting).value];
   const value = write.value && valueText(write.value);
   if (value === null && now === null) return null;
+  if (write.evictedBy) return now === null ? { type: 'evicted', key, master, node: write.evictedBy } : null;
   const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
   const fields = { key, master, now, by: write.by, isOk: write.isOk, value, ttl };
   // Without `ttl` the sentence names only the value, so no server may have that.

@@ -3,7 +3,7 @@
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
 import type { Receipt } from './milestones';
-import { hasExpired, hasValue, hasWrite, withExpiry } from './ownWrites';
+import { hasExpired, hasValue, hasWrite, withEnd } from './ownWrites';
 import type { Fate, KeyEvent, OwnWrite, OwnWrites } from './ownWrites';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
@@ -41,6 +41,8 @@ export interface WriteView {
   /** So new that no replica is late yet. */
   readonly isFresh: boolean;
   readonly hasExpired: boolean;
+  /** The master that has evicted it. */
+  readonly evictedBy: string | null;
   readonly fate: Fate | null;
 }
 
@@ -97,6 +99,7 @@ function writeView(
     causes,
     isFresh: now - at < FRESH_US,
     hasExpired: hasExpired(write, now),
+    evictedBy: write.evictedBy ?? null,
     fate,
   };
 }
@@ -117,7 +120,7 @@ export function keyViewOf(
   const master = masterOf(ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null, all);
   const acting = all.find(({ name }) => name === master);
   const record = writes.get(key);
-  const { write = null, fates = [], receipts = [] } = record ? withExpiry(record, now) : {};
+  const { write = null, fates = [], receipts = [] } = record ? withEnd(key, record, simulation) : {};
   const isRival = ({ name, claims, movesTo }: KeyCopy): boolean =>
     claims && movesTo !== master && !nodes.some((node) => node.name === name && node.spare);
   const exists = all.some(({ stored }) => stored) || write?.stored != null;

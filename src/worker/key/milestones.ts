@@ -1,5 +1,5 @@
-// What the story tells of a key besides the fate of a write: where a write was sent, a move, an expiry. Each is recorded when it
-// happens and never changes. Boundary: ownWrites.ts keeps them.
+// What the story tells of a key besides the fate of a write: where a write was sent, a move, an expiry, an eviction. Each is recorded
+// when it happens and never changes. Boundary: ownWrites.ts keeps them.
 import type { KeyCopy, Note } from '../../engine';
 import { keySlot } from '../../engine';
 import type { ShortValue } from './values';
@@ -32,6 +32,11 @@ export interface Expiry {
   /** An expiry makes no note, so this is the one that acknowledged the write. */
   readonly n: number;
   readonly at: number;
+}
+
+export interface Eviction extends Omit<Expiry, 'type'> {
+  readonly type: 'evicted';
+  readonly node: string;
 }
 
 export const withSent = ({ sentTo, notSentTo }: Delivery, to: string): Delivery => ({

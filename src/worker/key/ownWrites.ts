@@ -1,10 +1,10 @@
 // A person's last write to each key, and what became of such writes. It is saved with each checkpoint and does not know which key is
 // followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
 import type { Flight, KeyCopy, Note, ServerMessage, Simulation, Stored } from '../../engine';
-import { keyCopies, storedAt } from '../../engine';
+import { evictionAfter, keyCopies, storedAt } from '../../engine';
 import { hasSeat, isTrafficName } from '../../engine/names';
 import { moveOf, takeoverOf, withSent } from './milestones';
-import type { Delivery, Expiry, Move, Receipt } from './milestones';
+import type { Delivery, Eviction, Expiry, Move, Receipt } from './milestones';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
 
@@ -37,6 +37,9 @@ export interface OwnWrite {
   /** Its master has become a replica, or the last server to take over or load the key as a master did so without it. */
   readonly isPassedOver?: boolean;
   readonly isExpiryTold?: boolean;
+  /** Where it is in the history of its master, or of the last target of MIGRATE. */
+  readonly mark: Parameters<typeof evictionAfter>[2];
+  readonly evictedBy?: string;
 }
 
 /**
@@ -58,7 +61,7 @@ export interface Fate {
 }
 
 /** What gets a chapter of its own. */
-export type KeyEvent = Fate | Move | Expiry;
+export type KeyEvent = Fate | Move | Expiry | Eviction;
 
 export interface KeyRecord {
   /** Null once any other write has changed the key. */
@@ -94,29 +97,38 @@ function expiryOf(write: OwnWrite, now: number): Expiry | null {
   const { stored, movedUntil, acknowledged } = write;
   const until = movedUntil ?? stored?.until ?? Infinity;
   if (!stored || !acknowledged || now <= until) return null;
-  if (write.isAway || write.isPassedOver || write.fate?.type === 'lost') return null;
+  if (write.isAway || write.isPassedOver || write.evictedBy || write.fate?.type === 'lost') return null;
   const at = Math.max(until + 1, acknowledged.at);
   return { type: 'expired', value: shortValue(stored.value), n: acknowledged.n, at };
 }
 
-/** The record as it is at that instant: no note and no message tells of an expiry. */
-export function withExpiry(record: KeyRecord, now: number): KeyRecord {
-  const { write, fates } = record;
-  const expiry = write && !write.isExpiryTold && expiryOf(write, now);
-  return expiry
-    ? { ...record, write: { ...write, isExpiryTold: true }, fates: [...fates, expiry].slice(-MOST_FATES) }
-    : record;
+/** Null unless a master that had the write has evicted it before its time to live ended. */
+function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
+  const { stored, acknowledged, mark } = write;
+  if (!stored || !acknowledged || write.evictedBy) return null;
+  const last = run.read((seen) => evictionAfter(seen.run, key, mark));
+  if (!last || last.at > (stored.until ?? Infinity)) return null;
+  const at = Math.max(last.at, acknowledged.at);
+  return { type: 'evicted', node: last.by, value: shortValue(stored.value), n: acknowledged.n, at };
 }
 
-function recordExpiries(all: OwnWrites, run: Run): void {
-  for (const [key, record] of all)
-    if (record.write?.stored?.until != null) all.set(key, withExpiry(record, run.now));
+/** The record as it is now: no note and no message tells of an expiry or an eviction. */
+export function withEnd(key: string, record: KeyRecord, run: Run): KeyRecord {
+  const { write, fates } = record;
+  const end = write && !write.isExpiryTold && (evictionOf(key, write, run) ?? expiryOf(write, run.now));
+  if (!end) return record;
+  const told = end.type === 'evicted' ? { evictedBy: end.node } : { isExpiryTold: true };
+  return { ...record, write: { ...write, ...told }, fates: [...fates, end].slice(-MOST_FATES) };
+}
+
+function recordEnds(all: OwnWrites, run: Run): void {
+  for (const [key, record] of all) if (record.write?.stored) all.set(key, withEnd(key, record, run));
 }
 
 function remember(
   all: OwnWrites,
   key: string,
-  made: Place & Pick<OwnWrite, 'stored' | 'isOk'>,
+  made: Place & Pick<OwnWrite, 'stored' | 'isOk' | 'mark'>,
   run: Run,
 ): void {
   const { write: before, fates = [], receipts = [] } = all.get(key) ?? {};
@@ -146,19 +158,28 @@ const holders = (run: Run, key: string, write: OwnWrite) =>
   copiesOf(run, key).filter((copy) => hasWrite(copy, write));
 
 /** MIGRATE has brought the key to another node. */
-function follow(all: OwnWrites, key: string, stored: Stored | null, to: Place, run: Run): void {
+function follow(
+  all: OwnWrites,
+  key: string,
+  stored: Stored | null,
+  to: Place & Pick<OwnWrite, 'mark'>,
+  run: Run,
+): void {
   const write = all.get(key)?.write;
   if (!write || !stored || !isSameValue(stored.value, write.stored?.value)) return;
   if (!holders(run, key, write).some(({ isMaster }) => isMaster)) return;
   const places = [to, ...write.places].slice(0, MOST_PLACES);
-  update(all, key, { write: { ...write, places, movedUntil: stored.until } });
+  update(all, key, { write: { ...write, places, mark: to.mark, movedUntil: stored.until } });
 }
 
 export const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored?.until ?? Infinity);
 
+const isOver = (write: OwnWrite, at: number): boolean =>
+  write.fate?.type === 'lost' || write.evictedBy !== undefined || hasExpired(write, at);
+
 /**
  * No reply tells of a write whose client has left, or of a FLUSHALL that leaves the count of unsaved changes at 0. The replication
- * stream does. The DEL of an expiry, of MIGRATE or of a lost slot replaces nothing.
+ * stream does. The DEL of an expiry, of an eviction, of MIGRATE or of a lost slot replaces nothing.
  */
 function hearStream(
   all: OwnWrites,
@@ -168,18 +189,19 @@ function hearStream(
   run: Run,
 ): void {
   for (const [key, { write }] of all) {
-    if (!write || write.fate?.type === 'lost' || hasExpired(write, at)) continue;
+    if (!write || isOver(write, at)) continue;
     if (from !== write.by && from !== write.fate?.node && from !== write.places[0]?.by) continue;
     if (!commands.some((argv) => /^flushall$/i.test(argv[0] ?? '') || argv.includes(key, 1))) continue;
     const sender = copiesOf(run, key).find(({ name }) => name === from);
-    if (sender?.claims && !holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(all, key);
+    if (!sender?.claims || sender.hasJustEvicted) continue;
+    if (!holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(all, key);
   }
 }
 
 /** Without replicas, nothing tells of such a write. The note of a server's end comes while it still has its keys. */
 function hearEnd(all: OwnWrites, { process, at }: Note, run: Run): void {
   for (const [key, { write }] of all) {
-    if (!write || write.isAway || write.fate?.type === 'lost' || hasExpired(write, at)) continue;
+    if (!write || write.isAway || isOver(write, at)) continue;
     if (process !== (write.fate?.node ?? write.by)) continue;
     const isOwner = copiesOf(run, key).some(({ name, claims }) => name === process && claims);
     if (isOwner && holders(run, key, write).length === 0) supersede(all, key);
@@ -219,7 +241,7 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   const message = flight.message as ServerMessage;
   if (message.kind !== 'stream' && message.kind !== 'reply') return;
   const [by = '', client = ''] = [names[flight.from], names[flight.to]];
-  recordExpiries(all, run);
+  recordEnds(all, run);
   retractSurvival(all, run);
   if (message.kind === 'stream') {
     if (flight.arrivesAt !== null) hearFeed(all, { by, offset: message.offset }, client);
@@ -227,12 +249,12 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   }
   if (!message.aside.write) return;
   const { write } = message.aside;
-  const { offset } = write;
+  const { replid, offset, unheard } = write;
+  const made = { by, offset, mark: { replid, offset, unheard } };
   const storedIn = (key: string) => run.read((seen) => storedAt(seen.run, flight.from, key));
   const isPerson = !isTrafficName(client);
   if (isPerson && hasSeat(client)) {
-    if (write.db === 0 && all.has(write.key))
-      follow(all, write.key, storedIn(write.key), { by, offset }, run);
+    if (write.db === 0 && all.has(write.key)) follow(all, write.key, storedIn(write.key), made, run);
     return;
   }
   const isOk = message.reply.type === 'simple' && message.reply.text === 'OK';
@@ -243,12 +265,12 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
       const isOwner = copiesOf(run, key).some(({ name, claims }) => name === by && claims);
       const isFlush = write.changes?.some(({ db, leaves }) => db === 0 && leaves === 'noKeys');
       if (isPerson && isFlush && isDropped && isOwner)
-        remember(all, key, { stored: null, by, offset, isOk }, run);
+        remember(all, key, { ...made, stored: null, isOk }, run);
       else if (!holders(run, key, own).some(({ isMaster }) => isMaster)) supersede(all, key);
     }
   for (const { key, db } of write.changes?.filter(({ leaves }) => leaves !== 'noKeys') ?? [write]) {
     if (db !== 0) continue;
-    if (isPerson) remember(all, key, { stored: storedIn(key), by, offset, isOk }, run);
+    if (isPerson) remember(all, key, { ...made, stored: storedIn(key), isOk }, run);
     else supersede(all, key);
   }
 }
@@ -309,7 +331,7 @@ function hearMove(all: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>
 const endings: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'exited']);
 const deciding: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'becameMaster', 'loaded']);
 
-const readsValue = /^(?:get|lrange|hgetall|smembers|zrange)$/i;
+const readsValue = /^(?:get|lrange|hgetall|smembers|zrange|xrange|xrevrange)$/i;
 
 function hearRead(all: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
   const write = all.get(key)?.write;
@@ -333,7 +355,7 @@ function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'repl
 const isAddress = (by: string): boolean => by.includes(':');
 
 export function hearFate(all: OwnWrites, note: Note, run: Run): void {
-  recordExpiries(all, run);
+  recordEnds(all, run);
   if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(all, note, run);
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);

@@ -129,6 +129,12 @@ function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): 
 function eventChecks(event: KeyEvent, key: string, truth: Truth): Checks {
   if (event.type === 'moved') return moveChecks(event, truth.run);
   if (event.type === 'expired') return expiryChecks(event, truth.run);
+  if (event.type === 'evicted')
+    return {
+      'it did not evict that value': truth.run.history.evicted.some(
+        ({ at, name, text }) => name === event.node && text === valueText(event.value) && at <= event.at,
+      ),
+    };
   const quoted =
     event.value && quoteChecks(fateText(event, key, en), truth, event.node, valueText(event.value));
   return { ...fateChecks(event, truth), ...quoted };

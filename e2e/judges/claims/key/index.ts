@@ -26,6 +26,7 @@ import {
   isOk,
   isOwnValue,
   isSlot,
+  okToSet,
   quoteChecks,
   saidOk,
   sentSet,
@@ -70,6 +71,16 @@ function missing(news: KeyNewsFields['lost'], truth: Truth, isLost: boolean): Ch
 
 const happened = ({ run }: Truth, node: string, ...types: readonly Note['type'][]): boolean =>
   run.notes.some(({ type, process }) => process === node && types.includes(type));
+
+/** The master has evicted the value of the person's last command, a SET, and has not had the key since. */
+function wasJustEvicted(truth: Truth, master: string): boolean {
+  const { history, notes, key } = truth.run;
+  const last = history.evicted.findLast(({ name }) => name === master);
+  const commands = notes.filter((note) => note.type === 'command');
+  const set = commands.findLast(({ argv }) => argv.includes(key) || argv[0] === 'FLUSHALL');
+  if (!last || `"${set?.argv[2]}"` !== last.text || !okToSet(truth, master, last.text)) return false;
+  return history.changes.every(({ at, found }) => at <= last.at || found.text === null);
+}
 
 const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Truth) => Checks } = {
   holds: held,
@@ -119,7 +130,12 @@ const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Tru
       ({ at, found: { msLeft } }) => msLeft !== null && at + msLeft * 1000 <= truth.run.simulation.now,
     ),
   }),
+  evicted: ({ master, node }, truth) => ({
+    'the master has it': has(truth, { node: master, value: null }),
+    'it has not evicted the key': truth.run.history.evicted.some(({ name }) => name === node),
+  }),
   absent: ({ master, slot, odd }, truth) => ({
+    'the person’s value was evicted': !wasJustEvicted(truth, master),
     'the master has it': has(truth, { node: master, value: null }),
     'that is not its slot': isSlot(truth, slot),
     'the odd server has something else': !odd || has(truth, odd),
@@ -272,6 +288,7 @@ const others = [
   'chapter lost',
   'chapter moved',
   'chapter expired',
+  'chapter evicted',
 ];
 
 /** It speaks only in the runs of keyRun.ts. */

@@ -33,6 +33,9 @@ const alone = 'standalone seed=7\nrun until=1s';
 const pair = 'replication replicas=1 seed=7\nrun until=1s';
 const restart = 'kill n1\nrestart n1\nrun for=1s';
 const incr = 'client c1 INCR owner\nrun for=1s';
+const evict =
+  'node n1 CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru\nnode n1 CONFIG SET maxmemory 0\nrun for=1s';
+const xadd = (id: number): string => `client c1 XADD owner ${id} f v\nrun for=1s`;
 const grown = `${cluster}\n${ada}\nadd\noperator add-node n7 n1\nrun for=3s`;
 
 /** One slot goes to n7, whose name the client does not know. */
@@ -95,6 +98,43 @@ test.each([
     'a deletion before a failover',
     [cluster, ada, 'client c1 DEL owner\nrun for=1s', failover],
     'n4 has no key owner',
+  ],
+  ['an eviction', [cluster, ada, evict], 'Your key owner was evicted / n1 was over maxmemory'],
+  [
+    'an eviction before a failover',
+    [cluster, ada, evict, failover, 'client c1 GET owner\nrun for=1s'],
+    'Your key owner was evicted / n1 was',
+  ],
+  [
+    'an eviction before the time to live ends',
+    [alone, 'client c1 SET owner Ada PX 900\nrun for=0.1s', evict],
+    'was evicted',
+  ],
+  [
+    'an eviction after a save',
+    [
+      alone,
+      ada,
+      'node n1 SAVE',
+      evict,
+      'kill n1\nrestart n1 disk=no\nrun for=1s\nclient c1 GET owner\nrun for=1s',
+    ],
+    'was evicted',
+  ],
+  [
+    'a lost XADD',
+    [cluster, xadd(1), 'cut n1 | n4', xadd(2), failover],
+    'is lost. n1 acknowledged the write of [1-0, 2-0]. n4 has [1-0].',
+  ],
+  [
+    'a trimmed stream',
+    [cluster, xadd(1), xadd(2), 'client c1 XTRIM owner MAXLEN 1\nrun for=1s', failover],
+    'survived: n4 has [2-0].',
+  ],
+  [
+    'a lost SETBIT',
+    [cluster, ada, 'cut n1 | n4', 'client c1 SETBIT owner 2 1\nrun for=1s', failover],
+    'n1 acknowledged the write of "ada". n4 has "Ada".',
   ],
   ['a flush', [alone, ada, 'client c1 FLUSHALL\nrun for=1s'], 'n1 has no key owner'],
   ['a restart', [alone, ada, restart], 'Your write to owner is lost'],

@@ -3,7 +3,8 @@ import type { KeyNewsFields } from '../../../../src/i18n/key';
 import type { KeyRun } from '../../keyRun';
 import type { Found } from './truth';
 
-const writes = /^(?:m?set|incr|p?expire|persist|getex|del|unlink|getdel|[lr]pop|rpush|sadd|hset|zadd)$/i;
+const writes =
+  /^(?:m?set|incr|p?expire|persist|getex|del|unlink|getdel|[lr]pop|rpush|sadd|hset|zadd|xadd|xtrim|setbit)$/i;
 
 /** The key after the last such command that was answered until `at`. Undefined if that was not seen to change it. */
 function lastWritten({ notes, key, history }: KeyRun, at: number): Found | undefined {

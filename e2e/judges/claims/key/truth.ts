@@ -5,6 +5,7 @@ import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { findEntry } from '../../../../src/engine/server/keyspace/dataset';
 import { itemsOf } from '../../../../src/engine/server/keyspace/sequence';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
+import { idText } from '../../../../src/engine/server/keyspace/streamId';
 import type { Value } from '../../../../src/engine/server/keyspace/value';
 import { isHidden } from '../../../../src/engine/server/keyspace/imports';
 
@@ -21,6 +22,8 @@ export interface Found {
   /** It is a replica, and its own table gives the slot to another node than its master. */
   readonly redirects: boolean;
   readonly life: number;
+  /** Its `evicted_keys`. */
+  readonly evicted: number;
 }
 
 function printed(value: Value): string {
@@ -30,7 +33,12 @@ function printed(value: Value): string {
     const items = itemsOf(value.items);
     return `[${items.slice(0, 3).join(', ')}${items.length > 3 ? ` +${items.length - 3}` : ''}]`;
   }
-  if (value.type === 'stream') throw new Error('no drawn run writes a stream');
+  if (value.type === 'stream') {
+    const ids = itemsOf(value.nodes).flatMap(({ entries }) =>
+      entries.flatMap(({ id, deleted }) => (deleted ? [] : idText(id))),
+    );
+    return `[${ids.slice(0, 3).join(', ')}${ids.length > 3 ? ` +${ids.length - 3}` : ''}]`;
+  }
   const word = /v\d+/.exec(JSON.stringify(value))?.[0];
   const texts = { set: `{1, ${word}}`, hash: `{1: ${word}}`, zset: `{${word} (1)}` };
   return value.bytes > 5 ? texts[value.type].replace(/.$/, '…') : texts[value.type];
@@ -61,6 +69,7 @@ export function keyIn({ state, now }: Simulation, key: string): Map<string, Foun
       redirects:
         !!cluster && !isMaster && ownerOf(cluster.ownership, slot) !== cluster.table.master[cluster.id],
       life,
+      evicted: server.statistics.evictedKeys,
     });
   }
   return found;
@@ -71,10 +80,17 @@ export interface History {
   readonly changes: { readonly at: number; readonly name: string; readonly found: Found }[];
   /** Values that a running master gave up by itself: overwritten, deleted, flushed or expired. */
   readonly replaced: Map<string, number>;
+  /** Values that a master gave up while its count of evicted keys rose. */
+  readonly evicted: { readonly at: number; readonly name: string; readonly text: string }[];
   last: ReadonlyMap<string, Found>;
 }
 
-export const createHistory = (): History => ({ changes: [], replaced: new Map(), last: new Map() });
+export const createHistory = (): History => ({
+  changes: [],
+  replaced: new Map(),
+  evicted: [],
+  last: new Map(),
+});
 
 export function watchKey(history: History, simulation: Simulation, key: string): void {
   const [at, now] = [simulation.now, keyIn(simulation, key)];
@@ -87,6 +103,8 @@ export function watchKey(history: History, simulation: Simulation, key: string):
     )
       continue;
     history.changes.push({ at, name, found });
+    if (before?.text && found.text === null && found.evicted > before.evicted)
+      history.evicted.push({ at, name, text: before.text });
     if (before?.text && before.text !== found.text && before.owns && found.owns && before.life === found.life)
       history.replaced.set(before.text, at);
   }

@@ -14,6 +14,15 @@ export interface Entry {
   readonly row: number;
 }
 
+/** K26. Keys that were evicted at one place in the server's history. */
+export interface Eviction {
+  readonly immutable: true;
+  /** µs */
+  readonly at: number;
+  readonly mark: { readonly replid: string; readonly offset: number; readonly unheard: number };
+  readonly keys: readonly Pick<Candidate, 'db' | 'key'>[];
+}
+
 /** K26. A key that may be evicted. The highest score goes first. */
 export interface Candidate {
   readonly db: number;

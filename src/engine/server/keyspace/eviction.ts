@@ -20,6 +20,7 @@ const POOL = 16; // candidates that are kept from one eviction to the next: EVPO
 /** K26. Each deletion travels by itself, before the command that has caused it. */
 export function evict(server: ServerState, out: Outbox): void {
   if (!mayEvict(server) || pausedNow(server) !== null || isLoading(server)) return;
+  const keys: Omit<Candidate, 'score'>[] = [];
   while (isBeyondLimit(server)) {
     const victim = server.parameters['maxmemory-policy'].endsWith('random')
       ? drawAny(server, out)
@@ -28,11 +29,19 @@ export function evict(server: ServerState, out: Outbox): void {
     const { db, key } = victim;
     const scope = { process: { server }, client: { db } };
     deleteKey(scope, key);
+    keys.push(victim);
     server.statistics.evictedKeys += 1;
     notify(scope, 'e', 'evicted', key);
     propagate(server, deletionOf(server, key, 'eviction'), db);
   }
   commitEach(server);
+  if (keys.length > 0) {
+    const { replid, offset, unheard, evictions = [] } = server;
+    server.evictions = [
+      ...evictions.filter(({ at }) => at === out.now),
+      { immutable: true, at: out.now, mark: { replid, offset, unheard }, keys },
+    ];
+  }
   if (server.keyEvents.length > 0) tellKeyEvents(server, null, out);
 }
 

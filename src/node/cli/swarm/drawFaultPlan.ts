@@ -1,6 +1,7 @@
 // Which deployment a seed stands for. Of three seeds two are clusters, and of these every other one has people at work; the
 // third is in turn one with sentinels and one without. Boundary: the files of the deployments draw the fault plans.
 import { drawClusterPlan } from './clusterPlan';
+import { withData } from './drawData';
 import { drawVersions } from './drawVersions';
 import { chanceFrom } from './faults';
 import type { Chance } from './faults';
@@ -13,9 +14,12 @@ import { withMigrations } from './drawMigration';
 /** Tests name the runs of lower seeds, which are 7.0. So is one in seven of the others. */
 const FIRST_VERSIONED_SEED = 61;
 const ONLY_OLD_EVERY = 7;
+/** From this seed on, one plan in four has evictions, streams and bitmaps. */
+const FIRST_DATA_SEED = 201;
 
 export function drawFaultPlan(seed: number): FaultPlan {
-  const plan = drawDeployment(seed, chanceFrom(seed));
+  const drawn = drawDeployment(seed, chanceFrom(seed));
+  const plan = seed >= FIRST_DATA_SEED && seed % 8 < 2 ? withData(drawn) : drawn;
   const whole = { ...plan, timeline: withChaos(seed, plan.timeline) };
   return seed < FIRST_VERSIONED_SEED || seed % ONLY_OLD_EVERY === 0
     ? whole

@@ -34,6 +34,10 @@ describe('hashslot swarm: once faults stop, everything recovers', () => {
     const outcome = await hashslot(['swarm', '--from', '61', '--seeds', '12']);
     expect(outcome).toEqual({ code: 0, out: '12 seeds, 0 failed\n', err: '' });
   });
+  test('seeds 208 and 209, with evictions, streams and bitmaps', { timeout: 300_000 }, async () => {
+    const outcome = await hashslot(['swarm', '--from', '208', '--seeds', '2']);
+    expect(outcome).toEqual({ code: 0, out: '2 seeds, 0 failed\n', err: '' });
+  });
   test(
     'a seed that hangs is named, with the world that it drew, and those after it have their turn',
     { timeout: 60_000 },

@@ -1,0 +1,44 @@
+// Keys that a master has evicted. Their values are not lost when an older copy goes, such as a file or a replica that lags.
+// Source: SPEC W15. Boundary: remembers and answers; deleted.ts, preloaded.ts and risk.ts ask.
+import { eachEntry } from '../server/keyspace/dataset';
+import type { Dataset } from '../server/keyspace/dataset';
+import type { Extent } from '../server/persistence/shapes';
+import type { ServerState } from '../server/state';
+import { holds } from './histories';
+import type { Histories, Written } from './histories';
+import { placeOf } from './write';
+
+export interface Evicted {
+  readonly immutable: true;
+  /** The server's name, the instant in µs, and what it had then. */
+  readonly by: string;
+  readonly at: number;
+  readonly had: Extent;
+}
+
+interface Remembering {
+  /** By database and key: its last eviction. */
+  readonly evicted: Map<string, Evicted>;
+  readonly histories: Histories;
+}
+
+/** A server has handled an input. */
+export function learnEvictions({ evicted }: Remembering, by: string, server: ServerState, now: number): void {
+  for (const { at, mark, keys } of server.evictions ?? []) {
+    if (at < now) continue;
+    const had = { ...mark, erased: server.erased, local: server.local };
+    const record: Evicted = { immutable: true, by, at, had };
+    for (const each of keys) evicted.set(placeOf(each), record);
+  }
+}
+
+/** Whether a master that had this write has evicted its key. */
+export function wasEvicted({ evicted, histories }: Remembering, write: Written): boolean {
+  const last = evicted.size > 0 && evicted.get(placeOf({ db: write.db ?? 0, key: write.key ?? '' }));
+  return !!last && holds(histories, last.had, write);
+}
+
+/** These were the data of a master. A key among them has come back, or was evicted only by a rival, so it can be lost again. */
+export function forgetEvictionsIn({ evicted }: Remembering, dataset: Dataset): void {
+  if (evicted.size > 0) eachEntry(dataset, ({ key }, db) => evicted.delete(placeOf({ db, key })));
+}

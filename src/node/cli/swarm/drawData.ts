@@ -1,0 +1,56 @@
+// Evictions, streams and bitmaps in random runs. Boundary: pure. The servers may refuse what is drawn.
+import { create } from '../../../engine';
+import type { Instant, TimedAction } from '../../../engine/record';
+import { QUIET_US } from './faultPlan';
+import type { FaultPlan } from './faultPlan';
+import { chanceFrom, pick } from './faults';
+import type { Chance } from './faults';
+
+interface Command {
+  readonly type: 'command';
+  readonly id: string;
+  readonly argv: readonly string[];
+}
+
+const said = (id: string, ...lines: readonly string[]): Command[] =>
+  lines.map((line) => ({ type: 'command', id, argv: line.split(' ') }));
+
+const policies = ['allkeys-lru', 'allkeys-lfu', 'allkeys-random', 'volatile-lru', 'volatile-ttl'];
+
+/** The server evicts all that its policy allows, and then has no limit again; or a client uses a stream or a bitmap. */
+export function drawData(chance: Chance, server: string): readonly Command[] {
+  const evicting = [
+    `CONFIG SET maxmemory 1 maxmemory-policy ${pick(chance, policies)}`,
+    'CONFIG SET maxmemory 0',
+  ];
+  const n = chance(100);
+  const moves = [
+    said(server, ...evicting),
+    said(server, 'SAVE', ...evicting),
+    said('c1', `SET session:${n} x EX 900`),
+    said(
+      'c1',
+      `XADD jobs MAXLEN 3 * n ${n}`,
+      'XGROUP CREATE jobs g 0',
+      'XREADGROUP GROUP g c STREAMS jobs >',
+    ),
+    said('c1', `XADD jobs * n ${n}`, 'XAUTOCLAIM jobs g d 0 0', 'XTRIM jobs MAXLEN 1'),
+    said('c1', `SETBIT flags ${n} 1`, `BITFIELD flags INCRBY u8 8 ${n}`, 'BITOP NOT {flags}not flags'),
+  ];
+  return pick(chance, moves) ?? [];
+}
+
+const STREAM = 0xda7a_0000;
+
+/** About half of the plan's actions get such commands shortly before them. */
+export function withData(plan: FaultPlan): FaultPlan {
+  const chance = chanceFrom(plan.seed + STREAM);
+  const { nodes } = create(plan.config, plan.seed).survey();
+  const added = plan.timeline
+    .filter(({ at }) => at < QUIET_US && chance(2) === 0)
+    .flatMap(({ at }): TimedAction[] => {
+      const before = Math.max(0, at - (pick(chance, [1, 500, 300_000]) ?? 0)) as Instant;
+      return drawData(chance, pick(chance, nodes)?.name ?? 'n1').map((action) => ({ at: before, action }));
+    });
+  return { ...plan, timeline: [...plan.timeline, ...added].toSorted((a, b) => a.at - b.at) };
+}
