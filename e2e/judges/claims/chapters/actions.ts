@@ -84,7 +84,8 @@ const asked: Claim<'asked'> = (said, at, before) => {
   const sent = since(at, 'command').find(
     ({ argv, process }) => commandText(argv) === command && process.split('#')[0] === who,
   );
-  const [verb = '', key = ''] = sent?.argv ?? [];
+  const [verb = '', ...words] = sent?.argv ?? [];
+  const key = words[{ BITOP: 1, XGROUP: 1, XREADGROUP: words.indexOf('STREAMS') + 1 }[verb] ?? 0] ?? '';
   const ends = since(at, 'reply', 'gaveUp').filter(({ process }) => process === sent?.process);
   return {
     ...courseClauses(said, at.chapter.notes[0]?.n ?? 0, at.run.notes, reply !== null),
