@@ -7,7 +7,7 @@ import type { ClientState } from '../client/state';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
-import { databaseAt } from '../server/keyspace/dataset';
+import { countAt, databaseAt } from '../server/keyspace/dataset';
 import type { Group } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
@@ -65,8 +65,7 @@ export function keyLossesOf(run: RunState, index: number): Pick<ServerView, 'key
   return own.length > 0 ? { keyLosses: own.map(({ at, keys }) => ({ at, keys })) } : {};
 }
 
-const sizeOf = ({ slots }: Group): number =>
-  slots.reduce((sum, slot) => sum + ('key' in slot ? 1 : slot.entries.length), 0);
+const sizeOf = ({ slots }: Group): number => slots.reduce((sum, slot) => sum + countAt(slot), 0);
 
 function binsOf(servers: readonly SeenServer[], views: readonly ServerView[]): number[] {
   const owners = new Set(views.flatMap(({ index, slots }) => (slots.length > 0 ? index : [])));

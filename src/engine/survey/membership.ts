@@ -26,7 +26,7 @@ import type { Address } from '../kernel/process';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
-import { databaseAt, slotEntries } from '../server/keyspace/dataset';
+import { databaseAt, countInSlot } from '../server/keyspace/dataset';
 import { endangeredByFix } from './fixRisk';
 import type { NodeView, Relations, Range, ServerView } from './view';
 import { traitsOf } from '../versions';
@@ -117,7 +117,7 @@ const isAboutToStand = ({ node, cluster, server }: SeenNode, now: Instant): bool
   dataAge(node, { now }) <= oldestData(node);
 
 const hasKeysIn = ({ server }: SeenNode, slot: number): boolean =>
-  (slotEntries(databaseAt(server.dataset, 0), slot)?.length ?? 0) > 0;
+  countInSlot(databaseAt(server.dataset, 0), slot) > 0;
 
 /** S6. A master drops the keys of a slot that it loses, and its replicas keep theirs. */
 function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {

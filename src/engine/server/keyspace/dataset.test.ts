@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { copy } from '../../kernel/copy';
 import {
+  countInSlot,
   createDataset,
   databaseAt,
   findEntry,
@@ -68,6 +69,27 @@ describe('the data set', () => {
     const database = databaseAt(createDataset(1), 0);
     for (const key of ['{t}2', '{t}1', '{t}3', '{t}1']) putEntry(database, entry(key, 'x'), 0);
     expect(slotEntries(database, keySlot('t'))?.map(({ key }) => key)).toEqual(['{t}2', '{t}1', '{t}3']);
+  });
+
+  test('[K2] so does a large one, whatever is added, replaced and removed', () => {
+    const changes = fc.array(fc.tuple(fc.nat(150), fc.nat(9)), { minLength: 300, maxLength: 400 });
+    fc.assert(
+      fc.property(changes, (all) => {
+        const database = databaseAt(createDataset(1), 0);
+        const model = new Map<string, string>();
+        for (const [number, value] of all) {
+          const key = `{t}${number}`;
+          expect(findEntry(database, key)?.value).toBe(model.get(key));
+          if (value === 0) expect(removeEntry(database, key)).toBe(model.delete(key));
+          else putEntry(database, entry(key, model.set(key, `${value}`).get(key) ?? ''), 0);
+          expect(countInSlot(database, keySlot('t'))).toBe(model.size);
+        }
+        expect(slotEntries(database, keySlot('t'))?.map(({ key, value }) => [key, value])).toEqual([
+          ...model,
+        ]);
+      }),
+      { numRuns: 10 },
+    );
   });
 
   test.each([

@@ -6,7 +6,7 @@ import { plainBytes } from './fileBytes';
 import { entryMemory } from './memory';
 import { itemAt } from './sequence';
 import { keySlot } from './slot';
-import { EMPTY_TABLE, placeOf, putInTable, removeFromTable } from './table';
+import { EMPTY_TABLE, FIRST_PLACE, placeOf, putInTable, removeFromTable } from './table';
 import type { Table } from './table';
 import type { Value } from './value';
 
@@ -25,6 +25,8 @@ interface Slot {
   readonly entries: readonly Entry[];
   /** The hash of each key, if there are so many that a search should not look at all keys. */
   readonly hashes: readonly number[] | null;
+  /** The entries before these. So a new key copies only a few, and all of them are joined once in a while. */
+  readonly earlier: Slot | null;
 }
 
 export interface Database {
@@ -78,7 +80,7 @@ export const createDatabase = (): Database => ({
   groups: [],
   index: EMPTY_TABLE,
   expires: EMPTY_TABLE,
-  expireCursor: 0,
+  expireCursor: FIRST_PLACE,
   averageTtl: 0,
   bytes: 0,
   fileBytes: 0,
@@ -122,7 +124,16 @@ export const slotEntries = (database: Database, slot: number): readonly Entry[] 
   entriesAt(slotOf(database, slot));
 
 const entriesAt = (slot: Entry | Slot | null): readonly Entry[] | null =>
-  slot === null ? null : 'key' in slot ? [slot] : slot.entries;
+  slot === null
+    ? null
+    : 'key' in slot
+      ? [slot]
+      : (slot.earlier?.entries.concat(slot.entries) ?? slot.entries);
+
+export const countInSlot = (database: Database, slot: number): number => countAt(slotOf(database, slot));
+
+export const countAt = (slot: Entry | Slot | null): number =>
+  slot === null ? 0 : 'key' in slot ? 1 : slot.entries.length + countAt(slot.earlier);
 
 function slotOf({ groups }: Database, slot: number): Entry | Slot | null {
   const group = groups[groupOf(slot)];
@@ -136,27 +147,52 @@ function slotOf({ groups }: Database, slot: number): Entry | Slot | null {
 export const findEntry = (database: Database, key: string): Entry | null =>
   entryIn(slotOf(database, keySlot(key)), key);
 
-const hashOf = (key: string): number => placeOf(key) | 0; // signed numbers of 32 bits take the least room
-
 function entryIn(slot: Entry | Slot | null, key: string): Entry | null {
   if (slot === null) return null;
   if ('key' in slot) return slot.key === key ? slot : null;
   const { entries, hashes } = slot;
   if (hashes === null) return entries.find((entry) => entry.key === key) ?? null;
-  const hash = hashOf(key);
+  const hash = placeOf(key);
   let at = hashes.indexOf(hash);
   while (at >= 0 && entries[at]?.key !== key) at = hashes.indexOf(hash, at + 1);
-  return at < 0 ? null : (entries[at] as Entry);
+  return at < 0 ? entryIn(slot.earlier, key) : (entries[at] as Entry);
 }
 
 /** The slot with a new entry, which may replace another one. */
 function withEntry(slot: Entry | Slot | null, before: Entry | null, entry: Entry): Entry | Slot {
   if (slot === null || slot === before) return entry;
-  const { entries, hashes } = 'key' in slot ? { entries: [slot], hashes: null } : slot;
-  if (before !== null) return { entries: entries.with(entries.indexOf(before), entry), hashes };
-  const all = [...entries, entry];
-  if (hashes !== null) return { entries: all, hashes: [...hashes, hashOf(entry.key)] };
-  return { entries: all, hashes: all.length > MANY ? all.map(({ key }) => hashOf(key)) : null };
+  const own = 'key' in slot ? { entries: [slot], hashes: null, earlier: null } : slot;
+  return before === null ? withNew(own, entry) : withReplaced(own, before, entry);
+}
+
+function withReplaced({ entries, hashes, earlier }: Slot, before: Entry, entry: Entry): Slot {
+  const at = entries.indexOf(before);
+  return at < 0 && earlier !== null
+    ? { entries, hashes, earlier: withReplaced(earlier, before, entry) }
+    : { entries: entries.with(at, entry), hashes, earlier };
+}
+
+function withNew(slot: Slot, entry: Entry): Slot {
+  const { entries, hashes, earlier } = slot;
+  const count = entries.length;
+  // The least is copied if the later piece grows to about the square root of the earlier one.
+  if (hashes !== null && count ** 2 > 2 * countAt(earlier))
+    return { entries: [entry], hashes: [placeOf(entry.key)], earlier: joined(slot) };
+  const all = entries.toSpliced(count, 0, entry); // a spread would leave room for half as many again
+  if (hashes !== null)
+    return { entries: all, hashes: hashes.toSpliced(count, 0, placeOf(entry.key)), earlier };
+  return { entries: all, hashes: all.length > MANY ? all.map(({ key }) => placeOf(key)) : null, earlier };
+}
+
+/** The same slot in one piece. Both pieces have hashes. */
+function joined(slot: Slot): Slot {
+  const { entries, hashes, earlier } = slot;
+  if (earlier === null) return slot;
+  return {
+    entries: earlier.entries.concat(entries),
+    hashes: earlier.hashes?.concat(hashes ?? []) ?? null,
+    earlier: null,
+  };
 }
 
 /** What to write. An expiry of 'keep' leaves the old one. */
@@ -228,11 +264,12 @@ export function removeEntry(database: Database, key: string): boolean {
 
 function withoutEntry(slot: Entry | Slot, entry: Entry): Entry | Slot | null {
   if ('key' in slot) return null;
-  const at = slot.entries.indexOf(entry);
-  const entries = slot.entries.toSpliced(at, 1);
+  const whole = joined(slot);
+  const at = whole.entries.indexOf(entry);
+  const entries = whole.entries.toSpliced(at, 1);
   return entries.length === 1
     ? (entries[0] as Entry)
-    : { entries, hashes: slot.hashes?.toSpliced(at, 1) ?? null };
+    : { entries, hashes: whole.hashes?.toSpliced(at, 1) ?? null, earlier: null };
 }
 
 /** `slot` is null if it has lost its last key. */
@@ -271,7 +308,7 @@ function entriesOf(groups: readonly (Group | null)[]): Entry[] {
   for (const group of groups) {
     for (const slot of group?.slots ?? []) {
       if ('key' in slot) found.push(slot);
-      else found.push(...slot.entries);
+      else for (const entry of entriesAt(slot) ?? []) found.push(entry);
     }
   }
   return found;

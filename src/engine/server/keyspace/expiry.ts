@@ -10,6 +10,7 @@ import { notify } from './events';
 import type { Scope } from './scope';
 import type { Database, Entry } from './dataset';
 import { countBefore, slice } from './sequence';
+import { FIRST_PLACE } from './table';
 import type { TableEntry } from './table';
 import { isHidden } from './imports';
 
@@ -60,7 +61,7 @@ function takeSample(database: Database): TableEntry<number>[] {
   const sample = slice(expires, from, Math.min(expires.length, from + SAMPLE));
   const missing = Math.min(SAMPLE - sample.length, from);
   sample.push(...slice(expires, 0, missing));
-  database.expireCursor = (sample.at(-1)?.place ?? 0) + 1;
+  database.expireCursor = (sample.at(-1)?.place ?? FIRST_PLACE) + 1;
   return sample;
 }
 

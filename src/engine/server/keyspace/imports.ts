@@ -1,6 +1,6 @@
 // The keys of an atomic slot migration at its target and the target's replicas: they are in the data set, and hidden.
 // Source: SPEC A5. Boundary: cluster/migration says when an import begins and ends.
-import { databaseAt, slotEntries } from './dataset';
+import { databaseAt, countInSlot } from './dataset';
 import type { Dataset } from './dataset';
 import { keySlot } from './slot';
 
@@ -13,7 +13,6 @@ export const isHidden = (dataset: Dataset, key: string): boolean =>
 export function countHidden(dataset: Dataset): number {
   let count = 0;
   for (const [first, last] of dataset.imports?.flatMap(({ ranges }) => ranges) ?? [])
-    for (let slot = first; slot <= last; slot++)
-      count += slotEntries(databaseAt(dataset, 0), slot)?.length ?? 0;
+    for (let slot = first; slot <= last; slot++) count += countInSlot(databaseAt(dataset, 0), slot);
   return count;
 }

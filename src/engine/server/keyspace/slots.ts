@@ -2,7 +2,7 @@
 // countKeysInSlot, getKeysInSlot in cluster.c; SPEC K2. Boundary: a node of a cluster has one database.
 import type { ServerState } from '../state';
 import { dropKeys } from './changes';
-import { databaseAt, keysIn, removeEntry, slotEntries } from './dataset';
+import { countInSlot, databaseAt, keysIn, removeEntry, slotEntries } from './dataset';
 import { ANY_DB } from '../persistence/aof';
 import { markOf } from '../persistence/rdbFile';
 import { traitsOf } from '../../versions';
@@ -15,7 +15,7 @@ export const keyCount = ({ dataset }: ServerState): number =>
   dataset.databases.reduce((sum, database) => sum + keysIn(database), 0);
 
 export const countKeysInSlot = (server: ServerState, slot: number): number =>
-  slotEntries(databaseAt(server.dataset, 0), slot)?.length ?? 0;
+  countInSlot(databaseAt(server.dataset, 0), slot);
 
 /** K2. The newest key comes first. */
 export const keysInSlot = (server: ServerState, slot: number): string[] =>

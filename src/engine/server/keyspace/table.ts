@@ -4,7 +4,7 @@ import { EMPTY, countBefore, itemAt, put, sequenceOf, slice, splice } from './se
 import type { Sequence } from './sequence';
 
 export interface TableEntry<V> {
-  /** 32 bits: the hash with its bits reversed. */
+  /** 32 bits: the hash with its bits reversed, counted from FIRST_PLACE. */
   readonly place: number;
   readonly key: string;
   readonly value: V;
@@ -14,13 +14,16 @@ export type Table<V> = Sequence<TableEntry<V>>;
 
 export const EMPTY_TABLE: Table<never> = EMPTY;
 
+/** Places have a sign, since V8 keeps larger numbers in objects of their own, which a search would have to fetch. */
+export const FIRST_PLACE = -0x8000_0000;
+
 /** Any function with an even spread would do. Redis seeds its own at random at every start. */
 export function placeOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return (hash ^ (hash >>> 16)) >>> 0;
+  return hash ^ (hash >>> 16) ^ FIRST_PLACE;
 }
 
 export function findInTable<V>(table: Table<V>, key: string): TableEntry<V> | null {
@@ -68,11 +71,11 @@ export function scanTable<V>(
   const bits = bitsFor(table.length);
   const bucket = 2 ** (32 - bits);
   let from = reversed((cursor & (2 ** bits - 1)) >>> 0); // the reversed number of a bucket is the place where it begins
-  const first = countBefore(table, ({ place }) => place < from);
+  const first = countBefore(table, ({ place }) => place < FIRST_PLACE + from);
   let end = first;
   for (let visits = 0; end - first < count && visits < 10 * count && from < 2 ** 32; visits++) {
     from += bucket;
-    const border = from;
+    const border = FIRST_PLACE + from;
     while (end < table.length && (itemAt(table, end)?.place ?? border) < border) end += 1;
   }
   return { next: from >= 2 ** 32 ? 0 : reversed(from), entries: slice(table, first, end) };
