@@ -249,13 +249,18 @@ function listening(held: Held, watch: Watch, observers: Observers, lab: Lab | nu
   };
 }
 
-const record = (n: NoteNumber, at: Instant, process: string, body: NoteBody): Note =>
-  ({ n, at, process, ...body, causes: causesOf(body) }) as Note;
+/** A spread takes several times as long, since bodies have so many shapes. */
+function record(n: NoteNumber, at: Instant, process: string, body: NoteBody): Note {
+  const note: { causes?: readonly NoteNumber[] | undefined } = Object.assign({ n, at, process }, body);
+  note.causes = causesOf(body);
+  return note as Note;
+}
 
 /** Each cause once, in order, without NO_NOTE. */
-function causesOf(body: NoteBody): readonly NoteNumber[] {
-  if (!body.causes) return [];
-  return [...new Set(body.causes)].filter((cause) => cause !== 0).toSorted((a, b) => a - b);
+function causesOf({ causes }: NoteBody): readonly NoteNumber[] {
+  if (!causes) return [];
+  if (causes.length === 1) return causes[0] === 0 ? [] : causes.slice();
+  return [...new Set(causes)].filter((cause) => cause !== 0).toSorted((a, b) => a - b);
 }
 
 function hash(run: RunState): string {

@@ -2,21 +2,27 @@
 // Boundary: values only; the action's own function decides whether it makes sense at this moment.
 import { accepts, allowed } from '../config';
 import type { Action } from '../record';
-import { rowOf, written } from './fields';
-import type { Field } from './fields';
+import { actionTable, rowOf, written } from './fields';
+import type { ActionRow, Field } from './fields';
 import type { Quantity } from './ranges';
 import type { Refusal } from './refusals';
 
 const quantities: ReadonlySet<string> = new Set(['integer', 'number', 'fraction', 'word', 'words', 'flag']);
 const isQuantity = (field: Field): field is Field & Quantity => quantities.has(field.kind);
 
+const quantitiesOf: ReadonlyMap<ActionRow, readonly (readonly [string, Field & Quantity])[]> = new Map(
+  Object.values<ActionRow>(actionTable).map((row) => [
+    row,
+    Object.entries(row.takes).flatMap(([name, field]) => (isQuantity(field) ? [[name, field] as const] : [])),
+  ]),
+);
+
 export function checkAction(action: Action): Refusal {
   const row = rowOf(action);
   if (!row) return { why: 'unknown', about: action.type };
-  const given = new Map<string, unknown>(Object.entries(action));
-  for (const [name, field] of Object.entries(row.takes)) {
-    const value = given.get(name);
-    if (!isQuantity(field) || (field.optional && value === undefined)) continue;
+  for (const [name, field] of quantitiesOf.get(row) ?? []) {
+    const value = (action as Readonly<Record<string, unknown>>)[name];
+    if (field.optional && value === undefined) continue;
     if (!accepts(field, value)) return { why: 'outOfRange', about: written(name), allowed: allowed(field) };
   }
   return null;

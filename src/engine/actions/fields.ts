@@ -229,6 +229,7 @@ export const rowOf = ({
   readonly type: string;
   readonly does?: unknown;
 }): ActionRow | null => {
+  if (type === 'socket' && does === 'say') return actionTable['socket say']; // each command of a real program
   const key = typeof does === 'string' ? `${type} ${does}` : type;
   return Object.hasOwn(actionTable, key) ? actionTable[key as keyof Table] : null;
 };

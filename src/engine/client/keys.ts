@@ -1,18 +1,11 @@
 // Which argument of a command decides its slot. Source: SPEC C22; the key positions of COMMAND, which clients ask for.
 // Boundary: an unknown command has no keys and goes to any node.
+import { commandSpecs } from '../server/specs/all';
 import { findKeys } from '../server/specs/keys';
-import { mayWrite, readSpec } from '../server/specs/parse';
+import { mayWrite } from '../server/specs/parse';
 import type { CommandSpec } from '../server/specs/parse';
 
-/** The commands that a workload sends thousands of times, looked up only once. */
-const GET = readSpec('get');
-const SET = readSpec('set');
-
-function specOf(name: string): CommandSpec | null {
-  if (name === 'GET') return GET;
-  if (name === 'SET') return SET;
-  return name.includes('|') ? null : readSpec(name);
-}
+const specOf = (name: string): CommandSpec | null => commandSpecs.get(name.toLowerCase()) ?? null;
 
 /** The first key, or null for a command without keys. */
 export function firstKey(argv: readonly string[]): string | null {

@@ -26,8 +26,9 @@ const USUAL_TIMEOUT_MS = 1000;
 
 /** null for other commands, and for a MIGRATE with wrong arguments: the server itself answers that. */
 export function readOrder(argv: readonly string[]): Order | null {
-  const [name = '', host = '', port = '', key = '', db = '', timeout = '', ...options] = argv;
-  if (name.toLowerCase() !== 'migrate' || !/^\d{1,5}$/.test(port)) return null;
+  if (argv[0]?.toLowerCase() !== 'migrate') return null;
+  const [, host = '', port = '', key = '', db = '', timeout = '', ...options] = argv;
+  if (!/^\d{1,5}$/.test(port)) return null;
   if (!/^-?\d{1,18}$/.test(db) || !/^-?\d{1,9}$/.test(timeout)) return null;
   const read = { copy: false, replace: false, auth: [] as string[], keys: [key] };
   for (let i = 0; i < options.length; i++) {

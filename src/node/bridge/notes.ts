@@ -23,22 +23,26 @@ export interface Notes {
 export function createNotes(): Notes {
   // A ring: a note stands at its number modulo the length.
   const ring: (Note | null)[] = Array.from({ length: MAX_NOTES }, () => null);
+  const sizes = new Float64Array(MAX_NOTES); // an old note is no longer in the processor's cache
   const held = { first: 1, last: 0, bytes: 0 };
   const followers = new Set<Follower>();
   const forgetFirst = (): void => {
     const place = held.first % MAX_NOTES;
-    const note = ring[place];
-    if (note) held.bytes -= bytesOf(note);
+    held.bytes -= sizes[place] ?? 0;
+    sizes[place] = 0;
     ring[place] = null;
     held.first += 1;
   };
   return {
     hear(note) {
-      while (held.first + MAX_NOTES <= note.n) forgetFirst();
-      ring[note.n % MAX_NOTES] = note;
-      held.last = note.n;
-      held.bytes += bytesOf(note);
-      while (held.bytes > MAX_BYTES && held.first < note.n) forgetFirst();
+      const { n } = note;
+      while (held.first + MAX_NOTES <= n) forgetFirst();
+      const bytes = bytesOf(note);
+      ring[n % MAX_NOTES] = note;
+      sizes[n % MAX_NOTES] = bytes;
+      held.last = n;
+      held.bytes += bytes;
+      while (held.bytes > MAX_BYTES && held.first < n) forgetFirst();
       for (const follower of followers) follower(note);
     },
     last: () => held.last,
