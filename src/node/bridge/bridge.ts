@@ -128,7 +128,7 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
     simulation.runUntil(begin ?? (0 as Instant));
     ports.clock = startClock(simulation, {
       epoch: begin === null ? null : config['start-time'] * 1000,
-      afterTurn: () => flush(ports),
+      afterTurn: () => flush(ports, 'ready'),
       onPanic(error) {
         parts.broken = error instanceof Error ? (error.stack ?? error.message) : String(error);
         ending.resolve();

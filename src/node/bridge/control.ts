@@ -11,6 +11,7 @@ import type { Feed } from './feed';
 import { lineOf } from './noteLines';
 import type { Notes } from './notes';
 import { isForeign, isLoopback, isVisit, sealed } from './origins';
+import { createPace } from './pace';
 import { setImmediate } from './realTime';
 
 const MAX_BODY = 8 * 1024 * 1024;
@@ -160,11 +161,12 @@ function stream({ notes, seed }: Steered, response: ServerResponse, from: number
   response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-store' });
   response.flushHeaders();
   let line: Iterator<string> | null = null; // of a note that takes several turns
+  const pace = createPace(() => pump());
   const pump = (): void => {
     while (!response.writableNeedDrain && !response.destroyed) {
       if (line === null) {
         const note = notes.from(next);
-        if (note === null) return;
+        if (note === null || !pace.take()) return;
         if (notes.isForgotten(next) && next > 1) return void response.destroy(); // it read too slowly: an end is better than a gap
         next = note.n + 1;
         line = lineOf(note, seed);
@@ -176,7 +178,7 @@ function stream({ notes, seed }: Steered, response: ServerResponse, from: number
     }
   };
   response.on('drain', pump);
-  response.on('close', notes.follow(pump));
+  response.on('close', notes.follow(pace.onNote));
   pump();
   return null;
 }

@@ -20,6 +20,8 @@ export interface Line {
   /** The replies that go out after this turn, as byte strings, and their length. */
   out: string[];
   length: number;
+  /** When the latest reply came, in µs of the run. */
+  repliedAt: number;
   /** A long reply that goes out in many turns, and what has to wait behind it. */
   readonly later: (Reply | string)[];
   /** How much of that reply has gone out. It counts for the server's limit until all of it has. */

@@ -2,6 +2,7 @@
 // Source: SPEC C88; networking.c. Boundary: encode.ts makes the bytes.
 import { limitsAt } from '../../engine';
 import { behind } from './clock';
+import type { WallClock } from './clock';
 import { encode } from './encode';
 import type { Reply } from './encode';
 import { encodeInTurns, isLong } from './encodeLong';
@@ -15,6 +16,8 @@ import { nextTurn, unixMs } from './realTime';
  */
 export const OUTPUT_LIMIT = 32 * 1024 * 1024;
 const BUFFER = 16 * 1024; // replies up to here are not counted for client-output-buffer-limit: PROTO_REPLY_CHUNK_BYTES
+/** The longest time between two replies that go out together. */
+const PIPELINE_US = 50;
 
 export function put(ports: Ports, line: Line, reply: Reply): void {
   const { later } = line;
@@ -78,15 +81,23 @@ function write({ socket, out, length }: Line): void {
   for (const piece of out) socket.write(piece, 'latin1');
 }
 
-/** Sends the replies of this turn. Once the run is in time again, clients that were not read are read again. */
-export function flush(ports: Ports): void {
+/** Whether the next reply of a pipeline may be about to follow. A real server, too, answers a pipeline with one write. */
+const isInPipeline = ({ owed, length, repliedAt }: Line, { simulation }: WallClock): boolean =>
+  owed > 0 && length < BUFFER && (simulation.nextAt() ?? Infinity) <= repliedAt + PIPELINE_US;
+
+/**
+ * Sends the replies that have come. With `ready`, those of a pipeline wait for the rest: the next event brings another turn.
+ * Once the run is in time again, clients that were not read are read again.
+ */
+export function flush(ports: Ports, which: 'all' | 'ready' = 'all'): void {
   const { written, paused } = ports;
   for (const line of written) {
+    if (which === 'ready' && isInPipeline(line, clockOf(ports))) continue;
     write(line);
     line.out = [];
     line.length = 0;
+    written.delete(line);
   }
-  written.clear();
   for (const line of ports.full) if (isOverLimit(ports, line)) drop(line);
   if (paused.size === 0 || behind(clockOf(ports)) > TOO_FAR_BEHIND / 5) return;
   for (const { socket } of paused) socket.resume();

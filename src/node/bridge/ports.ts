@@ -66,6 +66,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
     intake: createIntake(),
     out: [],
     length: 0,
+    repliedAt: 0,
     later: [],
     said: 0,
     end: null,
@@ -185,7 +186,7 @@ async function carryOver(ports: Ports, line: Line, order: Order, argv: readonly 
 }
 
 /** An HTTP request to Redis is cut off without an answer, because a browser may have been tricked into sending it. */
-const isFromAnotherProtocol = ([name = '']: readonly string[]): boolean => /^(?:post|host:)$/i.test(name);
+const isFromAnotherProtocol = (argv: readonly string[]): boolean => /^(?:post|host:)$/i.test(argv[0] ?? '');
 
 function onHungUp(ports: Ports, line: Line): void {
   ports.asking.delete(line);
@@ -211,6 +212,7 @@ export function onNote(ports: Ports, note: Note): void {
   if (!line) return;
   if (note.type === 'socketClosed') return endLine(ports, line, note.how);
   if (note.at >= line.intake.silentFrom) return;
+  line.repliedAt = note.at;
   if (note.type === 'socketReply') return onReply(ports, line, note.reply);
   line.limit = COPY_LIMIT;
   if (line.later.length > 0) line.later.push(note.text);
