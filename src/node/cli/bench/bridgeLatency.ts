@@ -10,6 +10,7 @@ const KEYS = 1_200_000;
 const FEW = 200_000;
 const STEP = 100_000; // keys of which the cost is measured
 const ELEMENTS = 100_000; // of a list, a set and an MGET
+const NOTED = 15_000; // writes, of three notes each
 const PAUSE_MS = 2; // between two PINGs
 
 /** Runs a program that prints one JSON value. Its source sees the functions of `client`. */
@@ -68,12 +69,40 @@ const client = `
   /** Reads from the control until the end, or for some milliseconds. */
   const read = (port, path, ms) => new Promise((done) => {
     require('node:http').get({ host: '127.0.0.1', port, path }, (response) => {
+      if (response.statusCode !== 200) throw new Error(path + ': ' + response.statusCode);
       response.on('data', () => {}).on('end', done);
       if (ms) setTimeout(() => done(response.destroy()), ms);
     });
   });
   const tell = (promise) => promise.then((value) => { console.log(JSON.stringify(value ?? null)); process.exit(); });
 `;
+
+/** How long PINGs to a port wait beside a request, which is the source of a promise. */
+async function beside(name: string, at: number, question: string): Promise<Measurement[]> {
+  const waits = await program<number[]>(`tell(pings(${at}, () => ${question}))`);
+  waits.sort((a, b) => a - b);
+  return [
+    { name: `ping-beside-${name}-p99`, value: waits[Math.floor(waits.length * 0.99)] ?? NaN, unit: 'ms' },
+    { name: `ping-beside-${name}-longest`, value: waits.at(-1) ?? NaN, unit: 'ms' },
+  ];
+}
+
+/** A reader asks for all notes of a run that has nearly as many as are kept. */
+export async function measureNotesFromStart(): Promise<Measurement[]> {
+  const port = await freePorts();
+  const world = worldOf({ deployment: 'standalone', port, seed: 7 });
+  const bridge = await startBridge({ ...world, host: '127.0.0.1', control: 0 });
+  try {
+    await program(`tell(sayAll(${port}, ${NOTED}, (i) => command(['SET', 'key:' + i, 'value:' + i])))`);
+    return await beside(
+      'notes-from-0',
+      port,
+      `read(${bridge.control?.split(':')[1]}, '/notes?from=0', 3000)`,
+    );
+  } finally {
+    await bridge.close();
+  }
+}
 
 /** n1 has all keys. n2 has none: a server that is busy with KEYS answers nobody, as a real one, and all others do. */
 export async function measureBridgeLatency(): Promise<Measurement[]> {
@@ -99,18 +128,11 @@ export async function measureBridgeLatency(): Promise<Measurement[]> {
     const late = await costUpTo(KEYS);
     await program(`tell(Promise.all(['RPUSH', 'SADD'].map((name) =>
       sayAll(${port}, 1, () => command([name, name, ...Array.from({ length: ${ELEMENTS} }, (_, i) => 'element:' + i)])))))`);
-    const beside = async (name: string, at: number, question: string): Promise<Measurement[]> => {
-      const waits = await program<number[]>(`tell(pings(${at}, () => ${question}))`);
-      waits.sort((a, b) => a - b);
-      return [
-        { name: `ping-beside-${name}-p99`, value: waits[Math.floor(waits.length * 0.99)] ?? NaN, unit: 'ms' },
-        { name: `ping-beside-${name}-longest`, value: waits.at(-1) ?? NaN, unit: 'ms' },
-      ];
-    };
     const keys = `Array.from({ length: ${ELEMENTS} }, (_, i) => 'key:' + i)`;
     const measurements = [
       { name: `new-key-at-${FEW}`, value: early, unit: 'us' },
       { name: `new-key-at-${KEYS}`, value: late, unit: 'us' },
+      { name: 'new-key-ratio', value: late / early, unit: 'ratio' },
       ...(await beside('nothing', port, 'new Promise((done) => setTimeout(done, 3000))')),
       ...(await beside('timeline', port, `read(${control}, '/timeline')`)),
       ...(await beside(

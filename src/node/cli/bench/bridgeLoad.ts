@@ -6,7 +6,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { startBridge, worldOf } from '../../bridge';
-import { measureBridgeLatency } from './bridgeLatency';
+import type { ServeOptions } from '../../bridge';
+import { measureBridgeLatency, measureNotesFromStart } from './bridgeLatency';
 import { deafProgram, hundredNodes, thousandConnections } from './bridgeResources';
 import type { Measurement } from './external';
 import { roundTrips } from './roundTrips';
@@ -48,8 +49,9 @@ async function load(port: number, requests = REQUESTS): Promise<ReadonlyMap<stri
   );
 }
 
-async function bridged(): Promise<ReadonlyMap<string, number>> {
-  const world = worldOf({ deployment: 'standalone', port: Math.min(await freePort(), 54_000), seed: 7 });
+async function bridged(options: ServeOptions = {}): Promise<ReadonlyMap<string, number>> {
+  const port = Math.min(await freePort(), 54_000);
+  const world = worldOf({ ...options, deployment: 'standalone', port, seed: 7 });
   const bridge = await startBridge({ ...world, host: '127.0.0.1', control: null });
   try {
     await load(world.config.port, WARM_UP);
@@ -83,10 +85,22 @@ async function measureLoad(): Promise<Measurement[]> {
   const missing = ['redis-server', 'redis-benchmark'].find(
     (name) => spawnSync(name, ['--version']).status !== 0,
   );
-  if (missing === undefined)
-    return [...rates('bridge', await bridged()), ...rates('redis-server', await real())];
-  process.stderr.write(`no commands a second: there is no ${missing} here\n`);
-  return [];
+  if (missing !== undefined) {
+    process.stderr.write(`no commands a second: there is no ${missing} here\n`);
+    return [];
+  }
+  const usual = rates('bridge', await bridged());
+  const reals = rates('redis-server', await real());
+  // The default command-time of 10 µs allows 100,000 commands a second, however fast the machine is.
+  const unhindered = rates('bridge-command-time-0', await bridged({ 'command-time': 0 }));
+  const ratios = [usual, unhindered].flatMap((ours) =>
+    ours.map(({ name, value }, i) => ({
+      name: `${name}-ratio`,
+      value: value / (reals[i]?.value ?? NaN),
+      unit: 'ratio',
+    })),
+  );
+  return [...usual, ...reals, ...unhindered, ...ratios];
 }
 
 for (const measure of [
@@ -95,6 +109,7 @@ for (const measure of [
   hundredNodes,
   thousandConnections,
   deafProgram,
+  measureNotesFromStart,
   measureBridgeLatency,
 ])
   for (const measurement of await measure()) process.stdout.write(`${JSON.stringify(measurement)}\n`);
