@@ -36,19 +36,21 @@ async function double({ name, data, attemptsMade }: Job<number, number>): Promis
 test('jobs are processed, delayed and retried', async () => {
   const redis = await serveCluster();
   const queue = await openQueue(redis);
+  await queue.add('tomorrow', 0, { delay: 86_400_000 });
   const jobs = [
     await queue.add('late', 1, { delay: 500 }),
     await queue.add('plain', 2),
     await queue.add('shaky', 3, { attempts: 3, backoff: 20, priority: 3 }),
     await queue.add('shaky', 4, { attempts: 2 }),
   ];
+  expect(await queue.getDelayedCount()).toBe(2);
   expect(await resultsOf(redis, jobs)).toEqual([2, 4, 6, 'attempt 2 failed']);
   const late = await queue.getJob(jobs[0]?.id ?? '');
   expect(Number(late?.processedOn) - Number(late?.timestamp)).toBeGreaterThanOrEqual(500);
   expect(await queue.getJobCounts()).toMatchObject({
     completed: 3,
     failed: 1,
-    delayed: 0,
+    delayed: 1,
     waiting: 0,
     active: 0,
   });
