@@ -47,8 +47,10 @@ export async function scriptedRun(): Promise<{ link: string; hash: string; keys:
   const at = 3_000_000 as Instant;
   simulation.runUntil(at);
   const view = { playing: false, speed: 1, director: false, selection: null, panels: [] };
+  const link = await printLink({ rules: RULES, config, seed: 7, timeline, at, hash: null, view });
+  if (link === null) throw new Error('the run is too long for a link');
   return {
-    link: await printLink({ rules: RULES, config, seed: 7, timeline, at, hash: null, view }),
+    link,
     hash: simulation.hash(),
     keys: simulation.survey().nodes[0]?.keys ?? 0,
     scripts: probes.length + 2,
