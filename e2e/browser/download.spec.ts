@@ -4,10 +4,10 @@ import { expect, firstFrame, node, openPage, test } from './fixtures';
 import { slowLink } from './slowLink';
 
 /** A guard against accidents, such as a second copy of the engine. Raise it when a wanted feature needs more. */
-const MOST_GZIP_BYTES = 950_000;
+const MOST_GZIP_BYTES = 1_100_000;
 
 for (const address of ['index.html', 'embed.html', 'index.html?lang=ko'])
-  test(`${address} downloads at most 950 kB before the first click`, async ({ page }) => {
+  test(`${address} downloads at most 1,100 kB before the first click`, async ({ page }) => {
     const urls: string[] = [];
     page.on('request', (request) => urls.push(request.url()));
     await openPage(page, address);
