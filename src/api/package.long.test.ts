@@ -256,7 +256,7 @@ import 'hashslot/player';
 import remarkHashslot from 'hashslot/remark';
 remarkHashslot({ src: '/docs/hashslot/' });
 const options: ServeOptions = { masters: 3, port: 7000, appendonly: 'yes' };
-declare const cluster: Served & Awaited<ReturnType<typeof serve>>;
+declare const cluster: Awaited<ReturnType<typeof serve>> & Served;
 const verbs: readonly ('kill' | 'restart' | 'freeze' | 'thaw')[] = ['kill', 'restart'];
 for (const type of verbs) cluster.act({ type, id: 'n1' });
 const actions: Action[] = [
