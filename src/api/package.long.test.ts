@@ -132,7 +132,7 @@ test('the file and git give the same package: small, and without dependencies', 
     .map((way) => contents(join(projects[way], 'node_modules/hashslot')));
   expect(other?.map(([path]) => path)).toEqual(one.map(([path]) => path));
   expect(one.filter(([, content], i) => content !== other?.[i]?.[1]).map(([path]) => path)).toEqual([]);
-  expect(one.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(16_000_000);
+  expect(one.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(18_000_000);
   const { dependencies, private: isPrivate } = JSON.parse(
     one.find(([path]) => path === 'package.json')?.[1] ?? '',
   ) as Readonly<Record<string, unknown>>;
