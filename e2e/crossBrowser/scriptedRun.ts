@@ -21,9 +21,13 @@ const kept = (script: string): string =>
   `redis.call('SET', KEYS[1], cmsgpack.pack(pcall(function() ${script}\nend)))`;
 
 const commands = [
-  ...[...probes, { script: numbers, argv: [] }, { script: deep, argv: [] }].map(
-    ({ script, argv = [] }, i) => ['EVAL', kept(script), '1', `result:${i}`, ...argv],
-  ),
+  ...[...probes, { script: numbers, argv: [] }, { script: deep, argv: [] }].map(({ script, argv }, i) => [
+    'EVAL',
+    kept(script),
+    '1',
+    `result:${i}`,
+    ...argv,
+  ]),
   ['XGROUP', 'CREATE', 'jobs', 'workers', '$', 'MKSTREAM'],
   ['XADD', 'jobs', '*', 'name', 'mail'],
   ['XREADGROUP', 'GROUP', 'workers', 'ada', 'STREAMS', 'jobs', '>'],

@@ -28,6 +28,7 @@ export async function notes(wanted: string, types: readonly string[], key: strin
   redis.notes((note) => {
     if (note.type === wanted || types.includes(note.type)) seen.push(note);
     if (note.type === 'fail' && note['about'] === 'n1') records.push(note, { x: note['x'], y: note[key] });
+    // oxlint-disable-next-line typescript/no-unnecessary-type-conversion -- the field was unknown then
     if (note.type === 'promoted') records.push({ epoch: Number(note['epoch']), at: note.at / 1000 });
     const causes: readonly number[] = note.causes;
     return causes.includes(7) || note.n === 7;

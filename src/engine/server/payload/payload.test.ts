@@ -39,6 +39,8 @@ function content(value: Value): unknown {
       return new Map(hashPairs(value));
     case 'zset':
       return scoredBetween(value, 0, cardinality(value));
+    case 'stream':
+      return value;
   }
 }
 
