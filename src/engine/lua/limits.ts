@@ -56,7 +56,10 @@ export class Meter {
   allocate(bytes: number): void {
     this.bytes += bytes;
     if (this.bytes > this.limits.bytes && this.isOn)
-      throw new Halt('memory', `script exceeded the limit of ${this.limits.bytes} bytes of memory`);
+      throw new Halt(
+        'memory',
+        `script exceeded the limit of ${this.limits.bytes} bytes of memory, garbage included`,
+      );
   }
 }
 

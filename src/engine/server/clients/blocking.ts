@@ -25,6 +25,7 @@ const TIMER = 'blocked';
 interface KeysAwaited {
   readonly keys: readonly string[];
   readonly awaited: AwaitedType;
+  readonly added?: readonly number[];
   /** Milliseconds, 0 = for ever, as readTimeoutSeconds gives them. */
   readonly timeout: number;
   /** The answer after the timeout, and in a transaction, which may not wait. By default a list of length -1. */
@@ -36,14 +37,22 @@ interface KeysAwaited {
  * transaction it does not wait. If it is carried out again and still finds nothing, the client keeps its place.
  */
 export function blockForKeys(call: Call<ServerProcess>, awaited: KeysAwaited): Reply | null {
-  const { keys, timeout, nothing = NULL_ARRAY } = awaited;
+  const { keys, timeout, added, nothing = NULL_ARRAY } = awaited;
   if (call.denyBlocking) return nothing;
   if (call.readyKey !== null) return null;
   const { connection, db } = call.client;
   const { byKey } = call.process.server.blocking;
   for (const key of new Set(keys)) join(byKey, placeOf(db, key), connection);
   const until = deadline(timeout, call.out);
-  block(call, { type: 'keys', keys, awaited: awaited.awaited, request: requestOf(call), until, nothing });
+  block(call, {
+    type: 'keys',
+    keys,
+    awaited: awaited.awaited,
+    request: requestOf(call),
+    until,
+    nothing,
+    ...(added && { added }),
+  });
   return null;
 }
 

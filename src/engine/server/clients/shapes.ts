@@ -31,6 +31,8 @@ export type Blocked =
       readonly type: 'keys';
       readonly keys: readonly string[];
       readonly awaited: AwaitedType;
+      /** K62. For each stream, how many entries it had got when the client began to wait. */
+      readonly added?: readonly number[];
       /** Carried out again when one of the keys is ready. */
       readonly request: Request;
       readonly until: Instant | null;

@@ -12,6 +12,7 @@ import { specsOf } from '../specs/all';
 import { categories } from '../specs/parse';
 import type { CommandSpec } from '../specs/parse';
 import type { ServerProcess } from '../state';
+import { stepsPerMicrosecond } from '../scripts/limits';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -42,9 +43,11 @@ function noFile({ process: { server } }: ServerCall): Reply {
 }
 
 /** The time of the simulation, in whole microseconds since 1970. */
-function time({ process: { server }, out }: ServerCall): Reply {
-  const seconds = Math.floor(unixTimeMs(server, out.now) / 1000);
-  return array([bulk(String(seconds)), bulk(String(out.now % 1_000_000))]);
+/** J4. Within a script it goes on with the script's work. */
+function time({ process: { server }, out, script }: ServerCall): Reply {
+  const now = (out.now + Math.floor((script?.meter.steps ?? 0) / stepsPerMicrosecond)) as typeof out.now;
+  const seconds = Math.floor(unixTimeMs(server, now) / 1000);
+  return array([bulk(String(seconds)), bulk(String(now % 1_000_000))]);
 }
 
 export const userCommands: readonly Command<ServerProcess>[] = [

@@ -83,10 +83,10 @@ test('[J4] the commands of a script evict nothing, and the next request does', (
   expect(Number(server.say('DBSIZE'))).toBeLessThan(250);
 });
 
-test('[J4] the clock stands still', () => {
+test('[J4] TIME goes on within a script', () => {
   const script = `local began = redis.call('time')[2]
     for i = 1, 1000 do redis.call('ping') end return redis.call('time')[2] - began`;
-  expect(evaluate(script)).toBe('0');
+  expect(Number(evaluate(script))).toBeGreaterThan(500);
 });
 
 test('[J5] a shebang without flags means that the script writes', () => {

@@ -139,11 +139,13 @@ function readStream(
   key: string,
   stream: Stream,
   after: StreamId,
+  hasGrown = false,
 ): Reply[] | null {
   const group = reading.group === null ? null : findKeyed(stream.groups, reading.group);
   const isHistory = group !== null && after !== MAX_ID;
   const entries = isHistory ? [] : entriesAfter(stream, group?.lastId ?? after, reading.most);
-  if (!isHistory && entries.length === 0) return null;
+  const isRemoved = hasGrown && stream.lastId > (group?.lastId ?? after);
+  if (!isHistory && !isRemoved && entries.length === 0) return null;
   if (group === null) return entries.map(entryReply);
   const open: OpenGroup = { call, key, stream, group };
   if (meetConsumer(open, reading.consumer) && !reading.acknowledges)
@@ -164,9 +166,12 @@ function readReady(call: ServerCall, reading: Reading, key: string): Reply | nul
   const stream = writeTyped(call, key, 'stream');
   if (stream === null || stream === 'wrongtype') return reading.group === null ? null : KEY_GONE;
   if (reading.group !== null && findKeyed(stream.groups, reading.group) === null) return GROUP_GONE;
-  const after = parseId(reading.ids[reading.keys.indexOf(key)] ?? '') ?? MAX_ID;
+  const place = reading.keys.indexOf(key);
+  const after = parseId(reading.ids[place] ?? '') ?? MAX_ID;
+  const { blocked } = call.client;
+  const hasGrown = blocked?.type === 'keys' && blocked.added?.[place] !== stream.entriesAdded;
   const most = reading.most === Infinity ? COUNT_AFTER_WAITING : reading.most;
-  const entries = readStream(call, { ...reading, most }, key, stream, after);
+  const entries = readStream(call, { ...reading, most }, key, stream, after, hasGrown);
   return entries && foundReply(call, [[bulk(key), array(entries)]]);
 }
 
@@ -181,17 +186,19 @@ function xread(call: ServerCall, inGroup: boolean): Reply | null {
     if (typeof start !== 'string') return start;
     starts.push(start);
   }
+  const added = keys.map(() => 0);
   const found = keys.flatMap((key, i): Found[] => {
     const stream = readTyped(call, key, 'stream');
     if (stream === null || stream === 'wrongtype') return [];
+    added[i] = stream.entriesAdded;
     const entries = readStream(call, reading, key, stream, starts[i] ?? MAX_ID);
     return entries === null ? [] : [[bulk(key), array(entries)]];
   });
   if (found.length > 0) return foundReply(call, found);
   if (timeout === null) return NULL_ARRAY;
-  if (inGroup) return blockForKeys(call, { keys, awaited: 'group', timeout });
+  if (inGroup) return blockForKeys(call, { keys, awaited: 'group', timeout, added });
   const argv = [...call.argv.slice(0, -keys.length), ...starts.map(idText)]; // `$` is the last id of this moment
-  return blockForKeys({ ...call, argv }, { keys, awaited: 'stream', timeout });
+  return blockForKeys({ ...call, argv }, { keys, awaited: 'stream', timeout, added });
 }
 
 export const streamReadCommands: readonly Command<ServerProcess>[] = [

@@ -37,15 +37,19 @@ test('[K66] a delivery travels as a claim, and reading it again does not travel'
   expect(told()).toEqual([]);
 });
 
-test('[K62] an entry that is removed at once wakes nobody', () => {
+test('[K62] an entry that is removed at once wakes a reader with nothing, and another change does not', () => {
   const { say, another, run } = createStream();
   const { leave, heard } = another('waiter');
   leave('XREAD', 'BLOCK', '0', 'STREAMS', 's', '$');
   run(2);
   say('XADD s MAXLEN 0 4 a 4');
+  run(2);
+  leave('XREAD', 'BLOCK', '0', 'STREAMS', 's', '0');
+  run(2);
+  say('EXPIRE s 100');
   say('XADD s 5 a 5');
   run(2);
-  expect(heard().map(plain)).toEqual([[['s', [['5-0', ['a', '5']]]]]]);
+  expect(heard().map(plain)).toEqual([[['s', []]], [['s', [['5-0', ['a', '5']]]]]]);
 });
 
 test('[K67] a payload that is cut short is bad data, and a changed byte breaks nothing', () => {
