@@ -5,12 +5,13 @@ import {
   NOT_SIMULATED,
   defaultsOf,
   isObjection,
+  namesAndAliasesOf,
   notSimulated,
   object,
   parameterNamed,
   printValue,
 } from './server/config/parameters';
-import { isIdle, unsimulatedValue } from './server/config/unsimulated';
+import { allUnsimulatedOf, isIdle, unsimulatedValue } from './server/config/unsimulated';
 import { canShareCluster, versionName, versions } from './versions';
 import type { Version } from './versions';
 
@@ -20,6 +21,12 @@ export const versionsWith = (name: string): Version[] =>
 
 /** Whether the redis.conf of any version has a parameter of that name. */
 export const isParameter = (name: string): boolean => versionsWith(name).length > 0;
+
+/** All those names, sorted. */
+export const directiveNames = (): string[] =>
+  [
+    ...new Set(versions.flatMap((version) => [...namesAndAliasesOf(version), ...allUnsimulatedOf(version)])),
+  ].toSorted();
 
 /** X3. Whether a line of redis.conf is accepted and changes nothing here. The default is no change. */
 export function isIdleDirective(name: string, value: string): boolean {

@@ -3,6 +3,7 @@
 import { isParameter, wrongDirective } from '../../engine';
 import type { Config } from '../../engine/config';
 import type { GivenServer } from '../../engine/servers';
+import type { Directive } from './directiveNames';
 import { parseDirective } from './directives';
 import { textOf } from './idle';
 import { isStatement, linesOf } from './parse';
@@ -24,31 +25,10 @@ type Spelled = {
   readonly [Name in keyof Omit<World, Plain | 'parameters' | 'servers'>]: World[Name] | string;
 };
 
-/** The names of redis.conf, closely enough that the compiler finds a typing error such as `master`. */
-type Directive =
-  | `${string}${'-' | '_'}${string}`
-  | `${'active' | 'append' | 'max' | 'rdb' | 'unixsocket'}${string}`
-  | `${'acl' | 'log' | 'pid'}file`
-  | `${'master' | 'primary'}${'auth' | 'user'}`
-  | `${'replica' | 'slave'}of`
-  | 'bind'
-  | 'daemonize'
-  | 'databases'
-  | 'dbfilename'
-  | 'dir'
-  | 'hz'
-  | 'loglevel'
-  | 'lookahead'
-  | 'mptcp'
-  | 'requirepass'
-  | 'save'
-  | 'supervised'
-  | 'timeout';
-
 /** Settings as values or as a transcript spells them (`latency: 5000` or `'5ms'`), and directives of redis.conf by name. */
 export type WorldOptions = Pick<World, Plain> &
   Spelled &
-  Partial<Record<Directive, Scalar>> & {
+  Partial<Record<Exclude<Directive, keyof World>, Scalar>> & {
     /** The same seed and the same actions at the same instants make the same run. Default: 1. */
     readonly seed?: number;
     /** Short for cluster-node-timeout. A number is in milliseconds. Default: 5000. */

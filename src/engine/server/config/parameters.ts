@@ -50,6 +50,8 @@ const byNameOrAlias = perVersion(
     ),
 );
 
+export const namesAndAliasesOf = (version: Version): readonly string[] => [...byNameOrAlias(version).keys()];
+
 /** The version's parameter of that name or alias, in any case. */
 export const parameterNamed = (given: string, version: Version = DEFAULT_VERSION): ParameterName | null =>
   byNameOrAlias(version).get(given.toLowerCase()) ?? null;

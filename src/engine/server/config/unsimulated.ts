@@ -90,9 +90,11 @@ export const isProtected = (name: string, { kept }: Pick<Parameters, 'kept'>, ve
 export const isFixed = (name: string, version: Version): boolean => hasMark(name, '#', version);
 export const isGone = (name: string, version: Version): boolean => hasMark(name, '?', version);
 
+export const allUnsimulatedOf = (version: Version): readonly string[] => [...parametersOf(version).keys()];
+
 /** Those that a pattern finds. */
 export const unsimulatedNamesOf = (version: Version): readonly string[] =>
-  [...parametersOf(version).keys()].filter((name) => !hasMark(name, '~', version));
+  allUnsimulatedOf(version).filter((name) => !hasMark(name, '~', version));
 
 /** What CONFIG GET shows, or undefined if the version has no such parameter. The port's value comes from elsewhere. */
 export function unsimulatedValue(
