@@ -7,7 +7,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { endAfter, kills } from '../../src/node/bridge/testdata/kills';
+import { endAfter, freezes, heardAround, kills } from '../../src/node/bridge/testdata/kills';
+import type { Victim } from '../../src/node/bridge/testdata/kills';
 import { withRedis } from './needs';
 import { createServer, findRedis, kill, start, writeDirectives } from './server';
 
@@ -21,23 +22,34 @@ async function freePort(): Promise<number> {
   return port;
 }
 
+async function victim(): Promise<Victim> {
+  const folder = mkdtempSync(join(tmpdir(), 'hashslot-killed-'));
+  const port = await freePort();
+  const real = createServer({ ip: '127.0.0.1', port, folder, program: findRedis() ?? '' }, null);
+  onTestFinished(async () => {
+    await kill(real);
+    rmSync(folder, { recursive: true });
+  });
+  const directives = {
+    port: String(port),
+    bind: '127.0.0.1',
+    logfile: 'log',
+    'enable-debug-command': 'yes',
+  };
+  writeDirectives(real, new Map(Object.entries(directives)));
+  await start(real);
+  return { port, signal: (what) => void real.child?.kill(signals[what]) };
+}
+
 withRedis.describe('a real server', () => {
   test.each(kills)('is killed after %j: %s', async (steps, end) => {
-    const folder = mkdtempSync(join(tmpdir(), 'hashslot-killed-'));
-    const port = await freePort();
-    const real = createServer({ ip: '127.0.0.1', port, folder, program: findRedis() ?? '' }, null);
-    onTestFinished(async () => {
-      await kill(real);
-      rmSync(folder, { recursive: true });
-    });
-    const directives = {
-      port: String(port),
-      bind: '127.0.0.1',
-      logfile: 'log',
-      'enable-debug-command': 'yes',
-    };
-    writeDirectives(real, new Map(Object.entries(directives)));
-    await start(real);
-    expect(await endAfter({ port, signal: (what) => void real.child?.kill(signals[what]) }, steps)).toBe(end);
+    expect(await endAfter(await victim(), steps)).toBe(end);
   });
+
+  test.each(freezes)(
+    'is frozen in a long command with %j behind it, then a %s',
+    async (behind, last, heard) => {
+      expect(await heardAround(await victim(), behind, last)).toEqual(heard);
+    },
+  );
 });

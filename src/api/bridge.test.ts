@@ -1,6 +1,7 @@
 // serve() as the fixture of a test: free ports, questions, skipped time, a new beginning, and fake timers.
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, Redis } from 'ioredis';
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { programAt, replayed } from '../node/bridge/testdata/testing';
@@ -104,6 +105,102 @@ test('until returns each note since the latest action once, and says when none c
   expect(await ask(redis, 'n1', 'PING')).toBe('+PONG');
 });
 
+test.each<ServeOptions>([{}, { 'cluster-require-full-coverage': false }, { version: 'valkey-9.1' }])(
+  'after until promoted, every node of %j leads to the new master',
+  async (options) => {
+    const redis = await served({ seed: 7, latency: '20ms', 'clients-nearby': true, ...options });
+    redis.act({ type: 'kill', id: 'n1' });
+    const { process, at } = await redis.until('promoted');
+    const views = redis.state().nodes.filter((node) => node.process === 'up');
+    expect(views).toMatchObject(views.map(() => ({ view: { clusterState: 'ok' } })));
+    expect(redis.state().at - at).toBeLessThan(2_000_000);
+    for (const name of ['n2', 'n3', 'n5', 'n6'])
+      expect(await ask(redis, name, 'GET b')).toBe(`-MOVED 3300 ${redis.addresses[process]}`);
+  },
+);
+
+test('after until +switch-master, every sentinel names the new master', async () => {
+  const redis = await served({ deployment: 'sentinel' });
+  redis.act({ type: 'kill', id: 'n1' });
+  const { to } = await redis.until('+switch-master');
+  const sentinels = redis.state().nodes.filter(({ role }) => role === 'sentinel');
+  expect(sentinels).toMatchObject([1, 2, 3].map(() => ({ view: { follows: to } })));
+});
+
+test('until promoted does not wait for a node behind a cut, nor long for a cluster that stays down', async () => {
+  const redis = await served({ masters: 5 });
+  const lateBy = async () => -(await redis.until('promoted')).at + redis.state().at;
+  redis.act({ type: 'cut', from: ['n1'], to: ['*'], oneWay: false });
+  expect(await lateBy()).toBeLessThan(2_000_000);
+  await redis.reset();
+  for (const id of ['n1', 'n2', 'n7']) redis.act({ type: 'kill', id });
+  expect(await lateBy()).toBeLessThan(5_000_000);
+});
+
+test.each<ServeOptions>([{}, { latency: '50ms' }])(
+  'advance waits for a client that is still connecting: %j',
+  async (options) => {
+    const redis = await served({ deployment: 'standalone', ...options });
+    const client = new Redis(placeOf(redis, 'n1'));
+    onTestFinished(() => client.disconnect());
+    const popped = client.blpop('list', 30);
+    await redis.advance('31s');
+    expect(await Promise.race([popped, sleep(2000, 'still blocked', { ref: false })])).toBeNull();
+  },
+);
+
+test('advance ends beside a client that never rests', async () => {
+  const redis = await served({ deployment: 'standalone' });
+  const socket = connect(placeOf(redis, 'n1'));
+  onTestFinished(() => void socket.destroy());
+  socket.on('data', () => socket.write('PING\r\n')).write('PING\r\n');
+  await redis.advance('5m');
+  expect(redis.state().at).toBeGreaterThan(300_000_000);
+});
+
+test('until takes a function, and refuses what it would ignore', async () => {
+  const redis = await served({});
+  redis.act({ type: 'kill', id: 'n1' });
+  expect(await redis.until('fail', ({ process }) => process === 'n6')).toMatchObject({ process: 'n6' });
+  // @ts-expect-error: there is no such option
+  await expect(redis.until('fail', { timeout: '1s' })).rejects.toThrow('until: there is no option timeout');
+  // @ts-expect-error: a time is no options
+  await expect(redis.until('fail', '1s')).rejects.toThrow('until: expected a function or');
+  // @ts-expect-error: where is a function
+  await expect(redis.until('fail', { where: { about: 'n1' } })).rejects.toThrow('where: expected a function');
+  // @ts-expect-error: a time has a unit
+  await expect(redis.advance('61')).rejects.toThrow("advance: '61' needs a unit");
+});
+
+test('until says why no note has come', async () => {
+  const redis = await served({});
+  const within = '20s';
+  await expect(redis.until('+sdown', { within })).rejects.toThrow('only sentinels have this note');
+  redis.act({ type: 'kill', id: 'n1' });
+  await expect(redis.until('promoted', { within, where: () => false })).rejects.toThrow('where refused 1');
+  await redis.until('promoted');
+  await expect(redis.until('promoted', { within })).rejects.toThrow('until has already returned 1');
+  redis.act({ type: 'kill', id: 'n4' });
+  await expect(redis.until('promoted', { within })).rejects.toThrow(
+    /1 came before the latest act; service is down .*n4 is not replaced \(noReplica\)/,
+  );
+  const waiting = expect(redis.until('promoted')).rejects.toThrow('until: the simulation was reset');
+  await Promise.all([redis.reset(), waiting]);
+  const alone = await served({ deployment: 'standalone' });
+  await expect(alone.until('clusterUp', { within })).rejects.toThrow('only a cluster has this note');
+});
+
+test('act takes times and shares as serve does, and a cut is both ways by default', async () => {
+  const redis = await served({});
+  const seen: Note[] = [];
+  redis.notes((note) => (note.type === 'cut' || note.type === 'linkChanged') && seen.push(note));
+  redis.act({ type: 'link', from: 'n1', to: 'n2', latency: '5ms', loss: '10%' });
+  redis.act({ type: 'cut', from: ['n1'], to: ['n2'] });
+  expect(seen).toMatchObject([{ latency: 5000, loss: 0.1 }, { oneWay: false }]);
+  // @ts-expect-error: a time has a unit
+  expect(() => redis.act({ type: 'disk', id: 'n1', stall: '5' })).toThrow("stall: '5' needs a unit");
+});
+
 test('advance lets a key expire, and real time goes on from there', async () => {
   const redis = await served({ deployment: 'standalone' });
   await ask(redis, 'n1', 'SET k v EX 60');
@@ -123,7 +220,7 @@ test('reset begins again on the same ports, with the time of the machine', async
   redis.notes((note) => note.type === 'killed' && killed.push(note.process));
   await ask(redis, 'n1', 'SET k v');
   redis.act({ type: 'kill', id: 'n1' });
-  const ended = expect(redis.advance('600m')).rejects.toThrow('the simulation has ended');
+  const ended = expect(redis.advance('600m')).rejects.toThrow('advance: the simulation was reset');
   await Promise.all([redis.reset(), redis.reset(), ended]);
   expect(redis.addresses).toEqual(addresses);
   expect(await ask(redis, 'n1', 'DBSIZE')).toBe(':0');
@@ -157,6 +254,10 @@ test('fake timers neither stop the servers nor set their clocks', async () => {
 test('misspelled names are refused by the compiler and at run time', async () => {
   // @ts-expect-error: there is no such option
   await expect(serve({ port: 0, masterz: 3 })).rejects.toThrow('there is no option masterz');
+  // @ts-expect-error: there is no such parameter
+  await expect(serve({ port: 0, maxmemroy: '1mb' })).rejects.toThrow('there is no option maxmemroy');
+  // @ts-expect-error: nor one with a hyphen
+  await expect(serve({ port: 0, 'node-timout': 1000 })).rejects.toThrow('there is no option node-timout');
   const redis = await served({ deployment: 'standalone' });
   // @ts-expect-error: there is no such note
   await expect(redis.until('promotd')).rejects.toThrow('there is no note promotd');

@@ -3,17 +3,29 @@
 import { Buffer } from 'node:buffer';
 import process from 'node:process';
 import { keySlot } from '../engine';
-import type { Action as EngineAction, Note as EngineNote } from '../engine/record';
+import type { Note as EngineNote } from '../engine/record';
 import { openBridge } from '../node/bridge';
 import type { Opened } from '../node/bridge';
 import type { ServeOptions } from '../node/bridge/world';
 import { isWrongAction, readAction } from '../runs/transcript';
-import { isNoteType } from '../runs/transcript/notes';
-import { parseTime } from '../runs/transcript/quantities';
 import type { Action, Note } from './engine';
-import type { Fixture, NoteOf, NoteType, Served, State, Time, UntilOptions } from './served';
+import type { Fixture, NoteOf, NoteType, Served, SpelledAction, State, Time, UntilOptions } from './served';
+import { actionOf, microsecondsOf } from './spelling';
+import { until } from './until';
 
-export type { Action, Fixture, Note, NoteOf, NoteType, Served, ServeOptions, State, Time, UntilOptions };
+export type {
+  Action,
+  Fixture,
+  Note,
+  NoteOf,
+  NoteType,
+  Served,
+  ServeOptions,
+  SpelledAction,
+  State,
+  Time,
+  UntilOptions,
+};
 export type { Version } from '../engine/versions/names';
 export type { WorldOptions } from '../runs/transcript/options';
 export { worldOf, WrongWorld } from '../node/bridge/world';
@@ -31,6 +43,8 @@ interface Held {
   readonly followers: Set<{ readonly follower: Follower }>;
   /** The notes that `until` has returned. */
   readonly returned: WeakSet<EngineNote>;
+  /** The bridges that a reset has ended. */
+  readonly replaced: WeakSet<Opened>;
   /** The latest reset or close. They take turns. */
   changing: Promise<unknown>;
   isClosed: boolean;
@@ -46,6 +60,7 @@ export async function serve(options: ServeOptions = {}): Promise<Fixture> {
     isJoined: options.join !== undefined,
     followers: new Set(),
     returned: new WeakSet(),
+    replaced: new WeakSet(),
     changing: Promise.resolve(),
     isClosed: false,
   };
@@ -67,8 +82,8 @@ export async function serve(options: ServeOptions = {}): Promise<Fixture> {
     },
     state: () => held.bridge.state(),
     masterOf: (key) => masterOf(held, key),
-    until: (type, wanted) => until(held, type, wanted),
-    advance: async (time) => alone(held).skip(microsecondsOf('advance', time)),
+    until: (type, wanted) => skipping(held, 'until', (bridge) => until(bridge, held.returned, type, wanted)),
+    advance: (time) => skipping(held, 'advance', (bridge) => bridge.skip(microsecondsOf('advance', time))),
     reset: () => inTurn(held, () => reset(held)),
     timeline: () => held.bridge.timeline(),
     timelineInPieces: () => held.bridge.timelineInPieces(),
@@ -77,8 +92,9 @@ export async function serve(options: ServeOptions = {}): Promise<Fixture> {
   };
 }
 
-function act({ bridge }: Held, action: Action): number {
-  const result = bridge.act(action as EngineAction); // a program's times are plain numbers
+function act({ bridge }: Held, given: SpelledAction): number {
+  const action = actionOf(given);
+  const result = bridge.act(action);
   if ('at' in result) return result.at;
   const read = readAction(action);
   throw new Error(isWrongAction(read) ? read.wrong : result.error);
@@ -91,42 +107,20 @@ function masterOf({ bridge }: Held, key: string | Uint8Array): string {
   return owner;
 }
 
-async function until<Type extends NoteType>(
+/** Lets time pass. A reset meanwhile is no end of the simulation. */
+async function skipping<Result>(
   held: Held,
-  type: Type,
-  { where = () => true, within = '10m' }: UntilOptions<Type> = {},
-): Promise<NoteOf<Type>> {
-  const { returned } = held;
-  const bridge = alone(held);
-  if (!isNoteType(type)) throw new RangeError(`until: there is no note ${type}`);
-  if (type === 'promoted' && bridge.config.deployment !== 'cluster')
-    throw new RangeError(
-      'until: only a cluster has the note promoted; wait for +switch-master or becameMaster',
-    );
-  const isWanted = (note: unknown): boolean => where(note as NoteOf<Type>);
-  const found = await bridge.skipToNote({
-    from: bridge.lastActed(),
-    withinUs: microsecondsOf('within', within),
-    matches: (note) => note.type === type && !returned.has(note) && isWanted(note),
-  });
-  if (found === null)
-    throw new Error(
-      `no note ${type} within ${within}${typeof within === 'number' ? 'us' : ''} of simulated time`,
-    );
-  returned.add(found);
-  return found as unknown as NoteOf<Type>;
-}
-
-/** The bridge, if its time may be skipped. */
-function alone({ bridge, isJoined }: Held): Opened {
+  name: string,
+  skip: (bridge: Opened) => Promise<Result>,
+): Promise<Result> {
+  const { bridge, isJoined } = held;
   if (isJoined) throw new Error('time cannot be skipped with join, since real servers would stay behind');
-  return bridge;
-}
-
-function microsecondsOf(name: string, time: Time): number {
-  const us = typeof time === 'string' ? parseTime(time) : time;
-  if (us !== null && Number.isSafeInteger(us) && us >= 0) return us;
-  throw new RangeError(`${name}: expected a time such as '61s', or whole microseconds, not ${time}`);
+  try {
+    return await skip(bridge);
+  } catch (error) {
+    if (!held.replaced.has(bridge)) throw error;
+    throw new Error(`${name}: the simulation was reset`, { cause: error });
+  }
 }
 
 function inTurn(held: Held, change: () => Promise<void>): Promise<void> {
@@ -137,6 +131,7 @@ function inTurn(held: Held, change: () => Promise<void>): Promise<void> {
 
 async function reset(held: Held): Promise<void> {
   if (held.isClosed) throw new Error('the simulation has ended');
+  held.replaced.add(held.bridge);
   await held.bridge.close();
   held.bridge = await held.bridge.openAgain();
   follow(held);

@@ -15,7 +15,6 @@ import { root } from '../../scripts/install.mjs';
 import { parameterNames } from '../engine/server/config/parameters';
 import { unsimulatedNamesOf } from '../engine/server/config/unsimulated';
 import { versions } from '../engine/versions';
-import { freePorts } from '../node/bridge/testdata/testing';
 import { serveFiles } from '../node/cli/fileServer';
 import { copySources, install, installFromGit, installTools, run, shell } from './testdata/install';
 
@@ -105,7 +104,7 @@ describe.each(ways)('installed from %s', { timeout: 60_000 }, (way) => {
   });
 
   test("serves the README's client", async () => {
-    const program = example('README.md', "from 'hashslot/bridge'").replaceAll('7000', `${await freePorts()}`);
+    const program = example('README.md', "from 'hashslot/bridge'");
     expect((await evaluate(projects[way], program)).split('\n').at(-1)).toBe('Grace');
   });
 

@@ -1,4 +1,5 @@
 // What serve() returns. Boundary: types only, which a program must be able to read without Node's types.
+import type { ActionOf } from '../engine/actions/fields';
 import type { Note as EngineNote, NoteType } from '../engine/record';
 import type { NodeView } from '../engine/survey/view';
 import type { Action, Note } from './engine';
@@ -23,6 +24,14 @@ export type NoteOf<Type extends NoteType = NoteType> = Member<Type>;
 
 /** Microseconds, or a time as a transcript spells it: '250us', '20ms', '61s', '2m'. */
 export type Time = number | `${number}${'us' | 'ms' | 's' | 'm'}`;
+
+type Share = 'loss' | 'duplicate' | 'reads';
+type Spelled<Each> = Each extends { readonly type: 'cut' }
+  ? Omit<Each, 'oneWay'> & { readonly oneWay?: boolean }
+  : { [Key in keyof Each]: Key extends Share ? Each[Key] | `${number}%` : Each[Key] };
+
+/** An action whose times and shares may be spelled as in the options: '5ms', '10%'. Without `oneWay`, a cut blocks both ways. */
+export type SpelledAction = Spelled<ActionOf<Time>>;
 
 export interface UntilOptions<Type extends NoteType = NoteType> {
   /** Only a note for which this returns true counts. */
@@ -74,6 +83,8 @@ export interface Served {
 
 /** What serve() returns. */
 export interface Fixture extends Served, Disposal {
+  /** Carries out an action at once and returns its instant in µs. Throws an Error with the reason when it is refused. */
+  act(action: SpelledAction): number;
   /** Calls back with every new note; returns how to stop. */
   notes(follower: (note: NoteOf & Readonly<Record<string, unknown>>) => void): () => void;
   /** All servers and sentinels as an observer sees them now. */
@@ -82,9 +93,13 @@ export interface Fixture extends Served, Disposal {
   masterOf(key: string | Uint8Array): string;
   /**
    * Skips simulated time up to a note of that type, and resolves with it. Notes since the latest `act` count, each of them once.
-   * Rejects when none comes in time.
+   * Rejects when none comes in time. After 'promoted' and '+switch-master' it goes on until the others agree, for 3 s at most.
+   * A function is short for `{ where }`.
    */
-  until<Type extends NoteType>(type: Type, options?: UntilOptions<Type>): Promise<NoteOf<Type>>;
+  until<Type extends NoteType>(
+    type: Type,
+    options?: UntilOptions<Type> | ((note: NoteOf<Type>) => boolean),
+  ): Promise<NoteOf<Type>>;
   /** Skips simulated time. From then on, the servers' clocks are ahead of the machine's. */
   advance(time: Time): Promise<void>;
   /** Begins again with the same options on the same ports. All connections end; followers of notes stay. */

@@ -73,12 +73,14 @@ export interface Bridge extends Steered {
   timeline(): string | null;
   /** The same text in pieces. The servers go on between them. */
   timelineInPieces(): AsyncIterable<string> | null;
+  /** Microseconds since the beginning. */
+  now(): number;
   /** What an observer sees now. */
   survey(): Survey;
   /** When clients could not be served. */
   service(): Service;
-  /** Lets so many microseconds pass without waiting for them. */
-  skip(us: number): Promise<void>;
+  /** Lets so many microseconds pass without waiting for them, or fewer if `isDone` says so. */
+  skip(us: number, isDone?: () => boolean): Promise<void>;
   /** The same up to a note. Null when none comes in time. */
   skipToNote(awaited: Awaited): Promise<Note | null>;
   /** How many milliseconds the run's next event is late; 0 while it is in time. */
@@ -207,7 +209,7 @@ function bridgeOf(
   clock: WallClock,
   { end, ended }: { readonly end: () => Promise<void>; readonly ended: Promise<void> },
 ): Bridge {
-  const { simulation, seed, host, notes } = parts;
+  const { simulation, seed, host, notes, ports } = parts;
   let lastActed = 1;
   return {
     config: simulation.config,
@@ -240,8 +242,9 @@ function bridgeOf(
     },
     survey: () => simulation.survey(),
     service: () => simulation.service(),
-    skip: (us) => skip(clock, us),
-    skipToNote: (awaited) => skipToNote(clock, notes, awaited),
+    now: () => simulation.now,
+    skip: (us, isDone) => skip(ports, us, isDone),
+    skipToNote: (awaited) => skipToNote(ports, notes, awaited),
     overdue: () => overdue(clock),
     broken: () => parts.broken,
     close: end,

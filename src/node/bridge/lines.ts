@@ -1,5 +1,6 @@
 // The ports of a bridge and the connections of real clients, as data. Boundary: ports.ts reads from them, and output.ts writes.
 import type { Server, Socket } from 'node:net';
+import type { Note } from '../../engine/record';
 import type { WallClock } from './clock';
 import type { Decoded, Decoder } from './decode';
 import type { Reply } from './encode';
@@ -38,6 +39,8 @@ export interface Line {
   hungUp: boolean;
   /** How many commands have no reply yet. */
   owed: number;
+  /** Its server was frozen before it had sent what arrives from that instant on: see unsent.ts. */
+  withheld: { readonly from: number; readonly notes: Note[] } | null;
   /** The bridge itself waits for a reply, which comes after `left` - 1 others. */
   asker: { left: number; readonly done: (reply: Reply | null) => void } | null;
 }
@@ -61,6 +64,8 @@ export interface Ports {
   readonly full: Set<Line>;
   /** How many connections have been accepted. */
   admitted: number;
+  /** Grows with every connection, every arrival of bytes and every reply. */
+  traffic: number;
 }
 
 export const createPorts = (host: string, restore: Restore): Ports => ({
@@ -75,6 +80,7 @@ export const createPorts = (host: string, restore: Restore): Ports => ({
   asking: new Set(),
   full: new Set(),
   admitted: 0,
+  traffic: 0,
 });
 
 export const clockOf = ({ clock }: Ports): WallClock => {

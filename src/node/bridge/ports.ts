@@ -18,7 +18,7 @@ import type { Order } from './migrate';
 import { OUTPUT_LIMIT, flush, put, putBytes } from './output';
 import { clearTimeout, setImmediate, setTimeout } from './realTime';
 import { createIntake, endSocket, isReset, onArrived } from './unread';
-import { withholdUnsent } from './unsent';
+import { followFreeze, withholdUnsent } from './unsent';
 
 /** The server's limit for a program that copies it. */
 const COPY_LIMIT = 256 * 1024 * 1024;
@@ -58,6 +58,7 @@ export async function closePorts({ servers, lines }: Ports): Promise<void> {
 function admit(ports: Ports, name: string, socket: Socket): void {
   const clock = clockOf(ports);
   ports.admitted += 1;
+  ports.traffic += 1;
   const line: Line = {
     number: ports.admitted,
     to: name,
@@ -75,6 +76,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
     kept: null,
     hungUp: false,
     owed: 0,
+    withheld: null,
     asker: null,
   };
   ports.lines.set(line.number, line);
@@ -88,6 +90,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
 
 function onBytes(ports: Ports, line: Line, bytes: Buffer): void {
   const clock = clockOf(ports);
+  ports.traffic += 1;
   line.intake.isArriving = true;
   catchUp(clock);
   const all = decode(line.decoder, bytes);
@@ -205,11 +208,14 @@ function onHungUp(ports: Ports, line: Line): void {
 
 /** Hears every note of the run. */
 export function onNote(ports: Ports, note: Note): void {
+  if (ports.clock) followFreeze(ports.clock, ports.lines, note, (late) => onNote(ports, late));
   if ((note.type === 'killed' || note.type === 'unplugged') && ports.clock)
     return withholdUnsent(ports.clock, ports.lines, note, (line) => endLine(ports, line, 'closed'));
   if (note.type !== 'socketReply' && note.type !== 'socketCopied' && note.type !== 'socketClosed') return;
   const line = ports.lines.get(note.socket);
   if (!line) return;
+  if (line.withheld && note.at >= line.withheld.from) return void line.withheld.notes.push(note);
+  ports.traffic += 1;
   if (note.type === 'socketClosed') return endLine(ports, line, note.how);
   if (note.at >= line.intake.silentFrom) return;
   line.repliedAt = note.at;

@@ -2,19 +2,42 @@
 // had really passed. Boundary: clock.ts moves the clock; here is only how far.
 import type { Note } from '../../engine/record';
 import { catchUp, skipTurn } from './clock';
-import type { WallClock } from './clock';
+import { clockOf } from './lines';
+import type { Ports } from './lines';
 import type { Notes } from './notes';
-import { nextTurn } from './realTime';
+import { nextTurn, steadyMs } from './realTime';
 
-/** Skips `us` microseconds, or less if `isDone` says so after an event. Throws when the run ends before. */
-export async function skip(clock: WallClock, us: number, isDone = (): boolean => false): Promise<void> {
-  await poll(); // what clients have sent by now comes before the time that is skipped
+/** So many turns without traffic mean that clients have nothing more to say. */
+const QUIET_TURNS = 3;
+/** One skip waits for clients at most so many turns and milliseconds, since some never rest. */
+const PATIENCE = { turns: 400, ms: 500 };
+
+/**
+ * Skips `us` microseconds, or less if `isDone` says so after an event. Throws when the run ends before. What clients have begun comes
+ * first, and at the beginning they get time to answer each reply, so that a greeting of several round trips is not overtaken.
+ */
+export async function skip(ports: Ports, us: number, isDone = (): boolean => false): Promise<void> {
+  const clock = clockOf(ports);
+  const left = { ...PATIENCE };
+  const isPatient = (): boolean => left.turns > 0 && left.ms > 0;
+  const untilQuiet = async (): Promise<void> => {
+    for (let quiet = 0; quiet < QUIET_TURNS && isPatient() && !isDone(); left.turns--) {
+      const [traffic, began] = [ports.traffic, steadyMs()];
+      await nextTurn();
+      quiet = ports.traffic === traffic ? quiet + 1 : 0;
+      left.ms -= steadyMs() - began;
+    }
+  };
+  await poll();
+  await untilQuiet();
   catchUp(clock);
   const until = clock.simulation.now + us;
   do {
     if (clock.stopped && !isDone()) throw new Error('the simulation has ended');
-    if (!isDone()) skipTurn(clock, until, isDone);
+    const { traffic } = ports;
+    if (!isDone()) skipTurn(clock, until, () => isDone() || (isPatient() && ports.traffic !== traffic));
     await poll(); // a restarted server listens again
+    if (ports.traffic !== traffic) await untilQuiet();
   } while (!isDone() && clock.simulation.now < until);
 }
 
@@ -32,7 +55,7 @@ export interface Awaited {
 }
 
 /** Skips to the first note that matches. Null when none comes in time. */
-export async function skipToNote(clock: WallClock, notes: Notes, awaited: Awaited): Promise<Note | null> {
+export async function skipToNote(ports: Ports, notes: Notes, awaited: Awaited): Promise<Note | null> {
   const { from, withinUs, matches } = awaited;
   const seen: { found: Note | null; failure: { readonly error: unknown } | null } = {
     found: null,
@@ -48,7 +71,7 @@ export async function skipToNote(clock: WallClock, notes: Notes, awaited: Awaite
   };
   for (let note = notes.from(from); note !== null && !isDone(); note = notes.from(note.n + 1)) hear(note);
   const stop = notes.follow(hear);
-  await skip(clock, withinUs, isDone).finally(stop);
+  await skip(ports, withinUs, isDone).finally(stop);
   if (seen.failure) throw seen.failure.error;
   return seen.found;
 }

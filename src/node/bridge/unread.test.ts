@@ -1,13 +1,13 @@
 // [C82] How a kill ends a connection. e2e/redis/killed.long.test.ts holds a real server to the same table.
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Duration } from '../../engine/record';
 import type { Bridge } from './bridge';
 import { openBridge } from './open';
-import { endAfter, kills } from './testdata/kills';
+import { endAfter, freezes, heardAround, kills } from './testdata/kills';
 import type { Victim } from './testdata/kills';
+import { programAt } from './testdata/testing';
 
 async function victim(): Promise<Victim & { readonly bridge: Bridge }> {
   const bridge = await openBridge(
@@ -19,12 +19,20 @@ async function victim(): Promise<Victim & { readonly bridge: Bridge }> {
     bridge,
     port: bridge.config.servers[0]?.port ?? 0,
     signal: (type) => void bridge.act({ type, id: 'n1' }),
+    pass: (ms) => bridge.skip(ms * 1000),
   };
 }
 
 test.each(kills)('[C82] a kill after %j: %s', async (steps, end) => {
   expect(await endAfter(await victim(), steps)).toBe(end);
 });
+
+test.each(freezes)(
+  '[C82] a freeze in a long command with %j behind it, then a %s',
+  async (behind, last, heard) => {
+    expect(await heardAround(await victim(), behind, last)).toEqual(heard);
+  },
+);
 
 test('[C82] a command that is sent in the same turn as the kill is unread', async () => {
   const server = await victim();
@@ -51,19 +59,15 @@ test('[C82] so is one that is under way when its server freezes', async () => {
 });
 
 test('[C82] a reply that has left before the kill arrives, and a write without one is not acknowledged', async () => {
-  const { port, signal, bridge } = await victim();
-  const socket = connect(port, '127.0.0.1');
-  socket.write('MULTI\r\nSET a b\r\nDEBUG SLEEP 60\r\n');
-  await sleep(50);
-  socket.resume();
-  await sleep(50);
-  let said = '';
-  socket.on('data', (bytes) => (said += String(bytes)));
-  bridge.act({ type: 'link', from: 'n1', to: 'clients', latency: 200_000 as Duration });
-  socket.write('PING\r\nEXEC\r\n');
-  await sleep(300);
+  const { signal, bridge } = await victim();
+  const program = await programAt(bridge, 'n1');
+  program.say('MULTI\r\nSET a b\r\nDEBUG SLEEP 60\r\n');
+  await program.until('+QUEUED\r\n+QUEUED\r\n');
+  bridge.act({ type: 'link', from: 'n1', to: 'clients', latency: 500_000 as Duration });
+  program.say('PING\r\nEXEC\r\n');
+  await bridge.skip(600_000); // the commands have arrived, and the first reply is on its way back
   signal('kill');
-  await once(socket, 'close');
+  const said = await program.rest();
   await bridge.skip(61_000_000);
   expect([said, bridge.survey().totals.writesAcknowledged]).toEqual(['+QUEUED\r\n', 0]);
 });

@@ -1,0 +1,129 @@
+// `until` of the fixture: its options, how long a failover is followed, and why no note has come.
+// Boundary: node/bridge/skip.ts lets the time pass.
+import type { Note } from '../engine/record';
+import type { Survey } from '../engine/survey/view';
+import type { Opened } from '../node/bridge';
+import { isNoteType } from '../runs/transcript/notes';
+import { printTime } from '../runs/transcript/quantities';
+import type { NoteOf, NoteType, UntilOptions } from './served';
+import { microsecondsOf } from './spelling';
+
+/** How long after a failover the others may take to agree. Sentinels tell each other every 2 s. */
+const AGREEMENT_US = 3_000_000;
+/** A survey after every event would be too slow. */
+const LOOK_EVERY_US = 5000;
+
+export type Wanted<Type extends NoteType> = UntilOptions<Type> | UntilOptions<Type>['where'];
+
+/** `returned` has the notes that earlier calls have returned. */
+export async function until<Type extends NoteType>(
+  bridge: Opened,
+  returned: WeakSet<Note>,
+  type: Type,
+  wanted: Wanted<Type>,
+): Promise<NoteOf<Type>> {
+  if (!isNoteType(type)) throw new RangeError(`until: there is no note ${type}`);
+  if (type === 'promoted' && bridge.config.deployment !== 'cluster')
+    throw new RangeError(
+      'until: only a cluster has the note promoted; wait for +switch-master or becameMaster',
+    );
+  const { where, within } = readWanted(wanted);
+  const isWanted = (note: unknown): boolean => where(note as NoteOf<Type>);
+  const from = bridge.lastActed();
+  const found = await bridge.skipToNote({
+    from,
+    withinUs: microsecondsOf('within', within),
+    matches: (note) => note.type === type && !returned.has(note) && isWanted(note),
+  });
+  if (found === null) {
+    const reasons = [...passedOver(bridge, returned, type, from), ...obstacles(bridge, type)];
+    const time = typeof within === 'number' ? printTime(within) : within;
+    throw new Error([`no note ${type} within ${time} of simulated time`, ...reasons].join('; '));
+  }
+  returned.add(found);
+  if (found.type === 'promoted' || found.type === '+switch-master') await skipToAgreement(bridge, found);
+  return found as unknown as NoteOf<Type>;
+}
+
+function readWanted<Type extends NoteType>(wanted: Wanted<Type> = {}): Required<UntilOptions<Type>> {
+  if (typeof wanted === 'function') return readWanted({ where: wanted });
+  if (typeof wanted !== 'object' || wanted === null)
+    throw new RangeError(`until: expected a function or { where, within }, not ${String(wanted)}`);
+  const { where = () => true, within = '10m', ...others } = wanted;
+  const [other] = Object.keys(others);
+  if (other !== undefined) throw new RangeError(`until: there is no option ${other}, only where and within`);
+  if (typeof where !== 'function') throw new RangeError('where: expected a function');
+  return { where, within };
+}
+
+/** The notes that are still kept, from that number on. */
+function* notesFrom({ notes }: Opened, first: number): Generator<Note> {
+  for (let note = notes.from(first); note !== null; note = notes.from(note.n + 1)) yield note;
+}
+
+/** The first to note a failover is ahead of the others, which still refuse clients or send them to the old master. */
+async function skipToAgreement(bridge: Opened, note: Note): Promise<void> {
+  const leftUs = note.at + AGREEMENT_US - bridge.now();
+  if (leftUs <= 0) return;
+  const informed = new Set([note.process]);
+  const seen = { next: Number(note.n), at: -Infinity, isAgreed: false };
+  const isAgreed = (): boolean => {
+    if (seen.isAgreed || bridge.now() < seen.at + LOOK_EVERY_US) return seen.isAgreed;
+    for (const later of notesFrom(bridge, seen.next)) {
+      if (later.type === 'slotsUpdated' && later.owner === note.process) informed.add(later.process);
+      seen.next = later.n + 1;
+    }
+    const survey = bridge.survey();
+    seen.at = bridge.now();
+    seen.isAgreed =
+      note.type === '+switch-master'
+        ? survey.sentinels.filter(inTouch(survey, note)).every(({ follows }) => follows === note.to)
+        : survey.nodes
+            .filter(inTouch(survey, note))
+            .every(
+              ({ name, knows, clusterState }) => knows === 1 || (informed.has(name) && clusterState === 'ok'),
+            );
+    return seen.isAgreed;
+  };
+  await bridge.skip(leftUs, isAgreed);
+}
+
+/** Whether a process runs, and hears the one that made the note. */
+const inTouch =
+  ({ cuts }: Survey, { process: teller }: Note) =>
+  ({ name, process }: { readonly name: string; readonly process: string }): boolean =>
+    process === 'up' &&
+    !cuts.some(
+      ({ from, to, oneWay }) =>
+        (from.includes(teller) && to.includes(name)) ||
+        (!oneWay && to.includes(teller) && from.includes(name)),
+    );
+
+/** Notes of that type that did not count. */
+function passedOver(bridge: Opened, returned: WeakSet<Note>, type: NoteType, from: number): string[] {
+  const all = [...notesFrom(bridge, 1)].filter((note) => note.type === type);
+  const early = all.filter(({ n }) => n < from).length;
+  const taken = all.filter((note) => note.n >= from && returned.has(note)).length;
+  const refused = all.length - early - taken;
+  return [
+    ...(refused > 0 ? [`where refused ${refused}`] : []),
+    ...(taken > 0 ? [`until has already returned ${taken}`] : []),
+    ...(early > 0 ? [`${early} came before the latest act`] : []),
+  ];
+}
+
+const OF_SENTINELS = /^(?:[+-]|downReported$|leaderVoteReceived$)/;
+const OF_CLUSTER =
+  /^(?:p?fail(?:Cleared|ureReported)?$|demoted$|cluster|election|vote|slot|epoch|manualFailover)/;
+
+function obstacles(bridge: Opened, type: NoteType): string[] {
+  const { sentinels, outlook } = bridge.survey();
+  if (OF_SENTINELS.test(type) && sentinels.length === 0) return ['only sentinels have this note'];
+  if (OF_CLUSTER.test(type) && bridge.config.deployment !== 'cluster')
+    return ['only a cluster has this note'];
+  const { blocker } = bridge.service();
+  return [
+    ...(blocker ? [`service is down (${blocker.node ? `${blocker.node}: ` : ''}${blocker.cause})`] : []),
+    ...outlook.map(({ master, state }) => `${master} is not replaced (${state})`),
+  ];
+}
