@@ -19,6 +19,7 @@ import {
   writtenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
+import { exposesReplacedMaster } from './programs';
 import { reachOf } from './reach';
 import type { Reach } from './reach';
 import { leavesSteady } from './steadiness';
@@ -156,6 +157,7 @@ const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
 
 /** A sentinel, or a master that votes, can set off a failover in any shard that waits for one. */
 const reunites: Proof = (offer, context) => {
+  if (exposesReplacedMaster(offer, context)) return false;
   const reach = reachOf(offer, context);
   if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
   if (context.sentinels.some(reach.touches) && mayReachQuorum(reach, context)) return false;
