@@ -64,6 +64,8 @@ export interface SequenceTexts {
   readonly lanes: {
     readonly client: string;
     readonly workload: string;
+    /** The connections of real programs. */
+    readonly programs: string;
     /** The connections that go straight to one server. */
     readonly consoles: string;
     /** Its name beside a person's client. */

@@ -15,6 +15,8 @@ export interface ServedTexts {
     readonly connections: (count: number) => string;
     readonly counts: (commands: number, redirects: number, errors: number) => string;
     readonly more: (count: number) => string;
+    /** Below the headline: they have sent commands to servers that cannot answer. */
+    readonly stalled: (connections: number, servers: readonly string[]) => string;
     /** The counter: a program's timeouts and refused connections are not known. */
     readonly errorReplies: string;
   };

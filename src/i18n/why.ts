@@ -7,6 +7,8 @@ type ConditionOf<W extends Condition['what']> = Extract<Condition, { readonly wh
 export interface WhyTexts {
   /** Headings: the list of causes, and the conditions. */
   readonly chain: string;
+  /** Above the action that a loss goes back to. */
+  readonly beginning: string;
   readonly conditions: string;
   /** The instant for which the conditions hold. */
   readonly asOf: (stamp: string) => string;

@@ -107,3 +107,11 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 1_001_010])(
     expect(checkSequence(runForClaims(seed))).toEqual([]);
   },
 );
+
+test('real programs have a lane of their own, and times after a minute are written as in the story', () => {
+  const { text } = drawn(
+    'replication replicas=1 seed=7; run until=62s; socket 1 open n1; cut n1 | n2; socket 1 say SET a 1; run for=1s; kill n1; node n2 REPLICAOF NO ONE; run for=1s',
+    { key: 'a' },
+  );
+  expect(text).toContain('1:02.0, programs to n1: SET a 1');
+});

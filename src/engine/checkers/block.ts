@@ -4,7 +4,7 @@
 import { keySlot } from '../server/keyspace/slot';
 import { packColumn, valueIn } from './column';
 import type { Column } from './column';
-import type { Write } from './write';
+import type { Sender, Write } from './write';
 
 /** What one client's writes of one kind to one master have in common. */
 type Origin = Pick<Write, 'client' | 'by' | 'db' | 'replid' | 'leaves' | 'adds'>;
@@ -14,6 +14,8 @@ export interface Block {
   /** Number of the first row; the others follow without a gap. */
   readonly first: number;
   readonly keys: readonly string[];
+  /** Null if no real program has written. */
+  readonly senders: readonly (Sender | null)[] | null;
   readonly origins: readonly Origin[];
   /** For each row the index of its origin. The other columns hold the row's numbers. */
   readonly originOf: Column;
@@ -47,6 +49,7 @@ export function packBlock(writes: readonly Write[]): Block {
     immutable: true,
     first: writes[0]?.number ?? 0,
     keys: writes.map(({ key }) => key),
+    senders: writes.some(({ sender }) => sender) ? writes.map(({ sender }) => sender ?? null) : null,
     origins,
     originOf: column(originOf),
     at: column(({ at }) => at),
@@ -65,6 +68,7 @@ export function unpackWrite(block: Block, i: number): Write {
   const key = block.keys[i] as string;
   const at = number(block.at);
   const waited = valueIn(block.waited, i);
+  const sender = block.senders?.[i];
   const write: Write = {
     immutable: true,
     number: block.first + i,
@@ -80,6 +84,7 @@ export function unpackWrite(block: Block, i: number): Write {
     replid,
     offset: number(block.offset),
     unheard: number(block.unheard),
+    ...(sender && { sender }),
   };
   if (leaves) return { ...write, leaves };
   return adds ? { ...write, adds } : write;

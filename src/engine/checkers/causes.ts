@@ -20,8 +20,8 @@ export interface Gone extends Departure {
 /** What the search for causes needs to remember. */
 export interface Past {
   departures: readonly PastDeparture[];
-  /** By server name: the latest note by which it started again or gave up keys. */
-  readonly upheavals: Map<string, NoteNumber>;
+  /** By server name: the latest note by which it started again or gave up keys, and how many writes were acknowledged by then. */
+  readonly upheavals: Map<string, { readonly note: NoteNumber; readonly writes: number }>;
   /** By process index: the last period in which a server could not talk to most of the others, µs. */
   readonly apart: Map<number, { readonly immutable: true; readonly from: number; readonly to: number }>;
 }
@@ -58,7 +58,10 @@ export function causesOf(
   { gone, source }: Circumstances,
 ): NoteNumber[] {
   const taken = departures.filter(({ had }) => had.some((extent) => holds(histories, extent, write)));
-  const start = source === null ? NO_NOTE : (upheavals.get(source.name) ?? NO_NOTE);
+  const upheaval = source && upheavals.get(source.name);
+  // What happened to a server before the write cannot have taken it away. But its own reply may arrive after that.
+  const start =
+    upheaval && (upheaval.writes >= write.number || source.name === write.by) ? upheaval.note : NO_NOTE;
   return [...taken.map(({ note }) => note), gone.note, start].filter((note) => note !== NO_NOTE);
 }
 

@@ -1,6 +1,7 @@
 // What sees every node at once: the ledger of acknowledged writes, and the promises that every run keeps.
 // The run calls three hooks: `onNote` for every note when it is made, `afterInput` when a handler has returned, `afterAction`
 // when an action has been carried out. Promises are checked only if the caller hands them in. Their data are in the run's state.
+import type { Asked, SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import { traitsOf } from '../versions';
 import { learnEvictions } from './evicted';
@@ -125,10 +126,10 @@ export function onNote(state: CheckerState, note: NoteNumber, process: string, b
     case 'slotsTrimmed':
     case 'nodeReset':
     case 'leftShard':
-      state.ledger.past.upheavals.set(process, note);
+      state.ledger.past.upheavals.set(process, { note, writes: state.ledger.acknowledged });
       return;
     case 'restarted':
-      state.ledger.past.upheavals.set(process, note);
+      state.ledger.past.upheavals.set(process, { note, writes: state.ledger.acknowledged });
       return remember(state, { type: body.type, process, note }, body);
     case 'writeAcknowledged': // by far the most frequent
       state.turns.push({
@@ -226,6 +227,8 @@ function sweep(state: CheckerState, { world, say, checks }: Watch): void {
 interface Handled {
   readonly input: Input | null;
   readonly sentAt: number | null;
+  /** That command, if a real program has sent it. */
+  readonly asked: Asked | null;
 }
 
 function judgeTurns(state: CheckerState, watch: Watch, input: Input | null, index: number): void {
@@ -233,20 +236,21 @@ function judgeTurns(state: CheckerState, watch: Watch, input: Input | null, inde
   state.turns = [];
   const process = watch.world.processes[index];
   const sentAt = process && isClient(process.kind) ? (process.state as ClientState).answeredFrom : null;
-  for (const turn of turns) judge(state, watch, turn, { input, sentAt });
+  const asked = process?.kind === 'sockets' ? (process.state as SocketsState).answered : null;
+  for (const turn of turns) judge(state, watch, turn, { input, sentAt, asked });
 }
 
 function judge(
   { ledger, promises, strangers }: CheckerState,
   watch: Watch,
   turn: Turn,
-  { input, sentAt }: Handled,
+  { input, sentAt, asked }: Handled,
 ): void {
   const { world, say, checks } = watch;
   const { process } = turn;
   switch (turn.type) {
     case 'writeAcknowledged':
-      return judgeAcknowledgement({ ledger, promises }, watch, turn, { input, sentAt });
+      return judgeAcknowledgement({ ledger, promises }, watch, turn, { input, sentAt, asked });
     case 'keyMigrated':
       return judgeMigration(ledger, world, turn, input);
     case 'voted':
@@ -287,7 +291,7 @@ function judgeAcknowledgement(
   { ledger, promises }: Pick<CheckerState, 'ledger' | 'promises'>,
   { world, say, checks }: Watch,
   { by, process }: Turn,
-  { input, sentAt }: Handled,
+  { input, sentAt, asked }: Handled,
 ): void {
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
   const { write } = (input.message as ReplyMessage).aside;
@@ -296,6 +300,7 @@ function judgeAcknowledgement(
     by: writerOf(world, by, write.replid),
     client: process,
     sentAt,
+    asked,
     write,
   })) {
     if (promises) checks?.noteWritten(promises, written);

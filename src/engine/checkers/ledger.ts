@@ -1,10 +1,10 @@
 // Acknowledged writes for as long as they can be lost: which are remembered, and where they are in which history.
 // Source: SPEC W1, W2, W5, W6; the write safety section of the cluster specification. Boundary: losses.ts decides what is lost.
+import type { Asked } from '../client/sockets';
 import { isWorkloadName } from '../names';
 import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Change, Extent, Mark } from '../server/persistence/shapes';
-import type { Entry } from '../server/keyspace/dataset';
 import type { WriteAside } from '../server/messages';
 import { isLocalMark } from '../server/replication/localWrites';
 import { extentsOf, memoryOf } from './copies';
@@ -23,7 +23,8 @@ import { followRenamings, movesValue } from './renamed';
 import { addRow, createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
-import { byPlace, isDeletion, placeOf, rankOf } from './write';
+import { senderOf } from './sender';
+import { byPlace, isDeletion, placeOf, rankOf, versionOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf } from './world';
 import type { Observed, SeenServer } from './world';
@@ -106,18 +107,9 @@ export const createLedger = (): Ledger => ({
   adrift: new Map(),
 });
 
-const isDigit = (code: number): boolean => code >= 0x30 && code <= 0x39;
-
-/** The number of a workload's write: its values end in a number that only grows. */
-export function versionOf({ value }: Entry): number | null {
-  if (typeof value !== 'string') return null;
-  let at = value.length;
-  while (at > 0 && isDigit(value.charCodeAt(at - 1))) at--;
-  return at === value.length ? null : Number(value.slice(at));
-}
-
 interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
   readonly write: WriteAside;
+  readonly asked?: Asked | null;
 }
 
 /** W1. An acknowledgement has reached its client. Returns the write for each of its keys; the first is its row. */
@@ -130,7 +122,8 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   if (acknowledged.write.swaps || writes.some((write) => deletesData(ledger, write))) ledger.deleted += 1;
   const row = writes[0] as Write;
   const { changes } = acknowledged.write;
-  addRow(ledger, world, row);
+  const { asked } = acknowledged;
+  addRow(ledger, world, asked ? { ...row, sender: senderOf(asked, writes) } : row);
   if (changes?.some(movesValue))
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
   for (const write of writes) ledger.pending.push(write);

@@ -67,7 +67,7 @@ export function lookAtAll(ledger: Ledger, looking: Looking): void {
 function explained({ past }: Ledger, world: Observed, departure: Departure): Gone {
   const process = world.processes[departure.index];
   const master = serverAt(world, departure.index)?.server.master;
-  const upheaval = past.upheavals.get(process?.name ?? '') ?? NO_NOTE;
+  const upheaval = past.upheavals.get(process?.name ?? '')?.note ?? NO_NOTE;
   const notes: Record<Departure['way'], NoteNumber> = {
     ended: process?.fault ?? NO_NOTE,
     copied: master?.cause ?? NO_NOTE,

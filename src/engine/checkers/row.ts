@@ -24,7 +24,10 @@ export interface LedgerRow {
   readonly at: number;
   /** When it was sent, if that is known. */
   readonly sentAt: number | null;
+  /** For a real program, the name of its connection, if that has one. */
   readonly client: string;
+  /** Only of a real program: the beginning of its command. For a script or EXEC, the keys that it has changed. */
+  readonly command?: string;
   readonly db: number | null;
   readonly key: string;
   readonly by: string;

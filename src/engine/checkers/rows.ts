@@ -233,14 +233,15 @@ export function rowsFrom(kept: Kept, world: Observed, { from, count }: RowsWante
 }
 
 function rowOf(write: Write, loss: Loss | null, { markOf, servers, has, keeps }: Lookup): LedgerRow {
-  const { at, by, client, db, key, number, offset, sentAt } = write;
+  const { at, by, client, db, key, number, offset, sentAt, sender } = write;
   const mark = markOf(write);
   const names = (seen: readonly SeenServer[]): string[] => seen.map(({ name }) => name);
   return {
     number,
     at,
     sentAt,
-    client,
+    client: sender?.program || client,
+    ...(sender && { command: sender.command }),
     db,
     key,
     by,

@@ -8,7 +8,7 @@ import { mayEvict } from '../server/reports/memory';
 import type { ServerMessage } from '../server/messages';
 import type { ServerState } from '../server/state';
 import { forsakenFile } from './copies';
-import { versionOf } from './ledger';
+import { versionOf } from './write';
 import type { Ledger } from './ledger';
 import { arrivals } from './underWay';
 import { serversOf } from './world';

@@ -1,5 +1,6 @@
 // One acknowledged write in the ledger. Source: SPEC W1. Boundary: what becomes of it is in ledger.ts and rows.ts.
 import type { NoteNumber } from '../kernel/process';
+import type { Entry } from '../server/keyspace/dataset';
 import type { Mark } from '../server/persistence/shapes';
 import type { Why } from './row';
 
@@ -36,6 +37,15 @@ export interface Write extends Mark {
   readonly movedBy?: number;
   /** W5. The database and key that it was written to, if its value has moved since. */
   readonly origin?: string;
+  /** W7. Only in the row of a real program's write. */
+  readonly sender?: Sender;
+}
+
+export interface Sender {
+  readonly immutable: true;
+  /** The name of the connection; empty without one. */
+  readonly program: string;
+  readonly command: string;
 }
 
 /** W5. Its place in the order of the writes to its key. */
@@ -67,4 +77,14 @@ export function byPlace(writes: readonly Write[]): ReadonlyMap<string, readonly 
     else places.set(placeOf(write), [write]);
   }
   return places;
+}
+
+const isDigit = (code: number): boolean => code >= 0x30 && code <= 0x39;
+
+/** The number of a workload's write: its values end in a number that only grows. */
+export function versionOf({ value }: Entry): number | null {
+  if (typeof value !== 'string') return null;
+  let at = value.length;
+  while (at > 0 && isDigit(value.charCodeAt(at - 1))) at--;
+  return at === value.length ? null : Number(value.slice(at));
 }

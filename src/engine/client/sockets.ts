@@ -20,7 +20,19 @@ interface Socket {
   readonly address: Address;
   readonly connection: ConnectionId;
   readonly caller: Caller;
+  /** Its commands without an answer, the oldest first. For observers. */
+  readonly unanswered: Asked[];
 }
+
+export interface Asked {
+  readonly immutable: true;
+  readonly exchange: number;
+  readonly program: string;
+  readonly argv: readonly string[];
+}
+
+/** After CLIENT REPLY OFF, no answer ever comes. */
+const MOST_UNANSWERED = 10_000;
 
 export interface SocketsState {
   readonly kind: 'sockets';
@@ -30,6 +42,8 @@ export interface SocketsState {
   readonly ended: Map<string, Counts>;
   /** By the first word of the error. */
   readonly errorsBy: Map<string, number>;
+  /** The command that the last reply has answered. */
+  answered: Asked | null;
   requests: number;
   redirects: number;
   errors: number;
@@ -42,6 +56,7 @@ export const createSockets = (): SocketsState => ({
   sockets: new Map(),
   ended: new Map(),
   errorsBy: new Map(),
+  answered: null,
   requests: 0,
   redirects: 0,
   errors: 0,
@@ -78,7 +93,7 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     const connection = out.connect(action.address, 'client');
     out.tag(connection, action.socket);
     const { socket: number, to, address } = action;
-    sockets.set(number, { number, to, address, connection, caller: newCaller() });
+    sockets.set(number, { number, to, address, connection, caller: newCaller(), unanswered: [] });
     return;
   }
   const socket = sockets.get(action.socket);
@@ -94,6 +109,13 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     const garbled: Request = { ...createRequest([], aside), malformed: action.error };
     return out.send(socket.connection, garbled);
   }
+  if (socket.unanswered.length < MOST_UNANSWERED)
+    socket.unanswered.push({
+      immutable: true,
+      exchange: aside.exchange,
+      program: aside.program,
+      argv: action.argv,
+    });
   if (isWrite(action.argv)) state.writesSent += 1;
   out.send(socket.connection, createRequest(action.argv, aside));
 }
@@ -144,11 +166,12 @@ const copy = ({ number, to }: Socket, text: string, out: Outbox): void =>
 /** C81. Replies are noted in the order of sending, so a reader can match them to commands, as on a wire. */
 function onAnswer(
   state: SocketsState,
-  { number, to, caller }: Socket,
+  { number, to, caller, unanswered }: Socket,
   { kind, reply, aside }: ReplyMessage | PushMessage,
   out: Outbox,
 ): void {
   const causes = [aside.cause];
+  if (kind === 'reply') state.answered = takeAnswered(unanswered, aside.exchange);
   if (caller.hasTransactions && reply.type === 'array')
     for (const item of reply.items ?? []) countError(state, caller, item);
   if (reply.type === 'error') countError(state, caller, reply);
@@ -158,6 +181,12 @@ function onAnswer(
     tell({ type: 'writeAcknowledged', by: to, key, offset, causes }, out);
   }
   tell({ type: 'socketReply', socket: number, from: to, reply, causes }, out);
+}
+
+/** Older commands will get no answer any more. */
+function takeAnswered(unanswered: Asked[], exchange: number): Asked | null {
+  while ((unanswered[0]?.exchange ?? Infinity) < exchange) unanswered.shift();
+  return unanswered[0]?.exchange === exchange ? (unanswered.shift() ?? null) : null;
 }
 
 function countError(state: SocketsState, caller: Caller, reply: Reply): void {

@@ -9,6 +9,7 @@ export const noRelations: Relations = {
   unawarePeers: [],
   slowTo: [],
   resendsTo: [],
+  stalledConnections: 0,
   operated: false,
   scripted: false,
   lacksAuthPass: false,

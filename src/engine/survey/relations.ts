@@ -4,6 +4,7 @@ import { LONG_WAIT, serverOf } from '../availability/condition';
 import { compareWrites, hasLastCopy } from '../checkers/lastCopy';
 import { lacksPassword, watchersIn } from '../checkers/sentinelReach';
 import { serversOf } from '../checkers/world';
+import type { SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
@@ -51,6 +52,20 @@ function resending({ connections, paths, processes }: RunState): Map<number, str
       held.set(from, [...names, name]);
   }
   return held;
+}
+
+/** By the name of the server. */
+function stalledIn({ processes, paths }: RunState): Map<string, number> {
+  const stalled = new Map<string, number>();
+  const from = processes.findIndex(({ kind }) => kind === 'sockets');
+  const sockets = (processes[from]?.state as SocketsState | undefined)?.sockets.values() ?? [];
+  for (const { to: name, unanswered } of sockets) {
+    if (unanswered.length === 0) continue;
+    const to = processes.findIndex((process) => process.name === name);
+    if (processes[to]?.status === 'frozen' || isCut(paths, from, to) || isCut(paths, to, from))
+      stalled.set(name, (stalled.get(name) ?? 0) + 1);
+  }
+  return stalled;
 }
 
 function isLocked(process: ProcessRecord): boolean {
@@ -193,7 +208,7 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
 
 export function withRelations(run: RunState, survey: Survey): Survey {
   const { replaced, outlived, firstAddresses } = pastOf(run);
-  const [slow, held] = [slowLinks(run), resending(run)];
+  const [slow, held, stalled] = [slowLinks(run), resending(run), stalledIn(run)];
   const own = new Map(
     run.processes.flatMap(({ kind, alias, state }) =>
       kind === 'plain' ? [[alias, state as ClientState]] : [],
@@ -219,6 +234,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       movedFrom,
       slowTo: slow.get(view.index) ?? noRelations.slowTo,
       resendsTo: held.get(view.index) ?? noRelations.resendsTo,
+      stalledConnections: stalled.get(view.name) ?? 0,
       operated: survey.operating,
       scripted,
       lacksAuthPass: shutOut.has(view.index),

@@ -87,6 +87,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     client: 'client',
     workload: 'clients',
+    programs: 'programs',
     consoles: 'redis-cli',
     otherWorkload: 'workload',
     group: {

@@ -1,6 +1,6 @@
 // What the page says while it shows the run of `hashslot serve`, and of real programs in any run.
 import type { ServedTexts } from '../served';
-import { count } from './format';
+import { count, number } from './format';
 
 export const served: ServedTexts = {
   mark: { live: 'Live', behind: 'Behind', goLive: 'Go live', ended: 'Ended', tooLong: 'Not live' },
@@ -29,6 +29,8 @@ export const served: ServedTexts = {
         ...(errors > 0 ? [count(errors, 'error', 'errors')] : []),
       ].join(' · '),
     more: (n) => `and ${count(n, 'more name', 'more names')}`,
+    stalled: (n, servers) =>
+      `${n === 1 ? 'A connection of your program still waits' : `${number(n)} connections of your program still wait`} for ${servers.length > 1 ? `${servers.length} servers` : servers.join('')}.`,
     errorReplies: 'error replies',
   },
   share: {

@@ -7,6 +7,7 @@ const ms = (milliseconds: number): string => length(milliseconds * 1000);
 
 export const why: WhyTexts = {
   chain: 'Because',
+  beginning: 'It began with',
   conditions: 'What it would take',
   asOf: (stamp) => `as it is at ${stamp}`,
   nobody: 'No earlier cause is recorded.',

@@ -88,6 +88,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     client: '클라이언트',
     workload: '워크로드',
+    programs: '프로그램',
     consoles: 'redis-cli',
     otherWorkload: '워크로드',
     group: {

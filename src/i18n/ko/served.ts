@@ -29,6 +29,8 @@ export const served: ServedTexts = {
         ...(errors > 0 ? [`오류 ${number(errors)}건`] : []),
       ].join(' · '),
     more: (n) => `외 ${number(n)}개`,
+    stalled: (n, servers) =>
+      `프로그램의 연결 ${number(n)}개가 아직 ${servers.length > 1 ? `서버 ${servers.length}대` : servers.join('')}의 응답을 기다립니다.`,
     errorReplies: '오류 응답',
   },
   share: {

@@ -7,8 +7,11 @@ import type { Cell } from './csv';
 const COLUMNS = 'number,ms,client,db,key,by,offset,on,durable,lost,lostMs,sentMs,failed';
 const US_PER_MS = 1000;
 
+/** The writes of real programs add a last column. */
 export const ledgerCsv = (rows: readonly LedgerRow[]): string =>
-  toCsv([COLUMNS.split(','), ...rows.map(cellsOf)]);
+  rows.some(({ command }) => command !== undefined)
+    ? toCsv([[...COLUMNS.split(','), 'command'], ...rows.map((row) => [...cellsOf(row), row.command ?? ''])])
+    : toCsv([COLUMNS.split(','), ...rows.map(cellsOf)]);
 
 const cellsOf = (row: LedgerRow): readonly Cell[] => [
   row.number ?? '',

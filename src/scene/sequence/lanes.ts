@@ -75,6 +75,7 @@ function clientLabel(
   { sequence }: Catalogue,
 ): string {
   if (kind === 'operator') return 'operator';
+  if (kind === 'sockets') return sequence.lanes.programs;
   if (kind === 'workload')
     return sequence.lanes[all.some((each) => each.kind === 'client') ? 'otherWorkload' : 'workload'];
   return kind === 'client' && all.filter((each) => each.kind === kind).length === 1

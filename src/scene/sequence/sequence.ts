@@ -1,7 +1,7 @@
 // A run up to an instant as a sequence diagram: lanes, rows and folded waits, and the same in sentences. Pure.
 // Boundary: the worker finds the messages (worker/trace); layout.ts gives them their places.
 import type { Catalogue } from '../../i18n';
-import { secondsAndTenths } from '../../i18n/format';
+import { secondsAndTenths, stamp } from '../../i18n/format';
 import type { Trace, TraceWanted } from '../../worker/trace/types';
 import type { Chapter } from '../story/chapters';
 import { MOST_CHAPTERS, anchorsOf } from './anchors';
@@ -104,7 +104,9 @@ export const labelOf = (arrow: Arrow, words: Catalogue): string =>
     ? `${arrow.text} (${words.sequence.spoken.late(words.length(delayOf(arrow)))})`
     : arrow.text;
 
-export const timeOf = (at: number, words: Catalogue): string => words.sequence.time(secondsAndTenths(at));
+/** After the first minute, with minutes as in the story: 1:42.4. */
+export const timeOf = (at: number, words: Catalogue): string =>
+  at < 60_000_000 ? words.sequence.time(secondsAndTenths(at)) : stamp(at).slice(0, -2);
 
 /** One row of the text form. */
 export function sentenceOf(row: Row, { lanes }: Sequence, words: Catalogue): string {

@@ -23,6 +23,29 @@ export const isCalm = (known: Known): boolean =>
   );
 
 export function headlineOf(known: Known, words: Catalogue): Headline {
+  const said = newsOf(withoutIdleHeals(known), words);
+  const awaited = [...known.nodes, ...known.sentinels].filter((one) => one.relations.stalledConnections > 0);
+  if (awaited.length === 0) return said;
+  const connections = awaited.reduce((sum, { relations }) => sum + relations.stalledConnections, 0);
+  const names = awaited.map(({ name }) => name);
+  return { ...said, line: `${said.line} ${words.served.programs.stalled(connections, names)}`.trim() };
+}
+
+/** A heal while nothing is cut changes nothing, so what was news before it still is. */
+function withoutIdleHeals(known: Known): Known {
+  if (!known.notes.some(({ type }) => type === 'healed')) return known;
+  let mayBeCut = false;
+  const notes = known.notes.filter((note) => {
+    if (note.type === 'cut') mayBeCut = true;
+    if (note.type !== 'healed') return true;
+    const heals = mayBeCut;
+    if (note.from.length === 0) mayBeCut = false;
+    return heals;
+  });
+  return { ...known, notes };
+}
+
+function newsOf(known: Known, words: Catalogue): Headline {
   const stage = labSituationOf(known);
   if (stage) {
     const tone = stage.type === 'sharedId' && !stage.isStopped ? 'failed' : 'ink';

@@ -1,4 +1,5 @@
 // The steps of a chain of causes, with a replica's repeated attempts at a full copy folded into the latest. Pure.
+import { isAction } from '../../engine/actions/notes';
 import type { Note } from '../run';
 
 export interface Caused {
@@ -44,4 +45,11 @@ export function stepsOf(cause: Caused): readonly ChainStep[] {
     for (const step of line.splice(0, length * times).slice(0, length)) steps.push({ ...step, times });
   }
   return steps;
+}
+
+/** The action that a loss goes back to, if other steps lie between them. */
+export function beginningOf(loss: Caused): Note | null {
+  const [, ...steps] = stepsOf(loss);
+  const first = steps.at(-1)?.note;
+  return loss.note.type === 'writeLost' && steps.length > 1 && first && isAction(first) ? first : null;
 }

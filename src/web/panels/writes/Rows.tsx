@@ -52,6 +52,15 @@ export function Rows({ rows, texts }: Props) {
             <td>{stamp(row.at)}</td>
             <th scope="row">
               {commandText([row.key])}
+              {row.command !== undefined && (
+                <small className="writes-command">
+                  {row.client}:{' '}
+                  {row.command
+                    .split(' ')
+                    .map((word) => commandText([word]))
+                    .join(' ')}
+                </small>
+              )}
               {fate(row) && <small>{fate(row)}</small>}
             </th>
             <td>{names(row.on)}</td>

@@ -5,7 +5,7 @@ import type { WhyTexts } from '../../../../i18n';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRunStores } from '../../../ui/runStores';
-import { stepsOf } from '../../../../scene/story/retries';
+import { beginningOf, stepsOf } from '../../../../scene/story/retries';
 import { isHindered } from '../../../../scene/story/rows';
 import { Conditions } from './Conditions';
 import { intoSight } from './inSight';
@@ -39,8 +39,15 @@ const endOf = ({ end, cause }: Seen, texts: WhyTexts): string =>
 function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts }) {
   const [first, ...besides] = seen.cause.because;
   const among = all(seen.cause);
+  const beginning = beginningOf(seen.cause);
   return (
     <>
+      {beginning && (
+        <>
+          <h4>{texts.beginning}</h4>
+          <Step note={beginning} among={among} />
+        </>
+      )}
       {first && <h4>{texts.chain}</h4>}
       <ol className="why-chain" aria-label={texts.chain} hidden={!first}>
         {besides.map((other) => (

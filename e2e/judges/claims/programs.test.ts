@@ -1,0 +1,72 @@
+// What the page says of a run with a real program: its waiting connections, its lost writes and their cause.
+import { describe, expect, test } from 'vitest';
+import { causeOf } from '../../../src/engine/insight/why';
+import type { Cause } from '../../../src/engine/insight/why';
+import { ledgerRows } from '../../../src/engine/survey/observers';
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
+import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
+import { headlineOf } from '../../../src/scene/story/headline';
+import { beginningOf } from '../../../src/scene/story/retries';
+import { screenAfter } from './labels/screenAfter';
+
+const watched = 'sentinel down-after-milliseconds=2000 rate=0 seed=7; run until=2s';
+const cluster = 'cluster cluster-node-timeout=2000 rate=0 seed=7; run until=2s';
+const opened = 'socket 1 open n1; socket 1 say CLIENT SETNAME mail; socket 1 say SET b 1; run for=1s';
+const said = (lines: string, words = en) => headlineOf(screenAfter(lines).look, words);
+
+describe('the line below the headline', () => {
+  const stalled = `${watched}; ${opened}; cut n1 | *; socket 1 say SET b 2; run for=10s`;
+
+  test('tells of a connection that waits for a server out of reach', () => {
+    expect(said(stalled).line).toBe(
+      'Writes to one do not reach the other. A connection of your program still waits for n1.',
+    );
+    expect(said(stalled, ko).line).toContain('프로그램의 연결 1개가 아직 n1의 응답을 기다립니다.');
+  });
+
+  test('counts those that wait for a frozen one', () => {
+    const both = 'socket 2 open n1; run for=1s; freeze n1; socket 1 say GET b; socket 2 say GET b';
+    expect(said(`${cluster}; ${opened}; ${both}; run for=8s`).line).toContain(
+      '2 connections of your program still wait for n1.',
+    );
+  });
+
+  test.each([
+    ['has all its answers', `${watched}; ${opened}; cut n1 | *; run for=10s`],
+    ['is closed', `${stalled}; socket 1 close; run for=1s`],
+    ['blocks at a server within reach', `${watched}; ${opened}; socket 1 say BLPOP q 0; run for=1s`],
+  ])('is silent about one that %s', (_, lines) => expect(said(lines).line).not.toContain('your program'));
+});
+
+test.each([cluster, watched])('a heal without a cut leaves the headline as it is: %s', (start) => {
+  const over = `${start}; kill n1; run for=8s; restart n1; run for=25s`;
+  expect(said(`${over}; heal; run for=1s`)).toEqual(said(`${over}; run for=1s`));
+});
+
+test('the cut leads the causes of a lost write, and an earlier restart is none of them', () => {
+  const { notes } = screenAfter(
+    `${cluster}; kill n1; run for=8s; restart n1; run for=10s; socket 1 open n4; cut n4 clients | *; socket 1 say SET b 1; run for=8s; heal; run for=15s`,
+  ).run;
+  const lost = notes.find(({ type }) => type === 'writeLost');
+  if (!lost) throw new Error('nothing is lost');
+  const cause = causeOf(lost, notes);
+  const typesIn = ({ note, because }: Cause): string[] => [note.type, ...because.flatMap(typesIn)];
+  expect(typesIn(cause)).not.toContain('restarted');
+  expect(beginningOf(cause)?.type).toBe('cut');
+});
+
+test('the row of a write has its connection and its command, also in a packed block', () => {
+  const script = `socket 1 say EVAL "redis.call('set','job:'..redis.call('incr',KEYS[1]),1)" 1 id`;
+  const many = Array.from({ length: 500 }, (_, i) => `socket 2 say SET k ${i}`).join('; ');
+  const { state } = screenAfter(
+    `standalone rate=0; ${opened}; ${script}; run for=1s; socket 2 open n1; ${many}; run for=1s`,
+  ).run.simulation;
+  const rows = ledgerRows(state, { from: 1, count: Infinity });
+  expect([0, 1, 501].map((i) => `${rows[i]?.client}: ${rows[i]?.command}`)).toEqual([
+    'mail: SET b 1',
+    'mail: EVAL -> id job:1',
+    'clients: SET k 499',
+  ]);
+  expect(ledgerCsv(rows)).toMatch(/^number,.*,failed,command\r\n1,[\d.]+,mail,.*,SET b 1\r\n/);
+});

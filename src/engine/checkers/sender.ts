@@ -1,0 +1,21 @@
+// Which connection of a real program has sent a write, and with which command. Source: SPEC W7.
+// Boundary: a short text for the row; nothing in a run depends on it.
+import type { Asked } from '../client/sockets';
+import { redacted } from '../server/clients/redacted';
+import type { Sender, Write } from './write';
+
+const MOST_WORDS = 8;
+const LONGEST_WORD = 48;
+
+/** The arguments of these do not tell what they have written. */
+const indirect = /^(?:eval|evalsha|exec)$/i;
+
+export function senderOf({ program, argv }: Asked, writes: readonly Write[]): Sender {
+  const [name = ''] = argv;
+  const words = indirect.test(name) ? [name, '->', ...writes.map(({ key }) => key)] : redacted(argv);
+  const shown = words
+    .slice(0, MOST_WORDS)
+    .map((word) => (word.length > LONGEST_WORD ? `${word.slice(0, LONGEST_WORD)}...` : word));
+  if (words.length > MOST_WORDS) shown.push('...');
+  return { immutable: true, program, command: shown.join(' ') };
+}
