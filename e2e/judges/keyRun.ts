@@ -4,7 +4,7 @@ import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { keyViewOf } from '../../src/worker/key/keyView';
 import type { KeyView } from '../../src/worker/key/keyView';
 import { hearFate, hearReply } from '../../src/worker/key/ownWrites';
-import type { OwnWrites } from '../../src/worker/key/ownWrites';
+import type { OwnWrites } from '../../src/worker/key/record';
 import { createHistory, watchKey } from './claims/key/truth';
 import type { History } from './claims/key/truth';
 import { FIRST_CACHE_SEED } from './randomCache';
@@ -49,7 +49,7 @@ export function following(run: RandomRun, key: string): KeyRun {
   };
 }
 
-/** The key is evicted, or becomes a stream or a bitmap. */
+/** The key is evicted, becomes a stream or a bitmap, or is written by a script that then fails. */
 function drawCacheUse(
   { key, value, owner, replica }: Readonly<Record<'key' | 'value' | 'owner' | 'replica', string>>,
   chance: (below: number) => number,
@@ -62,7 +62,11 @@ function drawCacheUse(
   );
   const [del, add] = [`client c1 DEL ${key}`, `client c1 XADD ${key} ${count}-* f ${value}`];
   const [cut, kill] = [`cut ${owner} | ${replica}`, `kill ${owner}`];
+  const write = oneOf(chance, [`'SET',KEYS[1],'${value}s'`, `'DEL',KEYS[1]`]);
+  const failing = `client c1 EVAL "redis.call(${write}) redis.call('nope')" 1 ${key}`;
   return oneOf(chance, [
+    [set, failing, kill, `restart ${owner}`],
+    [set, cut, failing, kill, 'heal'],
     [set, ...evict],
     [set, cut, ...evict, kill, 'heal'],
     [set, `node ${owner} SAVE`, ...evict, kill, `restart ${owner}${oneOf(chance, ['', ' disk=no'])}`],

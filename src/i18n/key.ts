@@ -54,6 +54,8 @@ export interface KeyNewsFields {
   readonly lost: Missing;
   /** The value may still be somewhere, but not on the key's master. */
   readonly missed: Missing;
+  /** The master lacks the write of a script that has failed. */
+  readonly undone: Pick<Missing, 'key' | 'master' | 'now'>;
   readonly expired: Pick<Held, 'key' | 'master'>;
   /** `node` did it, as the key's master. */
   readonly evicted: Pick<Held, 'key' | 'master'> & Pick<Copy, 'node'>;
@@ -68,9 +70,9 @@ export interface KeySaid extends Said {
   readonly aside?: string;
 }
 
-/** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. */
+/** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. `wrote` is the error of a script that has written. */
 export interface Answer {
-  readonly type: 'crossSlot' | 'error' | 'keyless' | 'anyNode';
+  readonly type: 'crossSlot' | 'error' | 'wrote' | 'keyless' | 'anyNode';
   readonly node: string;
   /** Its name. */
   readonly command: string;
@@ -124,7 +126,13 @@ export interface KeyTexts {
     readonly lost: (of: Written & Acknowledged & { readonly ttl: 'set' | 'removed' | null }) => Told;
     readonly lostDeletion: (of: Omit<Written, 'value'>) => Told;
     readonly stale: (of: Written) => Told;
+    readonly failed: (of: Omit<Written, 'value'>) => Told;
+    readonly undone: (of: Omit<Written, 'value'>) => Told;
   };
+  /** A stream in a sentence. `isOther`: that names another stream with as many entries. */
+  readonly stream: (entries: number, isOther: boolean) => string;
+  /** A stream on a chip. */
+  readonly entries: (entries: number) => string;
   readonly offerSet: (key: string, value: string) => string;
   readonly offerMove: (slot: number, key: string, node: string) => string;
   readonly offerRead: (key: string, node: string, isLocal: boolean) => string;

@@ -132,6 +132,9 @@ export interface StageTexts {
   /** The same for a request that is refused, and for a read that returns an old value. */
   readonly refused: string;
   stale(from: string): string;
+  /** The same for a script that has ended with an error: before any write, and after one. */
+  readonly scriptFailed: string;
+  readonly wroteAndFailed: string;
   /** The same for a client that asks a sentinel for the master. */
   readonly seeks: string;
   /** The same for a request without an answer. */

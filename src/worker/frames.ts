@@ -17,7 +17,7 @@ import type { StripLog } from './strip';
 import { ageTraffic, createTraffic, onNote, printTraffic } from './traffic';
 import type { Traffic } from './traffic';
 import { keyViewOf } from './key/keyView';
-import type { OwnWrites } from './key/ownWrites';
+import type { OwnWrites } from './key/record';
 
 export interface Framing {
   readonly traffic: Traffic;

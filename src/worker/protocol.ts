@@ -211,6 +211,8 @@ export interface FollowedHop {
   readonly answeredAt: number | null;
   readonly how:
     'waiting' | 'ok' | 'stale' | 'moved' | 'ask' | 'error' | 'refused' | 'timeout' | 'disconnected';
+  /** The answer is the error of a script that has written before. */
+  readonly hasWritten?: true;
   /** The beginning of the answer; null when there is none. */
   readonly reply: Extract<NoteContent, { readonly type: 'reply' }>['reply'] | null;
 }

@@ -188,7 +188,8 @@ function onReply(
       : isFailure
         ? 'error'
         : 'ok';
-  const hops = withLast(found, { ...last, answeredAt: arrivesAt, how, reply: beginning(reply) });
+  const written = error !== null && aside.write !== null && { hasWritten: true as const };
+  const hops = withLast(found, { ...last, ...written, answeredAt: arrivesAt, how, reply: beginning(reply) });
   return keep(all, { ...found, hops, done: error === null || !isRetried(error), at });
 }
 

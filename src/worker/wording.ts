@@ -1,6 +1,7 @@
 // The exchange in the middle of the stage in words: a command as it was typed and an answer as redis-cli prints it, both cut to
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
 import { formatReply } from '../runs/rediscli';
+import { isScriptError } from '../runs/rediscli/scriptError';
 import { toText } from '../runs/transcript/bytes';
 import { quoteText } from '../runs/transcript/words';
 import type { Followed, FollowedHop } from './protocol';
@@ -17,9 +18,17 @@ export interface Exchange extends Pick<
 export interface Hop extends Omit<FollowedHop, 'reply'> {
   /** The answer's text as the wire has it: `MOVED 12182 127.0.0.1:7002`, `OK`, `"Ada"`. */
   readonly answer: string;
+  /** A script has run, and ended with this error. */
+  readonly isScriptError?: true;
 }
 
 const TEXT_LENGTH = 40;
+
+/** Like any other command, a script is known by its first key. */
+const withoutScript = (argv: readonly string[], key: string | null): readonly string[] =>
+  /^eval(?:sha)?(?:_ro)?$/i.test(argv[0] ?? '')
+    ? [...argv.slice(0, 1), ...(key === null ? [] : [key])]
+    : argv;
 
 export const inWords = ({
   client,
@@ -35,12 +44,13 @@ export const inWords = ({
   client,
   ...(program && { program }),
   number,
-  text: commandLine(argv),
+  text: commandLine(withoutScript(argv, key)),
   key: key === null ? null : shorten(toText(key) ?? quoteText(key)),
   slot,
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
     answer: reply ? replyLine(argv, reply) : '',
+    ...(reply?.type === 'error' && isScriptError(reply.text) && { isScriptError: true }),
   })),
   done,
   ...(changedAt !== undefined && { changedAt }),

@@ -44,6 +44,8 @@ export interface KeyCopy {
   readonly movesTo: string | null;
   /** It has evicted the key in this instant. The ledger knows that only when the input has been handled. */
   readonly hasJustEvicted: boolean;
+  /** It has started, and is not reading a file. */
+  readonly isLoaded: boolean;
 }
 
 function storedIn({ status, server }: SeenServer, key: string, now: number): Stored | null {
@@ -86,6 +88,7 @@ export function keyCopies(run: Observed, key: string): KeyCopy[] {
         redirectsReads: !isMaster && !!cluster && ownerOf(cluster.ownership, slot) !== myMaster(cluster),
         history: isMaster || server.parameters['replica-read-only'] ? server.replid : null,
         movesTo: (target && servers.find((other) => other.cluster?.id === target)?.name) || null,
+        isLoaded: server.runId !== '' && server.persistence.loading === null,
         hasJustEvicted: (server.evictions ?? []).some(
           ({ at, keys }) => at >= run.now && keys.some((each) => each.db === 0 && each.key === key),
         ),

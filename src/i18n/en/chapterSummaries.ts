@@ -4,6 +4,7 @@ import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
 import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
+import { isScriptError } from '../../runs/rediscli/scriptError';
 import { readable } from '../wire';
 import { cleared } from './clearedChapter';
 import {
@@ -358,7 +359,7 @@ export const summaries: ChapterTexts['summaries'] = {
   redirected,
   abandoned,
   answered: {
-    title: ({ from, isError }) => (isError ? `${from} refuses` : `${from} answers`),
+    title: ({ from, isError }) => (isError ? `${from} answers with an error` : `${from} answers`),
     line: ({ text }) => text,
   },
   stale: {
@@ -366,6 +367,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from, key, behind }) =>
       `${from} did not have the last write to ${readable(key)}. The client had made it ${length(behind)} earlier.`,
   },
-  refused: { title: ({ from }) => `${from} refuses a request`, line: ({ error }) => readable(error) },
+  refused: {
+    title: ({ from, error }) =>
+      isScriptError(error) ? `A script fails on ${from}` : `${from} refuses a request`,
+    line: ({ error }) => readable(error),
+  },
   fault: { title: () => 'A fault in Hashslot', line: ({ rule }) => `The rule ${rule} does not hold.` },
 };

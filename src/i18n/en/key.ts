@@ -18,6 +18,8 @@ function spread({ master, others, odd }: Spread): string {
   return join(others.length === 0 ? `Only ${master} has this value.` : copies, odd && has(odd));
 }
 
+const entries = (length: number): string => count(length, 'entry', 'entries');
+
 const tookWrite = (isOk: boolean): string => (isOk ? 'said OK to' : 'acknowledged the write of');
 
 function missingLine({ key: name, by, isOk, value, ttl, master, now }: KeyNewsFields['lost']): string {
@@ -91,6 +93,10 @@ export const key: KeyTexts = {
       line: missingLine(missing),
       aside: `Your write to ${missing.key} is missing. ${missingLine(missing)}`,
     }),
+    undone: ({ key: name, master, now }) => {
+      const line = `${has({ node: master, value: now })} What your failed script wrote is not there.`;
+      return { headline: `Your key ${name} went back`, line, aside: `Your key ${name} went back: ${line}` };
+    },
     expired: ({ key: name, master }) => ({
       headline: `Your key ${name} has expired`,
       line: `Its time to live is over, so ${master} no longer returns it.`,
@@ -113,6 +119,7 @@ export const key: KeyTexts = {
       headline: `${node} answered ${command} with an error`,
       line: reply,
     }),
+    wrote: ({ reply }) => ({ headline: 'The script failed, but its write stays', line: reply }),
     keyless: ({ node, command, reply }) => ({
       headline: `${node} answered ${command}`,
       line: `Answer: ${reply}`,
@@ -165,7 +172,20 @@ export const key: KeyTexts = {
       title: `A stale read from ${node}`,
       line: `You had set ${name} to ${value}, but that write had not reached ${node}.`,
     }),
+    failed: ({ key: name, node }) => ({
+      title: 'Your script failed, but its write stays',
+      line: `It had written to ${name} before the error, and ${node} does not roll that back.`,
+    }),
+    undone: ({ key: name, node }) => ({
+      title: `Your key ${name} went back`,
+      line: `Its master ${node} lacked what your failed script had written. That write was never acknowledged.`,
+    }),
   },
+  stream: (length, isOther) =>
+    length === 0
+      ? `${isOther ? 'a different' : 'an'} empty stream`
+      : `a ${isOther ? 'different ' : ''}stream of ${entries(length)}`,
+  entries,
   offerSet: (name, value) => `Set ${name} to ${value}`,
   offerMove: (slot, name, node) => `Move slot ${slot} (${name}) to ${node}`,
   offerRead: (name, node, isLocal) =>

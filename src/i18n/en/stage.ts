@@ -205,6 +205,8 @@ export const stage: StageTexts = {
   idle: 'clients',
   hop: (how) => ({ timeout: 'no answer', refused: 'no connection', disconnected: 'connection lost' })[how],
   refused: 'refused',
+  scriptFailed: 'script failed',
+  wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
   seeks: 'who is master?',
   says: (kind, from, about) =>

@@ -5,6 +5,7 @@ import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
 import type { ChapterTexts, Did, Side, SummaryOf } from '../chapters';
 import { josa } from '../josa';
+import { isScriptError } from '../../runs/rediscli/scriptError';
 import { readable } from '../wire';
 import { at, length, list, number } from './format';
 import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
@@ -359,7 +360,7 @@ export const summaries: ChapterTexts['summaries'] = {
   abandoned,
   answered: {
     title: ({ from, isError }) =>
-      isError ? `${josa(from, '이/가')} 거부했습니다` : `${josa(from, '이/가')} 응답했습니다`,
+      isError ? `${josa(from, '이/가')} 오류로 응답했습니다` : `${josa(from, '이/가')} 응답했습니다`,
     line: ({ text }) => text,
   },
   stale: {
@@ -367,7 +368,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from, key, behind }) => `${length(behind)} 전에 쓴 ${readable(key)} 값이 ${from}에 없었습니다.`,
   },
   refused: {
-    title: ({ from }) => `${josa(from, '이/가')} 요청을 거부했습니다`,
+    title: ({ from, error }) =>
+      isScriptError(error)
+        ? `${from}에서 스크립트가 실패했습니다`
+        : `${josa(from, '이/가')} 요청을 거부했습니다`,
     line: ({ error }) => readable(error),
   },
   fault: { title: () => 'Hashslot 오류', line: ({ rule }) => `규칙 ${rule} 위반` },

@@ -22,6 +22,8 @@ function spread({ master, others, odd }: Spread): string {
   );
 }
 
+const entries = (length: number): string => `항목 ${length.toLocaleString('en-US')}개`;
+
 const replyAs = (isOk: boolean): string => (isOk ? 'OK로' : '성공으로');
 
 function missingLine({ by, isOk, value, ttl, master, now }: KeyNewsFields['lost']): string {
@@ -98,6 +100,11 @@ export const key: KeyTexts = {
       line: missingLine(missing),
       aside: `${josa(written(missing), '이/가')} 반영되지 않았습니다. ${missingLine(missing)}`,
     }),
+    undone: ({ key: name, master, now }) => {
+      const headline = `${name} 키가 이전 상태로 돌아갔습니다`;
+      const line = `${has({ node: master, value: now })} 실패한 스크립트가 쓴 내용은 없습니다.`;
+      return { headline, line, aside: `${headline}. ${line}` };
+    },
     expired: ({ key: name, master }) => ({
       headline: `${name} 키가 만료됐습니다`,
       line: `TTL이 끝나 ${josa(master, '이/가')} 더 이상 값을 반환하지 않습니다.`,
@@ -120,6 +127,7 @@ export const key: KeyTexts = {
       headline: `${josa(node, '이/가')} ${command} 명령에 오류로 응답했습니다`,
       line: reply,
     }),
+    wrote: ({ reply }) => ({ headline: '스크립트는 실패했지만 쓴 내용은 남습니다', line: reply }),
     keyless: ({ node, command, reply }) => ({
       headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
       line: `응답: ${reply}`,
@@ -175,7 +183,20 @@ export const key: KeyTexts = {
       title: `${node}에서 오래된 값을 읽었습니다`,
       line: `${name} 키에 쓴 ${value} 값이 ${node}에 아직 복제되지 않았습니다.`,
     }),
+    failed: ({ key: name, node }) => ({
+      title: '스크립트는 실패했지만 쓴 내용은 남습니다',
+      line: `오류가 나기 전에 ${name} 키에 쓴 내용을 ${josa(node, '은/는')} 롤백하지 않습니다.`,
+    }),
+    undone: ({ key: name, node }) => ({
+      title: `${name} 키가 이전 상태로 돌아갔습니다`,
+      line: `실패한 스크립트가 쓴 내용이 마스터 ${node}에는 없었습니다. 성공 응답을 받은 쓰기는 아닙니다.`,
+    }),
   },
+  stream: (length, isOther) =>
+    length === 0
+      ? `${isOther ? '다른 ' : ''}빈 스트림`
+      : `${entries(length)}짜리 ${isOther ? '다른 ' : ''}스트림`,
+  entries,
   offerSet: (name, value) => `${name} 키에 ${value} 저장`,
   offerMove: (slot, name, node) => `${name} 키의 ${slot}번 슬롯을 ${josa(node, '으로/로')} 옮기기`,
   offerRead: (name, node, isLocal) =>

@@ -207,6 +207,8 @@ export const stage: StageTexts = {
   idle: '클라이언트',
   hop: (how) => ({ timeout: '응답 없음', refused: '연결 실패', disconnected: '연결 끊김' })[how],
   refused: '거부됨',
+  scriptFailed: '스크립트 실패',
+  wroteAndFailed: '쓰기 후 실패',
   stale: (from) => `${from}의 오래된 값`,
   seeks: '마스터 조회',
   says: (kind, from, about) =>

@@ -59,7 +59,17 @@ function commandLines(text: string, y: number, drawn: Drawn, isFollowed: boolean
 }
 
 export type DetailKind =
-  'timeout' | 'refused' | 'disconnected' | 'error' | 'stale' | 'seeks' | 'program' | 'slot' | 'none';
+  | 'timeout'
+  | 'refused'
+  | 'disconnected'
+  | 'error'
+  | 'script'
+  | 'wrote'
+  | 'stale'
+  | 'seeks'
+  | 'program'
+  | 'slot'
+  | 'none';
 
 interface Detail extends Pick<CentreLine, 'text'>, Pick<CentreShape, 'tone'> {
   readonly kind: DetailKind;
@@ -75,6 +85,8 @@ export function detailOf({ text, slot, hops, program }: Exchange, texts: StageTe
     case 'disconnected':
       return { kind: last.how, text: texts.hop(last.how), tone: 'failed' };
     case 'error':
+      if (last.hasWritten) return { kind: 'wrote', text: texts.wroteAndFailed, tone: 'failed' };
+      if (last.isScriptError) return { kind: 'script', text: texts.scriptFailed, tone: 'failed' };
       return { kind: 'error', text: texts.refused, tone: 'failed' };
     case 'stale':
       return { kind: 'stale', text: texts.stale(last.to), tone: 'quiet' };

@@ -13,6 +13,8 @@ export interface Drawn {
   readonly texts: StageTexts;
   readonly type: TypeScale;
   readonly measure: Measure;
+  /** The values of the followed key, which the pill leaves in sight. */
+  readonly chips?: readonly { readonly box: Box }[];
 }
 
 /** The wordings of an answer, the longest first: a redirect on one line, on two, or without the address, which its ray shows. */
@@ -58,8 +60,13 @@ interface Spot {
   readonly outside: number;
 }
 
-/** Never over the client or a node; if possible inside the ring, on the ray, and clear of the ring's numbers. */
-function spotFor(ray: RayShape, width: number, height: number, { layout, type }: Drawn): Spot | null {
+/** Never over the client, a node or a chip; if possible inside the ring, on the ray, and clear of the ring's numbers. */
+function spotFor(
+  ray: RayShape,
+  width: number,
+  height: number,
+  { layout, type, chips = [] }: Drawn,
+): Spot | null {
   const { geometry, seats } = layout;
   const { ringInner, client } = geometry;
   const numbers = ringNumbers(geometry, type.mono).map((number) =>
@@ -83,6 +90,7 @@ function spotFor(ray: RayShape, width: number, height: number, { layout, type }:
       numbers.filter((number) => overlaps(box, number)).length * 30 +
       Math.abs(distance(at, geometry) - (client + ringInner) / 2) * 0.4;
     if (cost >= least || [...seats.values()].some((seat) => touchesCircle(box, seat))) continue;
+    if (chips.some((chip) => overlaps(box, chip.box))) continue;
     [best, least] = [{ at, outside }, cost];
   }
   return best;

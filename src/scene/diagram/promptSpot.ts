@@ -37,11 +37,26 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     ![grown(boxAround(seat), step), ...boxes].some((other) => overlaps(box, other));
   const away = ({ left, top }: Spot): number =>
     distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
-  const free = upTo(layout.height - size.height)
-    .flatMap((top) => upTo(layout.width - size.width).map((left) => ({ left, top })))
-    .filter((at) => isFree(boxAt(at, size)))
-    .toSorted((a, b) => away(a) - away(b));
+  const places = upTo(layout.height - size.height).flatMap((top) =>
+    upTo(layout.width - size.width).map((left) => ({ left, top })),
+  );
+  const nearest = (isFit: (box: Box) => boolean): Spot[] =>
+    places.filter((at) => isFit(boxAt(at, size))).toSorted((a, b) => away(a) - away(b));
+  const free = nearest(isFree);
   const offTrack = free.filter((at) => !touches(boxAt(at, size), disc));
-  // It covers a bit of the track rather than seem to belong to another node.
-  return offTrack.find(isAtOwn) ?? free.find(isAtOwn) ?? (isOffRing ? beside : (offTrack[0] ?? beside));
+  const nodes = [...seats.values()].map((each) => grown(boxAround(each), step));
+  /** Replies are read inside the ring, so it reaches in there as little as it can. */
+  const onRing = (r: number): Spot | undefined =>
+    nearest(
+      (box) =>
+        !touches(box, { ...geometry, r }) && ![...nodes, ...boxes].some((other) => overlaps(box, other)),
+    ).find(isAtOwn);
+  // It covers a bit of the track, or even of the ring, rather than seem to belong to another node.
+  return (
+    offTrack.find(isAtOwn) ??
+    free.find(isAtOwn) ??
+    onRing(geometry.ringInner) ??
+    onRing(geometry.client + step) ??
+    (isOffRing ? beside : (offTrack[0] ?? beside))
+  );
 }

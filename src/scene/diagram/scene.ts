@@ -90,7 +90,7 @@ export function scene(request: SceneRequest): Scene {
   const nodes = nodeShapes({ input, layout, type, measure });
   const labels = nodes.flatMap(({ label }) => label ?? []);
   const walls = wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn);
-  const shapes: Omit<Scene, 'chips' | 'pin'> = {
+  const shapes = {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
     migrations: migrationShapes(input, layout.detail === 'bands'),
@@ -102,9 +102,13 @@ export function scene(request: SceneRequest): Scene {
     tags: tagShapes(input, drawn),
     data: dataShapes(input, { nodes, walls }, drawn),
     walls,
-    ...clientShapes(exchange, quiet, drawn, input.cuts),
-    ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
     client,
   };
-  return { ...shapes, ...keyShapes(input.key, shapes, drawn) };
+  const key = keyShapes(input.key, shapes, drawn);
+  return {
+    ...shapes,
+    ...key,
+    ...clientShapes(exchange, quiet, { ...drawn, chips: key.chips }, input.cuts),
+    ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
+  };
 }

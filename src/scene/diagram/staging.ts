@@ -113,7 +113,12 @@ export function updateStaging(staging: Staging, input: StageInput, wall: number)
       scene: scene({ input, layout, type, head: headOn(layout), exchange, quiet, measure }),
     };
   } else if (!input.whatIf && (exchange !== showcase.shown || quiet !== wasQuiet)) {
-    const client = clientShapes(exchange, quiet, { layout, texts: input.texts, type, measure }, input.cuts);
+    const client = clientShapes(
+      exchange,
+      quiet,
+      { layout, texts: input.texts, type, measure, chips: before.chips },
+      input.cuts,
+    );
     staged = { changed: 'client', scene: { ...before, ...client } };
   } else staged = { changed: 'nothing', scene: before };
   staging.scene = staged.scene;

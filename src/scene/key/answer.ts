@@ -23,7 +23,8 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
   const { from: node, reply } = end;
   const command = keyText((sent.argv[0] ?? '').replace(/[a-z]/g, (letter) => letter.toUpperCase()));
   if (reply.type === 'error') {
-    const type = reply.text.startsWith('CROSSSLOT ') ? 'crossSlot' : 'error';
+    const hasWritten = view?.write?.hasFailed && view.write.causes.includes(sent.n);
+    const type = hasWritten ? 'wrote' : reply.text.startsWith('CROSSSLOT ') ? 'crossSlot' : 'error';
     return { type, node, command, reply: cutTo(readable(reply.text), REPLY_LETTERS) };
   }
   const isKeyNews = kind === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key

@@ -3,13 +3,14 @@
 import type { Catalogue } from '../../i18n';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
-import type { KeyEvent } from '../../worker/key/ownWrites';
+import type { ScriptEvent } from '../../worker/key/milestones';
+import type { KeyEvent } from '../../worker/key/record';
 import type { Note } from '../run';
 import type { Chapter } from '../story/chapters';
 import { distinct } from '../story/chapters/chapter';
 import type { ChapterText } from '../story/chapters/text';
 import { isAbout, isSet } from './news';
-import { keyText, valueText } from './text';
+import { keyText, showIn, valueText } from './text';
 
 export const isKeyChapter = ({ summary, notes: [note] }: Chapter, { key }: KeyView): boolean =>
   summary.type === 'asked' && note !== undefined && isAbout(note, key);
@@ -41,15 +42,18 @@ export function setChapterOf(chapter: Chapter, view: KeyView, notes: readonly No
 
 export const setText = (set: SetChapter, words: Catalogue): ChapterText => words.key.chapters.set(set);
 
+export const isOfScript = (event: KeyEvent): event is ScriptEvent =>
+  event.type === 'failed' || event.type === 'undone';
+
 export function fateText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
-  const [{ chapters }, key] = [words.key, keyText(name)];
+  const [{ chapters }, key, show] = [words.key, keyText(name), showIn(words)];
+  if (isOfScript(event)) return chapters[event.type]({ key, node: event.node });
   if (event.type === 'moved') return chapters.moved({ ...event, key });
-  if (event.type === 'expired') return chapters.expired({ key, value: valueText(event.value) });
-  if (event.type === 'evicted')
-    return chapters.evicted({ key, node: event.node, value: valueText(event.value) });
+  if (event.type === 'expired') return chapters.expired({ key, value: show(event.value) });
+  if (event.type === 'evicted') return chapters.evicted({ key, node: event.node, value: show(event.value) });
   const { type, node, value, isOk, ttl } = event;
   const of = { key, node, isOk, ttl };
-  return value ? chapters[type]({ ...of, value: valueText(value) }) : chapters.lostDeletion(of);
+  return value ? chapters[type]({ ...of, value: show(value) }) : chapters.lostDeletion(of);
 }
 
 /** Chapters and fates in reading order. Within one instant, a fate stands before the chapters that begin with later notes. */

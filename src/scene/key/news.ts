@@ -9,7 +9,8 @@ import { isLoss } from '../story/facts';
 import type { Known } from '../story/facts';
 import { situationOf } from '../story/situation';
 import { slotlessSituationOf } from '../story/slotlessSituation';
-import { keyText, valueText } from './text';
+import { keyText } from './text';
+import type { Show } from './text';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
@@ -41,20 +42,24 @@ export function redirectOf({ n }: CommandNote, notes: readonly Note[]): string |
 export const actingCopy = ({ copies, master }: KeyView): CopyView | undefined =>
   copies.find(({ name }) => name === master);
 
-const copyOf = ({ name, value }: CopyView): Copy => ({ node: name, value: value && valueText(value) });
+const copyOf = ({ name, value }: CopyView, show: Show, unlike?: CopyView['value']): Copy => ({
+  node: name,
+  value: value && show(value, unlike),
+});
 
-function spreadOf({ copies }: KeyView, master: string): Spread {
+function spreadOf({ copies }: KeyView, { name: master, value }: CopyView, show: Show): Spread {
   const odd = copies.find(({ differs }) => differs === 'value');
   const others = copies.filter(({ name, differs }) => name !== master && differs !== 'value');
-  return { master, others: others.map(({ name }) => name), odd: odd ? copyOf(odd) : null };
+  return { master, others: others.map(({ name }) => name), odd: odd ? copyOf(odd, show, value) : null };
 }
 
 /** The key's master does not have what the person wrote. */
-function missing(view: KeyView, acting: CopyView): KeyNews | null {
+function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
   const { write, copies } = view;
   if (!write || acting.isOwn) return null;
-  const [key, master, now] = [keyText(view.key), acting.name, copyOf(acting).value];
-  const value = write.value && valueText(write.value);
+  const [key, master] = [keyText(view.key), acting.name];
+  const now = copyOf(acting, show, write.isValueKept ? null : write.value).value;
+  const value = write.value && show(write.value);
   if (value === null && now === null) return null;
   if (write.evictedBy) return now === null ? { type: 'evicted', key, master, node: write.evictedBy } : null;
   const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
@@ -62,37 +67,40 @@ function missing(view: KeyView, acting: CopyView): KeyNews | null {
   // Without `ttl` the sentence names only the value, so no server may have that.
   const isGone = value === null || (ttl ? !copies.some(({ isOwn }) => isOwn) : !write.isValueLeft);
   if (write.fate?.type === 'lost' && isGone) return { type: 'lost', ...fields };
+  if (write.isUndone && !write.hasExpired)
+    return { type: 'undone', key, master, now: copyOf(acting, show).value };
   if (write.hasExpired && !ttl) return now === null ? { type: 'expired', key, master } : null;
-  return write.by === master ? null : { type: 'missed', ...fields };
+  return write.by === master || write.hasFailed ? null : { type: 'missed', ...fields };
 }
 
 /** The replica that has answered the person's last command without their write, as long as it lacks that. */
-function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): Copy | null {
+function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): CopyView | undefined {
   const [fate, command] = [fates.at(-1), latestCommand(notes, key)];
-  if (fate?.type !== 'stale' || !command || fate.n < command.n) return null;
-  const copy = copies.find(({ name, differs }) => name === fate.node && differs === 'value');
-  return copy ? copyOf(copy) : null;
+  if (fate?.type !== 'stale' || !command || fate.n < command.n) return undefined;
+  return copies.find(({ name, differs }) => name === fate.node && differs === 'value');
 }
 
 /** Null while the key has no running master: then the failover is the news. */
-export function keyNewsOf(view: KeyView, notes: readonly Note[]): KeyNews | null {
+export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): KeyNews | null {
   const { write, copies, slot } = view;
   const acting = actingCopy(view);
   if (!acting) return null;
-  const [key, master, { value }] = [keyText(view.key), acting.name, copyOf(acting)];
+  const [key, master, { value }] = [keyText(view.key), acting.name, copyOf(acting, show)];
   const rival = copies.find(({ isMaster, differs }) => isMaster && differs === 'value');
-  if (rival && acting.isMaster) return { type: 'rivals', key, master, now: value, ...copyOf(rival) };
-  const spread = spreadOf(view, master);
-  const lacking = missing(view, acting);
+  if (rival && acting.isMaster)
+    return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };
+  const spread = spreadOf(view, acting, show);
+  const lacking = missing(view, acting, show);
   if (lacking || value === null) return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd };
   const held = { key, value, slot, ...spread };
   if (!write || !acting.isOwn) return { type: 'holds', ...held };
   const { fate } = write;
   const stale = staleCopy(view, notes);
-  if (stale) return { type: 'stale', ...held, node: stale.node, old: stale.value };
+  if (stale)
+    return { type: 'stale', ...held, node: stale.name, old: copyOf(stale, show, acting.value).value };
   if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master)
     return { type: fate.type, ...held };
-  if (write.by !== master) return { type: 'holds', ...held };
+  if (write.by !== master || write.hasFailed) return { type: 'holds', ...held };
   const odd = copies.find(({ name }) => name === spread.odd?.node);
   if (spread.odd && !write.isFresh && (odd?.isEarlier || spread.odd.value === null))
     return { type: 'behind', ...held, isOk: write.isOk, node: spread.odd.node, old: spread.odd.value };
@@ -151,16 +159,18 @@ export interface KeyHeadline {
 }
 
 /** Whether the news is part of how the last fault has ended. */
-function isOutcome({ type }: KeyNews, { write }: KeyView, notes: readonly Note[]): boolean {
+function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly Note[]): boolean {
+  const since = notes.findLast(isLoss)?.n ?? 0;
+  if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= since;
   if (type === 'rivals' || type === 'missed') return true;
   const isFate = type === 'promoted' || type === 'loaded' || type === 'lost';
-  return isFate && (write?.fate?.n ?? 0) > (notes.findLast(isLoss)?.n ?? 0);
+  return isFate && (write?.fate?.n ?? 0) > since;
 }
 
 /** A failover and an outage keep their headlines, and the opening of a world does until the key is used. */
-export function keyHeadlineOf(view: KeyView, known: Known): KeyHeadline | null {
+export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadline | null {
   const { notes } = known;
-  const news = keyNewsOf(view, notes);
+  const news = keyNewsOf(view, notes, show);
   const kind = news && kindOf(known);
   if (!news || !kind) return null;
   const whole = { news, isAside: false };

@@ -10,8 +10,10 @@ import { keyViewOf } from '../../worker/key/keyView';
 import { boxesOf } from '../diagram/gaps';
 import { gapTo, overlaps, touchesCircle } from '../diagram/geometry';
 import { pilesIn } from '../diagram/piles';
+import { promptSpot } from '../diagram/promptSpot';
+import { scene as sceneOf } from '../diagram/scene';
 import type { Scene } from '../diagram/shapes';
-import { shownIn, spot } from '../diagram/spot';
+import { boxAt, shownIn, spot } from '../diagram/spot';
 import { inputOf, sceneOn } from '../diagram/testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 import { stageKeyOf } from './stageKey';
@@ -96,3 +98,48 @@ test.for(presets)('nothing overlaps in $name', ({ name, config, seed, timeline }
     });
   expect(faults).toEqual([]);
 });
+
+const onPhone = ['three-masters', 'sentinel'].flatMap((name) =>
+  [en, ko].flatMap((words) =>
+    [
+      ['XADD', 'orders', '*', 'item', 'book'],
+      ['SET', 'orders', 'a value that is long'],
+    ].map((argv) => ({ name, words, argv, what: `${argv[0]} in ${name}, ${words === en ? 'en' : 'ko'}` })),
+  ),
+);
+
+test.for(onPhone)(
+  'a phone shows the chips, the reply and the button after $what',
+  ({ name, words, argv }) => {
+    const { config, seed } = presets.find((each) => each.name === name) as (typeof presets)[number];
+    const simulation = create({ ...config, rate: 0 }, seed);
+    simulation.runUntil(1e6 as Instant);
+    simulation.act({ type: 'command', id: 'c1', argv });
+    simulation.runUntil(1.2e6 as Instant);
+    const view = keyViewOf('orders', simulation, simulation.survey(), new Map());
+    const texts = name === 'sentinel' ? words.slotless.stage : words.stage;
+    const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, null, words) };
+    const { layout } = sceneOn(input, { width: 390, height: 330 });
+    const type = typeScale(layout.width, 'light');
+    const hop = { to: 'n1', askedAt: 0, answeredAt: 1, how: 'ok', answer: '"1767225600005-0"' } as const;
+    const exchange = {
+      client: 'c1',
+      number: 1,
+      key: null,
+      slot: null,
+      done: true,
+      text: 'XADD',
+      hops: [hop],
+    };
+    const scene = sceneOf({ input, layout, type, exchange });
+    const [pill] = scene.pills.map(({ x, y, ...size }) =>
+      boxAt({ left: x - size.width / 2, top: y - size.height / 2 }, size),
+    );
+    expect(scene.chips.filter(({ box }) => !pill || overlaps(box, pill))).toEqual([]);
+    const size = { width: words === en ? 76 : 110, height: 32 };
+    const shown = shownIn(scene, { type, measure: roughly });
+    const box = boxAt(promptSpot({ ...layout, shown }, 'n1', size), size);
+    expect(scene.nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe('n1');
+    expect(scene.chips.filter((chip) => overlaps(box, chip.box))).toEqual([]);
+  },
+);

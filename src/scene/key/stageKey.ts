@@ -2,21 +2,27 @@
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Chip, StageKey } from '../diagram/stage';
-import { cutTo, keyText, valueText } from './text';
+import { cutTo, keyText, showIn, valueText } from './text';
 
 function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
   const name = keyText(key);
   return copies.map(({ name: node, value, ttl, differs }) => {
     const sign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
     const end = `${ttl === null ? '' : ` TTL ${ttl}`}${sign}${differs && master ? ` ${master}` : ''}`;
-    const text = (most?: number): string => (value ? valueText(value, most) : '(nil)');
+    const text = (most?: number): string =>
+      !value ? '(nil)' : value.type === 'stream' ? words.key.entries(value.count) : valueText(value, most);
     return {
       node,
       wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5) + sign],
-      value: text(),
+      value: value ? valueText(value) : text(),
       differs: differs !== null,
       isEmpty: value === null,
-      spoken: words.key.spoken({ key: name, value: value && text(), ttl, differs: differs !== null }),
+      spoken: words.key.spoken({
+        key: name,
+        value: value && showIn(words)(value),
+        ttl,
+        differs: differs !== null,
+      }),
     };
   });
 }

@@ -1,4 +1,5 @@
 // Keys and values as they are shown: on one line, with redis-cli's escapes for what is not printable, and shortened. Pure.
+import type { Catalogue } from '../../i18n';
 import { toText } from '../../runs/transcript/bytes';
 import type { ShortValue } from '../../worker/key/values';
 
@@ -48,3 +49,14 @@ export function valueText({ type, elements, count }: ShortValue, most = VALUE_LE
   const inside = cutTo(shown.join(', '), most) + (count > shown.length ? ` +${count - shown.length}` : '');
   return type === 'list' || type === 'stream' ? `[${inside}]` : `{${inside}}`;
 }
+
+/** A value in a sentence. `unlike` is another value in it, which is known to differ. */
+export type Show = (value: ShortValue, unlike?: ShortValue | null) => string;
+
+/** The ids of a stream tell a reader nothing, so its entries are counted. */
+export const showIn =
+  ({ key }: Catalogue): Show =>
+  (value, unlike) =>
+    value.type === 'stream'
+      ? key.stream(value.count, unlike?.type === 'stream' && unlike.count === value.count)
+      : valueText(value);

@@ -3,6 +3,7 @@ import type { Catalogue, Said } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import { answerOf, answerText } from '../key/answer';
 import { keyHeadlineOf, withKey } from '../key/news';
+import { showIn } from '../key/text';
 import type { Known } from './facts';
 import { headlineOf, isCalm } from './headline';
 import { withLossFirst } from './lossFirst';
@@ -23,7 +24,7 @@ export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Sa
   if (answer) return answerText(answer, words);
   const news = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
   const usual = isCompared ? withLossFirst(news, known, words) : news;
-  const found = keyView && keyHeadlineOf(keyView, known);
+  const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
   if (!isScripted || found?.news.type !== 'set') return withKey(usual, found, words);
   return withKey(usual, { ...found, news: { ...found.news, type: 'holds' } }, words);
 }

@@ -3,8 +3,9 @@
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
 import type { Receipt } from './milestones';
-import { hasExpired, hasValue, hasWrite, withEnd } from './ownWrites';
-import type { Fate, KeyEvent, OwnWrite, OwnWrites } from './ownWrites';
+import { withEnd } from './ownWrites';
+import { hasExpired, hasValue, hasWrite } from './record';
+import type { Fate, KeyEvent, OwnWrite, OwnWrites } from './record';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
 
@@ -36,6 +37,10 @@ export interface WriteView {
   readonly by: string;
   /** The reply was OK. */
   readonly isOk: boolean;
+  /** A script has made it and then failed, so it was not acknowledged. */
+  readonly hasFailed: boolean;
+  /** The key has got a master without such a write. */
+  readonly isUndone: boolean;
   /** Among them is the note of its command. */
   readonly causes: readonly number[];
   /** So new that no replica is late yet. */
@@ -58,7 +63,7 @@ export interface KeyView {
   readonly master: string | null;
   /** Running servers that have the key or ought to, its master first. */
   readonly copies: readonly CopyView[];
-  /** A person's acknowledged write, until the key is written again. */
+  /** A person's answered write, until the key is written again. */
   readonly write: WriteView | null;
   readonly fates: readonly KeyEvent[];
   /** Of the person's acknowledged writes. */
@@ -86,9 +91,9 @@ function writeView(
   all: readonly KeyCopy[],
   now: number,
 ): WriteView | null {
-  const { stored, by, isOk, acknowledged, fate } = write;
-  if (!acknowledged) return null;
-  const { at, causes } = acknowledged;
+  const { stored, by, isOk, answered, fate } = write;
+  if (!answered) return null;
+  const { at, causes } = answered;
   return {
     value: stored && shortValue(stored.value),
     hasTtl: stored?.until != null,
@@ -96,6 +101,8 @@ function writeView(
     isValueLeft: all.some((copy) => hasValue(copy, write)),
     by,
     isOk,
+    hasFailed: write.failure !== undefined,
+    isUndone: write.isUndone === true,
     causes,
     isFresh: now - at < FRESH_US,
     hasExpired: hasExpired(write, now),

@@ -39,6 +39,14 @@ export interface Eviction extends Omit<Expiry, 'type'> {
   readonly node: string;
 }
 
+/** `failed`: a script has failed on `node` after a write. `undone`: `node` is the key's master, and lacks that write. */
+export interface ScriptEvent {
+  readonly type: 'failed' | 'undone';
+  readonly node: string;
+  readonly n: number;
+  readonly at: number;
+}
+
 export const withSent = ({ sentTo, notSentTo }: Delivery, to: string): Delivery => ({
   sentTo: notSentTo.includes(to) ? [...sentTo, to] : sentTo,
   notSentTo: notSentTo.filter((name) => name !== to),

@@ -1,83 +1,18 @@
 // A person's last write to each key, and what became of such writes. It is saved with each checkpoint and does not know which key is
 // followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
-import type { Flight, KeyCopy, Note, ServerMessage, Simulation, Stored } from '../../engine';
-import { evictionAfter, keyCopies, storedAt } from '../../engine';
+import type { Flight, Note, ServerMessage, Stored } from '../../engine';
+import { evictionAfter, storedAt } from '../../engine';
 import { hasSeat, isTrafficName } from '../../engine/names';
+import { afterNote, afterStart } from './failedScript';
 import { moveOf, takeoverOf, withSent } from './milestones';
-import type { Delivery, Eviction, Expiry, Move, Receipt } from './milestones';
+import type { Eviction, Expiry } from './milestones';
+import { MOST_FATES, copiesOf, hasExpired, hasValue, hasWrite, holders, isOver } from './record';
+import type { Fate, KeyRecord, OwnWrite, OwnWrites, Place, Run } from './record';
 import { isSameValue, shortValue } from './values';
-import type { ShortValue } from './values';
-
-interface Place {
-  readonly by: string;
-  readonly offset: number;
-}
-
-export interface OwnWrite {
-  /** What it left in the key. Null: it has deleted the key. */
-  readonly stored: Stored | null;
-  /** When it expires on the target of MIGRATE, which is told only the time that is left. */
-  readonly movedUntil?: Stored['until'];
-  /** The person's write before it had left a time to live. */
-  readonly hadTtl: boolean;
-  readonly by: string;
-  readonly offset: number;
-  /** The reply was OK, not a number or a value. */
-  readonly isOk: boolean;
-  /** What the ledger knows it by, the latest first: its place on each target of MIGRATE, and where it was acknowledged. */
-  readonly places: readonly Place[];
-  /** When the reply arrived, and the notes that caused it; null before. */
-  readonly acknowledged: Pick<Note, 'n' | 'at' | 'causes'> | null;
-  readonly delivery: Delivery;
-  readonly fate: Fate | null;
-  /** The note of the last command that has asked for the value since. */
-  readonly read?: Note['n'];
-  /** Its master has ended, and no server has loaded or taken over the key since. */
-  readonly isAway?: boolean;
-  /** Its master has become a replica, or the last server to take over or load the key as a master did so without it. */
-  readonly isPassedOver?: boolean;
-  readonly isExpiryTold?: boolean;
-  /** Where it is in the history of its master, or of the last target of MIGRATE. */
-  readonly mark: Parameters<typeof evictionAfter>[2];
-  readonly evictedBy?: string;
-}
-
-/**
- * `node` has the value after its promotion, or has loaded it from its disk; or it acknowledged a write that is lost; or it is a
- * replica that has answered a read without the value.
- */
-export interface Fate {
-  readonly type: 'promoted' | 'loaded' | 'lost' | 'stale';
-  readonly node: string;
-  /** Null for a deletion. */
-  readonly value: ShortValue | null;
-  /** The write has left a time to live, or taken one away. */
-  readonly ttl: 'set' | 'removed' | null;
-  /** The write was answered with OK. */
-  readonly isOk: boolean;
-  /** The note that decided it. */
-  readonly n: number;
-  readonly at: number;
-}
-
-/** What gets a chapter of its own. */
-export type KeyEvent = Fate | Move | Expiry | Eviction;
-
-export interface KeyRecord {
-  /** Null once any other write has changed the key. */
-  readonly write: OwnWrite | null;
-  readonly fates: readonly KeyEvent[];
-  readonly receipts: readonly Receipt[];
-}
-
-/** By key, the one written last at the end. Records are replaced, never changed. */
-export type OwnWrites = Map<string, KeyRecord>;
 
 type NoteOf<T extends Note['type']> = Extract<Note, { readonly type: T }>;
-type Run = Pick<Simulation, 'read' | 'now'>;
 
 const MOST_KEYS = 64;
-const MOST_FATES = 64;
 const MOST_RECEIPTS = 64;
 /** The ledger follows a move only when its source has the reply. */
 const MOST_PLACES = 2;
@@ -94,26 +29,27 @@ function update(all: OwnWrites, key: string, change: Partial<KeyRecord>): void {
 
 /** Null unless the key's master has kept the write until its time to live ended. */
 function expiryOf(write: OwnWrite, now: number): Expiry | null {
-  const { stored, movedUntil, acknowledged } = write;
+  const { stored, movedUntil, answered } = write;
   const until = movedUntil ?? stored?.until ?? Infinity;
-  if (!stored || !acknowledged || now <= until) return null;
+  if (!stored || !answered || now <= until) return null;
   if (write.isAway || write.isPassedOver || write.evictedBy || write.fate?.type === 'lost') return null;
-  const at = Math.max(until + 1, acknowledged.at);
-  return { type: 'expired', value: shortValue(stored.value), n: acknowledged.n, at };
+  const at = Math.max(until + 1, answered.at);
+  return { type: 'expired', value: shortValue(stored.value), n: answered.n, at };
 }
 
 /** Null unless a master that had the write has evicted it before its time to live ended. */
 function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
-  const { stored, acknowledged, mark } = write;
-  if (!stored || !acknowledged || write.evictedBy) return null;
+  const { stored, answered, mark } = write;
+  if (!stored || !answered || write.evictedBy) return null;
   const last = run.read((seen) => evictionAfter(seen.run, key, mark));
   if (!last || last.at > (stored.until ?? Infinity)) return null;
-  const at = Math.max(last.at, acknowledged.at);
-  return { type: 'evicted', node: last.by, value: shortValue(stored.value), n: acknowledged.n, at };
+  const at = Math.max(last.at, answered.at);
+  return { type: 'evicted', node: last.by, value: shortValue(stored.value), n: answered.n, at };
 }
 
-/** The record as it is now: no note and no message tells of an expiry or an eviction. */
-export function withEnd(key: string, record: KeyRecord, run: Run): KeyRecord {
+/** The record as it is now: no note and no message tells of an expiry, an eviction or a start without a file. */
+export function withEnd(key: string, given: KeyRecord, run: Run): KeyRecord {
+  const record = afterStart(key, given, run);
   const { write, fates } = record;
   const end = write && !write.isExpiryTold && (evictionOf(key, write, run) ?? expiryOf(write, run.now));
   if (!end) return record;
@@ -122,40 +58,25 @@ export function withEnd(key: string, record: KeyRecord, run: Run): KeyRecord {
 }
 
 function recordEnds(all: OwnWrites, run: Run): void {
-  for (const [key, record] of all) if (record.write?.stored) all.set(key, withEnd(key, record, run));
+  for (const [key, record] of all) if (record.write) all.set(key, withEnd(key, record, run));
 }
 
 function remember(
   all: OwnWrites,
   key: string,
-  made: Place & Pick<OwnWrite, 'stored' | 'isOk' | 'mark'>,
+  made: Place & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure'>,
   run: Run,
 ): void {
   const { write: before, fates = [], receipts = [] } = all.get(key) ?? {};
   const hadTtl = before?.stored?.until != null;
   const notSentTo = copiesOf(run, key).flatMap(({ name, follows }) => (follows === made.by ? name : []));
   const delivery = { sentTo: [], notSentTo };
-  const write = { ...made, hadTtl, delivery, places: [], acknowledged: null, fate: null };
+  const write = { ...made, hadTtl, delivery, places: [], answered: null, fate: null };
   all.delete(key);
   all.set(key, { write, fates, receipts });
   const [oldest] = all.keys();
   if (all.size > MOST_KEYS && oldest !== undefined) all.delete(oldest);
 }
-
-/** The key is as the write left it, its time to live included. Other shards lack the key too, but have no deletion of it. */
-export function hasWrite({ stored, claims }: KeyCopy, write: OwnWrite): boolean {
-  if (!stored || !write.stored) return stored === write.stored && claims;
-  const isInTime = stored.until === write.stored.until || stored.until === write.movedUntil;
-  return isInTime && isSameValue(stored.value, write.stored.value);
-}
-
-/** It has the value of the write, whatever its time to live. */
-export const hasValue = ({ stored }: KeyCopy, write: OwnWrite): boolean =>
-  stored !== null && isSameValue(stored.value, write.stored?.value);
-
-const copiesOf = (run: Run, key: string) => run.read((seen) => keyCopies(seen.run, key));
-const holders = (run: Run, key: string, write: OwnWrite) =>
-  copiesOf(run, key).filter((copy) => hasWrite(copy, write));
 
 /** MIGRATE has brought the key to another node. */
 function follow(
@@ -171,11 +92,6 @@ function follow(
   const places = [to, ...write.places].slice(0, MOST_PLACES);
   update(all, key, { write: { ...write, places, mark: to.mark, movedUntil: stored.until } });
 }
-
-export const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored?.until ?? Infinity);
-
-const isOver = (write: OwnWrite, at: number): boolean =>
-  write.fate?.type === 'lost' || write.evictedBy !== undefined || hasExpired(write, at);
 
 /**
  * No reply tells of a write whose client has left, or of a FLUSHALL that leaves the count of unsaved changes at 0. The replication
@@ -232,7 +148,7 @@ function retractSurvival(all: OwnWrites, run: Run): void {
 /** A master feeds its replicas right after its reply. `offset` is the end of what it has sent them. */
 function hearFeed(all: OwnWrites, { by, offset }: Place, to: string): void {
   for (const [key, { write }] of all)
-    if (write && !write.acknowledged && write.by === by && write.offset <= offset)
+    if (write && !write.answered && write.by === by && write.offset <= offset)
       update(all, key, { write: { ...write, delivery: withSent(write.delivery, to) } });
 }
 
@@ -258,19 +174,20 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
     return;
   }
   const isOk = message.reply.type === 'simple' && message.reply.text === 'OK';
+  const failure = message.reply.type === 'error' ? { client, error: message.reply.text } : undefined;
+  const own = { ...made, isOk, ...(failure && { failure }) };
   if (write.swaps || write.changes?.some(({ leaves }) => leaves === 'noKeys'))
-    for (const [key, { write: own }] of new Map(all)) {
-      if (!own) continue;
-      const isDropped = own.stored && !hasExpired(own, flight.sentAt) && !storedIn(key);
+    for (const [key, { write: last }] of new Map(all)) {
+      if (!last) continue;
+      const isDropped = last.stored && !hasExpired(last, flight.sentAt) && !storedIn(key);
       const isOwner = copiesOf(run, key).some(({ name, claims }) => name === by && claims);
       const isFlush = write.changes?.some(({ db, leaves }) => db === 0 && leaves === 'noKeys');
-      if (isPerson && isFlush && isDropped && isOwner)
-        remember(all, key, { ...made, stored: null, isOk }, run);
-      else if (!holders(run, key, own).some(({ isMaster }) => isMaster)) supersede(all, key);
+      if (isPerson && isFlush && isDropped && isOwner) remember(all, key, { ...own, stored: null }, run);
+      else if (!holders(run, key, last).some(({ isMaster }) => isMaster)) supersede(all, key);
     }
   for (const { key, db } of write.changes?.filter(({ leaves }) => leaves !== 'noKeys') ?? [write]) {
     if (db !== 0) continue;
-    if (isPerson) remember(all, key, { ...made, stored: storedIn(key), isOk }, run);
+    if (isPerson) remember(all, key, { ...own, stored: storedIn(key) }, run);
     else supersede(all, key);
   }
 }
@@ -335,7 +252,7 @@ const readsValue = /^(?:get|lrange|hgetall|smembers|zrange|xrange|xrevrange)$/i;
 
 function hearRead(all: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
   const write = all.get(key)?.write;
-  if (write?.acknowledged && readsValue.test(name)) update(all, key, { write: { ...write, read: n } });
+  if (write?.answered && readsValue.test(name)) update(all, key, { write: { ...write, read: n } });
 }
 
 /** A replica that lacks the value when its reply arrives has also lacked it when it answered. */
@@ -356,6 +273,7 @@ const isAddress = (by: string): boolean => by.includes(':');
 
 export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   recordEnds(all, run);
+  for (const [key, record] of all) if (record.write?.failure) all.set(key, afterNote(key, record, note, run));
   if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(all, note, run);
   if (note.type === 'command') return hearRead(all, note);
   if (note.type === 'reply') return hearAnswer(all, note, run);
@@ -369,16 +287,21 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
     if (!write) continue;
     if (isReply) {
       const { by, offset } = note;
-      if (!write.acknowledged && (by === write.by || isAddress(by)) && offset === write.offset) {
+      if (
+        !write.answered &&
+        !write.failure &&
+        (by === write.by || isAddress(by)) &&
+        offset === write.offset
+      ) {
         const places = [...write.places, { by: write.by, offset }, { by, offset }];
         update(all, key, {
-          write: { ...write, places, acknowledged: { n, at, causes } },
+          write: { ...write, places, answered: { n, at, causes } },
           receipts: [...receipts, { ...write.delivery, causes }].slice(-MOST_RECEIPTS),
         });
       }
       continue;
     }
-    const type = write.acknowledged && fateOf(note, key, write, run);
+    const type = write.answered && fateOf(note, key, write, run);
     if (!type) {
       if (isPassedOver(note, key, write, run)) update(all, key, { write: { ...write, isPassedOver: true } });
       continue;

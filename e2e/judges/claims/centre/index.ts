@@ -4,6 +4,7 @@ import type { ClientState } from '../../../../src/engine/client/state';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
+import { splitText } from '../../../../src/runs/transcript/words';
 import { clientIn, detailOf } from '../../../../src/scene/diagram/centre';
 import type { DetailKind } from '../../../../src/scene/diagram/centre';
 import { answeredHop } from '../../../../src/scene/diagram/exchange';
@@ -14,8 +15,22 @@ import { firstFalse, processOf } from '../headlines/truth';
 
 type Claim = (said: Exchange, hop: Hop | undefined, screen: Screen) => boolean;
 
+/** A script is shown as its command and its first key. */
+function scriptOf(words: readonly string[]): string {
+  const all = words.length === 1 ? (splitText(words[0] ?? '') ?? []) : words;
+  const [name, , count, key] = all.slice(
+    Math.max(
+      0,
+      all.findIndex((word) => /^eval/i.test(word)),
+    ),
+  );
+  return /^eval/i.test(name ?? '') && Number(count) > 0 ? `${name} ${key}` : '';
+}
+
 const spells = (text: string, words: readonly string[]): boolean =>
-  words.join(' ').replaceAll('"', '').includes(text.replaceAll(/["…]/g, ''));
+  [words.join(' '), scriptOf(words)].some((line) =>
+    line.replaceAll('"', '').includes(text.replaceAll(/["…]/g, '')),
+  );
 
 /** The messages of one request between its client and a server, from an instant on. */
 function messagesOf({ number }: Exchange, from: string, to: string, since: number, { wire }: Screen) {
@@ -82,8 +97,13 @@ const lines: Readonly<Record<DetailKind, Claim>> = {
   disconnected: failedBy('clientDisconnected', 'Error: Server closed'),
   error: (said, hop, screen) =>
     repliesTo(said, hop, screen).some(
-      ({ reply }) => reply.type === 'error' && !/^(?:MOVED|ASK) /.test(reply.text),
+      ({ reply, aside }) => reply.type === 'error' && !/^(?:MOVED|ASK) /.test(reply.text) && !aside.write,
     ),
+  script: (said, hop, screen) =>
+    /^eval/i.test(said.text) &&
+    repliesTo(said, hop, screen).some(({ reply, aside }) => reply.type === 'error' && !aside.write),
+  wrote: (said, hop, screen) =>
+    repliesTo(said, hop, screen).some(({ reply, aside }) => reply.type === 'error' && aside.write),
   stale: (said, hop, { run }) =>
     said.text.startsWith('GET ') &&
     run.notes.some(

@@ -8,7 +8,7 @@ import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 
-const types: readonly Answer['type'][] = ['crossSlot', 'error', 'keyless', 'anyNode'];
+const types: readonly Answer['type'][] = ['crossSlot', 'error', 'wrote', 'keyless', 'anyNode'];
 export const answerKinds = types.map((type) => `answer ${type}`);
 
 /** The commands without a key that clients send in these runs. */
@@ -23,12 +23,13 @@ export function answerStatements(view: KeyView, { look, run: { notes, simulation
   const [name = '', ...words] = sent?.argv ?? [];
   const keys = words.filter((_, at) => !/^mset/i.test(name) || at % 2 === 0);
   const text = end?.type === 'reply' && end.from === node ? replyText(end.reply) : null;
-  const isError = type === 'crossSlot' || type === 'error';
+  const isError = type === 'crossSlot' || type === 'error' || type === 'wrote';
   const clauses = {
     'that was the last command': name.toUpperCase() === command,
     'that server gave that reply': !!text?.startsWith((isError ? '(error) ' : '') + reply.replace(/…$/, '')),
     'its keys are in different slots':
       type !== 'crossSlot' || new Set(keys.map((key) => keySlot(key))).size > 1,
+    'a script has written': type !== 'wrote' || !!text?.includes('called from script'),
     'it has no key': isError || keyless.test(name),
     'the client had a choice': type !== 'anyNode' || simulation.config.deployment === 'cluster',
     'no outage has lost its headline': look.ring.every(({ blocker }) => !blocker),

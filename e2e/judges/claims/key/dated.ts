@@ -3,12 +3,12 @@ import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { SetChapter } from '../../../../src/i18n/key';
-import { fateText, setChapterOf, setText } from '../../../../src/scene/key/chapters';
+import { fateText, isOfScript, setChapterOf, setText } from '../../../../src/scene/key/chapters';
 import { valueText } from '../../../../src/scene/key/text';
 import { chaptersOf } from '../../../../src/scene/story/chapters';
 import type { KeyView } from '../../../../src/worker/key/keyView';
-import type { Expiry, Move } from '../../../../src/worker/key/milestones';
-import type { Fate, KeyEvent } from '../../../../src/worker/key/ownWrites';
+import type { Expiry, Move, ScriptEvent } from '../../../../src/worker/key/milestones';
+import type { Fate, KeyEvent } from '../../../../src/worker/key/record';
 import type { KeyRun } from '../../keyRun';
 import type { Screen } from '../../screens';
 import { courseClauses } from '../chapters/course';
@@ -16,6 +16,7 @@ import type { Statement } from '../claim';
 import {
   answered,
   deleted,
+  failedScripts,
   firstFailed,
   isOwnValue,
   isSlot,
@@ -25,7 +26,7 @@ import {
   sentSet,
 } from './evidence';
 import type { Checks, Truth } from './evidence';
-import { acknowledged, hasLastWrite, outlives } from './lastWrite';
+import { acknowledged, hasLastWrite, lastWritten, outlives } from './lastWrite';
 import type { Found } from './truth';
 
 const firstWords = new WeakMap<KeyRun, Map<string, string>>();
@@ -126,7 +127,19 @@ function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): 
   };
 }
 
+function scriptChecks({ type, node, at }: ScriptEvent, truth: Truth): Checks {
+  if (type === 'failed')
+    return { 'no script failed there': failedScripts(truth, node).some((reply) => reply.at === at) };
+  const [written, then] = [lastWritten(truth.run, at), foundAt(truth.run, node, at)];
+  return {
+    'no script had failed': failedScripts(truth).some((reply) => reply.at <= at),
+    'it had the write': !written || written.text !== then?.text || written.expiresAt !== then.expiresAt,
+    'it was no master': then?.isMaster === true,
+  };
+}
+
 function eventChecks(event: KeyEvent, key: string, truth: Truth): Checks {
+  if (isOfScript(event)) return scriptChecks(event, truth);
   if (event.type === 'moved') return moveChecks(event, truth.run);
   if (event.type === 'expired') return expiryChecks(event, truth.run);
   if (event.type === 'evicted')

@@ -32,8 +32,22 @@ export function saidOk({ run }: Truth, by: string, value: string): boolean {
 export const deleted = ({ run }: Truth, by: string): boolean =>
   acknowledged(run, by, ({ text }) => text === null);
 
+/** In these runs, a script that calls an unknown command has written before. */
+export const failedScripts = ({ run: { notes } }: Truth, by?: string): Note[] =>
+  notes.filter(
+    (note) =>
+      note.type === 'reply' &&
+      note.from === (by ?? note.from) &&
+      note.reply.type === 'error' &&
+      note.reply.text.includes('Unknown Redis command called from script'),
+  );
+
 export const isOwnValue = (truth: Truth, value: string): boolean =>
-  truth.run.history.changes.some(({ name, found }) => found.text === value && saidOk(truth, name, value));
+  truth.run.history.changes.some(
+    ({ at, name, found }) =>
+      found.text === value &&
+      (saidOk(truth, name, value) || failedScripts(truth, name).some((reply) => reply.at >= at)),
+  );
 
 /** The server has answered a person without an error, at that instant if one is given. */
 export const answered = ({ run }: Truth, node: string, at?: number): boolean =>

@@ -6,10 +6,11 @@ import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, Spread } from '../../..
 import { keyHeadlineOf, keyNewsOf, newsText } from '../../../../src/scene/key/news';
 import { FIRST_VALUE, keyKill, keyMove, maySet, replicaRead } from '../../../../src/scene/key/offers';
 import { stageKeyOf } from '../../../../src/scene/key/stageKey';
-import { valueText } from '../../../../src/scene/key/text';
+import { showIn, valueText } from '../../../../src/scene/key/text';
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import type { OfferContext } from '../../../../src/scene/offers/offer';
 import type { KeyView } from '../../../../src/worker/key/keyView';
+import type { ShortValue } from '../../../../src/worker/key/values';
 import type { KeyRun } from '../../keyRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
@@ -22,6 +23,7 @@ import { chapterStatements } from './dated';
 import {
   answered,
   deleted,
+  failedScripts,
   firstFailed,
   isOk,
   isOwnValue,
@@ -33,7 +35,7 @@ import {
 } from './evidence';
 import type { Checks, Truth } from './evidence';
 import { fieldKinds, fieldStatements } from './field';
-import { hasLastWrite, ttlChecks } from './lastWrite';
+import { hasLastWrite, lastWritten, ttlChecks } from './lastWrite';
 import { keyIn } from './truth';
 
 const has = ({ now }: Truth, { node, value }: Copy): boolean => now.get(node)?.text === value;
@@ -124,6 +126,12 @@ const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Tru
   }),
   lost: (news, truth) => missing(news, truth, true),
   missed: (news, truth) => missing(news, truth, false),
+  undone: ({ master, now }, truth) => ({
+    'the master has something else': has(truth, { node: master, value: now }),
+    'no script has failed': failedScripts(truth).length > 0,
+    'it has the last write':
+      !lastWritten(truth.run, Infinity) || !hasLastWrite(truth.run, truth.now.get(master), Infinity),
+  }),
   expired: ({ master }, truth) => ({
     'the master has it': has(truth, { node: master, value: null }),
     'no time to live has ended': truth.run.history.changes.some(
@@ -164,10 +172,11 @@ function chipChecks(view: KeyView, truth: Truth): Checks {
     if (!found) return true;
     const differs = !!master && (found.text !== master.text || found.expiresAt !== master.expiresAt);
     const ttl = found.msLeft === null ? '' : ` TTL ${Math.floor((found.msLeft + 500) / 1000)}`;
+    const { entries } = found;
+    const value = entries === null ? found.text : `${entries} ${entries === 1 ? 'entry' : 'entries'}`;
     return (
-      text !==
-        `${view.key} ${found.text ?? '(nil)'}${ttl}${differs ? ` ≠ ${view.master ?? ''}`.trimEnd() : ''}` ||
-      !spoken.includes(found.text ?? 'no key') ||
+      text !== `${view.key} ${value ?? '(nil)'}${ttl}${differs ? ` ≠ ${view.master ?? ''}`.trimEnd() : ''}` ||
+      !spoken.includes(entries === 0 ? 'empty stream' : (value ?? 'no key')) ||
       spoken.includes('not as') !== differs
     );
   });
@@ -196,13 +205,24 @@ function readStatements(view: KeyView, context: OfferContext, truth: Truth): Sta
   return [{ kind: 'offer read', text, check: () => firstFailed(checks) }];
 }
 
+/** The claims are checked with the ids of a stream, which tell its values apart. */
+const exactly = (value: ShortValue): string => valueText(value);
+
+/** The values that one sentence sets against each other. */
+function valuesIn(news: KeyNews | null): ReadonlySet<string | null | undefined> {
+  if (!news || !('value' in news)) return new Set();
+  return new Set([news.value, 'now' in news ? news.now : 'old' in news ? news.old : news.odd?.value]);
+}
+
 function newsChecks(news: KeyNews, view: KeyView, look: Screen['look'], truth: Truth): Checks {
   const isPending = look.outlook.some(({ state }) => state === 'waitingElection' || state === 'waitingVotes');
-  const isHeadline = keyHeadlineOf(view, look)?.isAside === false;
+  const isHeadline = keyHeadlineOf(view, look, exactly)?.isAside === false;
   const by = 'by' in news ? news.by : news.master;
   return {
     ...(claims[news.type] as (of: typeof news, truth: Truth) => Checks)(news, truth),
     ...('value' in news && news.value !== null && quoteChecks(newsText(news, en), truth, by, news.value)),
+    'two values that differ read the same':
+      valuesIn(news).size === valuesIn(keyNewsOf(view, look.notes, showIn(en))).size,
     'an election has lost its headline': !isPending || !isHeadline,
     'an outage has lost its headline': !isHeadline || look.ring.every(({ blocker }) => !blocker),
   };
@@ -247,11 +267,12 @@ function statements(screen: Screen): readonly Statement[] {
         view.fates.some((fate) => fate.type === 'lost' && fate.value && valueText(fate.value) === lost),
     },
   );
-  const news = keyNewsOf(view, look.notes);
+  const news = keyNewsOf(view, look.notes, exactly);
   if (news)
     say(
       news.type,
-      (words) => Object.values(newsText(news, words)).join(' / '),
+      (words) =>
+        Object.values(newsText(keyNewsOf(view, look.notes, showIn(words)) ?? news, words)).join(' / '),
       newsChecks(news, view, look, truth),
     );
   said.push(...chapterStatements(view, look, truth));
@@ -289,6 +310,8 @@ const others = [
   'chapter moved',
   'chapter expired',
   'chapter evicted',
+  'chapter failed',
+  'chapter undone',
 ];
 
 /** It speaks only in the runs of keyRun.ts. */

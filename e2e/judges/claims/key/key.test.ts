@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { keyHeadlineOf, withKey } from '../../../../src/scene/key/news';
+import { showIn } from '../../../../src/scene/key/text';
 import { headlineOf } from '../../../../src/scene/story/headline';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
@@ -16,7 +17,7 @@ function told(...lines: string[]): string {
   const statements: typeof keyJudge.statements = (screen) => {
     const { headline, line } = withKey(
       headlineOf(screen.look, en),
-      keyHeadlineOf(run.view(), screen.look),
+      keyHeadlineOf(run.view(), screen.look, showIn(en)),
       en,
     );
     const said = keyJudge.statements(screen);
@@ -36,6 +37,7 @@ const incr = 'client c1 INCR owner\nrun for=1s';
 const evict =
   'node n1 CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru\nnode n1 CONFIG SET maxmemory 0\nrun for=1s';
 const xadd = (id: number): string => `client c1 XADD owner ${id} f v\nrun for=1s`;
+const failing = `client c1 EVAL "redis.call('SET',KEYS[1],'Grace') redis.call('nope')" 1 owner\nrun for=1s`;
 const grown = `${cluster}\n${ada}\nadd\noperator add-node n7 n1\nrun for=3s`;
 
 /** One slot goes to n7, whose name the client does not know. */
@@ -124,12 +126,33 @@ test.each([
   [
     'a lost XADD',
     [cluster, xadd(1), 'cut n1 | n4', xadd(2), failover],
-    'is lost. n1 acknowledged the write of [1-0, 2-0]. n4 has [1-0].',
+    'is lost. n1 acknowledged the write of a stream of 2 entries. n4 has a stream of 1 entry.',
   ],
   [
     'a trimmed stream',
     [cluster, xadd(1), xadd(2), 'client c1 XTRIM owner MAXLEN 1\nrun for=1s', failover],
-    'survived: n4 has [2-0].',
+    'survived: n4 has a stream of 1 entry.',
+  ],
+  [
+    'as many other entries',
+    [cluster, xadd(1), 'cut n1 | n4', 'client c1 XADD owner MAXLEN 1 2 f v\nrun for=1s', failover],
+    'a stream of 1 entry. n4 has a different stream of 1 entry.',
+  ],
+  ['a failed script', [cluster, failing, failover], 'survived: n4 has "Grace".'],
+  [
+    'a failed script that is not copied',
+    [cluster, ada, 'cut n1 | n4', failing, failover],
+    'Your key owner went back: n4 has "Ada".',
+  ],
+  [
+    'a failed script in a split brain',
+    [cluster, ada, 'cut n1 | n2 n3 n4 n5 n6', failing, 'run until=promoted within=60s\nheal\nrun for=3s'],
+    'Your key owner went back: n4 has "Ada".',
+  ],
+  [
+    'a failed script after a SAVE',
+    [alone, ada, 'node n1 SAVE', failing, restart],
+    'went back: n1 has "Ada".',
   ],
   [
     'a lost SETBIT',

@@ -4,15 +4,16 @@ import type { KeyRun } from '../../keyRun';
 import type { Found } from './truth';
 
 const writes =
-  /^(?:m?set|incr|p?expire|persist|getex|del|unlink|getdel|[lr]pop|rpush|sadd|hset|zadd|xadd|xtrim|setbit)$/i;
+  /^(?:m?set|incr|p?expire|persist|getex|del|unlink|getdel|[lr]pop|rpush|sadd|hset|zadd|xadd|xtrim|setbit|eval)$/i;
 
 /** The key after the last such command that was answered until `at`. Undefined if that was not seen to change it. */
-function lastWritten({ notes, key, history }: KeyRun, at: number): Found | undefined {
+export function lastWritten({ notes, key, history }: KeyRun, at: number): Found | undefined {
   const commands = notes.filter(
     (note) => note.type === 'command' && writes.test(note.argv[0] ?? '') && note.argv.includes(key),
   );
   for (const reply of notes.toReversed()) {
-    if (reply.type !== 'reply' || reply.at > at || reply.reply.type === 'error') continue;
+    if (reply.type !== 'reply' || reply.at > at) continue;
+    if (reply.reply.type === 'error' && !reply.reply.text.includes('called from script')) continue;
     const command = commands.find(({ n }) => reply.causes.includes(n));
     if (!command) continue;
     return history.changes.findLast(

@@ -1,6 +1,8 @@
 // Commands that overlap with a fault, with a start, or with each other.
 import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../../src/i18n/en';
 import { keyNewsOf } from '../../../../src/scene/key/news';
+import { showIn } from '../../../../src/scene/key/text';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { cluster, judged, runOf } from '../judged';
@@ -10,7 +12,7 @@ function followed(...lines: string[]) {
   const run = following(runOf(lines.join('\n')), 'owner');
   expect(checkClaims(run, [keyJudge])).toEqual([]);
   const view = run.view();
-  return { fates: view.fates.map(({ type }) => type), news: keyNewsOf(view, run.notes)?.type };
+  return { fates: view.fates.map(({ type }) => type), news: keyNewsOf(view, run.notes, showIn(en))?.type };
 }
 
 const sent = (command: string): string => `client c1 ${command}\nrun for=0.2s`;

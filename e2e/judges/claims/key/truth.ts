@@ -12,6 +12,8 @@ import { isHidden } from '../../../../src/engine/server/keyspace/imports';
 export interface Found {
   /** As a chip would print it. The runs write strings, and collections from the words `1 v7`. */
   readonly text: string | null;
+  /** Of a stream, whose text has the ids that the page does not show. */
+  readonly entries: number | null;
   readonly msLeft: number | null;
   readonly expiresAt: number | null;
   readonly isMaster: boolean;
@@ -26,6 +28,9 @@ export interface Found {
   readonly evicted: number;
 }
 
+const idsOf = ({ nodes }: Extract<Value, { readonly type: 'stream' }>): string[] =>
+  itemsOf(nodes).flatMap(({ entries }) => entries.flatMap(({ id, deleted }) => (deleted ? [] : idText(id))));
+
 function printed(value: Value): string {
   if (typeof value === 'string') return `"${value}"`;
   // A client that tries again may push the same twice. Three items are shown, and the rest are counted.
@@ -34,9 +39,7 @@ function printed(value: Value): string {
     return `[${items.slice(0, 3).join(', ')}${items.length > 3 ? ` +${items.length - 3}` : ''}]`;
   }
   if (value.type === 'stream') {
-    const ids = itemsOf(value.nodes).flatMap(({ entries }) =>
-      entries.flatMap(({ id, deleted }) => (deleted ? [] : idText(id))),
-    );
+    const ids = idsOf(value);
     return `[${ids.slice(0, 3).join(', ')}${ids.length > 3 ? ` +${ids.length - 3}` : ''}]`;
   }
   const word = /v\d+/.exec(JSON.stringify(value))?.[0];
@@ -59,8 +62,10 @@ export function keyIn({ state, now }: Simulation, key: string): Map<string, Foun
     const isMaster = server.master === null;
     const hasSlot =
       !cluster || (ownerOf(cluster.ownership, slot) === cluster.id && !cluster.migrating.has(slot));
+    const value = text === null ? undefined : entry?.value;
     found.set(name, {
       text,
+      entries: typeof value === 'object' && value.type === 'stream' ? idsOf(value).length : null,
       msLeft: text === null ? null : msLeft,
       expiresAt: text === null ? null : expiresAt,
       isMaster,

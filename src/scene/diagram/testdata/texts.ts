@@ -28,6 +28,8 @@ export const plainTexts: StageTexts = {
   idle: 'idle',
   hop: (how) => ({ timeout: 'no answer', refused: 'refused', disconnected: 'connection lost' })[how],
   refused: 'refused',
+  scriptFailed: 'script failed',
+  wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
   seeks: 'who is master?',
   says: (kind, from) => `${from}: ${kind}`,

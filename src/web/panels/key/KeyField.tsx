@@ -59,6 +59,7 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
 
   const corner = layout && freeCorner(layout);
   const isShort = layout !== null && corner !== null && corner < HINT_PX && hasCorner(layout);
+  const isSqueezed = reply !== null && (layout === null || !hasCorner(layout)); // the reply shares the row
   const [hint, name] = [isShort ? texts.shortHint : texts.hint, followed === null ? null : keyText(followed)];
   const room = corner === null ? undefined : ({ '--corner': `${corner}px` } as CSSProperties);
   return (
@@ -66,7 +67,7 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
       <div className="key-input">
         <input
           aria-label={texts.name}
-          placeholder={name === null ? hint : isShort ? name : texts.following(name)}
+          placeholder={name === null ? hint : isShort || isSqueezed ? name : texts.following(name)}
           value={line}
           maxLength={LONGEST_LINE}
           autoCapitalize="off"

@@ -3,15 +3,22 @@ import { useState } from 'react';
 import { fateText } from '../../../scene/key/chapters';
 import { keyText } from '../../../scene/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
-import type { KeyEvent } from '../../../worker/key/ownWrites';
+import type { KeyEvent } from '../../../worker/key/record';
 import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
+
+const tones: Partial<Record<KeyEvent['type'], string>> = {
+  lost: 'failed',
+  stale: 'suspected',
+  failed: 'suspected',
+  undone: 'suspected',
+};
 
 export function FateItem(props: { readonly fate: KeyEvent; readonly of: string; readonly isLast: boolean }) {
   const { fate, of, isLast } = props;
   const words = useWords();
   const { title, line } = fateText(fate, of, words);
-  const tone = fate.type === 'lost' ? 'failed' : fate.type === 'stale' ? 'suspected' : 'agreed';
+  const tone = tones[fate.type] ?? 'agreed';
   return (
     <li className={`chapter hs-tone-${tone}`} data-fate={fate.type} data-last={isLast}>
       <strong className="chapter-title">{title}</strong>
