@@ -39,7 +39,11 @@ import { embed } from './embed';
 const subject = (who: string): string => (who === '-' ? '' : who);
 
 /** Subjects that are not names, at the beginning of a sentence. */
-const begins: Readonly<Record<string, string>> = { you: 'You', chaos: 'Chaos', scenario: 'The scenario' };
+const begins: Readonly<Record<string, string>> = {
+  you: 'You',
+  chaos: 'Chaos',
+  'the scenario': 'The scenario',
+};
 
 export const catalogue: Catalogue = {
   language: 'en',
@@ -79,7 +83,7 @@ export const catalogue: Catalogue = {
   you: 'you',
   clientOf: (server) => `${server}’s client`,
   chaos: 'chaos',
-  scenario: 'scenario',
+  scenario: 'the scenario',
   subject,
   whole: (who, what) => `${begins[who] ?? subject(who)} ${what}`.trim(),
   also: (others) =>
