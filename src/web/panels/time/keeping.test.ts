@@ -118,6 +118,23 @@ test('the first run is offered until a person has worked in the next one for a w
   expect(offer.getState()).toBeNull();
 });
 
+test('a second action in the next run ends the offer, also in a run that was opened again', () => {
+  act('n1');
+  act('n2');
+  controls.openPreset('smallest');
+  settle();
+  act('n1');
+  goOn(offer.getState() ?? expect.fail());
+  settle();
+  act('n3');
+  expect(offer.getState()).toMatchObject({ preset: 'smallest' });
+  act('n4');
+  expect(offer.getState()).toBeNull();
+  controls.openPreset('smallest');
+  settle();
+  expect(offer.getState()).toMatchObject({ preset: 'smallest' }); // it was not thrown away
+});
+
 test('what was kept in the last visit is offered, and gone when it is discarded', () => {
   act('n1');
   vi.advanceTimersByTime(1000);

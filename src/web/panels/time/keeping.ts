@@ -16,6 +16,8 @@ import { discardText, keepText, keptTexts } from './storage';
 const EVERY_MS = 1000;
 /** After so long in another run with actions, the first run is offered no more. */
 const OFFERED_FOR_MS = 60_000;
+/** Nor after so many acts in it. A single one may be a slip. */
+const OFFERED_FOR_ACTS = 2;
 const MOST_LEFT = 8;
 
 /** The run that can be opened again. */
@@ -85,9 +87,18 @@ export function resumed(run: KeptRun): void {
   if (run.rules !== RULES) compareHash(run);
 }
 
+const actionsIn = ({ all }: Pick<State['branches'], 'all'>): number =>
+  all.reduce((sum, { own }) => sum + own.length, 0);
+
+/** A person has added to the run. The actions with which it was opened arrive in the same way, and do not count. */
+function isAct({ branches, opened }: State, before: State): boolean {
+  const atFirst = opened?.world.branches ? actionsIn(opened.world.branches) : branches.given;
+  return actionsIn(branches) > Math.max(atFirst, actionsIn(before.branches));
+}
+
 /** Returns a function that stops saving. */
 export function keepRuns(): () => void {
-  const kept = { text: '', actedMs: 0 };
+  const kept = { text: '', actedMs: 0, acts: 0 };
 
   function keep(run: KeptRun | null): void {
     const text = run && printKept(run);
@@ -115,8 +126,12 @@ export function keepRuns(): () => void {
   const onLeave = (): void => keep(present());
   addEventListener('pagehide', onLeave);
   const unsubscribe = useStore.subscribe((state, before) => {
-    if (state.run?.number === before.run?.number) return;
-    kept.actedMs = 0;
+    if (state.run?.number === before.run?.number) {
+      const isNews = state.branches !== before.branches && isAct(state, before);
+      if (isNews && ++kept.acts >= OFFERED_FOR_ACTS) offer.setState(null, true);
+      return;
+    }
+    kept.actedMs = kept.acts = 0;
     const run = leftRunOf(before);
     keep(run);
     if (run) remember(run);
