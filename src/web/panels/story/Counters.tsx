@@ -36,7 +36,7 @@ const totalOf: Readonly<
   keysLost: 'keysLost',
 };
 
-/** The third figure: lost writes, or until a loss is certain, writes at risk. */
+/** The third figure: lost writes, or until a loss is certain, writes at risk. After that they get a counter of their own. */
 const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
@@ -65,12 +65,11 @@ function Counter({ of, isBad, children }: CounterProps) {
 }
 
 /** Opens the list of all acknowledged writes, with what became of each. */
-function Writes() {
+function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const { labels } = useWords();
-  const fate = useRunLive(({ totals }) => fateIn(totals));
-  const isBad = useRunLive(({ totals }) => totals.writesLost > 0);
+  const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
   return (
-    <Counter of={fate} isBad={isBad}>
+    <Counter of={fate} isBad={hasLost && fate === 'lost'}>
       <button type="button" onClick={() => controls.show('writes')}>
         {labels.counters[fate]}
       </button>
@@ -103,11 +102,13 @@ export function Counters() {
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
   const hasLong = useRunLive(({ totals }) => isLong(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
+  const fate = useRunLive(({ totals }) => fateIn(totals));
+  const hasBothFates = useRunLive(({ totals }) => totals.writesLost > 0 && totals.writesAtRisk > 0);
   const showsErrors = useShowsErrors();
   return (
     <dl
       className="counters"
-      data-four={readsDiffer || hasLostKeys}
+      data-four={readsDiffer || hasLostKeys || hasBothFates}
       data-long={hasLong}
       aria-label={counters.name}
     >
@@ -116,7 +117,8 @@ export function Counters() {
       {(showsErrors || hasPrograms) && (
         <Counter of="errors">{hasPrograms ? served.programs.errorReplies : counters.errors}</Counter>
       )}
-      <Writes />
+      <Writes fate={fate} />
+      {hasBothFates && <Writes fate="atRisk" />}
       {hasLostKeys && (
         <Counter of="keysLost" isBad>
           {counters.keysLost}
