@@ -29,12 +29,13 @@ test('worlds that differ only in actions still to come are not called equal', as
   await expect(page.locator('.world-name')).toContainText(['7.0 → Redis 8.8', '7.0 → Valkey 9.1']);
 });
 
-test('the sentence has the times of the table, and all times are in seconds', async ({ page }) => {
+test('the sentence agrees with the table, and all times are in seconds', async ({ page }) => {
   await openPage(page, compared);
   await openTool(page, 'Compare');
   await expect(sentence(page)).toBeVisible();
   const [a, b] = await page.locator('[data-figure="failover"] td').allTextContents();
-  await expect(sentence(page)).toContainText(`${a} on Valkey 9.1 and ${b} on Redis 8.8`);
+  expect(Number.parseFloat(a ?? '')).toBeLessThan(Number.parseFloat(b ?? ''));
+  await expect(sentence(page)).toContainText('faster on Valkey 9.1');
   await openPage(page, compared.replace('t=14s', 't=11.2s'));
   await expect(page.locator('.transport .clock')).toHaveText('0:11.2');
   await expect(page.locator('[data-figure="unserved"] td')).toHaveText([/^0\.\d+ s$/, /^0\.\d+ s$/]);
@@ -118,4 +119,25 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
   await expect(page.locator('.headline').first()).toHaveText(/^\d+ keys (and \d+ writes? )?are lost$/);
   await expect(button(page, 'Make n4 the master')).toBeVisible();
   await expect(sentence(page)).toContainText('On Redis 7.0 the replica copied the empty server');
+});
+
+test('writes at risk keep a counter when others are lost', async ({ page }) => {
+  await openPage(page, '?scenario=upgrade&version=redis-8.8&autoplay=no&t=9.5s');
+  await node(page, 'n4').click();
+  await page.getByRole('button', { name: /^Kill/ }).first().click();
+  await button(page, 'Play').click();
+  await expect(page.locator('.counter[data-figure="lost"] dd')).toHaveText(/^[1-9]/);
+  await expect(page.locator('.counter[data-figure="atRisk"] dd')).toHaveText(/^1\d\d$/);
+});
+
+test('on a phone, a scenario that is under way shows its story and suggests no fault', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await openPage(page, '?scenario=upgrade&autoplay=no&t=0.4s');
+  await button(page, 'Play').click();
+  await expect(page.locator('.transport .clock')).not.toHaveText('0:00.4');
+  await button(page, 'Pause').click();
+  await expect(page.locator('.chapter[data-last="true"] .chapter-title')).toBeInViewport();
+  expect(await page.locator('.next-acts').allTextContents()).toEqual(['']);
+  await button(page, 'More about time').click();
+  await expect(page.locator('.time-menu')).toBeVisible();
 });

@@ -3,9 +3,12 @@ import { expect, test } from 'vitest';
 import type { Version } from '../../src/engine/versions';
 import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
+import { nextOffers } from '../../src/scene/offers/next';
 import { MOVE_SLOTS } from '../../src/scene/offers/typed';
+import { bySentinels } from '../../src/scene/story/chapters/slotlessAhead';
 import { differenceOf, isSameFailover } from '../../src/scene/story/difference';
 import { sentenceOf } from '../../src/scene/story/sentence';
+import { contextOf } from './claims/offers/press';
 import { comparedOf, emptied, kill, order, scenarioAfter } from './comparedWorlds';
 import type { Steps } from './comparedWorlds';
 import type { Screen } from './screens';
@@ -93,4 +96,42 @@ test('a late SENTINEL FAILOVER finds no replica on Valkey, and its headline says
   expect(between([a, b])).toMatchObject({ rule: 'failoverMarksDown', has: 'Valkey 9.1', node: 'n1' });
   expect(said(b, true).headline).toBe('No replica can replace n1');
   expect(said(b, true).line).toMatch(/lost its link long ago/);
+});
+
+test.each([2, 2.05, 2.3])(
+  'a move that only one version finishes comes before the time of the failover (%d s)',
+  (at) => {
+    const worlds = both('atomic-migration', [[at, kill('n3')], [13]], 'redis-8.8');
+    expect(between(worlds)).toMatchObject({ rule: 'retriesMigration', has: 'Redis 8.8' });
+  },
+);
+
+test('a sentence on the time of a failover has no figure that the table could contradict', () => {
+  const found = between(both('three-masters', [[2, kill('n1')], [20]])) ?? expect.fail();
+  expect(found.rule).toBe('electionDelay');
+  expect(en.compare.why(found) + ko.compare.why(found)).not.toMatch(/\d( s\b|초)/);
+});
+
+test('when the replicas are too far behind, the story says so, and each suggestion ends the outage', () => {
+  const waited: Steps = [[1, kill('s1'), kill('s2'), kill('n1')], [70]];
+  const offersOn = ({ run }: Screen) => nextOffers(contextOf(run.simulation), 'sentinel');
+  const neverOn = ({ look }: Screen) =>
+    bySentinels({ ...look, nodes: [...look.nodes, ...look.sentinels] }).never?.why;
+  const before = scenarioAfter('sentinel', 'valkey-9.1', waited);
+  expect(neverOn(before)).toBe('tooFewSentinels');
+  expect(offersOn(before)[0]).toMatchObject({ kind: 'restart', who: 's1' });
+  const ordered: Steps = [...waited, [70, order('s3', 'SENTINEL FAILOVER mymaster')], [75]];
+  const stuck = scenarioAfter('sentinel', 'valkey-9.1', ordered);
+  expect(said(stuck, true).headline).toBe('No replica can replace n1');
+  expect.soft(neverOn(stuck)).toBe('replicaStale');
+  const offers = offersOn(stuck);
+  expect.soft(offers[0]?.kind).toBe('rewatch');
+  for (const { kind, who, actions } of offers) {
+    const { simulation } = scenarioAfter('sentinel', 'valkey-9.1', [...ordered, [75, ...actions], [90]]).run;
+    const after = contextOf(simulation);
+    expect(after.blockers, `${kind} ${who}`).toEqual([]);
+    if (kind !== 'rewatch') continue;
+    expect(after.sentinels.map(({ follows }) => follows)).toEqual([who, who, who]);
+    expect(simulation.survey().totals.writesLost).toBe(0);
+  }
 });

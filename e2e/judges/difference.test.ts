@@ -69,9 +69,10 @@ function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'r
   if (!difference) return null;
   expect(isDecisive(script, difference), en.why(difference)).toBe(true);
   expect(en.why(difference) + ko.why(difference)).not.toMatch(/undefined|NaN/);
-  if ('took' in difference) {
-    const took = [a, b].map(({ all }) => timeOf(all, 'promoted') - 2_000_000); // each fault comes at 2 s
-    expect(new Set(difference.took)).toEqual(new Set(took));
+  if ('part' in difference) {
+    const faster = versionName(timeOf(a.all, 'promoted') < timeOf(b.all, 'promoted') ? own : other);
+    expect(en.why(difference)).toContain(`faster on ${faster},`);
+    expect(ko.why(difference)).toContain(`${faster}에서 더 빨랐`);
     expect(isSameFailover(a, b)).toBe(false);
   }
   return difference.rule;

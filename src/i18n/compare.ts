@@ -11,11 +11,10 @@ export type Difference = { readonly has: string; readonly lacks: string } &
     /** `heir` has replaced `node` on the version without the rule. */
     | { readonly rule: 'failoverMarksDown'; readonly node: string; readonly heir: string }
     | { readonly rule: 'retriesMigration' }
-    /** `took`: the failover of `node` with the rule and without; `part`: how much of the difference the rule accounts for. All in µs. */
+    /** `part`: how much of the difference in the failover of `node` the rule accounts for, µs. */
     | {
         readonly rule: 'electionDelay' | 'limitsReconnects';
         readonly node: string;
-        readonly took: readonly [has: number, lacks: number];
         readonly part: number;
       }
   );

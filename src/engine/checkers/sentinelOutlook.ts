@@ -41,6 +41,8 @@ export type SentinelObstacle =
       readonly have: number;
       readonly need: number;
       readonly agree: boolean;
+      /** Q8. More of them would not help: the replicas are too far behind for those that run, and for any that starts. */
+      readonly isTooLate?: true;
     }
   | { readonly type: 'noReplica'; readonly why: Unsuitable }
   /** The chosen replica does not answer the leader. This attempt will time out; a later one may succeed. */
@@ -224,6 +226,17 @@ const LONG_DELAY = 10_000_000;
 
 type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'certain'>;
 
+/** Q8. A sentinel that starts now holds the master down later than those that run. A frozen one may have done so earlier. */
+function isTooLate(run: RunState, all: readonly Watcher[], at: number): boolean {
+  const running = all.filter(({ status }) => status === 'up');
+  return (
+    run.processes[at]?.status === 'dead' &&
+    running.length > 0 &&
+    all.every(({ status, group }) => status !== 'frozen' && group.downAfter === all[0]?.group.downAfter) &&
+    running.every((each) => each.group.sdown && unsuitability(run, each, at) === 'stale')
+  );
+}
+
 /** Q6 to Q8. A sentinel needs 1) a quorum that misses the master, 2) the votes of a majority, 3) a suitable replica. */
 function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watcher[], at: number): Forecast {
   const running = all.filter(({ status }) => status === 'up');
@@ -244,7 +257,14 @@ function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watc
     const [best] = candidates.toSorted((a, b) => b.have - b.need - (a.have - a.need));
     const need = best?.need ?? Math.max(1, ...all.map(({ group }) => votesNeeded(group)));
     if (!best || running.length < need)
-      return never({ type: 'tooFew', why: 'stopped', have: running.length, need, agree });
+      return never({
+        type: 'tooFew',
+        why: 'stopped',
+        have: running.length,
+        need,
+        agree,
+        ...(isTooLate(run, all, at) && { isTooLate: true }),
+      });
     const { watcher, witnesses, have } = best;
     if (have >= need) return never({ type: 'answers', have: witnesses.length, need: watcher.group.quorum });
     const reached = running.filter(({ index }) => answerOf(run, watcher, index) !== 'none');

@@ -8,9 +8,9 @@ function why(of: Difference): string {
   const { has, lacks } = of;
   switch (of.rule) {
     case 'electionDelay':
-      return `The failover took ${seconds(of.took[0])} on ${has} and ${seconds(of.took[1])} on ${lacks}, mainly because ${lacks} has a longer delay before an election.`;
+      return `The failover was faster on ${has}, mainly because ${lacks} has a longer delay before an election.`;
     case 'limitsReconnects':
-      return `The failover took ${seconds(of.took[0])} on ${has} and ${seconds(of.took[1])} on ${lacks}, mainly because ${has} pauses between attempts to reconnect, and suspected ${of.node} later.`;
+      return `The failover was faster on ${lacks}, mainly because ${has} pauses between attempts to reconnect, and suspected ${of.node} later.`;
     case 'strangerFails':
       return `${has} marked ${of.node} as failed when it came back with another ID, so its replica took over${of.isEmptied ? `. On ${lacks} the replica copied the empty server, and data was lost` : `; ${lacks} has no such rule`}.`;
     case 'failoverMarksDown':
@@ -18,7 +18,7 @@ function why(of: Difference): string {
     case 'replicatesOpenSlots':
       return `${has} tells replicas of an open slot, so ${of.node} inherited the unfinished move; on ${lacks} it knew nothing of it.`;
     default:
-      return `${has} tries a failed migration again and has finished it, while ${lacks} gives it up.`;
+      return `The migration failed on both. ${has} tried again and has finished it, while ${lacks} does not try again.`;
   }
 }
 

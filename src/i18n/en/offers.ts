@@ -32,7 +32,10 @@ export const offers: OfferTexts = {
     replace: ({ who }) => `Force a failover of ${who} without a vote`,
     repoint: ({ who }) => `Point the clients at ${who}`,
     switchOver: ({ who }) => `Make ${who} the master and point the clients at it`,
-    rewatch: ({ who }) => `Make ${who} the master and point the sentinels at it`,
+    rewatch: ({ who, amount }) =>
+      amount > 0
+        ? `Make ${who} the master, and start all sentinels to watch it`
+        : `Make ${who} the master and point the sentinels at it`,
     join: ({ who }) => `Add ${who} to the cluster`,
     joinAsReplica: ({ who, whom }) => `Add ${who} as a replica of ${whom}`,
     meet: ({ who, whom }) => `Introduce ${who} to ${whom}`,

@@ -33,7 +33,8 @@ export const offers: OfferTexts = {
     replace: ({ who }) => `투표 없이 ${who} 강제 페일오버`,
     repoint: ({ who }) => `클라이언트 접속 주소를 ${josa(who, '으로/로')} 변경`,
     switchOver: ({ who }) => `${josa(who, '을/를')} 마스터로 승격하고 클라이언트 접속 주소 변경`,
-    rewatch: ({ who }) => `${josa(who, '을/를')} 마스터로 승격하고 센티널 감시 대상 변경`,
+    rewatch: ({ who, amount }) =>
+      `${josa(who, '을/를')} 마스터로 승격하고 ${amount > 0 ? '중단된 센티널 재시작 후' : '센티널'} 감시 대상 변경`,
     join: ({ who }) => `${josa(who, '을/를')} 클러스터에 추가`,
     joinAsReplica: ({ who, whom }) => `${josa(who, '을/를')} ${whom}의 레플리카로 추가`,
     meet: ({ who, whom }) => `${josa(who, '과/와')} ${whom} 연결(MEET)`,

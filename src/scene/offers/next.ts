@@ -15,7 +15,7 @@ import { precautions, urgentRescues } from './rescues';
 import { isHarmless, isSafe } from './safety';
 import { isScaling, isUndoing, nextSteps } from './scaling';
 import { abortings, awaitsHeir } from './serverRepairs';
-import { repointings } from './slotlessOffers';
+import { areReplicasStale, repointings } from './slotlessOffers';
 
 const most = 2;
 /** With a thousand nodes, only so many repairs are examined. */
@@ -53,12 +53,15 @@ function guidedKill(
   return [...hit.flatMap(lifeOffers), ...zoneOffers(context)].filter(fits(first));
 }
 
-/** The sentinels sit out a failed attempt, and can be told not to. One more of them may only fail too, and prolong the wait. */
+/**
+ * The sentinels sit out a failed attempt, and can be told not to: one more of them may only fail too, and prolong the wait.
+ * Nor does it help if the replicas are too far behind for all of them.
+ */
 function withoutIdleSentinels(repairs: readonly Offer[], context: OfferContext): readonly Offer[] {
   const delay = actingMaster(context)?.sentinelOutlook?.delay;
-  if (delay?.why !== 'retry' || !delay.isLong || !repairs.some(({ kind }) => kind === 'replace'))
-    return repairs;
-  const idle = context.sentinels.flatMap(revivals);
+  const sitsOut = delay?.why === 'retry' && delay.isLong && repairs.some(({ kind }) => kind === 'replace');
+  if (!sitsOut && !areReplicasStale(context)) return repairs;
+  const idle = context.sentinels.filter(({ process }) => sitsOut || process === 'dead').flatMap(revivals);
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
@@ -98,7 +101,12 @@ function handoverEnds(context: OfferContext): readonly Offer[] | null {
     : [...abortings(master, context), ...repair];
 }
 
-export function nextOffers(context: OfferContext, preset: string | null): readonly Offer[] {
+/** `isScripted`: the scenario has actions of its own ahead, which a fault would spoil. */
+export function nextOffers(
+  context: OfferContext,
+  preset: string | null,
+  isScripted = false,
+): readonly Offer[] {
   const ends = handoverEnds(context);
   if (ends) return ends;
   // Any other act would let the moment for the rescue pass.
@@ -120,7 +128,8 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
   const all = [...repairs, ...saving];
   const harmless = all.filter((offer) => isHarmless(offer, context));
   const helpful = harmless.filter((offer) => !isBesideOutage(offer, context));
-  const mayKill = isServed && !isRisky && !context.servers.some(isUnsettled) && !isScaling(context);
+  const mayKill =
+    !isScripted && isServed && !isRisky && !context.servers.some(isUnsettled) && !isScaling(context);
   const victim = mayKill ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
   // A new member helps nothing while writes are at stake.
   const scaling = isServed && repairs.every((offer) => isSafe(offer, context)) ? nextSteps(context) : [];
@@ -135,6 +144,8 @@ export function nextOffers(context: OfferContext, preset: string | null): readon
     ...harmless,
     // Of the others, a rescue comes first. If no act keeps all writes, service still has to come back.
     ...saving,
+    // The old master's return would replace the replicas' data with what its disk has.
+    ...all.filter(({ kind }) => kind === 'rewatch'),
     ...all,
     ...onward,
     ...(victim ? lifeOffers(victim).filter(({ kind }) => kind === 'kill') : []),

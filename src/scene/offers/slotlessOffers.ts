@@ -146,7 +146,8 @@ function watching(sentinel: SentinelView, master: ServerView, context: OfferCont
     `${config[name]}`,
   ]);
   return [
-    ...(sentinel.follows === null ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
+    // A dead one will read its old master from its file.
+    ...(sentinel.follows === null && isUp(sentinel) ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
     say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(master), `${config.quorum}`),
     say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
   ];
@@ -160,24 +161,36 @@ export function monitorings(sentinel: SentinelView, context: OfferContext): read
   return [offer('monitor', { who: sentinel, whom }, ...watching(sentinel, whom, context))];
 }
 
+/** Q8. No sentinel will choose a replica of the dead master, however many of them come back. */
+export function areReplicasStale(context: OfferContext): boolean {
+  const master = actingMaster(context);
+  const obstacle = master?.process === 'dead' ? master.sentinelOutlook?.obstacle : null;
+  if (obstacle?.type === 'tooFew') return obstacle.isTooLate === true;
+  return obstacle?.type === 'noReplica' && obstacle.why === 'stale';
+}
+
 /**
  * Q8. The master is dead, and its replicas lost it too long before the sentinels did. Not even SENTINEL FAILOVER chooses one then,
- * so a person does all the steps. A sentinel that missed them would go on naming the old master.
+ * so a person does all the steps. A sentinel that missed them would go on naming the old master, so the dead ones are started first.
  */
 export function rewatchings(node: ServerView, context: OfferContext): readonly Offer[] {
   const { config, sentinels } = context;
   const master = actingMaster(context);
-  const obstacle = master?.sentinelOutlook?.obstacle;
-  if (!config || master?.process !== 'dead' || obstacle?.type !== 'noReplica' || obstacle.why !== 'stale')
-    return [];
+  if (!config || !master || !areReplicasStale(context)) return [];
   const isReady = (one: ServerView): boolean => mayChange(one, context) && !one.relations.locked;
   if (node.master !== master.name || !isReady(node) || 'requirepass' in config.parameters) return [];
-  if (!sentinels.every((each) => obeys(each) && canTalk(each, node, context))) return [];
+  const dead = sentinels.filter(({ process }) => process === 'dead');
+  const willHear = (each: SentinelView): boolean =>
+    dead.includes(each)
+      ? !context.isApart(each.name, node.name)
+      : obeys(each) && canTalk(each, node, context);
+  if (!sentinels.every(willHear)) return [];
   const others = replicasOf(master, context).filter((one) => one !== node && isReady(one));
   return [
     offer(
       'rewatch',
-      { who: node },
+      { who: node, amount: dead.length },
+      ...dead.map(({ name }) => ({ type: 'restart', id: name }) as const),
       freeing(node),
       ...others.map((one) => say(one, 'REPLICAOF', ...placeOf(node))),
       ...sentinels.flatMap((each) => watching(each, node, context)),

@@ -69,7 +69,7 @@ const timing: Rule = (has, lacks) => {
   if (isOutweighed(has, lacks, by)) return null;
   const told = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
     by >= VISIBLE && part >= NOTICEABLE && 2 * part >= by
-      ? { rule, ...names(has, lacks), node: own.node, took: [own.took, other.took], part }
+      ? { rule, ...names(has, lacks), node: own.node, part }
       : null;
   if (own.at < other.at)
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
@@ -139,7 +139,11 @@ const retry: Rule = (has, lacks) => {
         note.slots === failure.slots,
     )?.type;
   const starts = has.notes.filter(({ type }) => type === 'slotMigrationStarted');
-  return starts.length === 1 && lastIn(has) === 'slotsTakenOver' && lastIn(lacks) === 'slotMigrationFailed'
+  // Where the command goes to the source, a dead source leaves no note of a migration: only the command fails.
+  const ended = lacks.notes.findLast((note) => note.type === 'operatorDone');
+  const isOrderLost = ended?.type === 'operatorDone' && !ended.ok;
+  const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : isOrderLost;
+  return starts.length === 1 && lastIn(has) === 'slotsTakenOver' && hasFailed
     ? { rule: 'retriesMigration', ...names(has, lacks) }
     : null;
 };

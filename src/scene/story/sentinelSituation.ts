@@ -144,7 +144,7 @@ function irreplaceable(
   const about = { node: master.name, wanted, served, readable, reset };
   if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
   if (obstacle?.type !== 'tooFew') return null;
-  if (obstacle.why === 'stopped' && areOrdersInVain(group))
+  if (obstacle.isTooLate || (obstacle.why === 'stopped' && areOrdersInVain(group)))
     return { type: 'noReplica', ...about, reset: false, unsuitable: 'stale' };
   return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
 }

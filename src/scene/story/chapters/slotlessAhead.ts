@@ -14,6 +14,7 @@ function neverOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): N
         ? { why: 'belowQuorum', node, have: obstacle.have, need: obstacle.need }
         : null;
     case 'tooFew':
+      if (obstacle.isTooLate) return { why: 'replicaStale', node, have: 0, need: 1 };
       return {
         why: obstacle.why === 'stopped' ? 'tooFewSentinels' : 'sentinelsApart',
         node,

@@ -1,10 +1,11 @@
 // The next suggestions, below the story, as soon as it has come to rest.
 import { carryOut, takeStep } from '../act/carryOut';
 import { offerText } from '../../../scene/offers/offerText';
+import { scriptOf } from '../../../scene/offers/guide';
 import { nextOffers } from '../../../scene/offers/next';
 import { isUndoing } from '../../../scene/offers/scaling';
 import { useOfferContext } from '../act/useOfferContext';
-import { useRunState } from '../../ui/runStores';
+import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { replay } from '../time/runs';
 import type { Chapter } from '../../../scene/story/chapters';
@@ -41,6 +42,14 @@ function MoveButton({ of, move }: { readonly of: string; readonly move: KeyMove 
   );
 }
 
+/** Whether an action of the scenario's own script is still to come in this branch. */
+function useIsScriptAhead(preset: string | null): boolean {
+  const actions = useRunState(({ strip }) => strip.actions);
+  const script = scriptOf(preset);
+  const last = actions.findLast(({ at }) => script.has(at))?.at ?? 0;
+  return useRunLive(({ at }) => at < last);
+}
+
 export function NextActions({
   chapters,
   coming,
@@ -53,9 +62,10 @@ export function NextActions({
   const preset = useRunState(({ run }) => run?.preset ?? null);
   const view = useRunState((state) => state.keyView);
   const notes = useRunState((state) => state.notes);
+  const isScripted = useIsScriptAhead(preset);
   const isResting = (hasBegun(chapters) || context.blockers.length > 0) && isAtRest(coming);
   if (!isResting) return null;
-  const next = withKeyKill(nextOffers(context, preset), view, context, notes);
+  const next = withKeyKill(nextOffers(context, preset, isScripted), view, context, notes);
   const unset = view && maySet(view, context, notes) ? view.key : null;
   const read = view && replicaRead(view, context);
   const move = view && keyMove(view, context);
