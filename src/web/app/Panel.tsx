@@ -97,7 +97,7 @@ export function Panel() {
   }, [shown]);
   const isTool = shown !== 'story' && shown !== 'details';
   return (
-    <aside ref={aside} className="panels" data-panel={shown} data-open={open}>
+    <aside ref={aside} className="panels" data-panel={shown} data-comparing={comparing} data-open={open}>
       <Edge />
       <Grip open={open} onMove={setDrawer} />
       {!isTool && <Tabs shown={shown} home={home} />}

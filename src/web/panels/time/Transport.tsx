@@ -49,7 +49,7 @@ export function Transport() {
   const isServed = useIsServed();
   const isLive = useStore((state) => state.isLive);
   return (
-    <section className="transport" aria-label={transport.name} data-live={isLive}>
+    <section className="transport" aria-label={transport.name} data-served={isServed} data-live={isLive}>
       <PlayButton />
       {size !== 'small' && <Events />}
       <LatestText read={clockOf} className="clock" />
