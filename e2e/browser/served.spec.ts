@@ -1,6 +1,7 @@
 // Watching one's own program: the built `hashslot serve`, ioredis, and the page that the control serves.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
@@ -115,7 +116,6 @@ test('a program is watched through a failover, looked back at, and shared', asyn
 
   await button(page, 'Share').click();
   await expect(page.getByRole('dialog')).toContainText('with its data and passwords');
-  await page.locator('summary', { hasText: 'File' }).click();
   const saving = page.waitForEvent('download');
   await button(page, 'Save as a file').click();
   const file = await (await saving).path();
@@ -134,6 +134,72 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await expect(counter(page, 'lost')).toHaveText(`${missing}`);
   await expect(page.locator('.programs')).toContainText('shop');
   await expect(page.locator('.notice')).toHaveCount(0); // another hash would be told
+});
+
+async function saved(page: Page): Promise<{ at: number; timeline: string[] }> {
+  const save = button(page, 'Save as a file');
+  await expect(save).toBeInViewport();
+  const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+  return JSON.parse(readFileSync(await download.path(), 'utf8')) as never;
+}
+
+test('after the end, all parts open, and the copy is the same run', async ({ page, serve }) => {
+  const served = await serve('--deployment', 'sentinel');
+  const client = new Redis(served.ports[0] ?? 0);
+  await watch(page, served.address);
+  const sha = String(await client.script('LOAD', "return redis.call('incr', 'n')"));
+  await client.evalsha(sha, 0);
+  client.disconnect();
+  await expect(page.locator('.programs')).toContainText('disconnected');
+  await served.end();
+  const notice = page.locator('.notice', { hasText: 'The servers have ended.' });
+  await expect(notice).toBeVisible();
+  await openTool(page, 'Writes');
+  await expect(button(page, 'Save as CSV')).toBeVisible();
+  const [said, stage] = [await notice.boundingBox(), await page.locator('.stage-frame').boundingBox()];
+  expect((said?.y ?? NaN) + (said?.height ?? NaN)).toBeLessThanOrEqual(stage?.y ?? NaN);
+
+  const working = page.waitForEvent('worker');
+  await button(page, 'Sequence').click();
+  await working;
+  await expect(page.locator('.stage-frame')).toContainText('s1');
+  await button(page, 'Share').click();
+  const dialog = page.getByRole('dialog');
+  expect((await saved(page)).timeline.join()).toContain(`evalsha ${sha} 0`);
+  await expect(dialog).not.toContainText(/the servers go on|names and addresses/);
+  await expect(dialog.locator('.share-figure img')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await button(page, 'Menu').click();
+  await page.getByLabel('Language').selectOption('ko');
+  await expect(button(page, '공유')).toBeVisible();
+});
+
+test('a tab that is behind says so, and Share waits for the present', async ({ page, serve }) => {
+  const served = await serve('--deployment', 'standalone');
+  const client = new Redis(served.ports[0] ?? 0);
+  // While `isSlow`, the engine gets no further.
+  await page.addInitScript(() => {
+    const Engine = Worker;
+    window.Worker = class extends Engine {
+      held: object[] = [];
+      override postMessage(message: { type: string }): void {
+        if (message.type === 'grow' && 'isSlow' in document.body.dataset) return void this.held.push(message);
+        for (const each of [...this.held.splice(0), message]) super.postMessage(each);
+      }
+    };
+  });
+  await watch(page, served.address);
+  await page.evaluate(() => (document.body.dataset['isSlow'] = ''));
+  await expect(page.locator('.headline')).toHaveText('Catching up with the servers');
+  await expect(page.locator('.sentence')).toContainText(/0:\d\d of 0:\d\d/);
+  await client.set('latest', 'write');
+  client.disconnect();
+  await button(page, 'Share').click();
+  await expect(page.getByRole('dialog')).toContainText('The copy is made when this tab has caught up');
+  await page.evaluate(() => delete document.body.dataset['isSlow']);
+  const { at, timeline } = await saved(page);
+  const written = timeline.find((line) => line.includes('set latest write')) ?? '';
+  expect(at / 1000).toBeGreaterThan(Number.parseFloat(written) * (/^[\d.]+s /.test(written) ? 1000 : 1));
 });
 
 test('the terminal types at the servers, and another world leaves them alone @long', async ({
@@ -168,6 +234,21 @@ test('the terminal types at the servers, and another world leaves them alone @lo
   await page.goBack();
   await expect(mark(page)).toHaveText('Live');
   await expect(node(page, 's1')).toHaveCount(0);
+});
+
+test('the file that follows the servers may be missing: the next click loads it @long', async ({
+  page,
+  serve,
+  complaints,
+}) => {
+  const served = await serve('--deployment', 'standalone');
+  await page.route(/assets\/served-/, (route) => route.fulfill({ status: 404 }));
+  await page.goto(served.address);
+  await expect(page.getByText(/could not be loaded/).first()).toBeVisible();
+  await page.unroute(/assets\/served-/);
+  await page.locator('.logo').click();
+  await expect(mark(page)).toHaveText('Live');
+  complaints.splice(0);
 });
 
 test('a page of another origin can neither read, act nor frame', async ({

@@ -4,7 +4,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { ASSET_MARK, SINGLE_FILE_META, VERSION_META, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
+import {
+  ASSET_MARK,
+  PARTS_META,
+  SINGLE_FILE_META,
+  VERSION_META,
+  WHOLE_SITE,
+} from '../../src/runs/share/siteFiles.ts';
 import type { Build, Unhashed } from '../../src/web/offline/precache.ts';
 import { root } from '../install.mjs';
 import { icon } from './icon.ts';
@@ -69,6 +75,8 @@ function prepare(): Build {
     'meta name="theme-color" content="#0f1318" media="(prefers-color-scheme: dark)"',
   );
   const assets = filesIn('assets');
+  const parts = assets.filter((path) => /^assets\/(?!worker-|embed-).*\.js$/.test(path));
+  addToPage(`meta name="${PARTS_META}" content="${parts.join(' ')}"`);
   const others = [MANIFEST, 'embed.html', 'embed.htm', 'hashslot.js', ...filesIn('learn')];
   const contents = ['index.html', ...assets, ...others].map((path) => path + hash(read(path)).digest('hex'));
   const version = hash(contents.join()).digest('hex').slice(0, 16);

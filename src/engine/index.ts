@@ -44,6 +44,7 @@ export type { ProcessState } from './insight/processState';
 export { redacted } from './server/clients/redacted';
 export { failureIn } from './client/programs';
 export { firstKey, isWrite } from './client/keys';
+export { sha1 } from './server/scripts/sha1';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
 export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';

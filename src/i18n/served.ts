@@ -2,6 +2,8 @@
 export interface ServedTexts {
   /** The mark in the time bar: the picture is the present, is on its way there, or is the past. */
   readonly mark: Readonly<Record<'live' | 'behind' | 'goLive' | 'ended' | 'tooLong', string>>;
+  /** The sentence above a picture that is on its way to the present. */
+  readonly catchingUp: { readonly headline: string; readonly line: (at: string, now: string) => string };
   /** Why the picture has stopped for good. */
   readonly over: Readonly<Record<'ended' | 'tooLong' | 'absent', string>>;
   /** Why an action was not sent to the servers. */
@@ -21,7 +23,15 @@ export interface ServedTexts {
     readonly errorReplies: string;
   };
   readonly share: {
+    /** Only while the servers run. */
     readonly copy: string;
+    readonly data: string;
+    /** The servers have another address than loopback, or names that somebody gave them. */
+    readonly names: string;
+    readonly waiting: (at: string, now: string) => string;
+    /** The copy stands before the servers' present. */
+    readonly earlier: (at: string, now: string) => string;
+    readonly present: string;
     readonly link: string;
     readonly tooLarge: string;
   };

@@ -4,6 +4,10 @@ import { count, number } from './format';
 
 export const served: ServedTexts = {
   mark: { live: 'Live', behind: 'Behind', goLive: 'Go live', ended: 'Ended', tooLong: 'Not live' },
+  catchingUp: {
+    headline: 'Catching up with the servers',
+    line: (at, now) => `At ${at} of ${now}. The picture and the numbers still show the past.`,
+  },
   over: {
     ended: 'The servers have ended. You can still look back and share the run.',
     tooLong:
@@ -34,7 +38,14 @@ export const served: ServedTexts = {
     errorReplies: 'error replies',
   },
   share: {
-    copy: 'You share a copy; the servers go on. It has every command as it was sent, with its data and passwords.',
+    copy: 'You share a copy; the servers go on.',
+    data: 'The run has every command as it was sent, with its data and passwords.',
+    names: 'It also has the names and addresses of the servers.',
+    waiting: (at, now) =>
+      `The copy is made when this tab has caught up with the servers. It is at ${at} of ${now}.`,
+    earlier: (at, now) =>
+      `This copy stands at ${at}, but the servers have reached ${now}. Later commands may be missing.`,
+    present: 'Share the latest state',
     link: 'This link opens only on this computer, while hashslot serve runs. A file opens on any Hashslot page.',
     tooLarge: 'This file is too large for the page to open. hashslot run replays it.',
   },

@@ -4,6 +4,10 @@ import { number } from './format';
 
 export const served: ServedTexts = {
   mark: { live: '실시간', behind: '지연 중', goLive: '실시간으로', ended: '종료됨', tooLong: '중단됨' },
+  catchingUp: {
+    headline: '서버를 따라잡는 중',
+    line: (at, now) => `${now} 중 ${at}까지 계산했습니다. 그림과 수치는 아직 지난 시점의 것입니다.`,
+  },
   over: {
     ended: '서버가 종료됐습니다. 지난 기록은 계속 보고 공유할 수 있습니다.',
     tooLong:
@@ -34,7 +38,13 @@ export const served: ServedTexts = {
     errorReplies: '오류 응답',
   },
   share: {
-    copy: '사본을 공유하며 서버는 계속 실행됩니다. 사본에는 보낸 명령이 데이터와 비밀번호까지 그대로 들어 있습니다.',
+    copy: '사본을 공유하며 서버는 계속 실행됩니다.',
+    data: '실행 기록에는 보낸 명령이 데이터와 비밀번호까지 그대로 들어 있습니다.',
+    names: '서버의 이름과 주소도 들어 있습니다.',
+    waiting: (at, now) => `이 탭이 서버를 따라잡으면 사본을 만듭니다. ${now} 중 ${at}까지 계산했습니다.`,
+    earlier: (at, now) =>
+      `이 사본은 ${at} 시점이지만 서버는 ${now}까지 진행했습니다. 그 사이의 명령은 빠져 있을 수 있습니다.`,
+    present: '최신 상태 공유',
     link: '이 링크는 hashslot serve가 실행 중일 때 이 컴퓨터에서만 열립니다. 파일은 어느 Hashslot 페이지에서나 열 수 있습니다.',
     tooLarge: '파일이 너무 커서 페이지에서는 열 수 없습니다. hashslot run으로 재생하세요.',
   },

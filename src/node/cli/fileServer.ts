@@ -55,12 +55,17 @@ export async function serveFiles({ folder, port = 0, base = '/' }: Options): Pro
 const isTaken = (error: unknown): boolean =>
   ['EADDRINUSE', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '');
 
-/** `missing` answers in its place when there is no such file. */
-export function respondFrom(folder: string, base = '/') {
+/**
+ * `missing` answers in its place when there is no such file. With `isKept`, a browser may use the files whose names have their
+ * hash without asking again, so that a page can start a worker when this server has ended.
+ */
+export function respondFrom(folder: string, base = '/', { isKept = false } = {}) {
   const sendFile = sirv(folder, {
     dev: true, // looks at the disk for each request; with etag, it sends `no-cache`
     etag: true,
     setHeaders(response, path) {
+      if (isKept && path.startsWith('/assets/'))
+        response.setHeader('cache-control', 'max-age=604800, immutable');
       if (path.endsWith('.js')) response.setHeader('content-type', 'text/javascript; charset=utf-8');
       if (path.endsWith('.css')) response.setHeader('content-type', 'text/css; charset=utf-8');
     },

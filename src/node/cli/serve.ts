@@ -30,7 +30,11 @@ export async function serve(args: Arguments): Promise<number> {
   const rest = { ...('node-timeout' in own ? withoutTimeout : options), ...own };
   const seed = rest['seed'] ?? String(Math.floor(Math.random() * (MAX_SEED + 1)));
   const site = findSite();
-  const bridge = await open({ ...rest, seed }, control, site === undefined ? site : respondFrom(site));
+  const bridge = await open(
+    { ...rest, seed },
+    control,
+    site === undefined ? site : respondFrom(site, '/', { isKept: true }),
+  );
   const summary = watchClients(bridge, (line) => warn([line]));
   await applyDamage(bridge, damage).catch(async (error: unknown) => {
     await bridge.close();

@@ -15,8 +15,9 @@ type Codec = 'd1' | 'j1' | 'l1';
 
 /** Null when the run is too large for a link. */
 export async function printLink(run: SharedRun): Promise<string | null> {
+  if (run.timeline.length > limits.actions) return null;
   const plain = new TextEncoder().encode(JSON.stringify(printRun(run)));
-  if (plain.length > limits.bytes || run.timeline.length > limits.actions) return null;
+  if (plain.length > limits.bytes) return null;
   const canPack = typeof CompressionStream === 'function';
   const data = canPack ? await through(new CompressionStream('deflate-raw'), plain, Infinity) : plain;
   return data && printPayload(canPack ? 'd1' : 'j1', data);

@@ -1,4 +1,5 @@
 // What leaves the page of somebody's own cluster unless they want otherwise: no name, no address, and the same story.
+import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { create, isConfigError, parseConfig } from '../../engine';
 import type { Instant, TimedAction } from '../../engine/record';
@@ -86,6 +87,17 @@ test.each([
   ['CLUSTER REPLICATE <cache-1>', 'CLUSTER REPLICATE <n2>'],
   [`CLUSTER FORGET ${OWN}`, `CLUSTER FORGET ${OWN}`],
   [`CLUSTER FORGET ${REAL}`, `CLUSTER FORGET ${STAND_IN}`],
+  [REAL, STAND_IN],
+  [`redis-cli cluster nodes | grep ${REAL}`, `redis-cli cluster nodes | grep ${STAND_IN}`],
+  [
+    `redis-cli get k; redis-cli cluster forget ${REAL}`,
+    `redis-cli get k; redis-cli cluster forget ${STAND_IN}`,
+  ],
+  [`redis-cli --cluster del-node cache-10 ${REAL}`, `redis-cli --cluster del-node n3 ${STAND_IN}`],
+  [`SET cluster ${REAL}`, `SET cluster ${REAL}`],
+  [`redis-cli -c -p 6379 GET session:${REAL}`, `redis-cli -c -p 6379 GET session:${REAL}`],
+  [`echo "EVALSHA ${REAL} 0" | redis-cli`, `echo "EVALSHA ${REAL} 0" | redis-cli`],
+  [`SCRIPT EXISTS ${REAL}`, `SCRIPT EXISTS ${REAL}`],
   ['CLUSTER ADDSLOTS 7002', 'CLUSTER ADDSLOTS 7002'],
   ['SET note "cache-0.shop.svc on rack7 in seoul"', 'SET note "n1 on h1 in b"'],
   ['SET user:17:name "a b"', 'SET user:17:name "a b"'],
@@ -96,4 +108,47 @@ test.each([
 ])('%s is shared as %s', (line, hidden) => {
   const typed = { ...run, timeline: [at(0, { type: 'type', id: 't1', line })] };
   expect(nameless(typed, new Set([OWN])).timeline[0]?.action).toMatchObject({ line: hidden });
+});
+
+const sha = (script: string): string => createHash('sha1').update(script).digest('hex');
+
+test.each(['return 41 + 1', 'return 42 -- for cache-1'])(
+  'the script "%s" is still found by its SHA',
+  (script) => {
+    const timeline = [
+      at(1, { type: 'socket', does: 'open', socket: 1, to: 'cache-1' }),
+      at(10, { type: 'socket', does: 'say', socket: 1, argv: ['SCRIPT', 'LOAD', script] }),
+      at(20, { type: 'socket', does: 'say', socket: 1, argv: ['EVALSHA', sha(script), '0'] }),
+    ];
+    const open = { ...run, config: { ...config, parameters: {} }, timeline };
+    const lastReply = (shared: SharedRun): unknown => {
+      const replies: unknown[] = [];
+      const simulation = create(shared.config, shared.seed, {
+        listener: { note: (note) => void (note.type === 'socketReply' && replies.push(note.reply)) },
+      });
+      for (const { at: instant, action } of shared.timeline) {
+        simulation.runUntil(instant);
+        simulation.act(action);
+      }
+      simulation.runUntil(100_000 as Instant);
+      return replies.at(-1);
+    };
+    expect(JSON.stringify(lastReply(open))).toContain('42');
+    expect(lastReply(nameless(open))).toEqual(lastReply(open));
+    expect(JSON.stringify(nameless(open))).not.toContain('cache');
+  },
+);
+
+test('the copy of a served run has nothing to hide, unless it announces another address', () => {
+  const copyOn = (ip: string): SharedRun => {
+    const served = parseConfig({ deployment: 'standalone', servers: [{ name: 'n1', ip, port: 43_810 }] });
+    if (isConfigError(served)) throw new Error(served.value);
+    return {
+      ...run,
+      config: served,
+      timeline: [at(1, { type: 'socket', does: 'open', socket: 1, to: 'n1' })],
+    };
+  };
+  expect(nameless(copyOn('127.0.0.1'))).toEqual(copyOn('127.0.0.1'));
+  expect(JSON.stringify(nameless(copyOn('10.155.161.1')))).not.toContain('155');
 });

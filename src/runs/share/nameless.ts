@@ -9,19 +9,33 @@ import { isSentinelName, isZoneName } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import type { PlacedServer } from '../../engine/servers';
 import { typedHiding } from './namelessWords';
-import type { TypedHiding } from './namelessWords';
+import type { OwnIds, TypedHiding } from './namelessWords';
 import type { SharedRun } from './run';
 
 const BUS_OFFSET = 10_000;
 
-export const hasNames = ({ config, beside }: SharedRun): boolean =>
-  config.servers.length > 0 || (beside !== undefined && hasNames(beside));
+const isLoopback = (ip: string): boolean => /^(?:127\.[\d.]+|::1|localhost)$/.test(ip);
 
-/** `ownIds` are the node ids that the simulation has made up. Any other id in a command may be that of a real server. */
-export function nameless(run: SharedRun, ownIds: ReadonlySet<string> = new Set()): SharedRun {
+/** Whether the world has only names that Hashslot makes up, and addresses that every machine has. */
+export const isAnonymous = ({ ip, servers }: Config): boolean =>
+  isLoopback(ip) &&
+  servers.every((each) => /^[ns]\d+$/.test(each.name) && isLoopback(each.ip) && !each.host && !each.zone);
+
+/** Only `hashslot serve` makes a run with real programs. */
+export const hasPrograms = ({ timeline }: SharedRun): boolean =>
+  timeline.some(({ action }) => action.type === 'socket');
+
+/** `hashslot serve` lists its servers to give them free ports. */
+const isOwn = (run: SharedRun): boolean =>
+  run.config.servers.length > 0 && !(isAnonymous(run.config) && hasPrograms(run));
+
+export const hasNames = (run: SharedRun): boolean =>
+  isOwn(run) || (run.beside !== undefined && hasNames(run.beside));
+
+/** Any id in a command that is not among `ownIds` may be that of a real server. */
+export function nameless(run: SharedRun, ownIds: OwnIds = new Set()): SharedRun {
   const aliases = aliasesOf([...run.config.servers, ...(run.beside?.config.servers ?? [])]);
-  const hide = (one: SharedRun): SharedRun =>
-    one.config.servers.length > 0 ? hideRun(one, aliases, ownIds) : one;
+  const hide = (one: SharedRun): SharedRun => (isOwn(one) ? hideRun(one, aliases, ownIds) : one);
   return { ...hide(run), ...(run.beside && { beside: hide(run.beside) }) };
 }
 
@@ -31,7 +45,7 @@ interface Hiding extends TypedHiding {
   ip(ip: string): string;
 }
 
-function hideRun(run: SharedRun, aliases: Aliases, ownIds: ReadonlySet<string>): SharedRun {
+function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
   const { rules, config, seed, timeline, at, view } = run;
   const names = new Set(config.servers.map(({ name }) => name));
   const hiding: Hiding = {

@@ -1,9 +1,13 @@
 // Hides names, addresses, ids and passwords in the arguments of commands, so that they mean the same in the renamed run.
 // Boundary: a number is a port or a name only where its place says so. Keys and values stay, unless they name a server.
+// Forty hex digits in a command about keys, channels or scripts are no node id.
 import { numbering } from '../../analysis/audit/aliases';
 import type { Aliases } from '../../analysis/audit/aliases';
-import { isPlainDirective } from '../../engine';
+import { firstKey, isPlainDirective, sha1 } from '../../engine';
 import type { Config } from '../../engine/config';
+
+/** The node ids that the simulation has made up. */
+export type OwnIds = Pick<ReadonlySet<string>, 'has'>;
 
 export interface TypedHiding {
   /** `isOperator`: the words follow `redis-cli --cluster`, which takes a server's name for its address. */
@@ -19,17 +23,19 @@ interface Known {
   readonly ports: ReadonlyMap<string, string>;
   /** Names, hosts, zones and free-text settings that cannot be taken for an ordinary word or a number. */
   readonly telling: ReadonlyMap<string, string>;
+  /** The SHA of each script that has lost a name, and the one that it has now. */
+  readonly scripts: Map<string, string>;
   id(id: string): string;
   secret(text: string): string;
 }
 
-export const NODE_ID = /\b[\da-f]{40}\b/gi;
+const NODE_ID = /\b[\da-f]{40}\b/gi;
 const IPV4 = /^\d{1,3}(?:\.\d{1,3}){3}$/;
 const BUS_OFFSET = 10_000;
 const isTelling = (word: string): boolean =>
   word.length > 2 && !/^(?:\d+|master|replica|default)$/i.test(word);
 
-function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: ReadonlySet<string>): Known {
+function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: OwnIds): Known {
   const secret = numbering((number) => `hidden${number}`);
   const otherId = numbering((number) => `${number}`.padStart(40, '0'));
   const texts = [parameters, ...servers.map((server) => server.parameters)]
@@ -50,6 +56,7 @@ function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: Read
       ...servers.map(({ port }) => [`${port}`, `${aliases.port(port)}`] as const),
     ]),
     telling: new Map(telling.filter(([word]) => isTelling(word))),
+    scripts: new Map(),
     id: (id) => (ownIds.has(id) ? id : otherId(id)),
     secret: (text) => text && secret(text),
   };
@@ -61,7 +68,7 @@ const isAddress = (word: string, { ips }: Known): boolean =>
 /** An address with its port, or a run of the letters that names have. */
 const piece = /(\[[\da-f:]+\]|[\da-f]*:[\da-f]*:[\da-f:]*[\da-f]|[\w.-]+)(?::(\d+)(?:@(\d+))?(?![\w.]))?/gi;
 
-function hideText(text: string, known: Known): string {
+function hideText(text: string, isData: boolean, known: Known): string {
   const { aliases, ports, telling } = known;
   const portOf = (port: string): string => ports.get(port) ?? port;
   const hideAddress = (ip: string): string => (ip === 'localhost' ? ip : aliases.ip(ip));
@@ -89,7 +96,7 @@ function hideText(text: string, known: Known): string {
             '@',
           ].join(''),
       )
-      .replaceAll(NODE_ID, (id) => known.id(id))
+      .replaceAll(NODE_ID, (id) => (isData ? (known.scripts.get(id.toLowerCase()) ?? id) : known.id(id)))
       .replaceAll(piece, hidePiece)
   );
 }
@@ -118,7 +125,23 @@ function isSecret(lower: readonly string[], at: number, word: string): boolean {
   );
 }
 
-function hideWords(words: readonly string[], isOperator: boolean, known: Known): readonly string[] {
+const isAboutData = (argv: readonly string[]): boolean =>
+  /^(?:eval(?:sha)?(?:_ro)?|script|keys|scan|publish|p?(?:un)?subscribe)$/i.test(argv[0] ?? '') ||
+  (!/^cluster$/i.test(argv[0] ?? '') && firstKey(argv) !== null);
+
+/** What stands before the command in a line of a shell. */
+const program =
+  /^\s*(?:echo\s+|(?:redis|valkey)-cli\s+(?:(?:-[hpaunri]|--user|--pass)\s+\S+\s+|-(?!-cluster)\S+\s+)*)?/;
+
+const commandIn = (text: string): readonly string[] =>
+  text.replace(program, '').replaceAll(/["']/g, '').trim().split(/\s+/);
+
+function hideWords(
+  words: readonly string[],
+  isOperator: boolean,
+  isData: (at: number) => boolean,
+  known: Known,
+): readonly string[] {
   const { aliases, names, ports } = known;
   const lower = words.map((word) => word.toLowerCase());
   const isPort = (at: number): boolean =>
@@ -143,22 +166,33 @@ function hideWords(words: readonly string[], isOperator: boolean, known: Known):
           .map((each) => aliases.name(each))
           .join() + (weight === undefined ? '' : `=${weight}`)
       );
-    const hidden = hideText(word, known);
+    const hidden = hideText(word, isData(at), known);
+    if (hidden !== word && /^(?:eval|eval_ro|load)$/.test(before))
+      known.scripts.set(sha1(word), sha1(hidden));
     return before === '-h' && hidden === word && !isAddress(word, known) ? known.secret(word) : hidden;
   });
 }
 
 const typedWord = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s|;&])+/g;
+const typedCommand = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^|;&])+/g;
 
-export function typedHiding(config: Config, aliases: Aliases, ownIds: ReadonlySet<string>): TypedHiding {
+export function typedHiding(config: Config, aliases: Aliases, ownIds: OwnIds): TypedHiding {
   const known = knownOf(config, aliases, ownIds);
   return {
-    words: (words, isOperator = false) => hideWords(words, isOperator, known),
+    words(words, isOperator = false) {
+      const isData = !isOperator && isAboutData(words);
+      return hideWords(words, isOperator, () => isData, known);
+    },
     line(line) {
       const parts = (line.match(typedWord) ?? []).map((word) => /^(["']?)(.*)\1$/s.exec(word) ?? []);
+      const areData = (line.match(typedCommand) ?? []).flatMap((command) => {
+        const isData = isAboutData(commandIn(command));
+        return (command.match(typedWord) ?? []).map(() => isData);
+      });
       const hidden = hideWords(
         parts.map(([, , text = '']) => text),
         false,
+        (place) => areData[place] === true,
         known,
       );
       let at = -1;

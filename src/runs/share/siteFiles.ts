@@ -10,5 +10,8 @@ export const ASSET_MARK = 'hashslot';
 export const VERSION_META = 'hashslot-version';
 export const SINGLE_FILE_META = 'hashslot-single-file';
 
+/** The `<meta>` element of index.html that lists the modules which the page may load later. */
+export const PARTS_META = 'hashslot-parts';
+
 /** An attribute of the tags in index.html that are true only where the whole site is published. Each has a line of its own. */
 export const WHOLE_SITE = 'data-whole-site';

@@ -74,9 +74,18 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
         <Scene
           fallen={fallen}
-          name={comparing && <FrontName />}
+          name={
+            comparing ? (
+              <FrontName />
+            ) : (
+              isWatching && (
+                <div className="served-notices" role="status">
+                  <ServedNotices />
+                </div>
+              )
+            )
+          }
           field={!presenting}
-          notices={isWatching && <ServedNotices />}
         />
         {comparing && <OtherScene />}
       </main>

@@ -3,7 +3,6 @@
 import type { Answer, Question } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import { hasNames, nameless } from '../../runs/share/nameless';
-import { NODE_ID } from '../../runs/share/namelessWords';
 import type { SharedRun } from '../../runs/share/run';
 import type { StageInput } from '../../scene/diagram/stage';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
@@ -58,8 +57,9 @@ async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRu
 
 /** The ids in the commands of a run that its own nodes had at some time. It is run only as far as it takes to find them all. */
 async function ownIdsIn(run: SharedRun, engine: () => Promise<Remote>): Promise<readonly string[]> {
-  const typed = JSON.stringify(run.timeline).match(NODE_ID) ?? [];
-  if (typed.length === 0 || run.config.servers.length === 0) return [];
+  const typed: string[] = [];
+  nameless({ ...run, beside: undefined }, { has: (id) => typed.push(id) > 0 });
+  if (typed.length === 0) return [];
   const { stores, seek, leave } = await openAt(await engine(), run, 0);
   const ids = new Set<string>();
   for (const at of new Set([0, ...run.timeline.map((timed) => timed.at)])) {

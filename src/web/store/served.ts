@@ -3,10 +3,12 @@
 import { create } from 'zustand';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { Action } from '../../engine/record';
+import { PARTS_META } from '../../runs/share/siteFiles';
 import { LIVE } from '../../runs/timeline/feed';
 import type { FeedLine } from '../../runs/timeline/feed';
 import { actionToJson } from '../../runs/transcript/actionJson';
-import { session } from './session';
+import { metaContent } from '../offline/register';
+import { BEHIND_US, session } from './session';
 import type { Opening, ServedRun } from './session';
 import { frames, useStore } from './stores';
 
@@ -24,7 +26,6 @@ interface Following {
 const atFirst: Following = { over: null, isBehind: false, notSent: null, repointed: null };
 export const useFollowing = create<Following>(() => atFirst);
 
-const BEHIND_US = 3_000_000;
 /** With so many actions still to be replayed, reading waits. So a paused or hidden tab takes nothing more from the servers. */
 const MOST_AHEAD = 20_000;
 const WAIT_MS = 50;
@@ -46,6 +47,13 @@ async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLi
   }
 }
 
+/** The page's files end with the servers, so all are fetched now. None runs before it is needed. */
+function fetchParts(): void {
+  if (document.querySelector('link[rel="modulepreload"]')) return;
+  for (const href of metaContent(PARTS_META)?.split(' ') ?? [])
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
+}
+
 /** Null when no servers run here. Reading begins once the run is open, and ends when another one is. */
 export async function servedOpening(): Promise<Opening | null> {
   const response = await fetch(LIVE).catch(() => null);
@@ -53,9 +61,11 @@ export async function servedOpening(): Promise<Opening | null> {
   const world = (await lines?.next())?.value;
   useFollowing.setState({ ...atFirst, over: world?.type === 'world' ? null : 'absent' });
   if (!lines || world?.type !== 'world') return null;
+  fetchParts();
   const served: ServedRun = {
     actions: [],
     until: 0,
+    now: 0,
     isOver: false,
     act: inTurn(),
     begin: () => void read(lines, served),
@@ -91,6 +101,7 @@ async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<
     if (line.type !== 'actions') continue;
     for (const timed of line.actions) served.actions.push(timed);
     served.until = Math.max(served.until, line.until);
+    served.now = line.now;
     tell([...line.actions]);
     const isFull = (): boolean => (served.actions.at(-MOST_AHEAD)?.at ?? 0) > (shown()?.end ?? 0);
     say({ isBehind: isFull() || line.now - (shown()?.at ?? 0) > BEHIND_US });

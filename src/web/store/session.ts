@@ -32,11 +32,16 @@ export interface Opening {
   readonly served?: ServedRun;
 }
 
+/** A picture that is so much older than the servers is not their present, µs. */
+export const BEHIND_US = 3_000_000;
+
 /** served.ts fills it. */
 export interface ServedRun {
   /** All actions so far, also those of real programs. No later one is before `until`. */
   readonly actions: TimedAction[];
   until: number;
+  /** Where the servers were when they last told. */
+  now: number;
   isOver: boolean;
   /** The run has been opened. */
   begin(): void;

@@ -52,7 +52,7 @@ export function LinkPart({ run, texts: { link, computing, local }, copying }: Pr
             />
             <button
               type="button"
-              className="primary"
+              className={isServed ? undefined : 'primary'}
               disabled={!address}
               onClick={() => address && void copying.copyText(address, link.copied)}
             >

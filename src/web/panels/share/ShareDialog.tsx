@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
+import { hasPrograms } from '../../../runs/share/nameless';
 import { isLessonLink } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
@@ -18,6 +19,7 @@ import { Choice, Part } from './controls';
 import { EmbedPart } from './EmbedPart';
 import { PicturePart } from './PicturePart';
 import { Preview } from './Preview';
+import { ServedPart } from './ServedPart';
 import { saveCompose, saveLedger, saveNotes, saveRun } from './sharing';
 import { firstChoices, useFigures } from './useFigures';
 import type { Choices } from './useFigures';
@@ -51,19 +53,36 @@ function OpenFile({ label }: { readonly label: string }) {
   );
 }
 
-function FilePart({ run, texts: { file }, copying }: PartProps) {
+/** `isFirst`: it is the way to share, and needs no unfolding. */
+function FilePart({
+  run,
+  texts: { file },
+  copying,
+  isFirst = false,
+}: PartProps & { readonly isFirst?: boolean }) {
   const { tooLarge } = useWords().served.share;
   const [opens, setOpens] = useState(true);
-  return (
-    <Part heading={file.heading}>
+  const content = (
+    <>
       <div className="actions">
-        <button type="button" onClick={() => copying.attempt(() => setOpens(saveRun(run)))}>
+        <button
+          type="button"
+          className={isFirst ? 'primary' : undefined}
+          onClick={() => copying.attempt(() => setOpens(saveRun(run)))}
+        >
           {file.save}
         </button>
         <OpenFile label={file.open} />
       </div>
       {opens ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
-    </Part>
+    </>
+  );
+  return isFirst ? (
+    <section className="share-part" aria-label={file.heading}>
+      {content}
+    </section>
+  ) : (
+    <Part heading={file.heading}>{content}</Part>
   );
 }
 
@@ -141,16 +160,18 @@ function Links({ isLesson, setLesson, ...parts }: PartProps & LinkChoice) {
 interface WaysProps extends PartProps {
   readonly isNamed: boolean;
   readonly isJudged: boolean;
+  readonly isFileFirst: boolean;
   readonly link: LinkChoice;
 }
 
-function Ways({ isNamed, isJudged, link, ...parts }: WaysProps) {
+function Ways({ isNamed, isJudged, isFileFirst, link, ...parts }: WaysProps) {
   const { run, texts, copying } = parts;
   const [choices, setChoices] = useState(() => firstChoices(run));
   const choose = (change: Partial<Choices>): void => setChoices({ ...choices, ...change });
   const figures = useFigures(run, choices, copying.attempt);
   return (
     <>
+      {isFileFirst && <FilePart {...parts} isFirst />}
       <Preview now={run.at} figures={figures} choices={choices} choose={choose} />
       {isJudged ? (
         <VerdictLink run={run} isNamed={isNamed} copying={copying} />
@@ -160,27 +181,28 @@ function Ways({ isNamed, isJudged, link, ...parts }: WaysProps) {
       <Outcome copying={copying} texts={texts} />
       <PicturePart run={run} figures={figures} choices={choices} choose={choose} copying={copying} />
       <EmbedPart run={run} still={figures.still} choices={choices} copying={copying} />
-      <FilePart {...parts} />
+      {!isFileFirst && <FilePart {...parts} />}
       <TextPart {...parts} isNamed={isNamed} />
     </>
   );
 }
 
 export function ShareDialog() {
-  const { share: texts, served } = useWords();
+  const { share: texts } = useWords();
   const isServed = useIsServed();
   const copying = useCopying();
   const [isNamed, setNamed] = useState(false);
-  const { isOwn, shared } = useShared(isNamed);
+  const { isOwn, shared, ...reach } = useShared(isNamed);
   const isJudged = useStore(({ verdict }) => verdict !== null);
   const link = useLinkChoice();
   const isRunLinked = !isJudged && !link.isLesson;
   const run = shared?.run;
+  const isRecorded = isServed || (run !== undefined && hasPrograms(run));
   const parts = shared && { run: shared.run, shared, texts, copying };
   return (
     <DialogFrame title={texts.title}>
-      {isServed && <p className="share-warning">{served.share.copy}</p>}
-      {!run && <p>{texts.computing}</p>}
+      {isRecorded && <ServedPart run={run} {...reach} />}
+      {!run && !isServed && <p>{texts.computing}</p>}
       {isOwn && (
         <label className="check">
           <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
@@ -188,7 +210,16 @@ export function ShareDialog() {
         </label>
       )}
       {/* A link, a code or a picture with names must not stay while the one without is made. */}
-      {parts && <Ways key={`${isNamed}`} {...parts} isNamed={isNamed} isJudged={isJudged} link={link} />}
+      {parts && (
+        <Ways
+          key={`${isNamed}`}
+          {...parts}
+          isNamed={isNamed}
+          isJudged={isJudged}
+          isFileFirst={isRecorded}
+          link={link}
+        />
+      )}
       {run && isRunLinked && (
         <p className="muted share-what">{texts.what(clock(run.at), run.timeline.length, run.seed)}</p>
       )}

@@ -27,6 +27,8 @@ import { versionsOfPreset } from '../../../runs/share/compared';
 
 /** The present run, the one that is compared with it, and how they are shown; null when there is none. */
 export async function currentRun(): Promise<SharedRun | null> {
+  // The engine's record of a served run ends with what was shown.
+  const received = useStore.getState().opened?.world.served?.actions.slice();
   const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
   if (!record) return null;
   const { speed, director, selection, settings } = useStore.getState();
@@ -44,7 +46,11 @@ export async function currentRun(): Promise<SharedRun | null> {
     hash,
     view: { ...view, ...setUpIn(state.getState().run?.setUp) },
   });
-  return { ...shared(record, front), ...(other && { beside: shared(other, beside) }) };
+  return {
+    ...shared(record, front),
+    ...(received && { timeline: received }),
+    ...(other && { beside: shared(other, beside) }),
+  };
 }
 
 /** An address need not name the ring. */

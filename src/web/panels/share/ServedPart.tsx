@@ -1,0 +1,44 @@
+// What the dialog says first of a run with real programs: what the copy has, and how far it reaches.
+import { isAnonymous } from '../../../runs/share/nameless';
+import type { SharedRun } from '../../../runs/share/run';
+import { useStore } from '../../store';
+import { BEHIND_US } from '../../store/session';
+import { useFollowing } from '../../store/served';
+import { useRunLive } from '../../ui/runStores';
+import { minutes } from '../../ui/served';
+import { useWords } from '../../ui/words';
+
+interface Props {
+  /** Undefined while the copy is made. */
+  readonly run: SharedRun | undefined;
+  readonly serversAt: number;
+  readonly catchUp: () => void;
+}
+
+export function ServedPart({ run, serversAt, catchUp }: Props) {
+  const texts = useWords().served.share;
+  const served = useStore(({ opened }) => opened?.world.served);
+  const hasEnded = useFollowing(({ over }) => over === 'ended');
+  const at = useRunLive((live) => minutes(live.at));
+  const said = [
+    served && !hasEnded && texts.copy,
+    texts.data,
+    served && run && !isAnonymous(run.config) && texts.names,
+  ];
+  return (
+    <>
+      <p className="share-warning">{said.filter(Boolean).join(' ')}</p>
+      {served && !run && <p>{texts.waiting(at, minutes(Math.max(serversAt, served.now)))}</p>}
+      {served && run && serversAt - run.at > BEHIND_US && (
+        <p className="notice share-earlier">
+          {texts.earlier(minutes(run.at), minutes(serversAt))}
+          {!(served.isOver && run.at >= served.until) && (
+            <button type="button" onClick={catchUp}>
+              {texts.present}
+            </button>
+          )}
+        </p>
+      )}
+    </>
+  );
+}
