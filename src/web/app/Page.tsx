@@ -10,7 +10,7 @@ import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
 import { isLiveAddress } from '../ui/address';
-import { useIsServed } from '../ui/served';
+import { useBehind, useIsServed } from '../ui/served';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
 import { PageNotices } from './Offline';
@@ -48,6 +48,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
+  const isBehind = useBehind(() => '') !== null;
   const hasTerminal = useStepScene((step) => step.hasTerminal);
   useKeys(
     useMemo(
@@ -61,6 +62,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-beside={panel}
       data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
       data-typing={panel === 'terminal' || (panel === 'lesson' && hasTerminal)}
+      data-behind={isBehind}
       data-drawer={isDrawerOpen}
       data-presenting={presenting}
       data-view={view}

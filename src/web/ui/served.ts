@@ -11,7 +11,7 @@ export const minutes = (us: number): string =>
   `${Math.floor(us / 60_000_000)}:${`${Math.floor(us / 1_000_000) % 60}`.padStart(2, '0')}`;
 
 /** While the tab is on its way to the servers' present: what `say` makes of both instants. */
-export function useCatchingUp(say: (at: string, now: string) => string): string | null {
+export function useBehind(say: (at: string, now: string) => string): string | null {
   const served = useStore(({ opened, isLive }) => (isLive ? opened?.world.served : undefined));
   return useRunLive(({ at }) =>
     served && served.now - at > BEHIND_US ? say(minutes(at), minutes(served.now)) : null,

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { useStepScene } from '../../store/stepScene';
 import { useRunState, useRunLive } from '../../ui/runStores';
-import { useCatchingUp } from '../../ui/served';
+import { useBehind } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import type { Known } from '../../../scene/story/facts';
@@ -53,14 +53,14 @@ function useHeadline(isEnd: boolean): Said | null {
 export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const words = useWords();
   const { labels, served } = words;
-  const howFar = useCatchingUp(served.catchingUp.line);
+  const howFar = useBehind(served.catchingUp.line);
   const verdict = useRunState((state) => state.verdict);
   const happening = useHeadline(isEnd);
   const sentence = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : (verdict?.(words) ?? happening);
   return (
-    <div className="sentence" data-behind={howFar ? true : undefined}>
+    <div className="sentence">
       <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}
       <p className="quiet">{sentence?.line}</p>
     </div>
