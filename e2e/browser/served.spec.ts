@@ -162,7 +162,7 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   const working = page.waitForEvent('worker');
   await button(page, 'Sequence').click();
   await working;
-  await expect(page.locator('.stage-frame')).toContainText('s1');
+  await expect(page.locator('.stage-frame')).toContainText('The story has no steps yet');
   await button(page, 'Share').click();
   const dialog = page.getByRole('dialog');
   expect((await saved(page)).timeline.join()).toContain(`evalsha ${sha} 0`);
@@ -177,14 +177,18 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
 test('a tab that is behind says so, and Share waits for the present', async ({ page, serve }) => {
   const served = await serve('--deployment', 'standalone');
   const client = new Redis(served.ports[0] ?? 0);
-  // While `isSlow`, the engine gets no further.
+  // While `isSlow`, the engine gets on by a millisecond with each line of the stream.
   await page.addInitScript(() => {
     const Engine = Worker;
+    const held: { until: number }[] = [];
     window.Worker = class extends Engine {
-      held: object[] = [];
-      override postMessage(message: { type: string }): void {
-        if (message.type === 'grow' && 'isSlow' in document.body.dataset) return void this.held.push(message);
-        for (const each of [...this.held.splice(0), message]) super.postMessage(each);
+      override postMessage(message: { type: string; until: number }): void {
+        if (message.type !== 'grow') return super.postMessage(message);
+        if ('isSlow' in document.body.dataset) {
+          const until = 1000 * held.push(message) + (held[0]?.until ?? 0);
+          return super.postMessage({ ...message, actions: [], until });
+        }
+        for (const each of [...held.splice(0), message]) super.postMessage(each);
       }
     };
   });

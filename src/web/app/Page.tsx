@@ -37,13 +37,23 @@ function toPanel(event: MouseEvent): void {
   document.getElementById('panel')?.focus();
 }
 
+function ServedRow() {
+  const isWatching = useIsServed() || isLiveAddress(); // the notice also says that no servers run here
+  return (
+    isWatching && (
+      <div className="served-notices" role="status">
+        <ServedNotices />
+      </div>
+    )
+  );
+}
+
 function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { labels } = useWords();
   const { current, open } = useDialogs();
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
-  const isWatching = useIsServed() || isLiveAddress(); // the notice also says that no servers run here
   const panel = useShownPanel();
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
@@ -74,21 +84,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       <Header />
       <PageNotices />
       <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
-        <Scene
-          fallen={fallen}
-          name={
-            comparing ? (
-              <FrontName />
-            ) : (
-              isWatching && (
-                <div className="served-notices" role="status">
-                  <ServedNotices />
-                </div>
-              )
-            )
-          }
-          field={!presenting}
-        />
+        <Scene fallen={fallen} name={comparing ? <FrontName /> : <ServedRow />} field={!presenting} />
         {comparing && <OtherScene />}
       </main>
       <Panel />
