@@ -30,9 +30,10 @@ export async function savedAsset(scope: string, path: string): Promise<Response 
 /** Rejects if the version is not whole. The next call goes on where this one stopped. */
 export async function precache(scope: string, { version, assets, optional }: Build): Promise<void> {
   if (await isSaved(scope, version)) return;
-  const cache = await caches.open(cacheName(scope, version));
   const page = await download(scope, { path: 'index.html', text: version });
   if (!page) throw new Error('index.html is of another version');
+  // Not earlier: a worker that is being removed would leave an empty cache behind.
+  const cache = await caches.open(cacheName(scope, version));
   await inTurns(assets, async (path) => {
     const response = (await savedAsset(scope, path)) ?? (await fetch(scope + path));
     if (!response.ok || response.headers.get('content-type')?.includes('html'))
