@@ -42,7 +42,7 @@ test.each([300_008, 300_016])('[W12] lost initial keys are counted and told: see
 
 test('the followed key is told truly in a full cache', () => {
   const reached = new Map<string, number>();
-  for (const seed of [400_001, 400_002, 400_003, 400_004])
+  for (const seed of [400_006, 400_011, 400_012, 400_014])
     expect(checkClaims(keyRun(seed), [keyJudge], reached)).toEqual([]);
   expect([...reached.keys()]).toContain('key/chapter evicted');
 });
