@@ -112,6 +112,19 @@ test('a failover while a slot is open', () => {
   ).toBe('replicatesOpenSlots');
 });
 
+test('a failover in a long reshard, also after the repair', () => {
+  const reshard = 'operator reshard n2 --cluster-from n1 --cluster-to n2 --cluster-slots 3000 --cluster-yes';
+  const killAt = (at: string, then = 'run for=1s') =>
+    world(
+      'cluster-node-timeout=1000 preload=2000 seed=7',
+      `at 2s ${reshard}; run until=${at}; kill n1; run for=4s; ${then}`,
+    );
+  expect(ruleOf(killAt('2500ms'))).toBe('replicatesOpenSlots');
+  expect(ruleOf(killAt('2500ms', 'node n2 CLUSTER SETSLOT 159 STABLE'))).toBe('replicatesOpenSlots');
+  // Redis is between two slots then.
+  expect(ruleOf(killAt('2511ms'))).not.toBe('replicatesOpenSlots');
+});
+
 test('the source of an atomic migration dies', () => {
   const script: Script = (version) =>
     world(

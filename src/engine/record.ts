@@ -59,6 +59,8 @@ export interface Inheritance {
     readonly how: 'migrating' | 'importing';
     readonly other: string;
   };
+  /** It has no open slot, but another node is moving one to or from its old master. */
+  readonly missesOpenSlot?: true;
 }
 
 /** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */

@@ -1,10 +1,11 @@
 // What the story needs to know of a node when it suspects a peer, marks it FAIL or replaces it. Source: SPEC G2, F4, M9.
 // Boundary: reads only.
-import type { ClusterState, NodeState } from '../cluster/cluster';
+import type { NodeState } from '../cluster/cluster';
 import { clock } from '../cluster/cluster';
 import { reconnectLimit } from '../cluster/links';
 import { isReporter } from '../cluster/failure';
 import { NO_CONNECTION, isVoter } from '../cluster/table';
+import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import type { NoteContext } from '../record';
@@ -35,7 +36,9 @@ export function slowRetryAt(node: NodeState, now: Instant): NoteContext {
 }
 
 /** M9. The marks that a promoted replica has from its master. */
-export function inheritance({ processes, claims }: RunState, cluster: ClusterState): NoteContext {
+export function inheritance(run: RunState, { cluster, server }: NodeState): NoteContext {
+  const { processes, claims } = run;
+  const master = server.master ? listenerAt(run, server.master.at) : -1;
   const marks = (['migrating', 'importing'] as const).flatMap((how) =>
     [...cluster[how]].map(([slot, { peer }]) => ({
       slot,
@@ -43,5 +46,14 @@ export function inheritance({ processes, claims }: RunState, cluster: ClusterSta
       other: processes[claims.get(peer) ?? -1]?.name ?? '',
     })),
   );
-  return marks[0] ? { inherited: { ...marks[0], count: marks.length } } : {};
+  if (marks[0]) return { inherited: { ...marks[0], count: marks.length } };
+  const isMovingWithMaster = ({ status, state }: RunState['processes'][number]): boolean => {
+    const other = status === 'up' && (state as Partial<NodeState>).cluster;
+    return other
+      ? [...other.migrating.values(), ...other.importing.values()].some(
+          ({ peer }) => claims.get(peer) === master,
+        )
+      : false;
+  };
+  return processes.some(isMovingWithMaster) ? { missesOpenSlot: true } : {};
 }

@@ -279,7 +279,10 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     return { isMasterFailed: !iAmMaster(cluster) && hasFlag(cluster.table, myMaster(cluster), FAIL) };
   },
   writeLost: (run, note) => ({ lostBefore: ledgerOf(run).lost - 1, ...copiedMaster(run, note.process) }),
-  promoted: (run, note) => ({ ...promotion(run, note), ...inheritance(run, clusterOf(run, note)) }),
+  promoted: (run, note) => ({
+    ...promotion(run, note),
+    ...inheritance(run, stateOf(run, note.process) as NodeState),
+  }),
   becameMaster: promotion,
   demoted: demotion,
   becameReplica: (run, { process }) => ({

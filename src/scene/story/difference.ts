@@ -148,17 +148,13 @@ const retry: Rule = (has, lacks) => {
     : null;
 };
 
-/** The slot was open when the heir took over without a mark. The notes of a long reshard end early; then the other end still has its mark. */
-function wasLeftOpen({ notes, nodes }: Side, promoted: Note, slot: number): boolean {
+/** A slot was open when the heir took over without a mark. Only the notes know of a mark that the dead master alone had. */
+function wasLeftOpen({ notes }: Side, promoted: Note, slot: number): boolean {
   const last = notes.findLast(
     (note) =>
       note.n < promoted.n && (note.type === 'slotOpened' || note.type === 'slotClosed') && note.slot === slot,
   );
-  const open = nodes.filter(
-    ({ process, relations }) =>
-      process === 'up' && relations.importing.length + relations.migrating.length > 0,
-  );
-  return last?.type === 'slotOpened' || (open.length === 1 && open[0]?.name !== promoted.process);
+  return promoted.context?.missesOpenSlot ?? last?.type === 'slotOpened';
 }
 
 const openSlot: Rule = (has, lacks) => {
