@@ -30,7 +30,11 @@ test('what was done is done in the other world, too: only one of them comes back
     .getByRole('tab', { name: 'Story' })
     .or(page.getByRole('button', { name: 'Close' }))
     .click();
+  await expect(page.locator('.strip-promoted')).toHaveCount(1);
   await page.getByLabel('B No replicas').check();
+  await expect(page.locator('.track-letter')).toHaveText('B');
+  await expect(page.locator('.strip-promoted')).toHaveCount(0);
+  await expect(page.locator('.strip-fault')).toHaveCount(1);
   await expect(page.locator('.chapters')).not.toContainText('n4');
   await page.getByRole('button', { name: 'Stop comparing' }).click();
   await expect(other(page)).toHaveCount(0);

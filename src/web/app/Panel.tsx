@@ -1,5 +1,5 @@
 // The one panel beside the scene: the story, the details of the selection, or a tool.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
 import { controls, front, homeOf, panelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
@@ -7,6 +7,7 @@ import { readPicked } from '../../scene/diagram/picked';
 import { Counters } from '../panels/story/Counters';
 import { Grip } from './Grip';
 import { setDrawer, useDrawer } from '../store/drawer';
+import { useChosenRun } from '../store/chosenRun';
 import { ErrorBoundary, part } from '../ui/part';
 import { RunStoresContext } from '../ui/runStores';
 import { Edge } from './Edge';
@@ -84,9 +85,8 @@ export function Panel() {
   const shown = useShownPanel();
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const comparing = useStore((state) => state.comparing);
-  const [chosen, setChosen] = useState(front);
   const open = useDrawer();
-  const stores = comparing ? chosen : front;
+  const stores = useChosenRun();
   const picked = useStore(({ selection }) => readPicked(selection) && selection);
   useEffect(() => {
     if (picked !== null) controls.show('details'); // a selection from the stage is shown nowhere else
@@ -109,14 +109,14 @@ export function Panel() {
         role={isTool ? 'region' : 'tabpanel'}
         aria-labelledby={isTool ? 'tool-name' : `tab-${shown}`}
       >
-        {comparing && shown === 'terminal' && <WhoseStory stores={stores} choose={setChosen} isTerminal />}
+        {comparing && shown === 'terminal' && <WhoseStory isTerminal />}
         {isTool ? (
           <RunStoresContext value={shown === 'terminal' ? stores : front}>
             <OpenTool tool={shown} />
           </RunStoresContext>
         ) : (
           <>
-            {comparing && <WhoseStory stores={stores} choose={setChosen} />}
+            {comparing && <WhoseStory />}
             <RunStoresContext value={stores}>
               {shown === 'story' ? (
                 <ErrorBoundary>

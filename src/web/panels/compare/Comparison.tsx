@@ -2,6 +2,7 @@
 // story is shown.
 import { beside, controls, front } from '../../store';
 import type { RunStores } from '../../store';
+import { chooseRun, useChosenRun } from '../../store/chosenRun';
 import { RunStoresContext } from '../../ui/runStores';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
@@ -75,16 +76,9 @@ export function MetricsOfBoth() {
   );
 }
 
-export function WhoseStory({
-  stores,
-  choose,
-  isTerminal = false,
-}: {
-  readonly stores: RunStores;
-  readonly choose: (stores: RunStores) => void;
-  /** It chooses whose answers a terminal shows. */
-  readonly isTerminal?: boolean;
-}) {
+/** With `isTerminal`, it chooses whose answers a terminal shows. */
+export function WhoseStory({ isTerminal = false }: { readonly isTerminal?: boolean }) {
+  const stores = useChosenRun();
   const { compare: texts, terminal } = useWords();
   const names = [useWorldName(front), useWorldName(beside)];
   return (
@@ -92,7 +86,7 @@ export function WhoseStory({
       {isTerminal ? <legend>{terminal.whose}</legend> : <legend className="unseen">{texts.whose}</legend>}
       {bothStores.map((each, at) => (
         <label key={at} data-chosen={each === stores}>
-          <input type="radio" name="whose" checked={each === stores} onChange={() => choose(each)} />
+          <input type="radio" name="whose" checked={each === stores} onChange={() => chooseRun(each)} />
           <Letter of={each} /> <span className="whose-name">{names[at]}</span>
         </label>
       ))}

@@ -1,13 +1,17 @@
 // Buttons for the previous and the next turning point of the story.
-import { useLive, useStore } from '../../store';
+import { beside, useLive, useStateOf, useStore } from '../../store';
+import type { State } from '../../store';
 import { useWords } from '../../ui/words';
 import { toEvent } from './moves';
 
+const lastMarkIn = ({ strip }: State): number => strip.marks.at(-1)?.at ?? -1;
+
 export function Events() {
   const { transport } = useWords().labels;
-  const marks = useStore((state) => state.strip.marks);
+  const own = useStore(lastMarkIn);
+  const other = useStateOf(beside, lastMarkIn);
+  const last = useStore((state) => state.comparing) ? Math.max(own, other) : own;
   const coming = useStore((state) => state.coming);
-  const last = marks.at(-1)?.at ?? -1;
   const isOver = useLive(({ at }) => at >= last) && !coming;
   return (
     <div className="events">

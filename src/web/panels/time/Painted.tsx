@@ -1,8 +1,9 @@
 // The drawing on the track: where every slot was served and where not, and a dot for each turning point of the story.
 import { memo, useId } from 'react';
 import type { RefObject } from 'react';
-import { useLive, useStore } from '../../store';
+import { useLive, useStateOf, useStore } from '../../store';
 import type { Strip } from '../../store';
+import { useChosenRun } from '../../store/chosenRun';
 import { usePair } from './compared';
 import { MARK_RADIUS, hiddenOutages, marksIn, xOf } from './view';
 import type { View } from './view';
@@ -39,7 +40,7 @@ interface Props {
 
 /** An outage that goes on ends where the known time ends. */
 const Outages = memo(function Outages({ view, width }: Props) {
-  const { unserved, open } = useStore((state) => state.strip);
+  const { unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   return unserved.map(([from, to], i) => {
     const x = Math.max(0, xOf(view, from, width));
     const end = open && i === unserved.length - 1 ? width : Math.min(width, xOf(view, to, width));
@@ -51,7 +52,7 @@ const Outages = memo(function Outages({ view, width }: Props) {
 
 /** The dots, and a bar below each outage that they hide. It is clear of the playhead, too. */
 const Marks = memo(function Marks({ view, width }: Props) {
-  const { marks, unserved, open } = useStore((state) => state.strip);
+  const { marks, unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const known = useLive(({ end }) => (inLesson ? end : Infinity)); // a step does not give away what it has in store
   const shown = marksIn(
@@ -94,7 +95,7 @@ const Marks = memo(function Marks({ view, width }: Props) {
 
 /** The mark of the note at which the person looks. */
 function Chosen({ view, width }: Props) {
-  const at = useStore(({ highlight }) => highlight?.at ?? -1);
+  const at = useStateOf(useChosenRun(), ({ highlight }) => highlight?.at ?? -1);
   if (at < view.from || at > view.from + view.span) return null;
   return <circle className="strip-chosen" cx={xOf(view, at, width)} cy={MIDDLE} r="10" />;
 }

@@ -2,8 +2,9 @@
 // Boundary: shows what the run says, and asks for instants.
 import { createRef, useEffect, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { frames } from '../../store';
+import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
+import { useChosenRun } from '../../store/chosenRun';
 import { useWords } from '../../ui/words';
 import type { Speech } from './actionText';
 import { clockText } from '../../ui/clock';
@@ -92,6 +93,12 @@ const Tip = ({ x, text, width }: Pointed & { readonly width: number }) => (
   </span>
 );
 
+/** While two worlds are compared, the letter of the one whose events are on the track. */
+function WhoseTrack() {
+  const letter = useChosenRun() === front ? 'A' : 'B';
+  return useStore((state) => state.comparing) && <span className="track-letter">{letter}</span>;
+}
+
 export function Track() {
   useTimeKeys();
   const words = useWords();
@@ -121,6 +128,7 @@ export function Track() {
   };
   return (
     <div className="track">
+      <WhoseTrack />
       <div
         ref={setElement}
         className="strip"

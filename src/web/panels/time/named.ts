@@ -1,5 +1,5 @@
 // The nearest mark on the track in words, for the text above the pointer and for screen readers.
-import { useStore } from '../../store';
+import { chosenRun } from '../../store/chosenRun';
 import { useStepScene } from '../../store/stepScene';
 import { actionText, isGiven } from './actionText';
 import type { Speech } from './actionText';
@@ -9,7 +9,7 @@ import type { View } from './view';
 const NEAR_PX = 6;
 
 export function namesAt({ words, texts }: Speech, view: View, at: number, width: number): string {
-  const { strip, branches } = useStore.getState();
+  const { strip, branches } = chosenRun().state.getState();
   const x = xOf(view, at, width);
   const names = marksIn(view, useStepScene.getState().isStoryHidden ? [] : strip.marks, width)
     .filter((each) => Math.abs(each.x - x) <= NEAR_PX)
