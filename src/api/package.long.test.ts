@@ -42,10 +42,11 @@ beforeAll(async () => {
   if (executablePath) browser = await chromium.launch({ executablePath, args });
 }, 600_000);
 
+// On a busy disk, removing the installs can take as long as making them.
 afterAll(async () => {
   await browser?.close();
   rmSync(inside, { recursive: true, force: true });
-}, 60_000);
+}, 600_000);
 
 /** The first example of a page that contains this text. */
 function example(page: string, text: string): string {
