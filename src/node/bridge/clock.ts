@@ -8,6 +8,8 @@ import { append, createTimeline } from './timeline';
 import type { Timeline } from './timeline';
 
 const TURN_MS = 5; // the longest time that one turn computes
+/** So many turns an action waits for the run to reach real time. A busy machine may stop the process in a turn, and so end it. */
+const MOST_TURNS = 10;
 /** What is due so soon is done at once, since another turn of Node's event loop would take longer. */
 const AT_ONCE_US = 20;
 /**
@@ -23,7 +25,10 @@ const LONG_MS = 50;
 const IDLE_MS = 50;
 const PATIENT_MS = 10_000;
 
+const machine = { steadyMs, unixMs };
+
 export interface WallClock {
+  readonly clocks: typeof machine;
   readonly simulation: Simulation;
   readonly timeline: Timeline;
   /** When virtual 0 was, in ms of a clock that only goes forward. */
@@ -31,6 +36,8 @@ export interface WallClock {
   /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skipped time moves both. */
   epoch: number | null;
   stopped: boolean;
+  /** MOST_TURNS were not enough, and the run has not been in time since. */
+  isOverloaded: boolean;
   timer: NodeJS.Timeout | null;
   /** When the timer ends. */
   timerAt: number;
@@ -50,13 +57,17 @@ export interface WallClock {
 export function startClock(
   simulation: Simulation,
   { afterTurn, onPanic, epoch }: Pick<WallClock, 'afterTurn' | 'onPanic' | 'epoch'>,
+  clocks = machine,
 ): WallClock {
+  const passedMs = epoch === null ? simulation.now / 1000 : clocks.unixMs() - epoch;
   const clock: WallClock = {
+    clocks,
     simulation,
     timeline: createTimeline(),
-    began: steadyMs() - simulation.now / 1000,
+    began: clocks.steadyMs() - passedMs,
     epoch,
     stopped: false,
+    isOverloaded: false,
     timer: null,
     timerAt: 0,
     immediate: null,
@@ -75,16 +86,18 @@ const CLOCK_WAS_SET = 1000; // ms: the servers do not jump with a clock that som
 /**
  * How much real time has passed since virtual 0, in µs. The machine's clock is corrected all the time, and the other one is not,
  * so they drift apart. The first shows whole milliseconds only: the time here is moved just so far that both can be right.
+ * Any time may pass between two readings, so the second clock is read before and after the first.
  */
 function wall(clock: WallClock): number {
-  const now = steadyMs();
-  if (clock.epoch !== null) {
-    const passed = now - clock.began;
-    const shown = unixMs() - clock.epoch;
-    const behindBy = passed < shown ? shown - passed : Math.min(0, shown + 1 - passed);
-    if (Math.abs(behindBy) < CLOCK_WAS_SET) clock.began -= behindBy;
-  }
-  return Math.floor((now - clock.began) * 1000);
+  const { clocks, began, epoch } = clock;
+  const before = clocks.steadyMs() - began;
+  if (epoch === null) return Math.floor(before * 1000);
+  const shown = clocks.unixMs() - epoch;
+  const after = clocks.steadyMs() - began;
+  const behindBy = after < shown ? shown - after : Math.min(0, shown + 1 - before);
+  const correction = Math.abs(behindBy) < CLOCK_WAS_SET ? behindBy : 0;
+  clock.began -= correction;
+  return Math.floor((after + correction) * 1000);
 }
 
 /** How many milliseconds the run is behind real time. */
@@ -108,7 +121,7 @@ export function actNow(clock: WallClock, action: Action): string | null {
     if (why) refusal = refusalText((clock.refused = why));
     else append(clock.timeline, { at, action });
   });
-  clock.askedAt = steadyMs();
+  clock.askedAt = clock.clocks.steadyMs();
   clock.isAsked = true;
   clock.immediate ??= setImmediate(turn, clock);
   return refusal;
@@ -119,28 +132,26 @@ export function rest(clock: WallClock): void {
   clock.isAsked = false;
 }
 
-/** Brings the run up to real time, or as far as one turn gets. */
+/** Brings the run up to real time, for an action. If the machine is too slow for the run, it gets as far as one turn does. */
 export function catchUp(clock: WallClock): void {
-  if (clock.stopped) return;
-  guarded(clock, () => run(clock));
-  clock.afterTurn();
+  const until = wall(clock) + AT_ONCE_US;
+  for (let left = clock.isOverloaded ? 1 : MOST_TURNS; left > 0; left--) if (compute(clock, until)) return;
+  clock.isOverloaded = true;
 }
 
 /** Does what has come of the latest actions by now, and sets the next turn. */
 export function follow(clock: WallClock): void {
-  catchUp(clock);
   if (clock.immediate !== null) clearImmediate(clock.immediate);
-  clock.immediate = null;
-  wait(clock);
+  turn(clock);
 }
 
 /** Computes for one turn without waiting for real time, up to `until` or until `isDone`. Real time goes on from there. */
 export function skipTurn(clock: WallClock, until: number, isDone: () => boolean): void {
   const { simulation } = clock;
   if (clock.stopped || until <= simulation.now) return;
-  const enough = steadyMs() + TURN_MS;
+  const enough = clock.clocks.steadyMs() + TURN_MS;
   guarded(clock, () => {
-    while (simulation.step(until as Instant)) if (isDone() || steadyMs() > enough) return;
+    while (simulation.step(until as Instant)) if (isDone() || clock.clocks.steadyMs() > enough) return;
     simulation.runUntil(until as Instant);
   });
   const skippedMs = Math.max(0, simulation.now - wall(clock)) / 1000;
@@ -161,7 +172,7 @@ function wait(clock: WallClock): void {
   if (clock.stopped || clock.immediate !== null) return;
   const due = clock.simulation.nextAt();
   if (due === null) return;
-  const now = steadyMs();
+  const now = clock.clocks.steadyMs();
   const delay = (due - wall(clock)) / 1000;
   const waited = now - clock.askedAt;
   if (delay < -IDLE_MS || (clock.isAsked && waited < LONG_MS && delay < NEAR_MS)) {
@@ -182,16 +193,25 @@ function onTimer(clock: WallClock): void {
 
 function turn(clock: WallClock): void {
   clock.immediate = null;
-  catchUp(clock);
+  compute(clock, wall(clock) + AT_ONCE_US);
   wait(clock);
 }
 
-function run(clock: WallClock): void {
-  const { simulation } = clock;
-  const until = Math.max(simulation.now, wall(clock) + AT_ONCE_US) as Instant;
-  const enough = steadyMs() + TURN_MS;
-  while (simulation.step(until)) if (steadyMs() > enough) return; // a single event may take that long
-  simulation.runUntil(until);
+/** Computes for one turn. Returns false when something is left to do up to that instant. */
+function compute(clock: WallClock, instant: number): boolean {
+  if (clock.stopped) return true;
+  const { simulation, clocks } = clock;
+  const until = Math.max(simulation.now, instant) as Instant;
+  const enough = clocks.steadyMs() + TURN_MS;
+  let isDone = false;
+  guarded(clock, () => {
+    while (simulation.step(until)) if (clocks.steadyMs() > enough) return; // a single event may take that long
+    simulation.runUntil(until);
+    isDone = true;
+    clock.isOverloaded = false;
+  });
+  clock.afterTurn();
+  return isDone;
 }
 
 function guarded(clock: WallClock, what: () => void): void {
