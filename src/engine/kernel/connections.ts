@@ -19,6 +19,8 @@ export interface Held {
   /** How many of the messages were already under way when the cut swallowed them. They were sent first and stand first. */
   ahead: number;
   fin: boolean;
+  /** N1. Its end was freed, and so messages are lost that were sent before those still under way. */
+  hasGap?: true;
 }
 
 export interface Connections {

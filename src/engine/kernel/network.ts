@@ -237,8 +237,8 @@ export function swallowOnArrival(
   const others = held.size > 0 && held.has(connection * 2 + end);
   if (!others && (isWhole(run.paths) || !swallowed(run, connection, end))) return false;
   const rest = hold(run, connection, end);
-  if (message) rest.messages.splice(rest.ahead++, 0, message);
-  else rest.fin = true;
+  if (!message) rest.fin = true;
+  else if (!rest.hasGap) rest.messages.splice(rest.ahead++, 0, message);
   return true;
 }
 
@@ -250,6 +250,7 @@ export function close(run: RunState, process: number, called: number): void {
   if (hasLetGo(table, connection, end)) return;
   const rest = table.held.get(connection * 2 + end);
   if (rest) {
+    if (rest.ahead > 0) rest.hasGap = true;
     rest.messages.length = 0;
     rest.ahead = 0;
   }
