@@ -168,7 +168,11 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   'socket open': {
     meaning: 'A real client connects.',
     example: [socketOpen],
-    fields: { ...connection, to: 'a server or a sentinel' },
+    fields: {
+      ...connection,
+      to: 'a server or a sentinel',
+      early: 'with `no`, as in `serve`, a kill or a freeze during a command holds its reply back',
+    },
   },
   'socket say': {
     meaning: 'A real client sends a command. The answer is the note `socketReply`.',

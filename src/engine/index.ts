@@ -14,7 +14,7 @@ export type { Checkpoint, CreateOptions, Seen, Simulation } from './simulation';
 export type * from './record';
 export { overLiveConnection } from './actions/connection';
 export { refusalText } from './actions/refusals';
-export { isStranger, limitsAt, unsentAt, waitingAt } from './actions/socket';
+export { isStranger, limitsAt, waitingAt } from './actions/socket';
 export type { SocketLimits } from './actions/socket';
 export type { ActionRefusal, Refusal, RefusalReason } from './actions/refusals';
 export type * from './survey/facts';

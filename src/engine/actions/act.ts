@@ -12,6 +12,7 @@ import { checkAction } from './check';
 import { conditions } from './conditions';
 import { MAX_NODES } from '../config';
 import { tamper } from './tamper';
+import { followUnsent } from './unsent';
 import { copyCuts } from '../kernel/paths';
 import type { NoteNumber } from '../kernel/process';
 import { endpointAt, processAtIndex } from '../kernel/state';
@@ -103,6 +104,7 @@ function carryOut(context: Context, change: ProcessChange, index: number): void 
   const { run, loop } = context;
   const process = processAtIndex(run, index);
   const note = (body: KernelNote): NoteNumber => noteAction(context, process.name, body);
+  followUnsent(run, index, change.type);
   switch (change.type) {
     case 'kill':
       process.fault = note({ type: 'killed' });

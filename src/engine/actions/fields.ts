@@ -151,9 +151,12 @@ export const actionTable = {
   interrupt: { takes: terminal, harmless: true },
   hangup: { takes: terminal, note: 'hungUp', harmless: true },
 
-  /** A real program's connection to a server or sentinel. The program's side numbers it. `garble`: bytes that are no command. */
+  /**
+   * A real program's connection to a server or sentinel. The program's side numbers it. `garble`: bytes that are no command.
+   * With early=no, a reply leaves the server only when its command's time has passed (SPEC C82).
+   */
   'socket open': {
-    takes: { ...connection, to: { kind: 'process', of: 'ns' } },
+    takes: { ...connection, to: { kind: 'process', of: 'ns' }, early: may(no) },
     note: 'socketOpened',
   },
   'socket say': { takes: { ...connection, argv }, note: 'socketSaid' },

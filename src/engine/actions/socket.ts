@@ -2,13 +2,10 @@
 // Boundary: refuses actions that make no sense; does not look at the commands on a connection.
 import { isServer } from '../checkers/world';
 import type { SocketAction, SocketsState } from '../client/sockets';
-import { SERVER, lastArrival } from '../kernel/connections';
 import type { KernelNote } from '../kernel/notes';
-import { isCut, pathBetween } from '../kernel/paths';
 import type { ProcessAction } from '../kernel/process';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import { messagesUnderWay } from '../kernel/tamper';
 import type { Action } from '../record';
 import { CLIENTS } from '../names';
 import { clientsIn } from './clients';
@@ -42,32 +39,6 @@ export function waitingAt({ processes }: RunState, socket: number): number {
   return backlog.filter((input) => input.type === 'message' && input.connection === found?.connection).length;
 }
 
-/** C82. What a busy server sends only when its work is done. */
-interface Unsent {
-  /** When the first of it arrives. */
-  readonly arrivesAt: number;
-  /** When the program would learn of a kill now, after all that has been sent. Null behind a cut. */
-  readonly closedAt: number | null;
-}
-
-export function unsentAt(run: RunState, socket: number): Unsent | null {
-  const { processes, paths, now } = run;
-  const clients = processes.findIndex(({ kind }) => kind === 'sockets');
-  const found = (processes[clients]?.state as SocketsState | undefined)?.sockets.get(socket);
-  const server = processes.findIndex(({ name }) => name === found?.to);
-  const busyUntil = processes[server]?.busyUntil ?? 0;
-  if (!found || busyUntil <= now) return null;
-  const { latency } = pathBetween(paths, server, clients);
-  if (lastArrival(run.connections, found.connection, SERVER) < busyUntil + latency) return null;
-  const times = messagesUnderWay(run)
-    .filter(({ connection, end }) => connection === found.connection && end === SERVER)
-    .map(({ arrivesAt }) => arrivesAt);
-  const arrivesAt = times.find((at) => at >= busyUntil + latency);
-  if (arrivesAt === undefined) return null;
-  const closedAt = Math.max(now + latency, times.findLast((at) => at < arrivesAt) ?? 0);
-  return { arrivesAt, closedAt: isCut(paths, server, clients) ? null : closedAt };
-}
-
 /** C88. What the server at the other end allows on this connection, in bytes and seconds. 0 = any number. */
 export interface SocketLimits extends OutputLimit {
   /** The longest argument. */
@@ -96,12 +67,12 @@ export function actAtSocket(context: Context, action: Extract<Action, { type: 's
   };
   switch (action.does) {
     case 'open': {
-      const { to } = action;
+      const { to, early = true } = action;
       const target = run.processes.find(({ name }) => name === to);
       if (!target) return { why: 'unknown', about: to };
       if (!isServer(target.kind) && target.kind !== 'sentinel') return { why: 'notNode', about: to };
       const address = target.addresses.client;
-      return tell({ type: 'socketOpened', socket, to }, { type: 'open', socket, to, address });
+      return tell({ type: 'socketOpened', socket, to }, { type: 'open', socket, to, address, early });
     }
     case 'say': {
       const { argv } = action;

@@ -2,7 +2,7 @@
 // node.
 // It adds nothing and follows no redirects: a program's commands go to the node, and the node's replies become notes.
 // Source: SPEC C80 to C82. Boundary: the bridge reads and writes the bytes of a socket; here they are commands and replies.
-import type { Address, Behaviour, ConnectionId, Input, NoteNumber, Outbox } from '../kernel/process';
+import type { Address, Behaviour, ConnectionId, Input, Message, NoteNumber, Outbox } from '../kernel/process';
 import type { PushMessage, ReplyMessage, Request, ServerMessage, SnapshotMessage } from '../server/messages';
 import { drawId } from '../server/lifecycle';
 import { writeSnapshot } from '../server/payload/snapshot';
@@ -13,7 +13,7 @@ import { MOST_NAMES, addCounts, failureIn, hearCommand, isRedirect, nameOf, newC
 import type { Caller, Counts } from './programs';
 import { tell } from './said';
 
-interface Socket {
+export interface Socket {
   readonly number: number;
   /** Name and address of the server that it was opened to. */
   readonly to: string;
@@ -22,6 +22,15 @@ interface Socket {
   readonly caller: Caller;
   /** Its commands without an answer, the oldest first. For observers. */
   readonly unanswered: Asked[];
+  /** C82. What its frozen server has yet to send. Null if replies leave early: see actions/unsent.ts. */
+  readonly unsent: Unsent[] | null;
+}
+
+export interface Unsent {
+  /** Null for the end of the connection. */
+  readonly message: Message | null;
+  /** Without the freeze. */
+  readonly arrivesAt: number;
 }
 
 export interface Asked {
@@ -66,7 +75,13 @@ export const createSockets = (): SocketsState => ({
 
 /** What the process is asked to do. `open` has the address, because only the run knows names. */
 export type SocketAction =
-  | { readonly type: 'open'; readonly socket: number; readonly to: string; readonly address: Address }
+  | {
+      readonly type: 'open';
+      readonly socket: number;
+      readonly to: string;
+      readonly address: Address;
+      readonly early: boolean;
+    }
   | { readonly type: 'say'; readonly socket: number; readonly argv: readonly string[] }
   | { readonly type: 'garble'; readonly socket: number; readonly error: string }
   | { readonly type: 'close'; readonly socket: number };
@@ -93,7 +108,8 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     const connection = out.connect(action.address, 'client');
     out.tag(connection, action.socket);
     const { socket: number, to, address } = action;
-    sockets.set(number, { number, to, address, connection, caller: newCaller(), unanswered: [] });
+    const unsent = action.early ? null : [];
+    sockets.set(number, { number, to, address, connection, caller: newCaller(), unanswered: [], unsent });
     return;
   }
   const socket = sockets.get(action.socket);

@@ -1,6 +1,5 @@
 // The ports of a bridge and the connections of real clients, as data. Boundary: ports.ts reads from them, and output.ts writes.
 import type { Server, Socket } from 'node:net';
-import type { Note } from '../../engine/record';
 import type { WallClock } from './clock';
 import type { Decoded, Decoder } from './decode';
 import type { Reply } from './encode';
@@ -39,8 +38,6 @@ export interface Line {
   hungUp: boolean;
   /** How many commands have no reply yet. */
   owed: number;
-  /** Its server was frozen before it had sent what arrives from that instant on: see unsent.ts. */
-  withheld: { readonly from: number; readonly notes: Note[] } | null;
   /** The bridge itself waits for a reply, which comes after `left` - 1 others. */
   asker: { left: number; readonly done: (reply: Reply | null) => void } | null;
 }

@@ -18,7 +18,6 @@ import type { Order } from './migrate';
 import { OUTPUT_LIMIT, flush, put, putBytes } from './output';
 import { clearTimeout, setImmediate, setTimeout } from './realTime';
 import { createIntake, endSocket, isReset, onArrived } from './unread';
-import { followFreeze, withholdUnsent } from './unsent';
 
 /** The server's limit for a program that copies it. */
 const COPY_LIMIT = 256 * 1024 * 1024;
@@ -76,7 +75,6 @@ function admit(ports: Ports, name: string, socket: Socket): void {
     kept: null,
     hungUp: false,
     owed: 0,
-    withheld: null,
     asker: null,
   };
   ports.lines.set(line.number, line);
@@ -85,7 +83,14 @@ function admit(ports: Ports, name: string, socket: Socket): void {
   socket.on('close', () => onHungUp(ports, line));
   socket.on('data', (bytes: Buffer) => onBytes(ports, line, bytes));
   catchUp(clock);
-  if (actNow(clock, { type: 'socket', socket: line.number, does: 'open', to: name }) !== null) drop(line);
+  const refusal = actNow(clock, {
+    type: 'socket',
+    socket: line.number,
+    does: 'open',
+    to: name,
+    early: false,
+  });
+  if (refusal !== null) drop(line);
 }
 
 function onBytes(ports: Ports, line: Line, bytes: Buffer): void {
@@ -208,16 +213,11 @@ function onHungUp(ports: Ports, line: Line): void {
 
 /** Hears every note of the run. */
 export function onNote(ports: Ports, note: Note): void {
-  if (ports.clock) followFreeze(ports.clock, ports.lines, note, (late) => onNote(ports, late));
-  if ((note.type === 'killed' || note.type === 'unplugged') && ports.clock)
-    return withholdUnsent(ports.clock, ports.lines, note, (line) => endLine(ports, line, 'closed'));
   if (note.type !== 'socketReply' && note.type !== 'socketCopied' && note.type !== 'socketClosed') return;
   const line = ports.lines.get(note.socket);
   if (!line) return;
-  if (line.withheld && note.at >= line.withheld.from) return void line.withheld.notes.push(note);
   ports.traffic += 1;
   if (note.type === 'socketClosed') return endLine(ports, line, note.how);
-  if (note.at >= line.intake.silentFrom) return;
   line.repliedAt = note.at;
   if (note.type === 'socketReply') return onReply(ports, line, note.reply);
   line.limit = COPY_LIMIT;

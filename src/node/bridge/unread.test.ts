@@ -7,7 +7,7 @@ import type { Bridge } from './bridge';
 import { openBridge } from './open';
 import { endAfter, freezes, heardAround, kills } from './testdata/kills';
 import type { Victim } from './testdata/kills';
-import { programAt } from './testdata/testing';
+import { programAt, replayed } from './testdata/testing';
 
 async function victim(): Promise<Victim & { readonly bridge: Bridge }> {
   const bridge = await openBridge(
@@ -71,3 +71,31 @@ test('[C82] a reply that has left before the kill arrives, and a write without o
   await bridge.skip(61_000_000);
   expect([said, bridge.survey().totals.writesAcknowledged]).toEqual(['+QUEUED\r\n', 0]);
 });
+
+test.each([
+  ['freeze kill', 0],
+  ['freeze unplug', 0],
+  ['unplug', 0],
+  ['freeze', 0],
+  ['freeze thaw', 1],
+] as const)(
+  '[C82] [W1] after %s in a long write, %i are acknowledged, also in a replay',
+  async (steps, count) => {
+    const { bridge } = await victim();
+    const program = await programAt(bridge, 'n1');
+    program.say('MULTI\r\nSET a b\r\nDEBUG SLEEP 60\r\n');
+    await program.until('+QUEUED\r\n+QUEUED\r\n');
+    let heard = '';
+    program.socket.on('data', (bytes) => (heard += String(bytes)));
+    program.say('EXEC\r\n');
+    await bridge.skip(1000);
+    for (const type of steps.split(' ') as ('freeze' | 'thaw' | 'kill' | 'unplug')[]) {
+      bridge.act({ type, id: 'n1' });
+      await bridge.skip(61_000_000);
+    }
+    const { writesAcknowledged, writesLost } = bridge.survey().totals;
+    expect([heard, writesAcknowledged, writesLost]).toEqual(['*2\r\n+OK\r\n+OK\r\n'.repeat(count), count, 0]);
+    const { said, made } = replayed(bridge.timeline() ?? '');
+    expect(made).toBe(said);
+  },
+);

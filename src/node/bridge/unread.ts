@@ -14,8 +14,6 @@ export interface Intake {
   isArriving: boolean;
   /** Null while its server has not been killed. */
   atKill: 'read' | 'unread' | null;
-  /** What arrives from this instant on was never sent: see unsent.ts. */
-  silentFrom: number;
 }
 
 export const createIntake = (): Intake => ({
@@ -23,7 +21,6 @@ export const createIntake = (): Intake => ({
   hasStalled: false,
   isArriving: false,
   atKill: null,
-  silentFrom: Infinity,
 });
 
 interface Line {

@@ -25,18 +25,22 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
     hear(note.reply);
     if (note.reply.type === 'array') note.reply.items?.forEach(hear); // of EXEC
   });
-  return () => {
-    const { clients, totals } = bridge.survey(); // the page has its numbers from there, too
-    return [pauseIn(bridge), errorsIn(clients), count(totals.writesLost, 'lost write')].join(', ');
-  };
+  return () => summaryOf(bridge);
+}
+
+type Run = Pick<Bridge, 'survey' | 'service' | 'now'>;
+
+export function summaryOf(run: Run): string {
+  const { clients, totals } = run.survey(); // the page has its numbers from there, too
+  return [pauseIn(run), errorsIn(clients), count(totals.writesLost, 'lost write')].join(', ');
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 /** The longest time in which some slot took no writes. */
-function pauseIn(bridge: Bridge): string {
-  const { since, outages } = bridge.service();
-  const present = since === null ? 0 : bridge.state().at - since;
+function pauseIn(run: Run): string {
+  const { since, outages } = run.service();
+  const present = since === null ? 0 : run.now() - since;
   const longest = outages.reduce((most, [from, to]) => Math.max(most, to - from), present);
   if (longest === 0) return 'no pause';
   const length =

@@ -1,0 +1,47 @@
+// A server that is killed during a command never sends its reply, and a frozen one not before its thaw. In the run that reply is under
+// way already, since a command is carried out at once and its time is added to the reply's. Source: SPEC C82, N7.
+// Boundary: only connections of real programs that were opened with early=no, so that older runs keep their hashes.
+import type { Socket, SocketsState, Unsent } from '../client/sockets';
+import { SERVER, expect, lastArrival, setLastArrival } from '../kernel/connections';
+import { DELIVER, FIN } from '../kernel/network';
+import { pathBetween } from '../kernel/paths';
+import { push } from '../kernel/queue';
+import { processAtIndex } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import { drop, messagesUnderWay } from '../kernel/tamper';
+import type { ProcessVerb } from '../record';
+
+/** Call it before the server is changed. */
+export function followUnsent(run: RunState, server: number, verb: ProcessVerb): void {
+  const clients = run.processes.findIndex(({ kind }) => kind === 'sockets');
+  if (clients === -1 || verb === 'restart') return;
+  const { name, status, busyUntil } = processAtIndex(run, server);
+  const { latency } = pathBetween(run.paths, server, clients);
+  for (const socket of (processAtIndex(run, clients).state as SocketsState).sockets.values()) {
+    if (socket.to !== name || socket.unsent === null) continue;
+    if (status === 'up' && busyUntil > run.now) takeBack(run, socket, busyUntil + latency);
+    if (verb === 'freeze') continue;
+    for (const { message, arrivesAt } of socket.unsent.splice(0))
+      if (verb === 'thaw') send(run, socket, message, Math.max(arrivesAt, run.now + latency));
+      else if (message === null) send(run, socket, null, run.now + latency);
+  }
+}
+
+/** What arrives from that instant on has not left the server yet. */
+function takeBack(run: RunState, { connection, unsent }: Socket, from: number): void {
+  if (lastArrival(run.connections, connection, SERVER) < from) return;
+  const all = messagesUnderWay(run).filter((each) => each.connection === connection && each.end === SERVER);
+  for (const each of all.filter(({ arrivesAt }) => arrivesAt >= from)) {
+    drop(run, each);
+    unsent?.push({ message: each.message, arrivesAt: each.arrivesAt });
+  }
+  const last = all.findLast(({ arrivesAt }) => arrivesAt < from)?.arrivesAt ?? run.now;
+  setLastArrival(run.connections, connection, SERVER, last);
+}
+
+function send(run: RunState, { connection }: Socket, message: Unsent['message'], earliest: number): void {
+  const at = Math.max(earliest, lastArrival(run.connections, connection, SERVER));
+  setLastArrival(run.connections, connection, SERVER, at);
+  expect(run.connections, connection);
+  push(run.queue, at, message ? DELIVER : FIN, connection, SERVER, message);
+}
