@@ -6,11 +6,11 @@ import { Cluster, Redis } from 'ioredis';
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { programAt, replayed } from '../node/bridge/testdata/testing';
 import { serve, worldOf } from './bridge';
-import type { Fixture, Note, Served, ServeOptions } from './bridge';
+import type { Fixture, Note, Served, FixtureOptions } from './bridge';
 import { create } from './engine';
 import type { notes } from './testdata/released';
 
-async function served(options: ServeOptions): Promise<Fixture> {
+async function served(options: FixtureOptions): Promise<Fixture> {
   const redis = await serve({ port: 0, ...options });
   onTestFinished(() => redis.close());
   return redis;
@@ -28,7 +28,7 @@ async function ask({ addresses }: Served, name: string, command: string): Promis
   return (await program.until('\r\n').finally(() => program.socket.destroy())).trim();
 }
 
-test.each<ServeOptions>([
+test.each<FixtureOptions>([
   { zones: 3, replicas: 2 },
   { 'config-epochs': 'zero', version: 'valkey-9.1', preload: 100 },
   { deployment: 'standalone' },
@@ -105,7 +105,7 @@ test('until returns each note since the latest action once, and says when none c
   expect(await ask(redis, 'n1', 'PING')).toBe('+PONG');
 });
 
-test.each<ServeOptions>([{}, { 'cluster-require-full-coverage': false }, { version: 'valkey-9.1' }])(
+test.each<FixtureOptions>([{}, { 'cluster-require-full-coverage': false }, { version: 'valkey-9.1' }])(
   'after until promoted, every node of %j leads to the new master',
   async (options) => {
     const redis = await served({ seed: 7, latency: '20ms', 'clients-nearby': true, ...options });
@@ -137,7 +137,7 @@ test('until promoted does not wait for a node behind a cut, nor long for a clust
   expect(await lateBy()).toBeLessThan(5_000_000);
 });
 
-test.each<ServeOptions>([{}, { latency: '50ms' }])(
+test.each<FixtureOptions>([{}, { latency: '50ms' }])(
   'advance waits for a client that is still connecting: %j',
   async (options) => {
     const redis = await served({ deployment: 'standalone', ...options });

@@ -6,16 +6,27 @@ import { keySlot } from '../engine';
 import type { Note as EngineNote } from '../engine/record';
 import { openBridge } from '../node/bridge';
 import type { Opened } from '../node/bridge';
-import type { ServeOptions } from '../node/bridge/world';
+import type { FixtureOptions } from '../node/bridge/world';
 import { isWrongAction, readAction } from '../runs/transcript';
 import type { Action, Note } from './engine';
-import type { Fixture, NoteOf, NoteType, Served, SpelledAction, State, Time, UntilOptions } from './served';
+import type {
+  Fixture,
+  NoteOf,
+  NoteType,
+  Served,
+  ServeOptions,
+  SpelledAction,
+  State,
+  Time,
+  UntilOptions,
+} from './served';
 import { actionOf, microsecondsOf } from './spelling';
 import { until } from './until';
 
 export type {
   Action,
   Fixture,
+  FixtureOptions,
   Note,
   NoteOf,
   NoteType,
@@ -54,7 +65,7 @@ interface Held {
  * Starts a simulated Redis in real time and resolves once it listens. Rejects with WrongWorld for invalid options, and with the
  * system's error when a port is taken. With `port: 0` the system chooses all ports, so that many can run side by side.
  */
-export async function serve(options: ServeOptions = {}): Promise<Fixture> {
+export async function serve(options: FixtureOptions = {}): Promise<Fixture> {
   const held: Held = {
     bridge: await openBridge(options, () => null),
     isJoined: options.join !== undefined,

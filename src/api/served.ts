@@ -1,4 +1,4 @@
-// What serve() returns. Boundary: types only, which a program must be able to read without Node's types.
+// What serve() takes and returns. Boundary: types only, which a program must be able to read without Node's types.
 import type { ActionOf } from '../engine/actions/fields';
 import type { Note as EngineNote, NoteType } from '../engine/record';
 import type { NodeView } from '../engine/survey/view';
@@ -61,6 +61,22 @@ type Disposal = Record<
   SymbolConstructor extends { readonly asyncDispose: infer Key extends symbol } ? Key : never,
   () => Promise<void>
 >;
+
+/** Options under any name, as they were first released. serve() takes them; `FixtureOptions` knows every name. */
+export interface ServeOptions {
+  readonly deployment?: 'cluster' | 'standalone' | 'replication' | 'sentinel';
+  readonly masters?: number;
+  readonly replicas?: number;
+  readonly spares?: number;
+  readonly formed?: boolean;
+  readonly port?: number;
+  readonly host?: string;
+  readonly ip?: string;
+  readonly join?: string;
+  readonly seed?: number;
+  readonly 'node-timeout'?: number;
+  readonly [name: string]: string | number | boolean | undefined;
+}
 
 /** The part of a fixture that a helper can ask for and a mock can supply. It gets no new members, since they would break such mocks. */
 export interface Served {

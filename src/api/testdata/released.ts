@@ -17,6 +17,25 @@ export async function options(name: string, loose: Record<string, Scalar>, texts
   return [back, declared['appendonly'], declared['maxmemory-policy']];
 }
 
+export async function anyName(name: string, value: Scalar, given: ServeOptions) {
+  const extra: ServeOptions = { masters: 3, title: 'own', latency: value };
+  const values: (Scalar | undefined)[] = [
+    given[name],
+    given['title'],
+    given['rate'],
+    ...Object.values(given),
+  ];
+  const record: Record<string, Scalar | undefined> = given;
+  const timeout: number | undefined = given['node-timeout'];
+  const formed: boolean | undefined = given.formed;
+  const start: (options?: ServeOptions) => Promise<Served> = serve;
+  const own: OwnOptions = { title: 'own', masters: 3 };
+  const fromRecord: ServeOptions = record;
+  await serve({ rate: given['rate'], latency: value, 'cluster-node-timeout': value, servers: value });
+  for (const each of [extra, record, own, fromRecord, { ...given, port: 0 }]) await serve(each);
+  return [values, timeout, formed, start];
+}
+
 export interface OwnOptions extends ServeOptions {
   readonly title?: string;
 }
@@ -54,6 +73,8 @@ export const mock: Served = {
 export async function mistakes() {
   // @ts-expect-error: there is no such option
   const redis = await serve({ masterz: 3 });
+  // @ts-expect-error: there is no such version
+  await serve({ version: 'redis-1.0' });
   // @ts-expect-error: there is no such note
   redis.notes((note) => note.type === 'promotd');
 }

@@ -4,5 +4,5 @@ export type { Site } from './control';
 export { openBridge } from './open';
 export type { Opened } from './open';
 export type { Bridge, BridgeOptions, StateOfProcess } from './bridge';
-export type { ServeOptions } from './world';
+export type { FixtureOptions } from './world';
 export { WrongWorld, worldOf } from './world';

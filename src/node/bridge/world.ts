@@ -8,7 +8,26 @@ import { Wrong } from '../../runs/transcript/script';
 import { checkWorld, isField, parseField } from '../../runs/transcript/world';
 import { unixMs } from './realTime';
 
-export type ServeOptions = WorldOptions & {
+type Exact =
+  | 'deployment'
+  | 'version'
+  | 'masters'
+  | 'replicas'
+  | 'spares'
+  | 'formed'
+  | 'port'
+  | 'ip'
+  | 'seed'
+  | 'parameters';
+
+/** A released program may give the other options a value of `ServeOptions`, of which it knows no more than this. */
+type Lenient = {
+  readonly [Name in keyof WorldOptions]:
+    WorldOptions[Name] | (Name extends Exact ? never : string | number | boolean);
+};
+
+/** What serve() takes. A misspelled name does not compile. */
+export type FixtureOptions = Lenient & {
   /** The port of the first server; the others follow, and sentinels from 26379 on. 0: the system chooses all of them. Default: 7000. */
   readonly port?: number;
   /** The address on which servers listen. Default: 127.0.0.1. 0.0.0.0 and :: mean all addresses. */

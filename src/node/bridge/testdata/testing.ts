@@ -7,7 +7,7 @@ import { isMistake, parseTranscript, runTranscript } from '../../../runs/transcr
 import { startBridge } from '../bridge';
 import type { Bridge } from '../bridge';
 import { worldOf } from '../world';
-import type { ServeOptions } from '../world';
+import type { FixtureOptions } from '../world';
 
 /** The bus is 10,000 higher; both stay below the ports that systems give to outgoing connections (from 32768 on). */
 const FIRST_PORT = 10_000;
@@ -32,7 +32,7 @@ const isFree = (port: number): Promise<boolean> =>
     server.listen({ host: '127.0.0.1', port }, () => void server.close(() => done(true)));
   });
 
-export async function bridgeOnFreePorts(options: ServeOptions): Promise<Bridge> {
+export async function bridgeOnFreePorts(options: FixtureOptions): Promise<Bridge> {
   const port = await freePorts();
   return startBridge({ ...worldOf({ ...options, port }), host: '127.0.0.1', control: 0 });
 }

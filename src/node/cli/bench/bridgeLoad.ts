@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { startBridge, worldOf } from '../../bridge';
-import type { ServeOptions } from '../../bridge';
+import type { FixtureOptions } from '../../bridge';
 import { measureBridgeLatency, measureNotesFromStart } from './bridgeLatency';
 import { deafProgram, hundredNodes, thousandConnections } from './bridgeResources';
 import type { Measurement } from './external';
@@ -49,7 +49,7 @@ async function load(port: number, requests = REQUESTS): Promise<ReadonlyMap<stri
   );
 }
 
-async function bridged(options: ServeOptions = {}): Promise<ReadonlyMap<string, number>> {
+async function bridged(options: FixtureOptions = {}): Promise<ReadonlyMap<string, number>> {
   const port = Math.min(await freePort(), 54_000);
   const world = worldOf({ ...options, deployment: 'standalone', port, seed: 7 });
   const bridge = await startBridge({ ...world, host: '127.0.0.1', control: null });

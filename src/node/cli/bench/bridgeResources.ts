@@ -9,7 +9,7 @@ import { runInNewContext } from 'node:vm';
 import { startBridge, worldOf } from '../../bridge';
 import { create } from '../../../engine';
 import type { Instant } from '../../../engine/record';
-import type { Bridge, ServeOptions } from '../../bridge';
+import type { Bridge, FixtureOptions } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
 import type { Measurement } from './external';
 
@@ -22,7 +22,7 @@ const VALUE = 60_000; // bytes of a reply that the client does not read
 const ASKED = 20; // requests at a time: the memory must grow slowly enough to be sampled
 const ASKED_EVERY_MS = 20;
 
-const start = (options: ServeOptions, port: number): Promise<Bridge> =>
+const start = (options: FixtureOptions, port: number): Promise<Bridge> =>
   startBridge({ ...worldOf({ ...options, port, seed: 7 }), host: '127.0.0.1', control: null });
 
 setFlagsFromString('--expose-gc');
