@@ -21,6 +21,19 @@ test('a command that is not simulated is named once, also in a transaction; a re
   expect(summary()).toBe('no pause, 3 errors (3 ERR), 0 lost writes');
 });
 
+test('so is what scripts lack', async () => {
+  const { said, program } = await watched();
+  program.say('FUNCTION LOAD x\r\nSCRIPT DEBUG YES\r\nEVAL "coroutine.wrap(type)" 0\r\n');
+  program.say('EVAL "while true do end" 0\r\nSCRIPT KILL\r\n');
+  await program.until('NOTBUSY');
+  expect(said).toEqual([
+    "'FUNCTION LOAD' is not simulated",
+    "'SCRIPT DEBUG' is not simulated",
+    'coroutines are not simulated',
+    'script exceeded the limit of 20000000 steps; BUSY and SCRIPT KILL are not simulated',
+  ]);
+});
+
 test('the summary has the pause of a failover, and the write that no replica got', async () => {
   const { bridge, summary, program } = await watched();
   bridge.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });

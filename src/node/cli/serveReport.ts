@@ -15,7 +15,8 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
   const named = new Set<string>();
   const hear = (reply: Reply): void => {
     if (reply.type !== 'error') return;
-    const [, line, name] = /^ERR ((.{1,80}) is not simulated(?: \(.{1,80}?\))?)/.exec(reply.text) ?? [];
+    const [, line, name] =
+      /^ERR ((.{1,80}) (?:is|are) not simulated(?: \(.{1,80}?\))?)/.exec(reply.text) ?? [];
     if (line === undefined || name === undefined || named.has(name) || named.size >= MOST_NAMES) return;
     named.add(name);
     say(line);

@@ -68,7 +68,11 @@ const shown = (text: string): string => untilZero(text.slice(0, longestError));
 function endOf(outcome: Exclude<Outcome<unknown>, { type: 'returned' }>, { sha }: Script): Failure {
   const { at } = outcome;
   const place = at ? ` script: ${sha}, on ${shown(at.source)}:${at.line}.` : '';
-  if (outcome.type === 'halted') return failureOf(`ERR ${outcome.message}${place}`);
+  if (outcome.type === 'halted') {
+    // A real server would go on, answer BUSY and let SCRIPT KILL end the script.
+    const why = outcome.reason === 'steps' ? '; BUSY and SCRIPT KILL are not simulated' : '';
+    return failureOf(`ERR ${outcome.message}${why}${place}`);
+  }
   const { error, text } = outcome;
   if (!(error instanceof Table)) return failureOf(`ERR ${shown(text)}${place}`);
   const said = error.get('err');
