@@ -61,11 +61,12 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     fields: {
       from: 'processes or zones on one side',
       to: 'those on the other side',
-      oneWay: 'blocks only this direction; in a line, write `->` instead of `|`',
+      oneWay: 'blocks only this direction, and is false if left out; in a line, write `->` instead of `|`',
     },
   },
   heal: {
-    meaning: 'Removes the cut between two groups, in both directions. `heal` alone removes all cuts.',
+    meaning:
+      'Removes the cut between two groups, in both directions. `heal` alone removes all cuts. Without such a cut, its note says `idle=yes`.',
     example: ['cut n1 | n2 n3', 'heal n1 | n2'],
     fields: { from: 'processes or zones on one side', to: 'those on the other side' },
   },

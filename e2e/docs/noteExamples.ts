@@ -30,7 +30,7 @@ const actions = {
   frozen: ['n1', {}],
   thawed: ['n1', {}],
   cut: ['-', { from: ['n1'], to: ['n2', 'n3'], oneWay: false }],
-  healed: ['-', { from: ['n1'], to: ['n2'] }],
+  healed: ['-', { from: ['n1'], to: ['n2'], idle: false }],
   linkChanged: ['-', { from: 'n1', to: 'n2', latency: 5000, jitter: 1000, loss: 0.1, duplicate: 0.01 }],
   cpuChanged: ['n1', { commandTime: 2000, elementsPerMs: 1000 }],
   repointed: ['n2', {}],

@@ -196,13 +196,13 @@ export function programsIn(seed: number) {
   play(stage);
   const summary = summaryOf({ ...simulation, now: () => simulation.now });
   const { totals, clients } = simulation.survey();
-  const [{ programs = [], errorsBy = {} } = {}] = clients;
+  const programs = clients.flatMap((each) => each.programs ?? []);
   const keys = keysOfMasters(stage);
   const said = {
     errors: Number(/(\d+) errors?\b/.exec(summary)?.[1]),
     lost: Number(/(\d+) lost writes?$/.exec(summary)?.[1]),
     acknowledged: totals.writesAcknowledged,
-    byKind: errorsBy,
+    byKind: clients[0]?.errorsBy,
     byName: tally(programs.flatMap(({ name, errors }) => Array.from({ length: errors }, () => name))),
     impossible: simulation.violations().map((each) => JSON.stringify(each)),
   };

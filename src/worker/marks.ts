@@ -47,6 +47,7 @@ export function sayingOf(note: Note): Saying | null {
     case 'thawed':
       return note.type;
     case 'healed':
+      if (note.idle) return null;
       return note.from.length === 0 || note.context?.isWhole ? 'whole' : 'healed';
     case 'pfail':
     case '+sdown':

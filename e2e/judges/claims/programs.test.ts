@@ -6,8 +6,10 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
+import { gather } from '../../../src/scene/story/chapters/gather';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { beginningOf } from '../../../src/scene/story/retries';
+import { sayingOf } from '../../../src/worker/marks';
 import { screenAfter } from './labels/screenAfter';
 
 const watched = 'sentinel down-after-milliseconds=2000 rate=0 seed=7; run until=2s';
@@ -42,6 +44,17 @@ describe('the line below the headline', () => {
 test.each([cluster, watched])('a heal without a cut leaves the headline as it is: %s', (start) => {
   const over = `${start}; kill n1; run for=8s; restart n1; run for=25s`;
   expect(said(`${over}; heal; run for=1s`)).toEqual(said(`${over}; run for=1s`));
+});
+
+test.each([
+  ['heal', 0],
+  ['cut n1 | n2; heal n1 | n3', 0],
+  ['cut n1 -> n2; heal n2 | n1; heal', 1],
+])('only a heal that removes a cut has a chapter and a mark: %s', (lines, count) => {
+  const { notes } = screenAfter(`${cluster}; ${lines}; run for=1s`).run;
+  const chapters = gather(notes, new Set()).filter(({ type }) => type === 'healed');
+  const marks = notes.filter((note) => note.type === 'healed' && sayingOf(note) !== null);
+  expect([chapters.length, marks.length]).toEqual([count, count]);
 });
 
 test('the cut leads the causes of a lost write, and an earlier restart is none of them', () => {

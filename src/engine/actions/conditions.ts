@@ -61,6 +61,7 @@ function cut(context: Context, { from, to, oneWay }: Extract<Action, { type: 'cu
 
 function heal(context: Context, { from, to }: Extract<Action, { type: 'heal' }>): Refusal {
   const { run } = context;
+  const cutsBefore = run.paths.cuts.size;
   let named: Sides['named'] = { from: [], to: [] };
   if (from && to) {
     const sides = groups(context, from, to);
@@ -73,7 +74,11 @@ function heal(context: Context, { from, to }: Extract<Action, { type: 'heal' }>)
       }
     }
   } else run.paths.cuts.clear();
-  noteAction(context, '-', { type: 'healed', ...named });
+  noteAction(context, '-', {
+    type: 'healed',
+    ...named,
+    ...(run.paths.cuts.size === cutsBefore && { idle: true }),
+  });
   resumeHeld(run);
   return null;
 }

@@ -28,7 +28,13 @@ type DoneNote = Done &
         readonly to: readonly string[];
         readonly oneWay: boolean;
       }
-    | { readonly type: 'healed'; readonly from: readonly string[]; readonly to: readonly string[] }
+    | {
+        readonly type: 'healed';
+        readonly from: readonly string[];
+        readonly to: readonly string[];
+        /** There was no such cut. */
+        readonly idle?: boolean;
+      }
     | {
         readonly type: 'linkChanged';
         readonly from: string;

@@ -68,10 +68,12 @@ export const notes: NoteTexts = {
     oneWay
       ? say`blocked messages from ${list(from)} to ${list(to)}`
       : say`cut ${list(from)} off from ${list(to)}`,
-  healed: ({ from, to }) =>
-    from.length === 0
-      ? say`healed the network`
-      : say`healed the network between ${list(from)} and ${list(to)}`,
+  healed: ({ from, to, idle }) =>
+    idle
+      ? say`found no cut to heal`
+      : from.length === 0
+        ? say`healed the network`
+        : say`healed the network between ${list(from)} and ${list(to)}`,
   cpuChanged: ({ process, commandTime, elementsPerMs }) =>
     say`set the processor of ${process} to ${length(commandTime)} a command and ${count(elementsPerMs, 'element', 'elements')} a millisecond`,
   linkChanged: ({ from, to, latency, jitter, loss, duplicate = 0 }) =>

@@ -70,10 +70,12 @@ export const notes: NoteTexts = {
     oneWay
       ? say`${list(from)} → ${list(to)} 방향의 통신을 차단했습니다`
       : say`${josa(list(from), '과/와')} ${list(to)} 사이의 통신을 차단했습니다`,
-  healed: ({ from, to }) =>
-    from.length === 0
-      ? say`네트워크 차단을 모두 해제했습니다`
-      : say`${josa(list(from), '과/와')} ${list(to)} 사이의 차단을 해제했습니다`,
+  healed: ({ from, to, idle }) =>
+    idle
+      ? say`해제할 네트워크 차단이 없었습니다`
+      : from.length === 0
+        ? say`네트워크 차단을 모두 해제했습니다`
+        : say`${josa(list(from), '과/와')} ${list(to)} 사이의 차단을 해제했습니다`,
   cpuChanged: ({ process, commandTime, elementsPerMs }) =>
     say`${process}의 CPU 성능을 바꿨습니다(명령당 ${length(commandTime)}, 1ms에 요소 ${number(elementsPerMs)}개)`,
   linkChanged: ({ from, to, latency, jitter, loss, duplicate = 0 }) =>

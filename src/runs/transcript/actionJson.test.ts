@@ -67,3 +67,8 @@ test('any JSON gets an action or a reason', () => {
     }),
   );
 });
+
+test('a cut without oneWay blocks both ways, as its line does', () => {
+  const cut = { type: 'cut', from: ['n1'], to: ['n2'] };
+  expect(readAction(cut)).toEqual({ ...cut, oneWay: false });
+});

@@ -26,7 +26,7 @@ const declared: {
   frozen: { by: 'word' },
   thawed: { by: 'word' },
   cut: { from: 'list', to: 'list', oneWay: 'flag', by: 'word' },
-  healed: { from: 'list', to: 'list', by: 'word' },
+  healed: { from: 'list', to: 'list', idle: 'flag', by: 'word' },
   cpuChanged: { commandTime: 'time', elementsPerMs: 'number', by: 'word' },
   tampered: { how: 'word', kind: 'word', from: 'word', to: 'word', delay: 'time', by: 'word' },
   chaosChanged: { rate: 'number', may: 'list', by: 'word' },

@@ -1,6 +1,7 @@
 // The present situation in words, with slots or without.
 import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
+import { isIdleHeal } from './chapters/gather';
 import { labSituationOf } from './lab';
 import type { Known } from './facts';
 import { withLossFirst } from './lossFirst';
@@ -31,19 +32,8 @@ export function headlineOf(known: Known, words: Catalogue): Headline {
   return { ...said, line: `${said.line} ${words.served.programs.stalled(connections, names)}`.trim() };
 }
 
-/** A heal while nothing is cut changes nothing, so what was news before it still is. */
-function withoutIdleHeals(known: Known): Known {
-  if (!known.notes.some(({ type }) => type === 'healed')) return known;
-  let mayBeCut = false;
-  const notes = known.notes.filter((note) => {
-    if (note.type === 'cut') mayBeCut = true;
-    if (note.type !== 'healed') return true;
-    const heals = mayBeCut;
-    if (note.from.length === 0) mayBeCut = false;
-    return heals;
-  });
-  return { ...known, notes };
-}
+const withoutIdleHeals = (known: Known): Known =>
+  known.notes.some(isIdleHeal) ? { ...known, notes: known.notes.filter((note) => !isIdleHeal(note)) } : known;
 
 function newsOf(known: Known, words: Catalogue): Headline {
   const stage = labSituationOf(known);

@@ -201,10 +201,14 @@ const withoutBystander = (note: Note, { byHand }: Known): Note =>
     ? { ...note, context: { ...note.context, isOperating: false } }
     : note;
 
+/** A heal where nothing is cut changes nothing, so the story goes on as without it. */
+export const isIdleHeal = (note: Note): boolean => note.type === 'healed' && note.idle === true;
+
 export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
   const known = beginning(scripted);
   const chapters: Gathered[] = [];
   for (const given of notes) {
+    if (isIdleHeal(given)) continue;
     const note = withoutBystander(given, known);
     if (isSetUp(known, note)) known.setUp.add(note.n);
     else placesOf(note, known).some((place) => add(chapters, note, place, known));
