@@ -97,6 +97,9 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await expect(page.locator('[data-chapter="promoted"]')).toBeVisible();
   await client.incr('{user:7}0').catch(String);
   await expect(page.locator('[data-chapter="refused"]').last()).toContainText('not an integer');
+  await expect(page.locator('[data-figure="errors"] dt')).toHaveText('error reply');
+  await expect(page.locator('.programs')).not.toContainText('refresher');
+  await expect(page.locator('.programs')).toBeInViewport();
   expect(await seriousViolations(page)).toEqual([]);
 
   await page.locator('.chapter-time').first().click();
@@ -105,6 +108,8 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await choose(page, 'n2', 'Kill n2');
   await expect(page.getByText('Nothing was sent: you are looking back')).toBeVisible();
   expect(await client.set('user:8', 'meanwhile')).toBe('OK');
+  const reach = async () => Number(await page.locator('.strip-reach').getAttribute('width'));
+  await expect.poll(reach).toBeGreaterThan(await reach());
   await mark(page).click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'up');
@@ -134,6 +139,26 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await expect(counter(page, 'lost')).toHaveText(`${missing}`);
   await expect(page.locator('.programs')).toContainText('shop');
   await expect(page.locator('.notice')).toHaveCount(0); // another hash would be told
+  expect(summary).toContain(`, ${await counter(page, 'errors').textContent()} error`);
+  await page.setViewportSize({ width: 390, height: 720 });
+  await expect(counter(page, 'lost')).toBeInViewport({ ratio: 1 });
+});
+
+test('a copy that is a transcript opens at its end, too', async ({ page }) => {
+  const lines = [
+    'standalone rate=0 seed=7',
+    'at 1s socket 1 open n1',
+    'at 2s socket 1 say INCR',
+    'run until=90s',
+  ];
+  const text = ['# Hashslot, rules 4: hash 0123456789abcdef at 90000ms', ...lines].join('\n');
+  await openPage(page, '');
+  await button(page, 'Share').click();
+  const file = { name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await expect(page.locator('.clock')).toHaveText('1:30.0');
+  await expect(counter(page, 'errors')).toHaveText('1');
+  await expect(page.locator('.notice')).toHaveCount(1); // its hash is made up
 });
 
 async function saved(page: Page): Promise<{ at: number; timeline: string[] }> {
@@ -168,6 +193,9 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   expect((await saved(page)).timeline.join()).toContain(`evalsha ${sha} 0`);
   await expect(dialog).not.toContainText(/the servers go on|names and addresses/);
   await expect(dialog.locator('.share-figure img')).toBeVisible();
+  await dialog.getByText('On your page').click();
+  await expect(dialog.locator('textarea').first()).toBeVisible();
+  await expect(dialog.locator('iframe')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await button(page, 'Menu').click();
   await page.getByLabel('Language').selectOption('ko');

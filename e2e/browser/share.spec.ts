@@ -70,6 +70,9 @@ test('a link to a long run says that it is catching up, until it is there', asyn
   await page.goto(`#${await printLink({ ...base, at: 300_000_000 })}`);
   const notice = page.getByText('Catching up to the moment that was shared');
   await expect(notice).toBeVisible();
+  const early = await page.locator('.page').innerText();
+  expect(early).toMatch(/At \d:\d\d of 5:00/);
+  expect(early).not.toMatch(/0\s+writes lost|writes lost\s+0|Kill n1/);
   await expect(notice).toBeHidden({ timeout: 20_000 });
   await expect(page.getByText('5:00.0').first()).toBeVisible();
 });

@@ -13,8 +13,9 @@ test('a loss is said once, has a reason for each write, and is saved as a file',
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(tool.locator('[data-verdict="lost"]')).toContainText(/\d+ acknowledged writes? (is|are) lost/);
-  await tool.getByRole('button', { name: 'One by one' }).click();
-  await tool.getByLabel('Lost only').check();
+  await expect(tool.getByLabel('Lost only')).toBeChecked();
+  await expect(tool.locator('tbody tr').first()).toBeInViewport();
+  await expect(tool.getByRole('button', { name: 'Save as CSV' })).toBeInViewport();
   await expect(tool.locator('tbody tr[data-lost="true"] small').first()).not.toBeEmpty();
   expect(await seriousViolations(page)).toEqual([]);
   const download = page.waitForEvent('download');

@@ -69,6 +69,8 @@ export interface NoteContext extends Inheritance {
   readonly nodes?: number;
   readonly sentinels?: number;
   readonly clients?: number;
+  /** Real programs have connected. */
+  readonly hasPrograms?: true;
   /** No cut is left. */
   readonly isWhole?: boolean;
   /** Of the note's process. */

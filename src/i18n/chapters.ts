@@ -1,5 +1,6 @@
 // What a chapter of the story can tell, and the shape of its words.
 // Boundary: scene/story/chapters finds the notes that make a chapter.
+import type { Cut } from './cut';
 import type { Inheritance } from '../engine/record';
 import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
@@ -29,14 +30,6 @@ export type Did = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | '
 /** How redis-cli --cluster fix has ended. */
 export type FixOutcome = 'finished' | 'failed' | 'harmless';
 export type By = 'you' | 'chaos' | 'world';
-
-/** One side of a cut. */
-export interface Side {
-  readonly nodes: readonly string[];
-  /** It has all nodes that the other side has not. */
-  readonly isRest: boolean;
-  readonly clients: number | 'all';
-}
 
 /** A list of more names than this may be incomplete, so a text names the first ones "and others". */
 export const MOST_NAMES = 4;
@@ -75,13 +68,7 @@ export type ChapterSummary =
       readonly ending?: Ending;
       readonly isPlanned?: true;
     }
-  | {
-      readonly type: 'cut';
-      readonly from: Side;
-      readonly to: Side;
-      readonly oneWay: boolean;
-      readonly by: By;
-    }
+  | ({ readonly type: 'cut'; readonly by: By } & Cut)
   | { readonly type: 'healed'; readonly by: By; readonly isWhole: boolean }
   | { readonly type: 'repointed'; readonly node: string }
   /** Any other action: the text of its note is used. */
@@ -320,7 +307,8 @@ export type ChapterSummary =
   | { readonly type: 'answered'; readonly from: string; readonly text: string; readonly isError: boolean }
   | { readonly type: 'abandoned'; readonly isLoop: boolean }
   | { readonly type: 'stale'; readonly from: string; readonly key: string; readonly behind: number }
-  | { readonly type: 'refused'; readonly from: string; readonly error: string }
+  /** `mayHaveRun`: the command of a real program is not known here, and a script can return any error. */
+  | { readonly type: 'refused'; readonly from: string; readonly error: string; readonly mayHaveRun?: true }
   | { readonly type: 'fault'; readonly rule: string };
 
 export type SummaryType = ChapterSummary['type'];

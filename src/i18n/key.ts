@@ -40,10 +40,16 @@ interface Missing extends Acknowledged {
   readonly now: string | null;
 }
 
+export interface Bereft {
+  /** The latest lost write of a real program: who has acknowledged it, and when. */
+  readonly lostBy?: string | undefined;
+  readonly ackedAt?: number | undefined;
+}
+
 export interface KeyNewsFields {
   /** The person's last command has set it. */
   readonly set: Held;
-  readonly holds: Held;
+  readonly holds: Held & Bereft;
   /** The master acknowledged the person's write, and the replica `node` has `old`. */
   readonly behind: KeyNewsFields['stale'] & Acknowledged;
   /** The person has read from that replica. */
@@ -59,7 +65,7 @@ export interface KeyNewsFields {
   readonly expired: Pick<Held, 'key' | 'master'>;
   /** `node` did it, as the key's master. */
   readonly evicted: Pick<Held, 'key' | 'master'> & Pick<Copy, 'node'>;
-  readonly absent: Pick<Held, 'key' | 'master' | 'slot' | 'odd'>;
+  readonly absent: Pick<Held, 'key' | 'master' | 'slot' | 'odd'> & Bereft;
 }
 
 export type KeyNewsType = keyof KeyNewsFields;

@@ -106,6 +106,8 @@ export interface Labels {
     readonly lost: string;
     readonly atRisk: string;
     readonly keysLost: string;
+    /** Below the number 1, where the language has other words for it. */
+    readonly one: Readonly<Partial<Record<'errors' | 'lost' | 'atRisk' | 'keysLost', string>>>;
   };
   readonly transport: {
     readonly name: string;

@@ -2,8 +2,13 @@
 export interface ServedTexts {
   /** The mark in the time bar: the picture is the present, is on its way there, or is the past. */
   readonly mark: Readonly<Record<'live' | 'behind' | 'goLive' | 'ended' | 'tooLong', string>>;
-  /** The sentence above a picture that is on its way to the present. */
-  readonly catchingUp: { readonly headline: string; readonly line: (at: string, now: string) => string };
+  /** The sentence above a picture that is on its way to the present, or to the instant at which a run was shared. */
+  readonly catchingUp: {
+    readonly headline: string;
+    readonly ofCopy: string;
+    readonly reading: (percent: number) => string;
+    readonly line: (at: string, now: string) => string;
+  };
   /** Why the picture has stopped for good. */
   readonly over: Readonly<Record<'ended' | 'tooLong' | 'absent', string>>;
   /** Why an action was not sent to the servers. */
@@ -21,6 +26,7 @@ export interface ServedTexts {
     readonly stalled: (connections: number, servers: readonly string[]) => string;
     /** The counter: a program's timeouts and refused connections are not known. */
     readonly errorReplies: string;
+    readonly errorReply: string;
   };
   readonly share: {
     /** Only while the servers run. */

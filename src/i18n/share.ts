@@ -113,7 +113,6 @@ export interface ShareTexts {
   readonly copyThis: string;
   readonly banner: {
     readonly rules: (made: number, today: number) => string;
-    readonly catchingUp: string;
     readonly differs: string;
     readonly otherTranscript: string;
     /** The run has another hash, although the engine's rules are the same. */

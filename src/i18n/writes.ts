@@ -9,9 +9,13 @@ export interface WritesTexts {
   readonly safe: (writes: number) => string;
   readonly lost: (writes: number) => string;
   readonly atRisk: (writes: number) => string;
-  readonly metrics: Readonly<Record<'requests' | 'acknowledged' | 'lost' | 'redirects', string>>;
+  readonly metrics: Readonly<
+    Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
+  >;
   readonly places: string;
   readonly place: Readonly<Record<Place | 'lost' | 'durable' | 'outdated' | 'failed', string>>;
+  /** Why writes that the master lacks are not lost, and what harm they may have done. */
+  readonly superseded: string;
   /** The heading of the figures that are no places. */
   readonly others: string;
   /** So many of the oldest writes have no row any more. */
@@ -20,6 +24,7 @@ export interface WritesTexts {
   readonly since: Readonly<Record<'overwritten' | 'gone' | 'superseded', string>>;
   readonly list: string;
   readonly shown: (shown: string, all: string) => string;
+  readonly more: string;
   readonly lostOnly: string;
   readonly save: string;
   readonly columns: Readonly<Record<'time' | 'key' | 'on' | 'client' | 'by' | 'sentAt' | 'durable', string>>;

@@ -17,8 +17,11 @@ async function inBackground<T>(job: Job, resultOf: (message: FromWorker) => T | 
   }).finally(() => engine.close());
 }
 
-export const carryOutScript = (script: Script): Promise<CarriedOut> =>
-  inBackground({ type: 'script', run: 0, script }, (message) => message.type === 'scripted' && message.done);
+export const carryOutScript = (script: Script, onProgress?: (percent: number) => void): Promise<CarriedOut> =>
+  inBackground({ type: 'script', run: 0, script }, (message) => {
+    if (message.type === 'scripting') onProgress?.(message.percent);
+    return message.type === 'scripted' && message.done;
+  });
 
 /** Computes the run again, since its samples are not kept. */
 export const samplesOf = (course: Course): Promise<readonly Sample[]> =>

@@ -17,6 +17,7 @@ import type { StripLog } from './strip';
 import { ageTraffic, createTraffic, onNote, printTraffic } from './traffic';
 import type { Traffic } from './traffic';
 import { keyViewOf } from './key/keyView';
+import type { LostWrites } from './key/lostWrite';
 import type { OwnWrites } from './key/record';
 
 export interface Framing {
@@ -48,6 +49,7 @@ export interface Framing {
   /** The followed key. */
   key: string | null;
   ownWrites: OwnWrites;
+  lostWrites: LostWrites;
 }
 
 /** A survey looks at every pair of nodes, so clusters above this size are surveyed less often, the larger the less. */
@@ -80,6 +82,7 @@ export function createFraming(names: Traffic['names']): Framing {
     tree: null,
     key: null,
     ownWrites: new Map(),
+    lostWrites: new Map(),
   };
 }
 
@@ -99,6 +102,7 @@ export function startOver(framing: Framing): void {
   framing.reset = true;
   framing.stale = true;
   framing.fresh = [];
+  framing.lostWrites.clear();
   framing.traffic.jumping = true;
 }
 
@@ -194,7 +198,7 @@ export function frame(
     metrics: metricsOf(survey, processes.length),
     ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
     ...(framing.key !== null && {
-      keyView: keyViewOf(framing.key, player.simulation, survey, framing.ownWrites),
+      keyView: keyViewOf(framing.key, player.simulation, survey, framing.ownWrites, framing.lostWrites),
     }),
     strip: changedStrip(framing, served?.acted ?? player.actions),
     branches: changedBranches(framing, served ? null : player, branching),

@@ -41,7 +41,7 @@ export function createHost(options: HostOptions): Host {
         if (message.type === 'open') open(holding, message);
         else if (message.type === 'trace')
           options.post({ type: 'traced', run: message.run, trace: trace(message.wanted) });
-        else if (isJob(message)) options.post(runJob(message));
+        else if (isJob(message)) options.post(runJob(message, options.post));
         else if (held) answer(holding, held, message);
         // The page matches answers to questions by their order, so none may stay unanswered.
         else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });

@@ -11,9 +11,10 @@ export type Job = Extract<ToWorker, { type: 'script' | 'study' | 'chart' }>;
 export const isJob = (message: ToWorker): message is Job =>
   message.type === 'script' || message.type === 'study' || message.type === 'chart';
 
-export function runJob(job: Job): FromWorker {
+export function runJob(job: Job, post?: (message: FromWorker) => void): FromWorker {
   const { run } = job;
-  if (job.type === 'script') return { type: 'scripted', run, done: runScript(job.script) };
+  const tell = (percent: number): void => post?.({ type: 'scripting', run, percent });
+  if (job.type === 'script') return { type: 'scripted', run, done: runScript(job.script, tell) };
   if (job.type === 'chart') return { type: 'charted', run, samples: sample(job.course) };
   return { type: 'studied', run, outcomes: runTrials(job.transcript, job.seeds) };
 }
@@ -28,8 +29,17 @@ function runTrials(transcript: string, seeds: readonly number[]): readonly Outco
   });
 }
 
-function runScript(script: Script): CarriedOut {
-  const finished = runTranscript(script);
+/** A shorter transcript does not tell how far it is. */
+const LINES_BETWEEN_REPORTS = 500;
+
+function runScript(script: Script, tell: (percent: number) => void): CarriedOut {
+  let done = 0;
+  const finished = runTranscript(script, {
+    onLine(line) {
+      if (++done % LINES_BETWEEN_REPORTS === 0) tell(Math.floor((100 * done) / script.lines.length));
+      return line;
+    },
+  });
   if (isMistake(finished)) return { mistake: finished };
   const { triple, instants, acted, missed, hash } = finished;
   return { triple, instants, acted, missed, hash };

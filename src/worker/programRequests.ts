@@ -5,7 +5,7 @@ type Sent = Pick<Followed, 'program' | 'argv' | 'hops'>;
 
 /** What libraries send by themselves when they connect. It would take the place of the program's own commands. */
 export const isGreeting = ([command = '']: readonly string[]): boolean =>
-  /^(?:client|hello|auth|info|select|command|cluster|readonly|asking|role|quit)$/i.test(command);
+  /^(?:client|hello|auth|info|select|command|cluster|readonly|readwrite|asking|role|quit)$/i.test(command);
 
 /** A program follows a redirect by sending the same command again, on another connection. */
 export function repeatedBy<R extends Sent>(argv: readonly string[], notable: R | null): R | undefined {

@@ -141,6 +141,8 @@ export type FromWorker =
       readonly run: RunNumber;
       readonly answer: Answer | null;
     }
+  /** So much of a transcript's lines is carried out. */
+  | { readonly type: 'scripting'; readonly run: RunNumber; readonly percent: number }
   | { readonly type: 'scripted'; readonly run: RunNumber; readonly done: CarriedOut }
   | { readonly type: 'traced'; readonly run: RunNumber; readonly trace: Trace }
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }

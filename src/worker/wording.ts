@@ -1,7 +1,7 @@
 // The exchange in the middle of the stage in words: a command as it was typed and an answer as redis-cli prints it, both cut to
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
 import { formatReply } from '../runs/rediscli';
-import { isScriptError } from '../runs/rediscli/scriptError';
+import { hasScriptRun } from '../runs/rediscli/scriptError';
 import { toText } from '../runs/transcript/bytes';
 import { quoteText } from '../runs/transcript/words';
 import type { Followed, FollowedHop } from './protocol';
@@ -24,11 +24,11 @@ export interface Hop extends Omit<FollowedHop, 'reply'> {
 
 const TEXT_LENGTH = 40;
 
+const isScript = ([command = '']: readonly string[]): boolean => /^eval(?:sha)?(?:_ro)?$/i.test(command);
+
 /** Like any other command, a script is known by its first key. */
 const withoutScript = (argv: readonly string[], key: string | null): readonly string[] =>
-  /^eval(?:sha)?(?:_ro)?$/i.test(argv[0] ?? '')
-    ? [...argv.slice(0, 1), ...(key === null ? [] : [key])]
-    : argv;
+  isScript(argv) ? [...argv.slice(0, 1), ...(key === null ? [] : [key])] : argv;
 
 export const inWords = ({
   client,
@@ -42,7 +42,7 @@ export const inWords = ({
   changedAt,
 }: Followed): Exchange => ({
   client,
-  ...(program && { program }),
+  ...(program !== undefined && { program }),
   number,
   text: commandLine(withoutScript(argv, key)),
   key: key === null ? null : shorten(toText(key) ?? quoteText(key)),
@@ -50,7 +50,7 @@ export const inWords = ({
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
     answer: reply ? replyLine(argv, reply) : '',
-    ...(reply?.type === 'error' && isScriptError(reply.text) && { isScriptError: true }),
+    ...(reply?.type === 'error' && isScript(argv) && hasScriptRun(reply.text) && { isScriptError: true }),
   })),
   done,
   ...(changedAt !== undefined && { changedAt }),
@@ -74,13 +74,20 @@ export const commandLine = (argv: readonly string[]): string =>
   shorten(argv.slice(0, TEXT_LENGTH).map(quoteText).join(' '));
 
 export const replyLine = (argv: readonly string[], reply: NonNullable<FollowedHop['reply']>): string =>
-  shorten(placeIn(argv, reply) ?? answerOf(argv, reply));
+  shorten(placeIn(argv, reply) ?? idsIn(argv, reply) ?? answerOf(argv, reply));
 
 /** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */
 function placeIn([command]: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {
   if (command?.toUpperCase() !== 'SENTINEL' || reply.type !== 'array' || reply.items?.length !== 2)
     return null;
   return reply.items.map((item) => (item.type === 'bulk' ? (item.value ?? '') : '')).join(':');
+}
+
+/** The entries of a stream by their IDs. On one line, the numbers of redis-cli's nested lists would be all there is to see. */
+function idsIn([command = '']: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {
+  if (!/^x(?:rev)?range$/i.test(command) || reply.type !== 'array') return null;
+  const ids = reply.items?.map((entry) => (entry.type === 'array' ? entry.items?.[0] : undefined)) ?? [];
+  return ids.flatMap((id) => (id?.type === 'bulk' ? `${id.value} …` : [])).join(', ') || null;
 }
 
 /** An error is shown without redis-cli's "(error)", and the lines of a report as one. */

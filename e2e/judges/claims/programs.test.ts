@@ -6,9 +6,14 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
+import { keyNewsOf, newsText } from '../../../src/scene/key/news';
+import { showIn } from '../../../src/scene/key/text';
+import { chaptersOf } from '../../../src/scene/story/chapters';
 import { gather } from '../../../src/scene/story/chapters/gather';
+import { chapterText } from '../../../src/scene/story/chapters/text';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { beginningOf } from '../../../src/scene/story/retries';
+import { keyViewOf } from '../../../src/worker/key/keyView';
 import { sayingOf } from '../../../src/worker/marks';
 import { screenAfter } from './labels/screenAfter';
 
@@ -22,15 +27,15 @@ describe('the line below the headline', () => {
 
   test('tells of a connection that waits for a server out of reach', () => {
     expect(said(stalled).line).toBe(
-      'Writes to one do not reach the other. A connection of your program still waits for n1.',
+      'Writes to one do not reach the other. One connection still waits for n1.',
     );
-    expect(said(stalled, ko).line).toContain('프로그램의 연결 1개가 아직 n1의 응답을 기다립니다.');
+    expect(said(stalled, ko).line).toContain('연결 1개가 아직 n1의 응답을 기다립니다.');
   });
 
   test('counts those that wait for a frozen one', () => {
     const both = 'socket 2 open n1; run for=1s; freeze n1; socket 1 say GET b; socket 2 say GET b';
     expect(said(`${cluster}; ${opened}; ${both}; run for=8s`).line).toContain(
-      '2 connections of your program still wait for n1.',
+      '2 connections still wait for n1.',
     );
   });
 
@@ -38,7 +43,7 @@ describe('the line below the headline', () => {
     ['has all its answers', `${watched}; ${opened}; cut n1 | *; run for=10s`],
     ['is closed', `${stalled}; socket 1 close; run for=1s`],
     ['blocks at a server within reach', `${watched}; ${opened}; socket 1 say BLPOP q 0; run for=1s`],
-  ])('is silent about one that %s', (_, lines) => expect(said(lines).line).not.toContain('your program'));
+  ])('is silent about one that %s', (_, lines) => expect(said(lines).line).not.toContain('still wait'));
 });
 
 test.each([cluster, watched])('a heal without a cut leaves the headline as it is: %s', (start) => {
@@ -82,4 +87,40 @@ test('the row of a write has its connection and its command, also in a packed bl
     'clients: SET k 499',
   ]);
   expect(ledgerCsv(rows)).toMatch(/^number,.*,failed,command\r\n1,[\d.]+,mail,.*,SET b 1\r\n/);
+});
+
+function lastChapter(lines: string, type: string, words = en) {
+  const { notes, run } = screenAfter(lines).look;
+  const chapter = chaptersOf(notes, run).findLast(({ summary }) => summary.type === type);
+  return chapter && chapterText(chapter, words);
+}
+
+test.each([
+  ['n4 | *', 'Your program is cut off from n4.'],
+  ['n4 clients | *', 'Your program is cut off from the other 5.'],
+  ['n4 | n1 n2 n3 n5 n6', 'This cut leaves the connections of your program alone.'],
+])('the chapter of the cut %s says where the program is', (sides, line) => {
+  expect(lastChapter(`${cluster}; ${opened}; cut ${sides}`, 'cut')?.line).toBe(line);
+  expect(lastChapter(`${cluster}; ${opened}; cut ${sides}`, 'cut', ko)?.line).toContain('프로그램');
+});
+
+test('the error that a script returns is no refusal', () => {
+  const title = (command: string) =>
+    lastChapter(`${watched}; socket 1 open n2; socket 1 say ${command}; run for=1s`, 'refused')?.title;
+  expect(title(`EVAL "return redis.error_reply('ERR taken')" 0`)).toBe('n2 answers with an error');
+  expect(title('SET b 1')).toBe('n2 refuses a request');
+});
+
+test("a followed key tells of a program's lost write to it", () => {
+  const { simulation } = screenAfter(
+    `${cluster}; ${opened}; cut n1 | n4; socket 1 say SET b 2; socket 1 say SET {b}new 1; run for=1s; kill n1; run for=8s`,
+  ).run;
+  const line = (key: string, words = en) => {
+    const news = keyNewsOf(keyViewOf(key, simulation, simulation.survey(), new Map()), [], showIn(words));
+    return news && newsText(news, words).line;
+  };
+  for (const key of ['b', '{b}new'])
+    expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it at 3.0 s.');
+  expect(line('b', ko)).toContain('유실');
+  expect(line('{b}other')).not.toContain('lost');
 });

@@ -101,7 +101,8 @@ function census({ processes }: RunState): NoteContext {
     processes.filter(({ kind }) => fits(kind)).length;
   const sentinels = count((kind) => kind === 'sentinel');
   const clients = count((kind) => kind === 'client' || kind === 'workload');
-  return { nodes: count(isServer) + sentinels, sentinels, clients };
+  const programs = count((kind) => kind === 'sockets') > 0 && { hasPrograms: true as const };
+  return { nodes: count(isServer) + sentinels, sentinels, clients, ...programs };
 }
 
 /** A peer has restarted at another address than the one in this node's table. */

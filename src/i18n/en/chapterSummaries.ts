@@ -3,7 +3,8 @@ import { isBrokenOff } from '../format';
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
-import type { By, ChapterTexts, Did, Side, SummaryOf } from '../chapters';
+import type { By, ChapterTexts, Did, SummaryOf } from '../chapters';
+import type { Side } from '../cut';
 import { isScriptError } from '../../runs/rediscli/scriptError';
 import { readable } from '../wire';
 import { cleared } from './clearedChapter';
@@ -93,6 +94,13 @@ function cutTitle({ from, to, oneWay }: SummaryOf<'cut'>): string {
   return `${sideText(from, true)} ${isOne(from) ? 'is' : 'are'} cut off from ${sideText(to, false)}`;
 }
 
+function programsAt({ programsLose, oneWay, from, to }: SummaryOf<'cut'>): string {
+  if (programsLose === undefined) return '';
+  if (programsLose === 'none') return 'This cut leaves the connections of your program alone.';
+  const side = sideText(programsLose === 'from' ? from : to, false);
+  return `Your program is cut off from ${side}${oneWay ? ' in that direction' : ''}.`;
+}
+
 function inherits({ inherited }: SummaryOf<'promoted'>): string {
   if (!inherited) return '';
   const { count: slots, slot, how, other } = inherited;
@@ -143,8 +151,11 @@ export const summaries: ChapterTexts['summaries'] = {
   ended,
   cut: {
     title: cutTitle,
-    line: ({ oneWay }) =>
-      oneWay ? 'Here, open connections still deliver the other way. Real TCP would soon stall.' : '',
+    line: (cut) =>
+      sentences(
+        programsAt(cut),
+        cut.oneWay && 'Here, open connections still deliver the other way. Real TCP would soon stall.',
+      ),
   },
   healed: {
     title: ({ by, isWhole }) =>
@@ -368,8 +379,10 @@ export const summaries: ChapterTexts['summaries'] = {
       `${from} did not have the last write to ${readable(key)}. The client had made it ${length(behind)} earlier.`,
   },
   refused: {
-    title: ({ from, error }) =>
-      isScriptError(error) ? `A script fails on ${from}` : `${from} refuses a request`,
+    title: ({ from, error, mayHaveRun }) =>
+      isScriptError(error)
+        ? `A script fails on ${from}`
+        : `${from} ${mayHaveRun ? 'answers with an error' : 'refuses a request'}`,
     line: ({ error }) => readable(error),
   },
   fault: { title: () => 'A fault in Hashslot', line: ({ rule }) => `The rule ${rule} does not hold.` },

@@ -1,13 +1,16 @@
 // The followed key, in English.
-import type { Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
+import type { Bereft, Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
 import { lateLine, otherClientLine } from './clientChapters';
-import { count, list } from './format';
+import { at, count, list } from './format';
 
 const MOST_NAMED = 3;
 
 const join = (...parts: readonly (string | false | null)[]): string => parts.filter(Boolean).join(' ');
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
+
+const lossOf = ({ lostBy, ackedAt = 0 }: Bereft): string | undefined =>
+  lostBy && `A write to it is lost: ${lostBy} had acknowledged it at ${at(ackedAt)}.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `${names.length} replicas` : list(names);
@@ -55,7 +58,7 @@ export const key: KeyTexts = {
     }),
     holds: (held) => ({
       headline: `${held.key} is ${held.value} on ${held.master}`,
-      line: join(slotOf(held.slot), spread(held)),
+      line: lossOf(held) ?? join(slotOf(held.slot), spread(held)),
     }),
     behind: (held) => ({
       headline: `${held.master} ${held.isOk ? 'said OK' : 'acknowledged the write'}, and ${held.node} ${held.old === null ? 'does not have the key' : 'still has the old value'}`,
@@ -105,9 +108,9 @@ export const key: KeyTexts = {
       headline: `Your key ${name} was evicted`,
       line: `${node} was over maxmemory, and removed it to free memory.`,
     }),
-    absent: ({ key: name, master, slot, odd }) => ({
+    absent: ({ key: name, master, slot, odd, lostBy, ackedAt }) => ({
       headline: `${master} has no key ${name}`,
-      line: join(slotOf(slot), odd && has(odd)),
+      line: join(lossOf({ lostBy, ackedAt }) ?? slotOf(slot), odd && has(odd)),
     }),
   },
   answers: {

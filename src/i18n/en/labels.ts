@@ -126,6 +126,7 @@ export const labels: Labels = {
     lost: 'writes lost',
     atRisk: 'writes at risk',
     keysLost: 'initial keys lost',
+    one: { errors: 'error seen', lost: 'write lost', atRisk: 'write at risk', keysLost: 'initial key lost' },
   },
   transport: {
     name: 'Time',

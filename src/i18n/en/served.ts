@@ -6,7 +6,10 @@ export const served: ServedTexts = {
   mark: { live: 'Live', behind: 'Behind', goLive: 'Go live', ended: 'Ended', tooLong: 'Not live' },
   catchingUp: {
     headline: 'Catching up with the servers',
-    line: (at, now) => `At ${at} of ${now}. The picture and the numbers still show the past.`,
+    ofCopy: 'Catching up to the moment that was shared',
+    reading: (percent) =>
+      `The file is read first: ${percent} % done. The picture is still that of the run before.`,
+    line: (at, now) => `At ${at} of ${now}. What you see is still the past.`,
   },
   over: {
     ended: 'The servers have ended. You can still look back and share the run.',
@@ -34,8 +37,9 @@ export const served: ServedTexts = {
       ].join(' · '),
     more: (n) => `and ${count(n, 'more name', 'more names')}`,
     stalled: (n, servers) =>
-      `${n === 1 ? 'A connection of your program still waits' : `${number(n)} connections of your program still wait`} for ${servers.length > 1 ? `${servers.length} servers` : servers.join('')}.`,
+      `${n === 1 ? 'One connection still waits' : `${number(n)} connections still wait`} for ${servers.length > 1 ? `${servers.length} servers` : servers.join('')}.`,
     errorReplies: 'error replies',
+    errorReply: 'error reply',
   },
   share: {
     copy: 'You share a copy; the servers go on.',

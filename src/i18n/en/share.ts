@@ -137,7 +137,6 @@ export const share: ShareTexts = {
   banner: {
     rules: (made, today) =>
       `This run was made under rules ${made} of Hashslot and is computed under rules ${today}.`,
-    catchingUp: 'Catching up to the moment that was shared …',
     differs: 'Its hash differs: this may not be the run that was saved.',
     otherTranscript:
       'This transcript does not match the hash in its first line. It was changed, or made with another version of Hashslot.',

@@ -43,7 +43,7 @@ export const why: WhyTexts = {
     allowed: () => 'cluster-replica-no-failover is off',
     masterHasSlots: ({ master, slots }) =>
       slots > 0
-        ? `${master || 'its master'} has slots: ${slots}`
+        ? `${master || 'its master'} has ${count(slots, 'slot', 'slots')}`
         : `${master || 'its master'} must have slots · it has none`,
     dataAge: ({ age, limit }) => {
       if (limit === null) return 'its data may be of any age';

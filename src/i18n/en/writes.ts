@@ -18,10 +18,10 @@ export const writes: WritesTexts = {
   atRisk: (n) =>
     `${count(n, 'acknowledged write is', 'acknowledged writes are')} at risk: as things stand, the master will not have ${n === 1 ? 'it' : 'them'} in the end.`,
   metrics: {
-    requests: 'requests',
+    requests: (n) => (n === 1 ? 'request' : 'requests'),
     acknowledged: 'acknowledged',
     lost: 'lost',
-    redirects: 'redirects',
+    redirects: (n) => (n === 1 ? 'redirect' : 'redirects'),
   },
   places: 'Where they have been applied',
   place: {
@@ -30,12 +30,14 @@ export const writes: WritesTexts = {
     masterOnly: 'On the master only',
     otherMaster: 'On a master that is not in charge of the key',
     elsewhere: 'Not on a running master',
-    superseded: 'Not on the master, and no longer needed',
+    superseded: 'Not on the master, but replaced or expired anyway',
     lost: 'Lost',
     durable: 'Acknowledged and safe on a disk',
     outdated: 'Overwritten, deleted or expired since',
     failed: 'Never acknowledged',
   },
+  superseded:
+    'A write that the master lacks does not count as lost if its key was overwritten, deleted or has expired. It may still have done harm: if it took a lock, a new master could give that lock to a second holder.',
   others: 'Other counts',
   forgotten: (n) =>
     `The list leaves out the oldest writes: ${number(n)} so far. They are counted where they were last seen, and not as overwritten, deleted or expired.`,
@@ -46,6 +48,7 @@ export const writes: WritesTexts = {
   },
   list: 'One by one',
   shown: (shown, all) => `The last ${shown} of ${all}`,
+  more: 'Show more',
   lostOnly: 'Lost only',
   save: 'Save as CSV',
   columns: {

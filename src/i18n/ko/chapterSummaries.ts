@@ -3,7 +3,8 @@ import { isBrokenOff } from '../format';
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
-import type { ChapterTexts, Did, Side, SummaryOf } from '../chapters';
+import type { ChapterTexts, Did, SummaryOf } from '../chapters';
+import type { Side } from '../cut';
 import { josa } from '../josa';
 import { isScriptError } from '../../runs/rediscli/scriptError';
 import { readable } from '../wire';
@@ -65,6 +66,13 @@ function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
   return list(
     clients === 0 ? parts : [...parts, clients === 'all' ? '클라이언트' : `클라이언트 ${number(clients)}개`],
   );
+}
+
+function programsAt({ programsLose, oneWay, from, to }: SummaryOf<'cut'>): string {
+  if (programsLose === undefined) return '';
+  if (programsLose === 'none') return '프로그램의 연결은 이번 차단 대상이 아닙니다.';
+  const side = sideText(programsLose === 'from' ? from : to, false);
+  return `프로그램과 ${side} 사이도 ${oneWay ? '같은 방향으로 ' : ''}끊겼습니다.`;
 }
 
 function inherits({ inherited }: SummaryOf<'promoted'>): string {
@@ -132,8 +140,12 @@ export const summaries: ChapterTexts['summaries'] = {
       oneWay
         ? `${sideText(from, true)} → ${sideText(to, false)} 방향의 통신이 끊겼습니다`
         : `${josa(sideText(from, true), '과/와')} ${sideText(to, false)} 사이의 네트워크가 끊겼습니다`,
-    line: ({ oneWay }) =>
-      oneWay ? '여기서는 이미 열린 연결의 반대 방향은 막지 않습니다. 실제 TCP에서는 그쪽도 곧 멈춥니다.' : '',
+    line: (cut) =>
+      sentences(
+        programsAt(cut),
+        cut.oneWay &&
+          '여기서는 이미 열린 연결의 반대 방향은 막지 않습니다. 실제 TCP에서는 그쪽도 곧 멈춥니다.',
+      ),
   },
   healed: {
     title: ({ by, isWhole }) =>
@@ -368,10 +380,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from, key, behind }) => `${length(behind)} 전에 쓴 ${readable(key)} 값이 ${from}에 없었습니다.`,
   },
   refused: {
-    title: ({ from, error }) =>
+    title: ({ from, error, mayHaveRun }) =>
       isScriptError(error)
         ? `${from}에서 스크립트가 실패했습니다`
-        : `${josa(from, '이/가')} 요청을 거부했습니다`,
+        : `${josa(from, '이/가')} ${mayHaveRun ? '오류로 응답했습니다' : '요청을 거부했습니다'}`,
     line: ({ error }) => readable(error),
   },
   fault: { title: () => 'Hashslot 오류', line: ({ rule }) => `규칙 ${rule} 위반` },

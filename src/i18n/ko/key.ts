@@ -1,8 +1,8 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
-import type { Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
+import type { Bereft, Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
 import { lateLine, otherClientLine } from './clientChapters';
-import { list } from './format';
+import { at, list } from './format';
 
 const MOST_NAMED = 3;
 
@@ -10,6 +10,9 @@ const join = (...parts: readonly (string | false | null)[]): string => parts.fil
 const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
+
+const lossOf = ({ lostBy, ackedAt = 0 }: Bereft): string | undefined =>
+  lostBy && `${josa(lostBy, '이/가')} ${at(ackedAt)}에 OK로 응답한 이 키의 쓰기가 유실됐습니다.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
@@ -66,7 +69,7 @@ export const key: KeyTexts = {
     }),
     holds: (held) => ({
       headline: `${held.master}의 ${held.key} 키 값은 ${held.value}입니다`,
-      line: join(slotOf(held.slot), spread(held)),
+      line: lossOf(held) ?? join(slotOf(held.slot), spread(held)),
     }),
     behind: (held) => ({
       headline: `${josa(held.master, '은/는')} ${replyAs(held.isOk)} 응답했지만 ${held.node}에는 ${held.old === null ? '키가 없습니다' : '이전 값이 남아 있습니다'}`,
@@ -113,9 +116,9 @@ export const key: KeyTexts = {
       headline: `${name} 키가 축출됐습니다`,
       line: `${josa(node, '이/가')} maxmemory를 넘어 메모리를 확보하려고 이 키를 지웠습니다.`,
     }),
-    absent: ({ key: name, master, slot, odd }) => ({
+    absent: ({ key: name, master, slot, odd, lostBy, ackedAt }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
-      line: join(slotOf(slot), odd && has(odd)),
+      line: join(lossOf({ lostBy, ackedAt }) ?? slotOf(slot), odd && has(odd)),
     }),
   },
   answers: {

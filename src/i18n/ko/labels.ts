@@ -127,6 +127,7 @@ export const labels: Labels = {
     lost: 'OK 받고 유실',
     atRisk: '유실 위험',
     keysLost: '초기 키 유실',
+    one: {},
   },
   transport: {
     name: '시간',

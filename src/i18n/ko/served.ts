@@ -6,7 +6,9 @@ export const served: ServedTexts = {
   mark: { live: '실시간', behind: '지연 중', goLive: '실시간으로', ended: '종료됨', tooLong: '중단됨' },
   catchingUp: {
     headline: '서버를 따라잡는 중',
-    line: (at, now) => `${now} 중 ${at}까지 계산했습니다. 그림과 수치는 아직 지난 시점의 것입니다.`,
+    ofCopy: '공유된 시점까지 계산하는 중',
+    reading: (percent) => `먼저 파일을 읽는 중입니다(${percent} %). 화면은 아직 이전 실행입니다.`,
+    line: (at, now) => `${now} 중 ${at}까지 계산했습니다. 화면은 아직 지난 시점입니다.`,
   },
   over: {
     ended: '서버가 종료됐습니다. 지난 기록은 계속 보고 공유할 수 있습니다.',
@@ -34,8 +36,9 @@ export const served: ServedTexts = {
       ].join(' · '),
     more: (n) => `외 ${number(n)}개`,
     stalled: (n, servers) =>
-      `프로그램의 연결 ${number(n)}개가 아직 ${servers.length > 1 ? `서버 ${servers.length}대` : servers.join('')}의 응답을 기다립니다.`,
+      `연결 ${number(n)}개가 아직 ${servers.length > 1 ? `서버 ${servers.length}대` : servers.join('')}의 응답을 기다립니다.`,
     errorReplies: '오류 응답',
+    errorReply: '오류 응답',
   },
   share: {
     copy: '사본을 공유하며 서버는 계속 실행됩니다.',

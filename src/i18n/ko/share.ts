@@ -134,7 +134,6 @@ export const share: ShareTexts = {
   banner: {
     rules: (made, today) =>
       `Hashslot 규칙 버전 ${made}에서 만든 실행을 버전 ${josa(today, '으로/로')} 계산합니다.`,
-    catchingUp: '공유된 시점까지 계산하는 중…',
     differs: '해시가 달라 저장된 실행과 다를 수 있습니다.',
     otherTranscript:
       '첫 줄에 적힌 해시와 실행 결과가 다릅니다. 파일이 수정됐거나 다른 버전의 Hashslot에서 만든 파일입니다.',

@@ -14,10 +14,10 @@ export const writes: WritesTexts = {
   lost: (n) => `OK를 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
   atRisk: (n) => `OK를 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
   metrics: {
-    requests: '요청',
+    requests: () => '요청',
     acknowledged: 'OK 받은 쓰기',
     lost: 'OK 받고 유실',
-    redirects: '리다이렉트',
+    redirects: () => '리다이렉트',
   },
   places: '쓰기가 반영된 곳',
   place: {
@@ -26,12 +26,14 @@ export const writes: WritesTexts = {
     masterOnly: '마스터에만',
     otherMaster: '키를 담당하지 않는 마스터',
     elsewhere: '실행 중인 마스터에 없음',
-    superseded: '마스터에 없지만 더는 필요 없음',
+    superseded: '마스터에 없지만 이미 대체·만료됨',
     lost: '유실',
     durable: 'OK를 받았고 디스크에서 복구 가능',
     outdated: '이후 덮어쓰기·삭제·만료됨',
     failed: 'OK를 받지 못함',
   },
+  superseded:
+    '마스터에 없는 쓰기라도 그 키를 덮어썼거나 키가 삭제·만료됐다면 유실로 세지 않습니다. 그래도 문제가 됐을 수 있습니다. 락을 잡은 쓰기였다면 새 마스터가 같은 락을 다른 클라이언트에도 줬을 수 있습니다.',
   others: '기타 집계',
   forgotten: (n) =>
     `가장 오래된 쓰기 ${number(n)}개는 목록에서 빠졌습니다. 마지막으로 확인한 위치로 집계하며, 덮어쓰기·삭제·만료 수에는 넣지 않습니다.`,
@@ -42,6 +44,7 @@ export const writes: WritesTexts = {
   },
   list: '쓰기 목록',
   shown: (shown, all) => `전체 ${all}개 중 최근 ${shown}개`,
+  more: '더 보기',
   lostOnly: '유실된 쓰기만',
   save: 'CSV로 저장',
   columns: {

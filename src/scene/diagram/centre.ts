@@ -39,11 +39,27 @@ function fitted(
   return { kind, text: shortened(text, space + 0.5, face, size, measure), size, y };
 }
 
+type Asked = Pick<Exchange, 'text' | 'program'>;
+
+/** Real programs have long keys, which mostly differ at their ends. So the middle is left out, rather than the letters made tiny. */
+function withoutMiddle(key: string, y: number, { layout, type, measure }: Drawn): string {
+  const space = chord(layout.geometry.client, Math.abs(y) + type.title * 0.4);
+  const letters = Array.from(key);
+  let shown = key;
+  for (
+    let kept = letters.length - 2;
+    kept > 2 && measure(shown, 'mono', Math.min(11, type.title * 0.8)) > space;
+    kept--
+  )
+    shown = `${letters.slice(0, kept >> 1).join('')}…${letters.slice((kept >> 1) - kept).join('')}`;
+  return shown;
+}
+
 /**
  * The command on one line, whole or without its last arguments. If that is too long, the verb stands above the key.
  * If a quiet line follows, both stand higher: it needs the room of the circle's middle too.
  */
-function commandLines(text: string, y: number, drawn: Drawn, isFollowed: boolean): CentreLine[] {
+function commandLines({ text, program }: Asked, y: number, drawn: Drawn, isFollowed: boolean): CentreLine[] {
   const { layout, type, measure } = drawn;
   const space = chord(layout.geometry.client, Math.abs(y) + type.title * 0.4);
   const [verb = '', key, ...more] = text.match(argument) ?? [];
@@ -54,7 +70,13 @@ function commandLines(text: string, y: number, drawn: Drawn, isFollowed: boolean
   const lower = y + gap / (isFollowed ? 4 : 2);
   return [
     fitted('command', verb, lower - gap, type.title, drawn),
-    fitted('command', key, lower, type.title, drawn),
+    fitted(
+      'command',
+      program === undefined ? key : withoutMiddle(key, lower, drawn),
+      lower,
+      type.title,
+      drawn,
+    ),
   ];
 }
 
@@ -169,10 +191,10 @@ function wordCentre(
   return { ...(radius > client && { radius }), lines: [fitted('command', word, 0, largest, drawn)] };
 }
 
-function requestLines(text: string, detail: string, drawn: Drawn): CentreLine[] {
+function requestLines(asked: Asked, detail: string, drawn: Drawn): CentreLine[] {
   const { type } = drawn;
-  if (detail === '') return commandLines(text, 0, drawn, false);
-  const lines = commandLines(text, type.title * -0.65, drawn, true);
+  if (detail === '') return commandLines(asked, 0, drawn, false);
+  const lines = commandLines(asked, type.title * -0.65, drawn, true);
   const below = Math.max(...lines.map(({ y }) => y)) + type.title * 1.35;
   return [...lines, fitted('detail', detail, below, type.facts, drawn)];
 }
@@ -187,9 +209,12 @@ export function centreOf(exchange: Exchange | null, drawn: Drawn): CentreShape {
     .replace(seeksMaster, '$1') // the quiet line says what it asks
     .replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
   const { text: detail, tone } = detailOf(exchange, texts);
-  if (radius >= small) return { idle: false, tone, lines: requestLines(text, detail, drawn) };
+  if (radius >= small)
+    return { idle: false, tone, lines: requestLines({ ...exchange, text }, detail, drawn) };
   const [verb = ''] = text.split(' ');
   const wordings = radius < tiny ? [] : detail === '' ? [text] : [text, verb];
-  const lines = wordings.map((each) => requestLines(each, detail, drawn)).find((all) => all.every(isWhole));
+  const lines = wordings
+    .map((each) => requestLines({ text: each }, detail, drawn))
+    .find((all) => all.every(isWhole));
   return { idle: false, tone, ...(lines ? { lines } : wordCentre(verb, type.title, drawn)) };
 }

@@ -65,6 +65,13 @@ test('says in one quiet line what became of a request', () => {
   expect(lastOf(suspicion.exchanges[0])).toBe('client "GET user:7" "no answer" failed');
 });
 
+test("a program's long key keeps both its ends, in letters that can be read", () => {
+  const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:{mail}:stalled-check:4711' };
+  const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
+  expect(key?.text).toMatch(/^bull.*….*4711$/);
+  expect(key?.size).toBeGreaterThanOrEqual(10);
+});
+
 test('keeps the number of the slot whole on a phone held sideways', () => {
   const { centre } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274));
   expect(centre.lines.at(-1)?.text).toBe('slot 12182');

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
+import { gapTo } from './geometry';
 import { inputAfter, sceneOn } from './testdata/played';
 
 const halfUpgraded = inputAfter(
@@ -34,4 +35,20 @@ test.for([
     expect.soft(counts.reduce((sum, count) => sum + count, 0)).toBe(217 + 104);
     if (texts === ko) for (const { lines } of piles) expect.soft(lines.join()).toContain('쓰기');
   }
+});
+
+// Beside n3 there is no room, so its pile stands on the track.
+test.for([1, 2])('on a phone, the lost writes of n%i stand beside the ring and its track', (i) => {
+  const lost = inputAfter(
+    'cluster masters=3 replicas=1 rate=100 reads=0% cluster-node-timeout=2000 seed=7',
+    'run until=1s',
+    `cut n${i} | n${i + 3}`,
+    'run for=2s',
+    `kill n${i}`,
+    'run for=6s',
+  );
+  const { layout, data } = sceneOn({ ...lost, texts: en }, { width: 390, height: 325 });
+  const { x, y, road, lane } = layout.geometry;
+  const pile = data?.piles.find(({ kind }) => kind === 'lost');
+  expect(pile && gapTo(pile.box, { x, y, r: road + lane })).toBeGreaterThan(0);
 });

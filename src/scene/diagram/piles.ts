@@ -22,6 +22,8 @@ export interface Pile extends Pick<PileShape, 'kind' | 'name'> {
   readonly keys: number;
   /** The servers whose writes it adds to its own. */
   readonly sharers?: readonly string[];
+  /** It takes fewer words rather than lie across the track. Only a pile that need not leave room for others does. */
+  readonly avoidsTrack?: boolean;
   wordings(writes: number): Wordings;
 }
 
@@ -164,14 +166,15 @@ function shapeOf(
   const isHome = (box: Box): boolean => isOwn(box) && isAtShard(box, seat.shard, layout);
   // The pile of a whole shard needs no names while it stands there.
   const isOfShard = pile.sharers !== undefined && fit === 'low' && !isWalled;
-  for (const search of searches(geometry.masterRadius + 60, fit === 'anywhere' ? isOwn : isHome, fit))
-    for (const [wording, size] of sizes.entries())
-      for (const around of [outside, onTrack]) {
-        const rule =
-          isOfShard || hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
-        const box = roomNear(foot, size, { taken, around, ...rule });
-        if (box) return { kind, name, sheets, box, lines: wordings[wording] ?? [] };
-      }
+  for (const places of pile.avoidsTrack ? [[outside], [onTrack]] : [[outside, onTrack]])
+    for (const search of searches(geometry.masterRadius + 60, fit === 'anywhere' ? isOwn : isHome, fit))
+      for (const [wording, size] of sizes.entries())
+        for (const around of places) {
+          const rule =
+            isOfShard || hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
+          const box = roomNear(foot, size, { taken, around, ...rule });
+          if (box) return { kind, name, sheets, box, lines: wordings[wording] ?? [] };
+        }
   return null;
 }
 
@@ -185,7 +188,14 @@ export function pileShapes(
   const placed = (piles: readonly Pile[], fit: Fit): PileShape[] | null => {
     const shapes: PileShape[] = [];
     for (const pile of piles) {
-      const shape = shapeOf(pile, nodes, [...labels, ...shapes.map(({ box }) => box)], drawn, fit);
+      const avoidsTrack = piles.length === 1 && pile.kind === 'lost';
+      const shape = shapeOf(
+        { ...pile, avoidsTrack },
+        nodes,
+        [...labels, ...shapes.map(({ box }) => box)],
+        drawn,
+        fit,
+      );
       if (shape) shapes.push(shape);
       else if (fit !== 'anywhere') return null;
     }

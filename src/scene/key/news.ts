@@ -82,7 +82,7 @@ function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): Cop
 
 /** Null while the key has no running master: then the failover is the news. */
 export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): KeyNews | null {
-  const { write, copies, slot } = view;
+  const { write, copies, slot, lostWrite } = view;
   const acting = actingCopy(view);
   if (!acting) return null;
   const [key, master, { value }] = [keyText(view.key), acting.name, copyOf(acting, show)];
@@ -90,10 +90,12 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   if (rival && acting.isMaster)
     return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };
   const spread = spreadOf(view, acting, show);
+  const lost = lostWrite && { lostBy: lostWrite.by, ackedAt: lostWrite.at };
   const lacking = missing(view, acting, show);
-  if (lacking || value === null) return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd };
+  if (lacking || value === null)
+    return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd, ...lost };
   const held = { key, value, slot, ...spread };
-  if (!write || !acting.isOwn) return { type: 'holds', ...held };
+  if (!write || !acting.isOwn) return { type: 'holds', ...held, ...lost };
   const { fate } = write;
   const stale = staleCopy(view, notes);
   if (stale)

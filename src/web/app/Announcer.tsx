@@ -5,6 +5,7 @@ import { chapterText } from '../../scene/story/chapters/text';
 import { useChapters, useComing } from '../panels/story/useChapters';
 import { useStore } from '../store';
 import { useStepScene } from '../store/stepScene';
+import { useCatchingUp } from '../ui/useCatchingUp';
 import { useWords } from '../ui/words';
 
 /** A lesson asks what the story would tell. */
@@ -22,6 +23,7 @@ export function Announcer() {
   const texts = words.chapters;
   const chapters = useChapters();
   const never = useComing(chapters)?.never;
+  const isCatchingUp = useCatchingUp();
   const region = useRef<HTMLDivElement>(null);
   const announced = useRef<{ before: readonly Chapter[]; said: number; timer: number }>({
     before: [],
@@ -34,6 +36,7 @@ export function Announcer() {
     region.current?.replaceChildren();
   }, [run]);
   useEffect(() => {
+    if (isCatchingUp) return;
     const state = announced.current;
     const isRewound = chapters.length < state.before.length;
     if (isRewound) region.current?.replaceChildren();
@@ -53,6 +56,6 @@ export function Announcer() {
     clearTimeout(state.timer);
     state.timer = window.setTimeout(say, Math.max(0, state.said + EVERY_MS - performance.now()));
     return () => clearTimeout(state.timer);
-  }, [chapters, words, hindered]);
+  }, [chapters, words, hindered, isCatchingUp]);
   return <div ref={region} className="unseen" role="status" aria-live="polite" />;
 }

@@ -10,7 +10,7 @@ import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
 import { isLiveAddress } from '../ui/address';
-import { useBehind, useIsServed } from '../ui/served';
+import { useBehind, useComputing, useHasPrograms, useIsServed } from '../ui/served';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
 import { PageNotices } from './Offline';
@@ -59,6 +59,8 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
   const isBehind = useBehind(() => '') !== null;
+  const isComputing = useComputing() !== null;
+  const hasPrograms = useHasPrograms();
   const hasTerminal = useStepScene((step) => step.hasTerminal);
   useKeys(
     useMemo(
@@ -73,6 +75,8 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
       data-typing={panel === 'terminal' || (panel === 'lesson' && hasTerminal)}
       data-behind={isBehind}
+      data-computing={isComputing}
+      data-programs={hasPrograms}
       data-drawer={isDrawerOpen}
       data-presenting={presenting}
       data-view={view}

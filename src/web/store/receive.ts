@@ -42,6 +42,7 @@ export function receive(
     case 'ready':
     case 'forServers':
     case 'hash':
+    case 'scripting':
     case 'scripted':
     case 'studied':
     case 'charted':
@@ -128,7 +129,7 @@ function changes(frame: Frame, state: State): Partial<State> {
   if (frame.playing !== state.playing) changed.playing = frame.playing;
   const { isLive = false } = frame;
   if (isLive !== state.isLive) changed.isLive = isLive;
-  const isJumping = frame.behind && !frame.playing;
+  const isJumping = frame.behind && (!frame.playing || state.isJumping); // Play does not end a jump
   if (isJumping !== state.isJumping) changed.isJumping = isJumping;
   if (frame.director !== state.director) changed.director = frame.director;
   if (frame.holding !== state.holding) changed.holding = frame.holding;

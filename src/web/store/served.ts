@@ -105,7 +105,11 @@ async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<
     tell([...line.actions]);
     const isFull = (): boolean => (served.actions.at(-MOST_AHEAD)?.at ?? 0) > (shown()?.end ?? 0);
     say({ isBehind: isFull() || line.now - (shown()?.at ?? 0) > BEHIND_US });
-    while (isFull() && isOpen()) await new Promise((done) => setTimeout(done, WAIT_MS));
+    const toldAt = performance.now();
+    while (isFull() && isOpen()) {
+      await new Promise((done) => setTimeout(done, WAIT_MS));
+      served.now = line.now + Math.round((performance.now() - toldAt) * 1000); // the servers do not wait
+    }
   }
   served.isOver = true;
   tell([]);

@@ -72,6 +72,8 @@ export interface Shared {
   /** It was shared from a person's own cluster, without the verdict. */
   readonly isPasted?: boolean;
   readonly from: 'link' | 'file' | 'transcript';
+  /** While the transcript of a served run is carried out: how much of it is done. */
+  readonly percent?: number;
   /** What the commands of a transcript contain that its writer hardly meant. */
   readonly hints?: readonly LineHint[];
   /** An action of a file that names no process. */

@@ -3,6 +3,8 @@ import { CLIENTS } from '../../engine/names';
 import { useStore } from '../store';
 import { BEHIND_US } from '../store/session';
 import { useRunLive, useRunState } from './runStores';
+import { useCatchingUp } from './useCatchingUp';
+import { useWords } from './words';
 
 export const useIsServed = (): boolean => useStore(({ opened }) => opened?.world.served !== undefined);
 
@@ -16,6 +18,18 @@ export function useBehind(say: (at: string, now: string) => string): string | nu
   return useRunLive(({ at }) =>
     served && served.now - at > BEHIND_US ? say(minutes(at), minutes(served.now)) : null,
   );
+}
+
+/** How far a shared run is, while it is computed up to its instant. A transcript is read first. */
+export function useComputing(): string | null {
+  const { line, reading } = useWords().served.catchingUp;
+  const percent = useStore(({ shared }) => shared?.percent);
+  const isCatchingUp = useCatchingUp();
+  const goal = useStore(({ opened }) => opened?.world.from ?? 0);
+  const howFar = useRunLive(({ at }) =>
+    isCatchingUp && at < goal ? line(minutes(at), minutes(goal)) : null,
+  );
+  return percent === undefined ? howFar : reading(percent);
 }
 
 export const useHasPrograms = (): boolean =>

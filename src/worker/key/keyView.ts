@@ -2,6 +2,8 @@
 // Boundary: follows from the run, the instant and the key alone; scene/key makes words of it.
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
+import { lostWriteTo } from './lostWrite';
+import type { LostWrite, LostWrites } from './lostWrite';
 import type { Receipt } from './milestones';
 import { withEnd } from './ownWrites';
 import { hasExpired, hasValue, hasWrite } from './record';
@@ -68,6 +70,8 @@ export interface KeyView {
   readonly fates: readonly KeyEvent[];
   /** Of the person's acknowledged writes. */
   readonly receipts: readonly Receipt[];
+  /** Of a real program. */
+  readonly lostWrite?: LostWrite;
 }
 
 const FRESH_US = 20_000;
@@ -117,9 +121,10 @@ const ttlOf = (until: number, now: number): number =>
 
 export function keyViewOf(
   key: string,
-  simulation: Pick<Simulation, 'read' | 'now' | 'config'>,
-  { ring, nodes }: Pick<Survey, 'ring' | 'nodes'>,
+  simulation: Pick<Simulation, 'read' | 'now' | 'config' | 'ledgerRows' | 'processes'>,
+  { ring, nodes, totals }: Pick<Survey, 'ring' | 'nodes' | 'totals'>,
   writes: OwnWrites,
+  lostWrites: LostWrites = new Map(),
 ): KeyView {
   const { now, config } = simulation;
   const slot = keySlot(key);
@@ -150,17 +155,17 @@ export function keyViewOf(
     };
   });
   const hashed = key.slice(...hashedPart(key));
-  const crc = crc16(hashed, 0, hashed.length);
-  const shownSlot = config.deployment === 'cluster' ? slot : null;
+  const lostWrite = lostWriteTo(key, simulation, totals.writesLost, lostWrites);
   return {
     key,
-    slot: shownSlot,
+    slot: config.deployment === 'cluster' ? slot : null,
     hashed,
-    crc,
+    crc: crc16(hashed, 0, hashed.length),
     master,
     copies,
     write: write && writeView(write, acting, all, now),
     fates,
     receipts,
+    ...(lostWrite && { lostWrite }),
   };
 }

@@ -5,7 +5,8 @@ import { isAction } from '../../../../src/engine/actions/notes';
 import type { ClientState } from '../../../../src/engine/client/state';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { keyCount } from '../../../../src/engine/server';
-import type { By, Side } from '../../../../src/i18n/chapters';
+import type { By } from '../../../../src/i18n/chapters';
+import type { Side } from '../../../../src/i18n/cut';
 import { commandText, replyText } from '../../../../src/i18n/wire';
 import { ownsSlot } from '../cluster/nodes';
 import { isCutFromAClient } from '../cutClients';
@@ -63,7 +64,7 @@ const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone, version }, a
   };
 };
 
-const cut: Claim<'cut'> = ({ from, to, oneWay, by }, at) => {
+const cut: Claim<'cut'> = ({ from, to, oneWay, programsLose, by }, at) => {
   const isParted = (a: string, b: string): boolean => isBlocked(at, a, b) && (oneWay || isBlocked(at, b, a));
   const hasClients = ({ clients }: Side, fits: (client: string) => boolean): boolean =>
     clients === 'all' ? clientsIn(at).every(fits) : clientsIn(at).filter(fits).length >= clients;
@@ -72,6 +73,9 @@ const cut: Claim<'cut'> = ({ from, to, oneWay, by }, at) => {
     'so many clients are cut off':
       hasClients(from, (a) => to.nodes.every((b) => isParted(a, b))) &&
       hasClients(to, (b) => from.nodes.every((a) => isParted(a, b))),
+    'real programs are cut off from that side':
+      (programsLose !== 'from' || from.nodes.every((a) => isParted(a, 'clients'))) &&
+      (programsLose !== 'to' || to.nodes.every((b) => isParted('clients', b))),
     'these are all the others':
       !to.isRest || isSameSet([...from.nodes, ...to.nodes], namesOfKind(at, 'node', 'server', 'sentinel')),
     'it goes one way, or both': justNow(at, 'cut')[0]?.oneWay === oneWay,

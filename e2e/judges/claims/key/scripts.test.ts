@@ -59,6 +59,11 @@ test('a script that fails before any write has left nothing', () => {
   expect(page.story()).not.toContain('stays');
 });
 
+test.each(['LOCKED by another', 'ERR taken'])('a script that returns the error %s has run', (error) => {
+  const script = `return redis.error_reply('${error}')`;
+  expect(open('three-masters').send('EVAL', script, '1', 'orders')).toMatch(/orders.* script failed$/);
+});
+
 test('the centre names the key of a script that is sent by its SHA', () => {
   expect(open('three-masters').send('EVALSHA', 'a'.repeat(40), '1', 'orders')).toMatch(
     /^EVALSHA orders( …)? refused$/,

@@ -129,6 +129,7 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       outages: [],
     }),
     flights: () => (state.events > 0 && ping().sentAt + 200 > state.now ? [ping()] : []),
+    ledgerRows: () => [],
     read: (reader) => reader({ run: { now: state.now, processes: [] } } as unknown as Seen),
     hash: () => state.mix.toString(16),
     listen(next) {

@@ -1,7 +1,9 @@
 // What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
 // The page gets only some notes of a kind (worker/story.ts), so totals come from a note's context, never from counting.
+import { isRefusal } from '../../../runs/rediscli/scriptError';
 import { failureIn } from '../../../engine';
-import type { ChapterSummary, Side } from '../../../i18n/chapters';
+import type { ChapterSummary } from '../../../i18n/chapters';
+import type { Side } from '../../../i18n/cut';
 import { commandText, replyText } from '../../../i18n/wire';
 import type { Note } from '../../run';
 import { all, distinct, has, processesOf } from './chapter';
@@ -9,7 +11,7 @@ import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';
 import { claimed } from './slotClaim';
 import { timeOf } from './time';
-import { hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
+import { CLIENTS, hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../../engine/names';
 import { isVersion, versionName } from '../../../engine/versions';
 import { migration } from './migration';
 import { byWhom, isOfScenario } from './scripted';
@@ -46,7 +48,10 @@ const cut: Summarize<'cut'> = (chapter, scripted) => {
   const sides = [sideOf(note.from, note.to, note), sideOf(note.to, note.from, note)] as const;
   const [from, to] =
     note.oneWay || sides[0].nodes.length <= sides[1].nodes.length ? sides : [sides[1], sides[0]];
-  return { from, to, oneWay: note.oneWay, by: byWhom(note, scripted) };
+  const lost = note.from.includes(CLIENTS) ? sides[1] : note.to.includes(CLIENTS) ? sides[0] : null;
+  const programsLose = lost === null ? 'none' : lost === from ? 'from' : 'to';
+  const programs = note.context?.hasPrograms && ({ programsLose } as const);
+  return { from, to, oneWay: note.oneWay, ...programs, by: byWhom(note, scripted) };
 };
 
 /** A shorter move seems to happen at one time, µs. */
@@ -239,8 +244,9 @@ const summarizers: Summarizers<NotedType> = {
   },
   refused: (chapter) => {
     const note = all(chapter, 'clientError', 'socketReply')[0];
-    if (note?.type === 'socketReply') return { from: note.from, error: failureIn(note.reply) ?? '' };
-    return note ? { from: note.from, error: note.error } : null;
+    if (note?.type !== 'socketReply') return note ? { from: note.from, error: note.error } : null;
+    const error = failureIn(note.reply) ?? '';
+    return { from: note.from, error, ...(!isRefusal(error) && { mayHaveRun: true as const }) };
   },
   fault: ({ about }) => ({ rule: about }),
 };

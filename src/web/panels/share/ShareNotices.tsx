@@ -5,7 +5,6 @@ import type { ShareTexts } from '../../../i18n';
 import type { Shared } from '../../store';
 import { Notice } from '../../ui/Notice';
 import { useRunState } from '../../ui/runStores';
-import { useCatchingUp } from '../../ui/useCatchingUp';
 import { useWords } from '../../ui/words';
 
 /** Null when there is nothing to say. */
@@ -33,10 +32,8 @@ export function ShareNotices() {
   const shared = useRunState((state) => state.shared);
   const problem = useRunState((state) => state.problem);
   const banner = shared && bannerOf(shared, texts);
-  const isCatchingUp = useCatchingUp();
   return (
     <>
-      {isCatchingUp && <p className="notice catching-up">{texts.banner.catchingUp}</p>}
       {banner && <Notice text={banner} onClose={() => useStore.setState({ shared: null })} />}
       {problem?.kind === 'file' && (
         <Notice

@@ -1,5 +1,6 @@
 // Opens what people bring: a link, a file, a transcript. A shared run goes to its instant, its hash is compared there, and then it
-// plays, if it was shared so. A transcript plays from its beginning. Boundary: a refusal is a value, and changes nothing on the page.
+// plays, if it was shared so. A transcript plays from its beginning, unless it is the copy of a served run.
+// Boundary: a refusal is a value, and changes nothing on the page.
 import { readLink } from '../../../runs/share/codec';
 import { isMeant, detectFormat, wrongLine } from '../../../runs/share/detectFormat';
 import { idleAction } from '../../../runs/share/idle';
@@ -97,12 +98,31 @@ async function openReport(text: string): Promise<void> {
 const refuse = (name: string, refusal: ShareRefusal): void =>
   useStore.setState({ problem: { kind: 'file', name, refusal } });
 
+/** Share saves a long served run like this. */
+const isServedCopy = (script: Script): boolean =>
+  Boolean(hashNamedIn(script)) && script.lines.some(({ text }) => /^at \S+ socket /.test(text));
+
+/** It goes to its end and stands there, as the same run does that comes as a link. */
+async function openCopy(opening: Opening, verdict: Shared['verdict']): Promise<void> {
+  controls.openAt({ playing: false, speed: 1, director: true }, opening);
+  const shared: Shared = { from: 'file', rules: RULES, verdict: 'pending' };
+  useStore.setState({ shared });
+  await controls.arrival();
+  if (useStore.getState().shared === shared)
+    useStore.setState({ shared: { ...shared, from: 'transcript', verdict } });
+}
+
 /** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
 async function openScript(name: string, script: Script): Promise<void> {
+  const isCopy = isServedCopy(script);
   const computing: Shared = { from: 'transcript', rules: RULES, verdict: 'pending', hints: [] };
-  useStore.setState({ shared: computing, problem: null });
-  const done = await carryOutScript(script);
-  if (useStore.getState().shared !== computing) return; // something else has been opened meanwhile
+  let shown = isCopy ? { ...computing, percent: 0 } : computing;
+  useStore.setState({ shared: shown, problem: null });
+  const done = await carryOutScript(script, (percent) => {
+    if (isCopy && useStore.getState().shared === shown)
+      useStore.setState({ shared: (shown = { ...computing, percent }) });
+  });
+  if (useStore.getState().shared !== shown) return; // something else has been opened meanwhile
   useStore.setState({ shared: null });
   if ('mistake' in done) {
     const line = script.lines.find(({ number }) => number === done.mistake.line);
@@ -117,8 +137,9 @@ async function openScript(name: string, script: Script): Promise<void> {
     end,
     preset: presetOf(config, timeline),
   };
-  controls.openAt({ playing: true, speed: 1, director: true }, opening);
   const verdict = isSameRun(done.hash, hashNamedIn(script) ?? done.hash) ? 'same' : 'other';
+  if (isCopy) return openCopy({ ...opening, from: end }, verdict);
+  controls.openAt({ playing: true, speed: 1, director: true }, opening);
   if (script.hints.length > 0 || verdict === 'other')
     useStore.setState({ shared: { ...computing, verdict, hints: script.hints } });
 }

@@ -9,6 +9,7 @@ import type {
   TooMuch,
   ViewName,
 } from '../../../export/figure';
+import { hasPrograms } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
 import { startEngine } from '../../../worker/start';
 import { useStore } from '../../store';
@@ -25,6 +26,9 @@ export interface Choices {
   readonly theme: FigureTheme;
 }
 
+/** A served run goes on by itself, so its first action may be hours back, µs. */
+const LONGEST_SERVED_US = 60_000_000;
+
 /** A run in which something was done moves from just before that up to now. */
 export function firstChoices(run: SharedRun): Choices {
   const {
@@ -32,12 +36,14 @@ export function firstChoices(run: SharedRun): Choices {
     settings: { theme },
   } = useStore.getState();
   const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
+  const from = startOf(run, run.at);
   const moves =
     view === 'ring' &&
+    !(hasPrograms(run) && run.at - from > LONGEST_SERVED_US) &&
     run.timeline.some(
       ({ at, action }) => at < run.at && action.type !== 'socket' && !run.view.setUp?.includes(at),
     );
-  return { view, moves, from: startOf(run, run.at), until: run.at, theme: isDark ? 'dark' : 'light' };
+  return { view, moves, from, until: run.at, theme: isDark ? 'dark' : 'light' };
 }
 
 /** Once the choices have changed, neither settles. */

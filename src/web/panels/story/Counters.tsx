@@ -64,14 +64,22 @@ function Counter({ of, isBad, children }: CounterProps) {
   );
 }
 
+/** The words below a count. */
+function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['one'] }) {
+  const { labels, served } = useWords();
+  const hasPrograms = useHasPrograms();
+  const isOne = useRunLive(({ totals }) => totals[totalOf[of]] === 1);
+  if (of === 'errors' && hasPrograms) return served.programs[isOne ? 'errorReply' : 'errorReplies'];
+  return (isOne && labels.counters.one[of]) || labels.counters[of];
+}
+
 /** Opens the list of all acknowledged writes, with what became of each. */
 function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
-  const { labels } = useWords();
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
   return (
     <Counter of={fate} isBad={hasLost && fate === 'lost'}>
       <button type="button" onClick={() => controls.show('writes')}>
-        {labels.counters[fate]}
+        <Counted of={fate} />
       </button>
     </Counter>
   );
@@ -96,8 +104,7 @@ function useShowsErrors(): boolean {
 }
 
 export function Counters() {
-  const { labels, served } = useWords();
-  const { counters } = labels;
+  const { counters } = useWords().labels;
   const hasPrograms = useHasPrograms();
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
   const hasLong = useRunLive(({ totals }) => isLong(totals));
@@ -115,13 +122,15 @@ export function Counters() {
       <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
       {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
       {(showsErrors || hasPrograms) && (
-        <Counter of="errors">{hasPrograms ? served.programs.errorReplies : counters.errors}</Counter>
+        <Counter of="errors">
+          <Counted of="errors" />
+        </Counter>
       )}
       <Writes fate={fate} />
       {hasBothFates && <Writes fate="atRisk" />}
       {hasLostKeys && (
         <Counter of="keysLost" isBad>
-          {counters.keysLost}
+          <Counted of="keysLost" />
         </Counter>
       )}
     </dl>

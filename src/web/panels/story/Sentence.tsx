@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { useStepScene } from '../../store/stepScene';
 import { useRunState, useRunLive } from '../../ui/runStores';
-import { useBehind } from '../../ui/served';
+import { useBehind, useComputing } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import type { Known } from '../../../scene/story/facts';
@@ -54,11 +54,14 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const words = useWords();
   const { labels, served } = words;
   const howFar = useBehind(served.catchingUp.line);
+  const computed = useComputing();
   const verdict = useRunState((state) => state.verdict);
   const happening = useHeadline(isEnd);
   const sentence = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
-    : (verdict?.(words) ?? happening);
+    : computed
+      ? { headline: served.catchingUp.ofCopy, line: computed }
+      : (verdict?.(words) ?? happening);
   return (
     <div className="sentence">
       <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}

@@ -15,14 +15,24 @@ const scrollerOf = (story: HTMLElement): Element | undefined =>
 
 function ceilingOf(story: HTMLElement, scroller: Element): number {
   const { top } = scroller.getBoundingClientRect();
-  const tabs = story.closest('.panels')?.querySelector('.tabs')?.getBoundingClientRect(); // they may cover the story
-  return Math.max(top, tabs?.bottom ?? top);
+  return Math.max(top, ...covers(story, '.tabs, .programs').map(({ bottom }) => bottom));
 }
+
+function floorOf(story: HTMLElement, scroller: Element): number {
+  const { bottom } = scroller.getBoundingClientRect();
+  return Math.min(bottom, ...covers(story, '.counters').map(({ top }) => top));
+}
+
+/** The boxes of those parts that stay in place while the story moves beneath them. */
+const covers = (story: HTMLElement, parts: string): DOMRect[] =>
+  [...(story.closest('.panels')?.querySelectorAll(parts) ?? [])]
+    .filter((part) => getComputedStyle(part).position === 'sticky')
+    .map((part) => part.getBoundingClientRect());
 
 /** How many px of the question about the key's slot are below the edge. */
 const whyHiddenOf = (story: HTMLElement, scroller: Element): number =>
   (story.querySelector(WHY_SLOT)?.getBoundingClientRect().bottom ?? -Infinity) -
-  (scroller.getBoundingClientRect().bottom - AIR);
+  (floorOf(story, scroller) - AIR);
 
 /**
  * How many px at the end of the story are hidden below the edge. If there is no room for all of the last chapter, its title and
@@ -34,7 +44,7 @@ function hiddenOf(story: HTMLElement, scroller: Element): number {
   const [acts, first, second] = ['.next-acts', '.next-acts > button', '.next-acts > button + button'].map(
     (part) => story.querySelector(part)?.getBoundingClientRect(),
   );
-  const [floor, ceiling] = [scroller.getBoundingClientRect().bottom - AIR, ceilingOf(story, scroller)];
+  const [floor, ceiling] = [floorOf(story, scroller) - AIR, ceilingOf(story, scroller)];
   const toTitle = latest.top - ceiling;
   const toButtons = first
     ? Math.min((second ?? first).bottom - floor, first.top - ceiling)
@@ -62,7 +72,7 @@ function overshootOf(story: HTMLElement, scroller: Element): number {
 
 /** A drawer that is pulled up would fill with what comes after the story. This is the way back to its earlier chapters, px. */
 function backOf(story: HTMLElement, scroller: Element): number {
-  const hidden = story.getBoundingClientRect().bottom - scroller.getBoundingClientRect().bottom;
+  const hidden = story.getBoundingClientRect().bottom - floorOf(story, scroller);
   return Math.min(0, toWholeChapter(story, ceilingOf(story, scroller), hidden));
 }
 

@@ -31,6 +31,8 @@ export interface Moving {
   /** All known time of the run, and the part beyond the playhead. */
   readonly known: RefObject<SVGRectElement | null>;
   readonly ahead: RefObject<SVGRectElement | null>;
+  /** The time that the run has, computed or not. */
+  readonly reach: RefObject<SVGRectElement | null>;
 }
 
 interface Props {
@@ -109,7 +111,7 @@ function Difference({ view, width }: Props) {
 }
 
 export function Painted({ view, width, moving }: Props & { readonly moving: Moving }) {
-  const { head, known, ahead } = moving;
+  const { head, known, ahead, reach } = moving;
   const clip = useId();
   return (
     <svg width={width} height={HEIGHT} aria-hidden="true">
@@ -117,6 +119,7 @@ export function Painted({ view, width, moving }: Props & { readonly moving: Movi
         <rect ref={known} rx="3" {...BAND} />
       </clipPath>
       <rect className="strip-future" width={width} rx="3" {...BAND} />
+      <rect ref={reach} className="strip-reach" rx="3" {...BAND} />
       <g clipPath={`url(#${clip})`}>
         <rect className="strip-served" width={width} {...BAND} />
         <Outages view={view} width={width} />

@@ -5,6 +5,7 @@ import type { KeyboardEvent, PointerEvent } from 'react';
 import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
+import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import type { Speech } from './actionText';
 import { clockText } from '../../ui/clock';
@@ -15,7 +16,7 @@ import { namesAt } from './named';
 import { Painted } from './Painted';
 import type { Moving } from './Painted';
 import { instantAt, xOf } from './view';
-import { follow, showWhole, useView, viewNow } from './window';
+import { follow, reachOf, showWhole, useView, viewNow } from './window';
 
 /** The width of an element, as it changes. */
 function useWidth(element: HTMLElement | null): number {
@@ -59,10 +60,11 @@ function onKeyDown(event: KeyboardEvent): void {
   standAt(to);
 }
 
-function place({ head, known, ahead }: Moving, at: number, end: number, width: number): void {
+function place({ head, known, ahead, reach }: Moving, at: number, end: number, width: number): void {
   const x = (instant: number): number => Math.min(width, Math.max(0, xOf(viewNow(), instant, width)));
   head.current?.setAttribute('transform', `translate(${xOf(viewNow(), at, width)} 0)`);
   known.current?.setAttribute('width', String(x(Math.max(at, end))));
+  reach.current?.setAttribute('width', String(x(reachOf(end))));
   ahead.current?.setAttribute('x', String(x(at)));
   ahead.current?.setAttribute('width', String(Math.max(0, x(end) - x(at))));
 }
@@ -76,6 +78,29 @@ function labelSlider(slider: HTMLElement, speech: Speech, { at, end, playing }: 
   const { words, texts } = speech;
   const names = namesAt(speech, viewNow(), at, width);
   slider.setAttribute('aria-valuetext', texts.value(words.chapters.at(at), words.chapters.at(end), names));
+}
+
+const createMoving = (): Moving => ({
+  head: createRef(),
+  known: createRef(),
+  ahead: createRef(),
+  reach: createRef(),
+});
+
+const GROWS_EVERY_MS = 500;
+
+/** Calls back with each frame. A paused run has none, but the track of a served one grows all the same. */
+function onTime(isServed: boolean, show: (latest: Latest) => void): () => void {
+  const stop = frames.subscribe(show);
+  if (!isServed) return stop;
+  const timer = setInterval(() => {
+    const latest = frames.current();
+    if (latest && !latest.playing) show(latest);
+  }, GROWS_EVERY_MS);
+  return () => {
+    stop();
+    clearInterval(timer);
+  };
 }
 
 interface Pointed {
@@ -108,17 +133,18 @@ export function Track() {
   const [tip, setTip] = useState<Pointed | null>(null);
   const width = useWidth(element);
   useWheel(element);
-  const [moving] = useState<Moving>(() => ({ head: createRef(), known: createRef(), ahead: createRef() }));
+  const [moving] = useState(createMoving);
   const put = (at: number, end = frames.current()?.end ?? at): void => place(moving, at, end, width);
   const { drag, hand } = useDrag(put);
+  const isServed = useIsServed();
   useEffect(
     () =>
-      frames.subscribe((latest) => {
-        follow(latest.at, latest.end);
+      onTime(isServed, (latest) => {
+        follow(latest.at, reachOf(latest.end));
         place(moving, drag.current?.at ?? latest.at, latest.end, width);
         if (element) labelSlider(element, { words, texts }, latest, width);
       }),
-    [element, texts, words, width, view, drag, moving],
+    [element, texts, words, width, view, drag, moving, isServed],
   );
   const point = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): void => {
     const x = Math.min(width, Math.max(0, clientX - currentTarget.getBoundingClientRect().left));

@@ -11,8 +11,11 @@ export function standAt(at: number): void {
 
 export const moveBy = (by: number): void => standAt(now().at + by);
 
-/** The latest instant that was shown, or the end of the transcript that was opened. */
-export const endOfRun = (): number => Math.max(now().end, useStore.getState().opened?.world.end ?? 0);
+/** The latest instant that was shown, or the end of the transcript that was opened, or of what the servers have told. */
+export function endOfRun(): number {
+  const { end = 0, served } = useStore.getState().opened?.world ?? {};
+  return Math.max(now().end, end, served?.until ?? 0);
+}
 
 export const moveToShare = (share: number): void => standAt(endOfRun() * share);
 

@@ -10,7 +10,16 @@ const dragging = { still: false };
 export const useView = (): View => useValue(view);
 export const viewNow = view.getState;
 
-const timeNow = (): { at: number; end: number } => frames.current() ?? { at: 0, end: 0 };
+/** How far the run goes, also beyond what is computed: to the present of its servers, or to the instant that was shared. */
+export function reachOf(end: number): number {
+  const { opened, shared } = useStore.getState();
+  return Math.max(end, opened?.world.served?.now ?? (shared ? (opened?.world.from ?? 0) : 0));
+}
+
+function timeNow(): { at: number; end: number } {
+  const { at = 0, end = 0 } = frames.current() ?? {};
+  return { at, end: reachOf(end) };
+}
 
 /** Zooms around the playhead, if no instant is given. */
 export function zoom(factor: number, anchor = timeNow().at): void {

@@ -5,7 +5,7 @@ import type { WritesTexts } from '../../../i18n';
 import type { LedgerPage, Live, Latest, Totals } from '../../store';
 import { memoryIn } from '../details/metrics';
 import { LiveText, LatestText } from '../../ui/live';
-import { useRunState } from '../../ui/runStores';
+import { useRunLive, useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 
@@ -55,6 +55,8 @@ export function Metrics({
 }) {
   const { number } = useWords();
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
+  const requests = useRunLive(({ totals }) => metrics.requests(totals.requests));
+  const redirects = useRunLive(({ totals }) => metrics.redirects(totals.redirects));
   return (
     <dl className="writes-figures">
       <div data-figure="writesAcknowledged">
@@ -67,10 +69,10 @@ export function Metrics({
         <dt>{metrics.lost}</dt>
         <dd>{number(page.totals.lost)}</dd>
       </div>
-      <Metric of="requests">{metrics.requests}</Metric>
+      <Metric of="requests">{requests}</Metric>
       {slotted ? (
         <Metric of="redirects">
-          <TermButton id="moved">{metrics.redirects}</TermButton>
+          <TermButton id="moved">{redirects}</TermButton>
         </Metric>
       ) : (
         <Memory />

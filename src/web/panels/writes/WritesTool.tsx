@@ -8,12 +8,15 @@ import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
 import { saveFile } from '../../ui/saveFile';
+import { useHasPrograms } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { Metrics } from './Metrics';
 import { Rows } from './Rows';
 import { othersIn, placesIn, verdictOf } from './summary';
 
 const SHOWN = 100;
+/** Lost writes stand above the figures, so they begin with only a few. */
+const FIRST_LOST = 3;
 const LOOK_EVERY_MS = 500;
 const ALL = 1_000_000;
 
@@ -65,13 +68,17 @@ function Counts({ title, counts }: CountsProps) {
 
 function List({ page, texts }: Props) {
   const { number } = useWords();
-  const [lostOnly, setLostOnly] = useState(false);
+  const hasLost = page.totals.lost > 0;
+  const [chosen, setLostOnly] = useState<boolean | null>(null);
+  const [isLong, setLong] = useState(!hasLost);
+  const lostOnly = chosen ?? hasLost;
   const lost = useLook(
     lostOnly ? ({ kind: 'ledger', count: SHOWN, lostOnly } as const) : null,
     LOOK_EVERY_MS,
   );
   const { totals } = lost ?? page;
-  const rows = lost?.rows ?? page.rows.filter((row) => !lostOnly || row.lost !== null);
+  const known = lost?.rows ?? page.rows.filter((row) => !lostOnly || row.lost !== null);
+  const rows = isLong ? known : known.slice(-FIRST_LOST);
   const all = lostOnly ? totals.lost : totals.acknowledged + totals.failed;
   return (
     <>
@@ -83,30 +90,49 @@ function List({ page, texts }: Props) {
         </label>
       </div>
       {rows.length > 0 && <Rows rows={rows} texts={texts} />}
+      {rows.length < known.length && (
+        <button type="button" className="quiet" onClick={() => setLong(true)}>
+          {texts.more}
+        </button>
+      )}
+    </>
+  );
+}
+
+function OneByOne({ page, texts }: Props) {
+  const stores = useRunStores();
+  const forgotten = page.totals.firstRow - 1;
+  return (
+    <>
+      <button type="button" onClick={() => void saveAll(stores)}>
+        {texts.save}
+      </button>
+      <Fold id="writes list" name={texts.list} open={page.totals.lost > 0}>
+        {() => <List page={page} texts={texts} />}
+      </Fold>
+      {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
     </>
   );
 }
 
 export function WritesTool() {
   const texts = useWords().writes;
-  const stores = useRunStores();
+  const hasPrograms = useHasPrograms();
   // One answer for all figures of writes, so that they are of one instant.
   const page = useLook({ kind: 'ledger', count: SHOWN, lostOnly: false }, LOOK_EVERY_MS);
   if (!page) return null;
-  const forgotten = page.totals.firstRow - 1;
+  const { lost, superseded } = page.totals;
+  // The ledger does not know which writes of real programs have failed.
+  const others = othersIn(page).filter(([count]) => count !== 'failed' || !hasPrograms);
   return (
     <div className="column">
       <Verdict page={page} texts={texts} />
+      {lost > 0 && <OneByOne page={page} texts={texts} />}
       <Metrics page={page} texts={texts} />
       <Counts title={texts.places} counts={placesIn(page)} />
-      <Counts title={texts.others} counts={othersIn(page)} />
-      {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
-      <Fold id="writes list" name={texts.list}>
-        {() => <List page={page} texts={texts} />}
-      </Fold>
-      <button type="button" onClick={() => void saveAll(stores)}>
-        {texts.save}
-      </button>
+      {superseded > 0 && <p className="muted">{texts.superseded}</p>}
+      <Counts title={texts.others} counts={others} />
+      {lost === 0 && <OneByOne page={page} texts={texts} />}
     </div>
   );
 }
