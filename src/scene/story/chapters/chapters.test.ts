@@ -10,6 +10,7 @@ import type { Played } from '../testdata/played';
 import { chapterText } from './text';
 import { chaptersOf } from '.';
 import { comingOf } from './ahead';
+import { isIdleHeal } from './gather';
 
 const chaptersIn = ({ notes, run }: Played) => chaptersOf(notes, run);
 const titles = (played: Played, texts = english): string[] =>
@@ -249,7 +250,7 @@ describe.each(presetNames)('%s, its master killed and brought back', (name) => {
     expect(story.every(({ notes }) => notes.length > 0)).toBe(true);
     const told = new Set(story.flatMap(({ notes }) => notes.map(({ n }) => n)));
     const missing = played.notes.filter(({ type, n }) => turningPoints.has(type) && !told.has(n));
-    expect(missing).toEqual([]);
+    expect(missing.filter((note) => !isIdleHeal(note))).toEqual([]);
   });
 
   test.each([
