@@ -12,7 +12,7 @@ const has = ({ node, value }: Copy): string =>
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
 const lossOf = ({ lostBy, ackedAt = 0 }: Bereft): string | undefined =>
-  lostBy && `${josa(lostBy, '이/가')} ${at(ackedAt)}에 OK로 응답한 이 키의 쓰기가 유실됐습니다.`;
+  lostBy && `${josa(lostBy, '이/가')} ${at(ackedAt)}에 성공으로 응답한 이 키의 쓰기가 유실됐습니다.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
