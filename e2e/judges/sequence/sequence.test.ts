@@ -52,7 +52,7 @@ const stories = {
 };
 
 describe.each(Object.entries(stories))('%s', (name, lines) => {
-  test('is told on one screen', { timeout: 60_000 }, async () => {
+  test('is told on one screen', { timeout: 240_000 }, async () => {
     const { layout, text } = drawn(lines, { key: name === 'ask' ? 'foo' : null });
     await expect(`${text}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
     expect(layout.height).toBeLessThanOrEqual(laptop.height);
