@@ -142,6 +142,8 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   expect(summary).toContain(`, ${await counter(page, 'errors').textContent()} error`);
   await page.setViewportSize({ width: 390, height: 720 });
   await expect(counter(page, 'lost')).toBeInViewport({ ratio: 1 });
+  await page.locator('[data-figure="lost"] button').click();
+  await expect(button(page, 'Save as CSV')).toBeInViewport({ ratio: 1 });
 });
 
 test('a copy that is a transcript opens at its end, too', async ({ page }) => {
