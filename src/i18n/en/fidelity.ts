@@ -67,7 +67,7 @@ export const fidelity: Fidelity = {
       farInstants:
         'An instant after the year 287,396 is a double in the model, which is wrong by milliseconds.',
       replayedStream:
-        'After a restart from the append-only file, a consumer group still knows its entries-read and lag. Redis 7.0 loses them.',
+        'After a restart from the append-only file, a consumer group is as it was. Redis 7.0 loses its entries-read and lag, the count of entries that were read again, and, without an RDB preamble, pending entries that were deleted.',
       publishedToOneself:
         'What a transaction publishes to its own RESP3 connection comes after the answer of EXEC; Redis 7.0 writes it into the middle of that answer.',
     }),

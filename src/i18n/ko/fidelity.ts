@@ -66,7 +66,7 @@ export const fidelity: Fidelity = {
         '쓰기 가능한 레플리카에 직접 저장한 키는 만료 시간이 지나면 조회되지 않지만 삭제되지는 않습니다.',
       farInstants: '서기 287396년 이후의 시각은 배정밀도 실수로 계산해 몇 밀리초의 오차가 있습니다.',
       replayedStream:
-        'AOF로 재시작한 뒤에도 컨슈머 그룹의 entries-read와 lag 값이 유지됩니다. Redis 7.0에서는 이 값이 사라집니다.',
+        'AOF로 재시작한 뒤에도 컨슈머 그룹이 그대로 유지됩니다. Redis 7.0에서는 entries-read와 lag 값, 항목을 다시 읽은 횟수가 사라지고, RDB 프리앰블을 쓰지 않으면 삭제된 항목의 대기 기록도 사라집니다.',
       publishedToOneself:
         '트랜잭션이 자신의 RESP3 연결에 발행한 메시지는 EXEC 응답 다음에 전송합니다. Redis 7.0은 응답 중간에 넣습니다.',
     }),

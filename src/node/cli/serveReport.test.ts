@@ -24,12 +24,14 @@ test('a command that is not simulated is named once, also in a transaction; a re
 test('so is what scripts lack', async () => {
   const { said, program } = await watched();
   program.say('FUNCTION LOAD x\r\nSCRIPT DEBUG YES\r\nEVAL "coroutine.wrap(type)" 0\r\n');
+  program.say(`EVAL "redis.pcall('pfadd', 'user:7') return 1" 1 user:7\r\n`);
   program.say('EVAL "while true do end" 0\r\nSCRIPT KILL\r\n');
   await program.until('NOTBUSY');
   expect(said).toEqual([
     "'FUNCTION LOAD' is not simulated",
     "'SCRIPT DEBUG' is not simulated",
     'coroutines are not simulated',
+    "'PFADD' is not simulated",
     'script exceeded the limit of 20000000 steps; BUSY and SCRIPT KILL are not simulated',
   ]);
 });

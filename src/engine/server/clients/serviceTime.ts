@@ -30,6 +30,9 @@ const unlessFew = (work: number): number => (work > FEW ? work : 0);
 export const workToCopy = (value: Value): number =>
   unlessFew(Math.max(elementCount(value), Math.floor(valueBytes(value) / 1024)));
 
+/** C60. The work of looking at `seen` of `size` elements. The first few are read in one go. */
+export const workToSearch = (size: number, seen: number): number => Math.min(size, Math.max(FEW, seen));
+
 /** C60. The work of freeing a value that has moved or is replaced. */
 export const workToFree = (value: Value): number => unlessFew(elementCount(value));
 

@@ -1,5 +1,6 @@
 // Commands on lists that neither pop nor wait. Source: t_list.c; SPEC K43. Errors are in Redis's words.
-import { EMPTY_LIST, elementsOf, lengthOf, listOf, spliceList } from '../keyspace/list';
+import { workToSearch } from '../clients/serviceTime';
+import { EMPTY_LIST, lengthOf, searchList, spliceList, withoutPositions } from '../keyspace/list';
 import { itemAt } from '../keyspace/sequence';
 import { textsOf } from '../longReply';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
@@ -79,7 +80,7 @@ function linsert(call: ServerCall): Reply {
   const list = writeTyped(call, key, 'list');
   if (list === 'wrongtype') return WRONGTYPE;
   if (list === null) return integer(0);
-  const at = elementsOf(list).indexOf(pivot);
+  const [at = -1] = searchList(list, pivot, { matches: 1 }).positions;
   call.work += at < 0 ? lengthOf(list) : at;
   if (at < 0) return integer(-1);
   storeTyped(call, key, spliceList(list, side === 'BEFORE' ? at : at + 1, 0, [element]));
@@ -95,14 +96,13 @@ function lrem(call: ServerCall): Reply {
   const list = writeTyped(call, key, 'list');
   if (list === 'wrongtype') return WRONGTYPE;
   if (list === null) return integer(0);
-  const elements = elementsOf(list);
-  call.work += elements.length;
-  const positions = elements.flatMap((held, i) => (held === element ? [i] : []));
-  const gone = new Set(wanted < 0 ? positions.slice(wanted) : positions.slice(0, wanted || undefined));
-  if (gone.size === 0) return integer(0);
-  storeTyped(call, key, listOf(elements.filter((_, i) => !gone.has(i))));
-  propagateChange(call, gone.size);
-  return integer(gone.size);
+  const search = { fromTail: wanted < 0, matches: Math.abs(wanted) || Infinity };
+  const { positions, seen } = searchList(list, element, search);
+  call.work += workToSearch(lengthOf(list), seen);
+  if (positions.length === 0) return integer(0);
+  storeTyped(call, key, withoutPositions(list, positions));
+  propagateChange(call, positions.length);
+  return integer(positions.length);
 }
 
 function ltrim(call: ServerCall): Reply {

@@ -1,5 +1,6 @@
 // LPOS: the position of an element in a list. Source: lposCommand.
-import { elementsOf, lengthOf } from '../keyspace/list';
+import { workToSearch } from '../clients/serviceTime';
+import { EMPTY_LIST, lengthOf, searchList } from '../keyspace/list';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
@@ -61,24 +62,16 @@ function lpos(call: Call<ServerProcess>): Reply {
   if ('type' in options) return options;
   const list = readTyped(call, key, 'list');
   if (list === 'wrongtype') return WRONGTYPE;
-  call.work += list === null ? 0 : lengthOf(list);
-  const found = list === null ? [] : positions(elementsOf(list), element, options);
-  return options.count === null ? (found[0] ?? bulk(null)) : array(found);
-}
-
-function positions(elements: readonly string[], element: string, { rank, count, maxlen }: Options): Reply[] {
-  const found: Reply[] = [];
-  const { length } = elements;
-  const compared = maxlen === 0 ? length : Math.min(maxlen, length);
-  const wanted = count === 0 ? length : (count ?? 1);
-  let toSkip = Math.abs(rank) - 1;
-  for (let i = 0; i < compared && found.length < wanted; i++) {
-    const position = rank > 0 ? i : length - 1 - i;
-    if (elements[position] !== element) continue;
-    if (toSkip > 0) toSkip -= 1;
-    else found.push(integer(position));
-  }
-  return found;
+  const { rank, count, maxlen } = options;
+  const skipped = Math.abs(rank) - 1;
+  const { positions, seen } = searchList(list ?? EMPTY_LIST, element, {
+    fromTail: rank < 0,
+    matches: count === 0 ? Infinity : skipped + (count ?? 1),
+    compared: maxlen || Infinity,
+  });
+  call.work += workToSearch(lengthOf(list ?? EMPTY_LIST), seen);
+  const found = positions.slice(skipped).map((position) => integer(position));
+  return count === null ? (found[0] ?? bulk(null)) : array(found);
 }
 
 export const lposCommands: readonly Command<ServerProcess>[] = [command('lpos', lpos)];

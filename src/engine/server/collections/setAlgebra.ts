@@ -8,6 +8,7 @@ import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { readCount } from '../commands/integers';
+import { countSources } from './algebraWork';
 import { intsetLimit } from './sets';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -22,9 +23,9 @@ function readSets(call: ServerCall, keys: readonly string[]): (StringSet | null)
   for (const key of keys) {
     const set = readTyped(call, key, 'set');
     if (set === 'wrongtype') return set;
-    call.work += set === null ? 0 : sizeOf(set);
     sets.push(set);
   }
+  countSources(call, sets);
   return sets;
 }
 

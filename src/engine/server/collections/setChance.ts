@@ -1,4 +1,5 @@
 // Commands that take or return random members of a set. Source: SPEC K47; spopCommand, srandmemberCommand.
+import { workToSearch } from '../clients/serviceTime';
 import { deleteKey } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { memberAt, membersOf, removeMember, setOf, sizeOf } from '../keyspace/stringSet';
@@ -30,7 +31,7 @@ function spop(call: ServerCall): Reply {
   if (set === 'wrongtype') return WRONGTYPE;
   if (set === null || wanted === 0) return count === undefined ? bulk(null) : setReply([]);
   if (count !== undefined && wanted >= sizeOf(set)) return popAll(call, key, set);
-  const popped = wanted === 1 ? [anyMember(call, set)] : drawDistinct(call, membersOf(set), wanted);
+  const popped = wanted === 1 ? [anyMember(call, set)] : distinctMembers(call, set, wanted);
   const batches = traitsOf(call.process.server).compactStream ? [popped] : popped.map((member) => [member]);
   for (const members of batches) propagateChange(call, members.length, ['SREM', key, ...members]);
   const left = popped.reduce(removeMember, set);
@@ -63,22 +64,26 @@ function srandmember(call: ServerCall): Reply {
   const shown =
     wanted < 0
       ? Array.from({ length: -wanted }, () => anyMember(call, set))
-      : drawDistinct(call, membersOf(set), wanted);
+      : distinctMembers(call, set, wanted);
   return array(shown.map(bulk));
 }
 
 const anyMember = ({ out }: ServerCall, set: StringSet): string =>
   memberAt(set, out.random('members', sizeOf(set)));
 
-/** Draws that many different elements, or all if there are fewer. Shuffles `from`. */
-export function drawDistinct<T>(call: ServerCall, from: T[], wanted: number): T[] {
-  call.work += from.length;
-  const count = Math.min(wanted, from.length);
-  for (let i = 0; i < count; i++) {
-    const drawn = i + call.out.random('members', from.length - i);
-    [from[i], from[drawn]] = [from[drawn] as T, from[i] as T];
-  }
-  return from.slice(0, count);
+const distinctMembers = (call: ServerCall, set: StringSet, wanted: number): string[] =>
+  drawDistinct(call, sizeOf(set), wanted).map((index) => memberAt(set, index));
+
+/** Draws that many different indices below `size`, or all. It is a Fisher-Yates shuffle that keeps only what has moved. */
+export function drawDistinct(call: ServerCall, size: number, wanted: number): number[] {
+  call.work += workToSearch(size, wanted);
+  const moved = new Map<number, number>();
+  return Array.from({ length: Math.min(wanted, size) }, (_, i) => {
+    const at = i + call.out.random('members', size - i);
+    const drawn = moved.get(at) ?? at;
+    moved.set(at, moved.get(i) ?? i);
+    return drawn;
+  });
 }
 
 export const setChanceCommands: readonly Command<ServerProcess>[] = [

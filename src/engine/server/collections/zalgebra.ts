@@ -11,6 +11,7 @@ import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { parseDouble } from './doubles';
 import { readLong } from '../commands/integers';
+import { countSources } from './algebraWork';
 import { readLimit } from './setAlgebra';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -105,9 +106,9 @@ function readInput(call: ServerCall, at: number): Input | Reply {
     const value = lookupKeyRead(call, key)?.value ?? null;
     if (value !== null && (typeof value === 'string' || (value.type !== 'zset' && value.type !== 'set')))
       return WRONGTYPE;
-    call.work += sizeOfSource(value);
     sources.push(value);
   }
+  countSources(call, sources);
   return { sources, at: at + 1 + numkeys };
 }
 

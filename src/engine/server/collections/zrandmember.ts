@@ -1,5 +1,5 @@
 // ZRANDMEMBER: random members of a sorted set. Source: zrandmemberCommand; SPEC K47, K52.
-import { cardinality, scoredAt, scoredBetween } from '../keyspace/sortedSet';
+import { cardinality, scoredAt } from '../keyspace/sortedSet';
 import type { Scored } from '../keyspace/sortedSet';
 import type { SortedSet } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
@@ -32,7 +32,7 @@ function zrandmember(call: ServerCall): Reply {
   const shown =
     wanted < 0
       ? Array.from({ length: -wanted }, () => anyScored(call, zset))
-      : drawDistinct(call, scoredBetween(zset, 0, cardinality(zset)), wanted);
+      : drawDistinct(call, cardinality(zset), wanted).map((rank) => scoredAt(zset, rank));
   return withScores ? scoredReply(call, shown) : array(shown.map(([member]) => bulk(member)));
 }
 

@@ -1,4 +1,5 @@
 // ZRANGE and its older relatives. Source: SPEC K51, K52; zrangeGenericCommand.
+import { workToSearch } from '../clients/serviceTime';
 import { scoredBetween, sortedSetOf } from '../keyspace/sortedSet';
 import type { Scored } from '../keyspace/sortedSet';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
@@ -84,17 +85,21 @@ function zrange(call: ServerCall, form: Form): Reply {
   if (typeof range !== 'function') return range;
   const zset = readTyped(call, key, 'zset');
   if (zset === 'wrongtype') return WRONGTYPE;
-  const found = zset === null ? [] : scoredBetween(zset, ...range(zset));
-  call.work += found.length;
-  const chosen = limited(options.reverse ? found.toReversed() : found, options);
+  const [from, to] = zset === null ? [0, 0] : range(zset);
+  const [skipped, seen] = limited(to - from, options);
+  call.work += workToSearch(to - from, seen);
+  const [start, end] = options.reverse ? [to - seen, to - skipped] : [from + skipped, from + seen];
+  const found = zset === null ? [] : scoredBetween(zset, start, end);
+  const chosen = options.reverse ? found.toReversed() : found;
   if (form.store === true) return storeScored(call, argv[1] ?? '', chosen);
   return options.withScores ? scoredReply(call, chosen) : array(chosen.map(([member]) => bulk(member)));
 }
 
-function limited(found: readonly Scored[], { by, offset, limit }: Options): readonly Scored[] {
-  if (by === 'rank') return found;
-  if (offset < 0) return [];
-  return found.slice(offset, limit < 0 ? undefined : offset + limit);
+/** How many members of a range LIMIT passes over, and after how many it stops. */
+function limited(size: number, { by, offset, limit }: Options): readonly [skipped: number, seen: number] {
+  if (by === 'rank') return [0, size];
+  if (offset < 0) return [size, size];
+  return [Math.min(size, offset), limit < 0 ? size : Math.min(size, offset + limit)];
 }
 
 /** K48. For ZRANGESTORE, ZUNIONSTORE and their relatives. */

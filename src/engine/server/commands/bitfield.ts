@@ -3,6 +3,7 @@ import { lookupKeyRead } from '../keyspace/lookup';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { NULL, array, error, long } from '../reply';
 import type { Reply } from '../reply';
+import { countCopy } from '../scripts/limits';
 import type { ServerProcess } from '../state';
 import { bitAt, grownTo, readOffset, storeBits, withBits } from './bits';
 import { NOT_AN_INTEGER, parseLong } from './integers';
@@ -92,8 +93,11 @@ function bitfield(call: ServerCall, mayWrite: boolean): Reply {
     if (step.verb === 'GET') return long(before);
     const after = resultOf(step, before);
     if (after === null) return NULL;
-    value = withBits(value, step.offset, step.width, after);
-    if (grown.hasGrown || after !== before) changes += 1;
+    if (grown.hasGrown || after !== before) {
+      countCopy(call, value);
+      value = withBits(value, step.offset, step.width, after);
+      changes += 1;
+    }
     return long(step.verb === 'SET' ? before : after);
   });
   storeBits(call, key, value, changes);

@@ -19,7 +19,7 @@ test('[K18] a step that fails changes nothing', () => {
 
 test('a bit beyond the longest string is refused', () => {
   dialogue().reads([
-    ['SETBIT k 4294967295 1', 'ERR string exceeds maximum allowed size (proto-max-bulk-len)'],
+    ['SETBIT k 4294967295 1', 'ERR a string of more than 256 MiB is not simulated'],
     ['EXISTS k', '0'],
   ]);
 });

@@ -8,9 +8,10 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
+import { countBytes, countCopy } from '../scripts/limits';
 import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
-import { TOO_LONG, LONGEST } from './substrings';
+import { BEYOND_LONGEST, LONGEST } from './substrings';
 import { command } from './table';
 import type { Call, Command } from './table';
 
@@ -54,7 +55,7 @@ export function grownTo(
   const before = lookupKeyWrite(call, key)?.value ?? '';
   if (typeof before !== 'string') return WRONGTYPE;
   const length = Math.floor(bit / 8) + 1;
-  if (length > LONGEST) return TOO_LONG;
+  if (length > LONGEST) return BEYOND_LONGEST;
   return { value: before.padEnd(length, '\0'), hasGrown: length > before.length };
 }
 
@@ -87,7 +88,13 @@ function setbit(call: ServerCall): Reply {
   if ('type' in grown) return grown;
   const before = bitAt(grown.value, offset);
   const isChange = grown.hasGrown || before !== Number(bit);
-  storeBits(call, key, withBits(grown.value, offset, 1, BigInt(bit)), isChange ? 1 : 0);
+  if (isChange) countCopy(call, grown.value);
+  storeBits(
+    call,
+    key,
+    isChange ? withBits(grown.value, offset, 1, BigInt(bit)) : grown.value,
+    Number(isChange),
+  );
   return integer(before);
 }
 
@@ -102,7 +109,7 @@ function bitsBetween(value: string, start: bigint, end: bigint, unit: number): r
   return [unit * within(start), unit * Math.min(within(end) + 1, length)];
 }
 
-const onesIn = (byte: number): number => (byte === 0 ? 0 : 1 + onesIn(byte & (byte - 1)));
+const onesIn = Uint8Array.from({ length: 256 }, (_, byte) => byte.toString(2).replaceAll('0', '').length);
 
 function bitcount(call: ServerCall): Reply {
   const [, key = '', first = '0', last = '-1', word] = call.argv;
@@ -115,10 +122,11 @@ function bitcount(call: ServerCall): Reply {
   if (start < 0n && start > end) return integer(0);
   if (unit === null) return SYNTAX_ERROR;
   const [from, to] = bitsBetween(value, start, end, unit);
+  countBytes(call, (to - from) / 8);
   let ones = 0;
   for (let at = from; at < to;) {
     const isWhole = at % 8 === 0 && at + 8 <= to;
-    ones += isWhole ? onesIn(value.charCodeAt(at / 8)) : bitAt(value, at);
+    ones += isWhole ? (onesIn[value.charCodeAt(at / 8)] ?? 0) : bitAt(value, at);
     at += isWhole ? 8 : 1;
   }
   return integer(ones);
@@ -140,8 +148,11 @@ function bitpos(call: ServerCall): Reply {
   if (end === null) return NOT_AN_INTEGER;
   const [from, to] = bitsBetween(value, start, end, unit);
   const without = bit === 1 ? 0 : 0xff;
-  for (let at = from; at < to; at += at % 8 === 0 && value.charCodeAt(at / 8) === without ? 8 : 1)
-    if (bitAt(value, at) === bit) return integer(at);
+  let at = from;
+  while (at < to && bitAt(value, at) !== bit)
+    at += at % 8 === 0 && value.charCodeAt(at / 8) === without ? 8 : 1;
+  countBytes(call, (at - from) / 8);
+  if (at < to) return integer(at);
   return integer(bit === 0 && last === undefined && from < to ? to : -1);
 }
 

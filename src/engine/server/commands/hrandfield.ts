@@ -1,6 +1,8 @@
 // HRANDFIELD: random fields of a hash. Source: hrandfieldCommand in t_hash.c; SPEC K16.
-import { EMPTY_HASH, hashLength, hashPairs } from '../keyspace/hash';
+import { drawDistinct } from '../collections/setChance';
+import { hashLength, hashPairAt, hashPairs } from '../keyspace/hash';
 import type { Pair } from '../keyspace/hash';
+import type { Hash } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
@@ -11,6 +13,9 @@ import type { Call, Command } from './table';
 import { readTyped, tooManyDrawn } from './typed';
 
 type ServerCall = Call<ServerProcess>;
+
+/** A hash table with more fields is not gone through. */
+const LARGE = 128;
 
 function hrandfield(call: ServerCall): Reply {
   const [, key = '', text, withvalues, ...rest] = call.argv;
@@ -26,8 +31,9 @@ function hrandfield(call: ServerCall): Reply {
   if (hash === 'wrongtype') return WRONGTYPE;
   const tooMany = hash === null ? null : tooManyDrawn(count, 'hrandfield');
   if (tooMany !== null) return tooMany;
-  const pairs = hash === null || count === 0 ? [] : hashPairs(hash);
-  const chosen = count < 0 ? drawn(call, pairs, -count) : subset(call, pairs, count);
+  if (hash === null || count === 0) return array([]);
+  const chosen =
+    count < 0 ? Array.from({ length: -count }, () => anyPair(call, hash)) : subset(call, hash, count);
   if (withvalues === undefined) return array(chosen.map(([field]) => bulk(field)));
   if (call.client.protocol === 2) return array(chosen.flat().map(bulk));
   return array(chosen.map((pair) => array(pair.map(bulk))));
@@ -36,18 +42,17 @@ function hrandfield(call: ServerCall): Reply {
 function one(call: ServerCall, key: string): Reply {
   const hash = readTyped(call, key, 'hash');
   if (hash === 'wrongtype') return WRONGTYPE;
-  const length = hashLength(hash ?? EMPTY_HASH);
-  return bulk(hash && (hashPairs(hash)[call.out.random('keys', length)]?.[0] ?? null));
+  return bulk(hash && anyPair(call, hash)[0]);
 }
 
-/** K16. With a negative count, draws that many times. A field may come more than once. */
-function drawn(call: ServerCall, pairs: readonly Pair[], times: number): Pair[] {
-  if (pairs.length === 0) return [];
-  return Array.from({ length: times }, () => pairs[call.out.random('keys', pairs.length)] as Pair);
-}
+const anyPair = ({ out }: ServerCall, hash: Hash): Pair =>
+  hashPairAt(hash, out.random('keys', hashLength(hash)));
 
-/** K16. With a positive count, returns different fields, in the order of the hash. */
-function subset(call: ServerCall, pairs: readonly Pair[], count: number): readonly Pair[] {
+/** K16. With a positive count, returns different fields. Unless the hash is large, they come in its order. */
+function subset(call: ServerCall, hash: Hash, count: number): readonly Pair[] {
+  if (hash.encoding === 'hashtable' && hashLength(hash) > LARGE)
+    return drawDistinct(call, hashLength(hash), count).map((index) => hashPairAt(hash, index));
+  const pairs = hashPairs(hash);
   let wanted = Math.min(count, pairs.length);
   return pairs.filter((_, i) => {
     const taken = call.out.random('keys', pairs.length - i) < wanted;

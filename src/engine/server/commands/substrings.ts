@@ -6,6 +6,7 @@ import { WRONGTYPE } from '../render';
 import { bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
+import { countCopy } from '../scripts/limits';
 import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
@@ -15,18 +16,22 @@ type ServerCall = Call<ServerProcess>;
 
 /** Half of proto-max-bulk-len's default. A JavaScript string holds a little less than the whole, and a command adds something to it. */
 export const LONGEST = 256 * 1024 * 1024;
-export const TOO_LONG = error('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
+export const BEYOND_LONGEST = error('ERR a string of more than 256 MiB is not simulated');
+const TOO_LONG = error('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
 
 /** K13. Source: checkStringLength. */
-const isTooLong = ({ client, process: { server } }: ServerCall, length: number | bigint): boolean =>
-  length > (client.isMaster ? LONGEST : Math.min(LONGEST, server.parameters['proto-max-bulk-len']));
+function refuseLength({ client, process: { server } }: ServerCall, length: number | bigint): Reply | null {
+  if (!client.isMaster && length > server.parameters['proto-max-bulk-len']) return TOO_LONG;
+  return length > LONGEST ? BEYOND_LONGEST : null;
+}
 
 function append(call: ServerCall): Reply {
   const [, key = '', added = ''] = call.argv;
   const before = lookupKeyWrite(call, key)?.value;
   if (before !== undefined && typeof before !== 'string') return WRONGTYPE;
   const value = (before ?? '') + added;
-  if (before !== undefined && isTooLong(call, value.length)) return TOO_LONG;
+  const refused = before === undefined ? null : refuseLength(call, value.length);
+  if (refused) return refused;
   if (before === undefined) setKey(call, key, value);
   else storeValue(call, key, value, 'raw');
   notify(call, '$', 'append', key);
@@ -65,7 +70,9 @@ function setrange(call: ServerCall): Reply {
   const before = lookupKeyWrite(call, key)?.value ?? '';
   if (typeof before !== 'string') return WRONGTYPE;
   if (part === '') return integer(before.length);
-  if (isTooLong(call, offset + BigInt(part.length))) return TOO_LONG;
+  const refused = refuseLength(call, offset + BigInt(part.length));
+  if (refused) return refused;
+  countCopy(call, before);
   const start = Number(offset);
   const value = before.slice(0, start).padEnd(start, '\0') + part + before.slice(start + part.length);
   storeValue(call, key, value, 'raw');

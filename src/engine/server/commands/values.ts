@@ -47,6 +47,7 @@ export function write(call: ServerCall, { name, key, value, options }: Write): R
   if (expiresAt !== null && typeof expiresAt !== 'bigint') return expiresAt;
   const before = get ? lookupKeyRead(call, key) : lookupKeyWrite(call, key);
   if (get && before !== null && typeof before.value !== 'string') return WRONGTYPE;
+  if (get) lookupKeyWrite(call, key); // K27. A second use
   const answer = get ? bulk(textOf(before?.value)) : null;
   if (condition !== null && (condition === 'NX') === (before !== null)) return answer ?? NIL;
   const { server } = call.process;

@@ -1,7 +1,7 @@
 // A hash: fields and their values, replaced instead of changed. Source: hashTypeSet, hashTypeDelete, hashTypeTryConversion in
 // t_hash.c; SPEC K15. Boundary: no keys, no replies.
 import type { Parameters } from '../config/parameters';
-import { itemsOf } from './sequence';
+import { itemAt, itemsOf } from './sequence';
 import { EMPTY_TABLE, findInTable, putInTable, removeFromTable } from './table';
 import type { Table } from './table';
 import type { Hash } from './value';
@@ -26,6 +26,12 @@ export const hashPairs = (hash: Hash): readonly Pair[] =>
   hash.encoding === 'listpack'
     ? Array.from({ length: hash.fields.length / 2 }, (_, i) => pairAt(hash.fields, 2 * i))
     : itemsOf(hash.fields).map(({ key, value }) => [key, value]);
+
+export function hashPairAt(hash: Hash, index: number): Pair {
+  if (hash.encoding === 'listpack') return pairAt(hash.fields, 2 * index);
+  const { key = '', value = '' } = itemAt(hash.fields, index) ?? {};
+  return [key, value];
+}
 
 const pairAt = (fields: readonly string[], at: number): Pair => [fields[at] ?? '', fields[at + 1] ?? ''];
 

@@ -24,6 +24,45 @@ export const listOf = (elements: readonly string[]): List => spliceList(EMPTY_LI
 
 export const elementsOf = ({ items }: List): string[] => itemsOf(items);
 
+export interface Search {
+  readonly fromTail?: boolean;
+  /** It ends after that many matches, or after comparing that many elements. */
+  readonly matches: number;
+  readonly compared?: number;
+}
+
+const BLOCK = 256; // elements that a search takes from the tree at once
+
+/** The positions of an element in the order of the search, and how many elements it has compared. */
+export function searchList(
+  { items }: List,
+  element: string,
+  { fromTail = false, matches, compared = Infinity }: Search,
+): { positions: number[]; seen: number } {
+  const { length } = items;
+  const most = Math.min(length, compared);
+  const positions: number[] = [];
+  for (let seen = 0; seen < most;) {
+    const end = Math.min(most, seen + BLOCK);
+    const block = fromTail ? slice(items, length - end, length - seen).toReversed() : slice(items, seen, end);
+    for (const held of block) {
+      seen += 1;
+      if (held !== element) continue;
+      if (positions.push(fromTail ? length - seen : seen - 1) >= matches) return { positions, seen };
+    }
+  }
+  return { positions, seen: most };
+}
+
+/** The list without the elements at these positions. Only the part between the outer ones is built anew. */
+export function withoutPositions(list: List, positions: readonly number[]): List {
+  const [first = 0, last = 0] = [positions[0], positions.at(-1)];
+  const [from, to] = [Math.min(first, last), Math.max(first, last) + 1];
+  const gone = new Set(positions);
+  const kept = slice(list.items, from, to).filter((_, i) => !gone.has(from + i));
+  return spliceList(list, from, to - from, kept);
+}
+
 export const lengthOf = ({ items }: List): number => items.length;
 
 const byteLength = (elements: readonly string[]): number =>

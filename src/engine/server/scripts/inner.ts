@@ -17,6 +17,8 @@ import type { Running } from './running';
 
 type Run<P extends ServerProcess> = (call: Call<P>, found: Found<P>) => Reply | null;
 
+const NOT_SIMULATED = /^ERR .{1,80} is not simulated/;
+
 export const commandsOfScripts =
   <P extends ServerProcess>(setting: Setting<P>, run: Run<P>): Call<P>['inScript'] =>
   (outer, running, argv) => {
@@ -43,6 +45,9 @@ export const commandsOfScripts =
     // Only now may a limit end the script: the command is complete.
     meter.step(costs.element * (call.work + call.changes.length));
     meter.allocate(Math.max(0, storedBytes(server) - before.bytes));
+    // A script that caught this error would go on as no real one does, and nobody would know.
+    if (reply?.type === 'error' && NOT_SIMULATED.test(reply.text))
+      throw new Halt('left out', reply.text.slice('ERR '.length));
     return reply ?? NULL;
   };
 

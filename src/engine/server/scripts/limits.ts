@@ -2,7 +2,7 @@
 // step takes about as long whatever it is spent on. Boundary: none of this is simulated time.
 import type { Call } from '../commands/table';
 import { databaseAt, findEntry, keysIn } from '../keyspace/dataset';
-import { elementCount, valueBytes } from '../keyspace/value';
+import { valueBytes } from '../keyspace/value';
 import type { Value } from '../keyspace/value';
 import type { ServerProcess, ServerState } from '../state';
 
@@ -33,24 +33,18 @@ export const stepsPerMicrosecond = 200;
 type ServerCall = Call<ServerProcess>;
 type Cost = (values: readonly Value[], call: ServerCall) => number;
 
-const bytesPerStep =
-  (bytes: number): Cost =>
-  (values) =>
-    values.reduce((sum, value) => sum + valueBytes(value) / bytes, 0);
+const bytesOf: Cost = (values) => values.reduce((sum, value) => sum + valueBytes(value), 0);
 
 const each = (names: string, cost: Cost) => names.split(' ').map((name) => [name, cost] as const);
 
 /** Commands that may do much more than their arguments, their answer and their count of elements show. */
 const heavy: ReadonlyMap<string, Cost> = new Map([
-  ...each('setbit setrange bitfield', bytesPerStep(32)),
-  ...each('bitcount bitpos bitop dump', bytesPerStep(1)),
-  ...each('sunion sunionstore sinter sinterstore sintercard sdiff sdiffstore', bytesPerStep(4)),
-  ...each('zunion zunionstore zinter zinterstore zintercard zdiff zdiffstore', bytesPerStep(4)),
+  ...each('bitop dump', bytesOf),
   ...each('lcs', ([a = '', b = '']) => (valueBytes(a) * valueBytes(b)) / 4),
-  ...each('xpending', ([stream = '']) => elementCount(stream)),
   ...each('restore restore-asking', (_, { argv }) => 2 * (argv[3]?.length ?? 0)),
   // Long doubles are computed with integers of up to 16,384 bits.
   ...each('incrbyfloat hincrbyfloat', () => 3000),
+  ...each('memory|usage cluster|keyslot', () => 0),
   ...each(
     'info memory cluster command flushall flushdb',
     (_, { process: { server }, client }) => costs.report + keysIn(databaseAt(server.dataset, client.db)),
@@ -59,7 +53,7 @@ const heavy: ReadonlyMap<string, Cost> = new Map([
 
 /** What a command counts before it runs. */
 export function stepsAhead(call: ServerCall, name: string, keys: () => readonly string[]): number {
-  const cost = heavy.get(name.split('|', 1)[0] ?? '');
+  const cost = heavy.get(name) ?? heavy.get(name.split('|', 1)[0] ?? '');
   if (cost === undefined) return 0;
   const database = databaseAt(call.process.server.dataset, call.client.db);
   const values = keys().map((key) => findEntry(database, key)?.value ?? '');
@@ -69,6 +63,16 @@ export function stepsAhead(call: ServerCall, name: string, keys: () => readonly 
 /** A pattern may be tried at each place of a text. */
 export function countMatch({ script }: ServerCall, pattern: string, text: string): void {
   script?.meter.step(costs.item + Math.floor((pattern.length * text.length) / 16));
+}
+
+/** Reading a string byte by byte. */
+export function countBytes({ script }: ServerCall, bytes: number): void {
+  script?.meter.step(Math.floor(Math.max(0, bytes) / 4));
+}
+
+/** A change within a string copies all of it. Call it before the change. */
+export function countCopy({ script }: ServerCall, { length }: string): void {
+  script?.meter.step(Math.floor(length / 64));
 }
 
 export const storedBytes = ({ dataset }: ServerState): number =>

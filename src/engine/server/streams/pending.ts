@@ -61,13 +61,15 @@ function summaryOf({ pending, consumers }: Group): Reply {
   ]);
 }
 
-function listOf(group: Group, { from, to, idle, most, consumer }: Asked, now: number): Reply {
+function listOf(call: ServerCall, group: Group, { from, to, idle, most, consumer }: Asked): Reply {
+  const now = nowOf(call);
   const pending =
     consumer === undefined ? group.pending : (findKeyed(group.consumers, consumer)?.pending ?? EMPTY);
   const rows: Reply[] = [];
   for (let at = indexOfKey(pending, from); rows.length < most; at++) {
     const held = itemAt(pending, at);
     if (held === undefined || held.key > to) break;
+    call.work += 1;
     const waited = Math.max(0, now - held.deliveredAt);
     if (waited >= idle)
       rows.push(array([idReply(held.key), bulk(held.consumer), integer(waited), integer(held.deliveries)]));
@@ -80,7 +82,9 @@ function xpending(call: ServerCall): Reply {
   if (asked !== null && 'type' in asked) return asked;
   const open = openGroup(call);
   if ('type' in open) return open;
-  return asked === null ? summaryOf(open.group) : listOf(open.group, asked, nowOf(call));
+  if (asked !== null) return listOf(call, open.group, asked);
+  call.work += open.group.consumers.length;
+  return summaryOf(open.group);
 }
 
 export const streamPendingCommands: readonly Command<ServerProcess>[] = [
