@@ -42,6 +42,8 @@ test.each([
   'ZDIFF 2 few zset',
   'SINTER set few',
   'SINTERCARD 2 set few',
+  'SINTERCARD 2 set set LIMIT 1',
+  'ZINTERCARD 2 zset words LIMIT 1',
   'SDIFF few set',
   'SRANDMEMBER set 3',
   'SPOP set 2',

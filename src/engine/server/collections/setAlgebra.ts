@@ -8,7 +8,7 @@ import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { readCount } from '../commands/integers';
-import { countSources } from './algebraWork';
+import { countSources, intersectionSize } from './algebraWork';
 import { intsetLimit } from './sets';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -25,7 +25,6 @@ function readSets(call: ServerCall, keys: readonly string[]): (StringSet | null)
     if (set === 'wrongtype') return set;
     sets.push(set);
   }
-  countSources(call, sets);
   return sets;
 }
 
@@ -45,7 +44,9 @@ const subtract: Operation = ([first, ...others]) =>
 
 function show(call: ServerCall, operation: Operation): Reply {
   const sets = readSets(call, call.argv.slice(1));
-  return sets === 'wrongtype' ? WRONGTYPE : setReply(Array.from(operation(sets), bulk));
+  if (sets === 'wrongtype') return WRONGTYPE;
+  countSources(call, sets);
+  return setReply(Array.from(operation(sets), bulk));
 }
 
 /** K48. An empty result deletes the target. The replicas get that only if there was something to delete. */
@@ -53,6 +54,7 @@ function store(call: ServerCall, operation: Operation): Reply {
   const [, target = '', ...keys] = call.argv;
   const sets = readSets(call, keys);
   if (sets === 'wrongtype') return WRONGTYPE;
+  countSources(call, sets);
   const result = setOf(operation(sets), intsetLimit(call));
   if (storeResult(call, target, result)) propagateChange(call);
   return integer(sizeOf(result));
@@ -67,8 +69,7 @@ function sintercard(call: ServerCall): Reply {
   if (typeof limit !== 'number') return limit;
   const sets = readSets(call, argv.slice(2, 2 + numkeys));
   if (sets === 'wrongtype') return WRONGTYPE;
-  const count = [...intersect(sets)].length;
-  return integer(limit === 0 ? count : Math.min(limit, count));
+  return integer(intersectionSize(call, sets, limit));
 }
 
 const TOO_MANY_KEYS = error("ERR Number of keys can't be greater than number of args");

@@ -3,22 +3,21 @@
 import { lookupKeyRead } from '../keyspace/lookup';
 import type { Scored } from '../keyspace/sortedSet';
 import { cardinality, scoreOf, scoredBetween } from '../keyspace/sortedSet';
-import { hasMember, membersOf, sizeOf } from '../keyspace/stringSet';
-import type { SortedSet, StringSet } from '../keyspace/value';
+import { hasMember, membersOf } from '../keyspace/stringSet';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { parseDouble } from './doubles';
 import { readLong } from '../commands/integers';
-import { countSources } from './algebraWork';
+import { countSources, intersectionSize, sizeOfSource } from './algebraWork';
+import type { Source } from './algebraWork';
 import { readLimit } from './setAlgebra';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { scoredReply, storeScored } from './zranges';
 
 type ServerCall = Call<ServerProcess>;
-type Source = SortedSet | StringSet | null;
 type Aggregate = 'SUM' | 'MIN' | 'MAX';
 
 interface Input {
@@ -34,9 +33,6 @@ interface Options {
 }
 
 type Operation = (sources: readonly Source[], options: Options) => Scored[];
-
-const sizeOfSource = (source: Source): number =>
-  source === null ? 0 : source.type === 'zset' ? cardinality(source) : sizeOf(source);
 
 /** A member of a plain set has the score 1. */
 const scoredOf = (source: Source): readonly Scored[] => {
@@ -108,7 +104,6 @@ function readInput(call: ServerCall, at: number): Input | Reply {
       return WRONGTYPE;
     sources.push(value);
   }
-  countSources(call, sources);
   return { sources, at: at + 1 + numkeys };
 }
 
@@ -149,6 +144,7 @@ function show(call: ServerCall, operation: Operation, allowed: readonly string[]
   if ('type' in input) return input;
   const options = readOptions(call.argv, input, [...allowed, 'WITHSCORES']);
   if ('type' in options) return options;
+  countSources(call, input.sources);
   const found = operation(input.sources, options).toSorted(byScore);
   return options.withScores ? scoredReply(call, found) : array(found.map(([member]) => bulk(member)));
 }
@@ -160,6 +156,7 @@ function store(call: ServerCall, operation: Operation, allowed: readonly string[
   if ('type' in input) return input;
   const options = readOptions(call.argv, input, allowed);
   if ('type' in options) return options;
+  countSources(call, input.sources);
   return storeScored(call, call.argv[1] ?? '', operation(input.sources, options));
 }
 
@@ -168,8 +165,7 @@ function zintercard(call: ServerCall): Reply {
   if ('type' in input) return input;
   const limit = readLimit(call.argv, input.at);
   if (typeof limit !== 'number') return limit;
-  const count = intersect(input.sources, { weights: null, aggregate: 'SUM', withScores: false }).length;
-  return integer(limit === 0 ? count : Math.min(limit, count));
+  return integer(intersectionSize(call, input.sources, limit));
 }
 
 export const zalgebraCommands: readonly Command<ServerProcess>[] = [
