@@ -1,4 +1,5 @@
 // ACL for the only user, who may do everything; MODULE LIST, and TIME. Source: SPEC C62; acl.c, module.c, timeCommand.
+import type { Duration } from '../../kernel/time';
 import { modulesOf } from '../identity';
 import { traitsOf } from '../../versions';
 import { container } from '../commands/container';
@@ -42,10 +43,10 @@ function noFile({ process: { server } }: ServerCall): Reply {
   );
 }
 
-/** The time of the simulation, in whole microseconds since 1970. */
-/** J4. Within a script it goes on with the script's work. */
+/** J4. The time of the simulation. Within a script it goes on with the script's work. */
 function time({ process: { server }, out, script }: ServerCall): Reply {
-  const now = (out.now + Math.floor((script?.meter.steps ?? 0) / stepsPerMicrosecond)) as typeof out.now;
+  const worked = script ? out.spend(0 as Duration) + Math.floor(script.meter.steps / stepsPerMicrosecond) : 0;
+  const now = (out.now + worked) as typeof out.now;
   const seconds = Math.floor(unixTimeMs(server, now) / 1000);
   return array([bulk(String(seconds)), bulk(String(now % 1_000_000))]);
 }

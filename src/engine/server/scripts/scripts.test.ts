@@ -103,6 +103,12 @@ test('[J6] what cannot be simulated says so, and changes nothing', () => {
   expect(server.say('GET a')).toBe('nil');
 });
 
+test('[J4] TIME goes on by the time of the commands', () => {
+  const script = `local function now() local t = redis.call('time') return t[1] * 1e6 + t[2] end
+    local began = now() for i = 1, 1000 do redis.call('incr', 'a') end return now() - began`;
+  expect(Number(evaluate(script))).toBeGreaterThan(10_000);
+});
+
 describe('[J7] limits', () => {
   test('the writes before a limit stay, and reach the replicas as one transaction', () => {
     const script = `redis.call('set', 'a', 1) redis.call('incr', 'a') pcall(string.rep, 'x', 1e9) redis.call('del', 'a')`;
