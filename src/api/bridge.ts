@@ -112,6 +112,8 @@ function act({ bridge }: Held, given: SpelledAction): number {
 }
 
 function masterOf({ bridge }: Held, key: string | Uint8Array): string {
+  if (typeof key !== 'string' && !ArrayBuffer.isView(key))
+    throw new RangeError(`masterOf: expected a key, as a string or bytes, not ${String(key)}`);
   const slot = keySlot(Buffer.from(key).toString('latin1'));
   const owner = bridge.survey().ring.find(({ first, last }) => first <= slot && slot <= last)?.owner;
   if (!owner) throw new Error(`no master has slot ${slot}`);

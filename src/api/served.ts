@@ -110,7 +110,7 @@ export interface Fixture extends Served, Disposal {
   /**
    * Skips simulated time up to a note of that type, and resolves with it. Notes since the latest `act` count, each of them once.
    * Rejects when none comes in time. After 'promoted' and '+switch-master' it goes on until the others agree, for 3 s at most.
-   * A function is short for `{ where }`.
+   * Without `where`, the '+switch-master' of all sentinels for one failover count as one. A function is short for `{ where }`.
    */
   until<Type extends NoteType>(
     type: Type,

@@ -13,6 +13,8 @@ const AGREEMENT_US = 3_000_000;
 /** A survey after every event would be too slow. */
 const LOOK_EVERY_US = 5000;
 
+const ANY = (): boolean => true;
+
 export type Wanted<Type extends NoteType> = UntilOptions<Type> | UntilOptions<Type>['where'];
 
 /** `returned` has the notes that earlier calls have returned. */
@@ -23,12 +25,14 @@ export async function until<Type extends NoteType>(
   wanted: Wanted<Type>,
 ): Promise<NoteOf<Type>> {
   if (!isNoteType(type)) throw new RangeError(`until: there is no note ${type}`);
-  if (type === 'promoted' && bridge.config.deployment !== 'cluster')
-    throw new RangeError(
-      'until: only a cluster has the note promoted; wait for +switch-master or becameMaster',
-    );
+  const { deployment } = bridge.config;
+  if (type === 'promoted' && deployment !== 'cluster') {
+    const instead = deployment === 'sentinel' ? '+switch-master' : 'becameMaster or restarted';
+    throw new RangeError(`until: only a cluster has the note promoted; wait for ${instead}`);
+  }
   const { where, within } = readWanted(wanted);
-  const isWanted = (note: unknown): boolean => where(note as NoteOf<Type>);
+  const isWanted = (note: Note): boolean =>
+    where === ANY ? !repeats(bridge, returned, note) : where(note as unknown as NoteOf<Type>);
   const from = bridge.lastActed();
   const found = await bridge.skipToNote({
     from,
@@ -36,7 +40,10 @@ export async function until<Type extends NoteType>(
     matches: (note) => note.type === type && !returned.has(note) && isWanted(note),
   });
   if (found === null) {
-    const reasons = [...passedOver(bridge, returned, type, from), ...obstacles(bridge, type)];
+    const reasons = [
+      ...passedOver(bridge, returned, type, { from, hasWhere: where !== ANY }),
+      ...obstacles(bridge, type),
+    ];
     const time = typeof within === 'number' ? printTime(within) : within;
     throw new Error([`no note ${type} within ${time} of simulated time`, ...reasons].join('; '));
   }
@@ -49,7 +56,7 @@ function readWanted<Type extends NoteType>(wanted: Wanted<Type> = {}): Required<
   if (typeof wanted === 'function') return readWanted({ where: wanted });
   if (typeof wanted !== 'object' || wanted === null)
     throw new RangeError(`until: expected a function or { where, within }, not ${String(wanted)}`);
-  const { where = () => true, within = '10m', ...others } = wanted;
+  const { where = ANY, within = '10m', ...others } = wanted;
   const [other] = Object.keys(others);
   if (other !== undefined) throw new RangeError(`until: there is no option ${other}, only where and within`);
   if (typeof where !== 'function') throw new RangeError('where: expected a function');
@@ -59,6 +66,18 @@ function readWanted<Type extends NoteType>(wanted: Wanted<Type> = {}): Required<
 /** The notes that are still kept, from that number on. */
 function* notesFrom({ notes }: Opened, first: number): Generator<Note> {
   for (let note = notes.from(first); note !== null; note = notes.from(note.n + 1)) yield note;
+}
+
+/** Whether this is another sentinel's note of a failover that has been returned. */
+function repeats(bridge: Opened, returned: WeakSet<Note>, note: Note): boolean {
+  if (note.type !== '+switch-master') return false;
+  let isReturned = false;
+  for (const earlier of notesFrom(bridge, 1)) {
+    if (earlier.n >= note.n) break;
+    if (earlier.type === note.type)
+      isReturned = earlier.to === note.to && (isReturned || returned.has(earlier));
+  }
+  return isReturned;
 }
 
 /** The first to note a failover is ahead of the others, which still refuse clients or send them to the old master. */
@@ -100,11 +119,17 @@ const inTouch =
     );
 
 /** Notes of that type that did not count. */
-function passedOver(bridge: Opened, returned: WeakSet<Note>, type: NoteType, from: number): string[] {
+function passedOver(
+  bridge: Opened,
+  returned: WeakSet<Note>,
+  type: NoteType,
+  { from, hasWhere }: { from: number; hasWhere: boolean },
+): string[] {
   const all = [...notesFrom(bridge, 1)].filter((note) => note.type === type);
   const early = all.filter(({ n }) => n < from).length;
-  const taken = all.filter((note) => note.n >= from && returned.has(note)).length;
-  const refused = all.length - early - taken;
+  const late = all.filter(({ n }) => n >= from);
+  const taken = late.filter((note) => returned.has(note)).length;
+  const refused = hasWhere ? late.length - taken : 0;
   return [
     ...(refused > 0 ? [`where refused ${refused}`] : []),
     ...(taken > 0 ? [`until has already returned ${taken}`] : []),
