@@ -127,6 +127,18 @@ test('after until +switch-master, every sentinel names the new master', async ()
   expect(sentinels).toMatchObject([1, 2, 3].map(() => ({ view: { follows: to } })));
 });
 
+test('until +switch-master returns a failover once, though each sentinel notes it', async () => {
+  const redis = await served({ deployment: 'sentinel', replicas: 2 });
+  redis.act({ type: 'kill', id: 'n1' });
+  const first = await redis.until('+switch-master');
+  await redis.advance('1m');
+  expect(await ask(redis, 's1', 'SENTINEL FAILOVER mymaster')).toBe('+OK');
+  const second = await redis.until('+switch-master');
+  expect(second).toMatchObject({ from: first.to, to: redis.masterOf('k') });
+  const ofAnother = await redis.until('+switch-master', ({ process }) => process !== first.process);
+  expect(ofAnother.to).toBe(first.to);
+});
+
 test('until promoted does not wait for a node behind a cut, nor long for a cluster that stays down', async () => {
   const redis = await served({ masters: 5 });
   const lateBy = async () => -(await redis.until('promoted')).at + redis.state().at;
@@ -149,6 +161,31 @@ test.each<FixtureOptions>([{}, { latency: '50ms' }])(
   },
 );
 
+test('advance waits for a long pipeline that has been sent', { timeout: 90_000 }, async () => {
+  const redis = await served({ deployment: 'standalone' });
+  const program = await programAt({ addresses: () => redis.addresses }, 'n1');
+  onTestFinished(() => void program.socket.destroy());
+  program.say(`${Array.from({ length: 30_000 }, (_, i) => `SET k${i} v EX 60\r\n`).join('')}PING\r\n`);
+  await redis.advance('61s');
+  await program.until('PONG');
+  expect(await ask(redis, 'n1', 'EXISTS k0 k29999')).toBe(':0');
+});
+
+test('a client that asks for 100 MB at once gets them on one connection', { timeout: 30_000 }, async () => {
+  const redis = await served({ deployment: 'standalone' });
+  const client = new Redis({ ...placeOf(redis, 'n1'), retryStrategy: () => null });
+  onTestFinished(() => client.disconnect());
+  await client.set('page', 'x'.repeat(100_000));
+  const pages = await Promise.all(Array.from({ length: 1000 }, () => client.getBuffer('page')));
+  expect(pages.at(-1)).toHaveLength(100_000);
+});
+
+test('time goes on while the only server is dead', async () => {
+  const redis = await served({ deployment: 'standalone' });
+  const killedAt = redis.act({ type: 'kill', id: 'n1' });
+  await expect.poll(() => redis.state().at - killedAt, { timeout: 4000 }).toBeGreaterThan(400_000);
+});
+
 test('advance ends beside a client that never rests', async () => {
   const redis = await served({ deployment: 'standalone' });
   const socket = connect(placeOf(redis, 'n1'));
@@ -168,6 +205,8 @@ test('until takes a function, and refuses what it would ignore', async () => {
   await expect(redis.until('fail', '1s')).rejects.toThrow('until: expected a function or');
   // @ts-expect-error: where is a function
   await expect(redis.until('fail', { where: { about: 'n1' } })).rejects.toThrow('where: expected a function');
+  // @ts-expect-error: a key is text or bytes
+  expect(() => redis.masterOf(7)).toThrow('masterOf: expected a key');
   // @ts-expect-error: a time has a unit
   await expect(redis.advance('61')).rejects.toThrow("advance: '61' needs a unit");
 });

@@ -167,13 +167,12 @@ export function stopClock(clock: WallClock): void {
   if (clock.immediate !== null) clearImmediate(clock.immediate);
 }
 
-/** Sets the next turn to the instant of the next event. */
+/** Sets the next turn to the instant of the next event. Time also passes while none is due, as when the only server is dead. */
 function wait(clock: WallClock): void {
   if (clock.stopped || clock.immediate !== null) return;
   const due = clock.simulation.nextAt();
-  if (due === null) return;
   const now = clock.clocks.steadyMs();
-  const delay = (due - wall(clock)) / 1000;
+  const delay = Math.min(IDLE_MS, ((due ?? Infinity) - wall(clock)) / 1000);
   const waited = now - clock.askedAt;
   if (delay < -IDLE_MS || (clock.isAsked && waited < LONG_MS && delay < NEAR_MS)) {
     clock.immediate = setImmediate(turn, clock);
@@ -184,6 +183,7 @@ function wait(clock: WallClock): void {
   if (clock.timer !== null) clearTimeout(clock.timer);
   clock.timer = setTimeout(onTimer, ms, clock);
   clock.timerAt = now + ms;
+  if (due === null) clock.timer.unref();
 }
 
 function onTimer(clock: WallClock): void {

@@ -17,7 +17,9 @@ export interface Line {
   readonly socket: Socket;
   readonly decoder: Decoder;
   readonly intake: Intake;
-  /** The replies that go out after this turn, as byte strings, and their length. */
+  /** So many bytes arrived at once that more are likely to wait behind them. */
+  isInBurst: boolean;
+  /** The replies that go out after this turn, or when the socket has room, as byte strings, and their length. */
   out: string[];
   length: number;
   /** When the latest reply came, in µs of the run. */
@@ -30,6 +32,10 @@ export interface Line {
   end: (() => void) | null;
   /** Bytes that may wait for it. */
   limit: number;
+  /** More than that waited when the latest reply came, and it was not the only one. */
+  isCrowded: boolean;
+  /** When its socket last became full, in ms of the steady clock. */
+  blockedAt: number;
   /** C88. Since when more waits than the soft limit allows, in ms of the wall clock. */
   fullSince: number | null;
   /** The commands that arrive while the bridge carries out a MIGRATE for it; null otherwise. */
@@ -63,6 +69,8 @@ export interface Ports {
   admitted: number;
   /** Grows with every connection, every arrival of bytes and every reply. */
   traffic: number;
+  /** Grows with every arrival that is a burst. */
+  bursts: number;
 }
 
 export const createPorts = (host: string, restore: Restore): Ports => ({
@@ -78,6 +86,7 @@ export const createPorts = (host: string, restore: Restore): Ports => ({
   full: new Set(),
   admitted: 0,
   traffic: 0,
+  bursts: 0,
 });
 
 export const clockOf = ({ clock }: Ports): WallClock => {

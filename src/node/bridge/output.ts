@@ -1,5 +1,6 @@
 // What goes out to real clients: the replies of a turn in one write, a long reply in many turns, and the limits of both.
 // Source: SPEC C88; networking.c. Boundary: encode.ts makes the bytes.
+import process from 'node:process';
 import { limitsAt } from '../../engine';
 import { behind } from './clock';
 import type { WallClock } from './clock';
@@ -8,13 +9,19 @@ import type { Reply } from './encode';
 import { encodeInTurns, isLong } from './encodeLong';
 import { TOO_FAR_BEHIND, clockOf, drop } from './lines';
 import type { Line, Ports } from './lines';
-import { nextTurn, unixMs } from './realTime';
+import { nextTurn, steadyMs, unixMs } from './realTime';
 
 /**
  * A client that does not read is disconnected when more bytes than this wait for it, whatever client-output-buffer-limit says,
  * since one process serves all. A single reply may be larger, as long as the client has read those before it.
  */
 export const OUTPUT_LIMIT = 32 * 1024 * 1024;
+/** For so long a client has not read before it is disconnected for that. */
+const DEAF_AFTER_MS = 2000;
+/** What may wait for a client that reads. */
+const READER_LIMIT = 256 * 1024 * 1024;
+/** A socket gets no more at once, so that it shows whether its client reads. */
+const PORTION = 1024 * 1024;
 const BUFFER = 16 * 1024; // replies up to here are not counted for client-output-buffer-limit: PROTO_REPLY_CHUNK_BYTES
 /** The longest time between two replies that go out together. */
 const PIPELINE_US = 50;
@@ -51,15 +58,31 @@ export function putBytes(ports: Ports, line: Line, pieces: readonly string[]): v
   const { socket, out } = line;
   if (socket.destroyed) return;
   const waiting = line.said > 0 ? 0 : line.length + socket.writableLength; // the rest of a reply may always follow
+  const before = line.length;
   for (const piece of pieces) {
     out.push(piece);
     line.length += piece.length;
   }
   ports.written.add(line);
-  if (line.later.length > 0) line.said += line.length;
+  if (line.later.length > 0) line.said += line.length - before;
   const held = Math.max(line.said, line.length + socket.writableLength);
-  if ((waiting > 0 && held > line.limit) || (held > BUFFER && isOverLimit(ports, line))) drop(line);
+  line.isCrowded = waiting > 0 && held > line.limit;
+  if (held > BUFFER && isOverLimit(ports, line)) drop(line);
+  else if (line.isCrowded && held > READER_LIMIT) overflow(line, READER_LIMIT);
 }
+
+/** No real server would do this, and a library that reconnects hides it. */
+function overflow(line: Line, limit: number): void {
+  const waiting = `more than ${limit / 1024 / 1024} MiB of replies waited for it`;
+  process.emitWarning(`Hashslot disconnected a client of ${line.to}: ${waiting}`);
+  drop(line);
+}
+
+const isDeaf = ({ isCrowded, length, socket, limit, blockedAt }: Line): boolean =>
+  isCrowded &&
+  length + socket.writableLength > limit &&
+  socket.writableNeedDrain &&
+  steadyMs() - blockedAt > DEAF_AFTER_MS;
 
 /** C88. Whether a client is to be disconnected by client-output-buffer-limit. Source: checkClientOutputBufferLimits. */
 function isOverLimit(ports: Ports, line: Line): boolean {
@@ -74,11 +97,18 @@ function isOverLimit(ports: Ports, line: Line): boolean {
   return line.fullSince !== null && unixMs() - line.fullSince > limits.seconds * 1000;
 }
 
-/** Writes all pieces as one, unless a string could not hold them. */
-function write({ socket, out, length }: Line): void {
-  if (out.length === 0) return;
-  if (length <= OUTPUT_LIMIT) return void socket.write(out.join(''), 'latin1');
-  for (const piece of out) socket.write(piece, 'latin1');
+/** Writes pieces as one, until they fill a portion. */
+function writePortion(line: Line): void {
+  const { out } = line;
+  let [count, bytes] = [0, 0];
+  while (count < out.length && bytes < PORTION) bytes += out[count++]?.length ?? 0;
+  line.length -= bytes;
+  if (!line.socket.write(out.splice(0, count).join(''), 'latin1')) line.blockedAt = steadyMs();
+}
+
+/** Before a connection ends. */
+export function writeRest(line: Line): void {
+  while (line.out.length > 0) writePortion(line);
 }
 
 /** Whether the next reply of a pipeline may be about to follow. A real server, too, answers a pipeline with one write. */
@@ -86,17 +116,16 @@ const isInPipeline = ({ owed, length, repliedAt }: Line, { simulation }: WallClo
   owed > 0 && length < BUFFER && (simulation.nextAt() ?? Infinity) <= repliedAt + PIPELINE_US;
 
 /**
- * Sends the replies that have come. With `ready`, those of a pipeline wait for the rest: the next event brings another turn.
+ * Sends the replies that have come, as far as sockets take them. With `ready`, those of a pipeline wait for the rest: the next event brings another turn.
  * Once the run is in time again, clients that were not read are read again.
  */
 export function flush(ports: Ports, which: 'all' | 'ready' = 'all'): void {
   const { written, paused } = ports;
   for (const line of written) {
     if (which === 'ready' && isInPipeline(line, clockOf(ports))) continue;
-    write(line);
-    line.out = [];
-    line.length = 0;
-    written.delete(line);
+    while (line.out.length > 0 && !line.socket.writableNeedDrain) writePortion(line);
+    if (line.out.length === 0) written.delete(line);
+    else if (isDeaf(line)) overflow(line, line.limit);
   }
   for (const line of ports.full) if (isOverLimit(ports, line)) drop(line);
   if (paused.size === 0 || behind(clockOf(ports)) > TOO_FAR_BEHIND / 5) return;

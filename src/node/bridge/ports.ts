@@ -15,12 +15,14 @@ import { TOO_FAR_BEHIND, clockOf, drop } from './lines';
 import type { Line, Ports } from './lines';
 import { carry, isNobodyThere, readOrder } from './migrate';
 import type { Order } from './migrate';
-import { OUTPUT_LIMIT, flush, put, putBytes } from './output';
+import { OUTPUT_LIMIT, flush, put, putBytes, writeRest } from './output';
 import { clearTimeout, setImmediate, setTimeout } from './realTime';
 import { createIntake, endSocket, isReset, onArrived } from './unread';
 
 /** The server's limit for a program that copies it. */
 const COPY_LIMIT = 256 * 1024 * 1024;
+
+const BURST = 16 * 1024; // bytes in one read
 
 /** Listens for a process; resolves once it does, rejects when the port is taken. */
 export function openPort(ports: Ports, name: string, port: number): Promise<void> {
@@ -64,6 +66,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
     socket,
     decoder: createDecoder(() => limitsAt(clock.simulation.state, line.number)?.argument ?? Infinity),
     intake: createIntake(),
+    isInBurst: false,
     out: [],
     length: 0,
     repliedAt: 0,
@@ -71,6 +74,8 @@ function admit(ports: Ports, name: string, socket: Socket): void {
     said: 0,
     end: null,
     limit: OUTPUT_LIMIT,
+    isCrowded: false,
+    blockedAt: 0,
     fullSince: null,
     kept: null,
     hungUp: false,
@@ -81,6 +86,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
   socket.setNoDelay(true);
   socket.on('error', () => {}); // 'close' follows, which is all that matters
   socket.on('close', () => onHungUp(ports, line));
+  socket.on('drain', () => flush(ports, 'ready'));
   socket.on('data', (bytes: Buffer) => onBytes(ports, line, bytes));
   catchUp(clock);
   const refusal = actNow(clock, {
@@ -96,6 +102,8 @@ function admit(ports: Ports, name: string, socket: Socket): void {
 function onBytes(ports: Ports, line: Line, bytes: Buffer): void {
   const clock = clockOf(ports);
   ports.traffic += 1;
+  line.isInBurst = bytes.length >= BURST;
+  if (line.isInBurst) ports.bursts += 1;
   line.intake.isArriving = true;
   catchUp(clock);
   const all = decode(line.decoder, bytes);
@@ -231,7 +239,10 @@ function endLine(ports: Ports, line: Line, how: 'refused' | 'closed'): void {
   line.asker?.done(null);
   flush(ports);
   if (how === 'refused' || isReset(line.intake)) return void line.socket.resetAndDestroy();
-  const end = (): void => endSocket(line.socket, line.intake);
+  const end = (): void => {
+    writeRest(line);
+    endSocket(line.socket, line.intake);
+  };
   if (line.later.length > 0) line.end = end;
   else end();
 }

@@ -11,6 +11,8 @@ import { nextTurn, steadyMs } from './realTime';
 const QUIET_TURNS = 3;
 /** One skip waits for clients at most so many turns and milliseconds, since some never rest. */
 const PATIENCE = { turns: 400, ms: 500 };
+/** And besides, while a long pipeline is being read. 256 reads are 16 MiB, more than a system keeps for a connection. */
+const BACKLOG = { reads: 256, ms: 60_000 };
 
 /**
  * Skips `us` microseconds, or less if `isDone` says so after an event. Throws when the run ends before. What clients have begun comes
@@ -18,14 +20,19 @@ const PATIENCE = { turns: 400, ms: 500 };
  */
 export async function skip(ports: Ports, us: number, isDone = (): boolean => false): Promise<void> {
   const clock = clockOf(ports);
-  const left = { ...PATIENCE };
+  const left = { ...PATIENCE, backlogMs: BACKLOG.ms };
+  const lastBurst = ports.bursts + BACKLOG.reads;
   const isPatient = (): boolean => left.turns > 0 && left.ms > 0;
   const untilQuiet = async (): Promise<void> => {
-    for (let quiet = 0; quiet < QUIET_TURNS && isPatient() && !isDone(); left.turns--) {
-      const [traffic, began] = [ports.traffic, steadyMs()];
+    for (let quiet = 0; quiet < QUIET_TURNS && isPatient() && !isDone();) {
+      const { traffic, bursts } = ports;
+      const began = steadyMs();
       await nextTurn();
-      quiet = ports.traffic === traffic ? quiet + 1 : 0;
-      left.ms -= steadyMs() - began;
+      const hasMore = ports.bursts !== bursts || [...ports.paused].some(({ isInBurst }) => isInBurst);
+      const isBacklog = hasMore && left.backlogMs > 0 && ports.bursts < lastBurst;
+      quiet = ports.traffic === traffic && !isBacklog ? quiet + 1 : 0;
+      left[isBacklog ? 'backlogMs' : 'ms'] -= steadyMs() - began;
+      if (!isBacklog) left.turns -= 1;
     }
   };
   await poll();
