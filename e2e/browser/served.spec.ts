@@ -204,6 +204,51 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   await expect(button(page, '공유')).toBeVisible();
 });
 
+test('an ended run suggests no actions, and comes back after a lesson or a scenario', async ({
+  page,
+  serve,
+}) => {
+  const served = await serve('--deployment', 'standalone');
+  const client = new Redis(served.ports[0] ?? 0);
+  await watch(page, served.address);
+  await client.call('INCR').catch(String);
+  client.disconnect();
+  await served.act({ type: 'kill', id: 'n1' });
+  const suggestions = page.locator('.next-acts .primary');
+  await expect(suggestions).toBeVisible();
+  await served.end();
+  await expect(mark(page)).toHaveText('Ended');
+  await expect(suggestions).toHaveCount(0);
+  await choose(page, 'n1', 'Bring n1 back');
+  const notSent = page.getByText('Nothing was sent');
+  await expect(notSent).toBeVisible();
+  async function isBack(): Promise<void> {
+    await expect(mark(page)).toHaveText('Ended');
+    await expect(page.getByText('The servers have ended. You can still')).toBeVisible();
+    await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+    await expect(counter(page, 'errors')).toHaveText('1');
+    await expect(page).toHaveURL(served.address);
+    await expect(button(page, 'Back to your run')).toHaveCount(0);
+  }
+
+  await button(page, 'Learn').click();
+  await page.getByText('One lock, two holders').click();
+  await expect(mark(page)).toHaveCount(0);
+  await expect(notSent).toHaveCount(0);
+  await page.goBack();
+  await isBack();
+
+  await page.locator('.world-door').first().click();
+  await page
+    .getByRole('button', { name: /^Three sentinels/ })
+    .first()
+    .click();
+  await button(page, 'Back to your run').click();
+  await isBack();
+  await page.goBack();
+  await expect(node(page, 's1')).toBeVisible();
+});
+
 test('a tab that is behind says so, and Share waits for the present', async ({ page, serve }) => {
   const served = await serve('--deployment', 'standalone');
   const client = new Redis(served.ports[0] ?? 0);
@@ -239,6 +284,7 @@ test('a tab that is behind says so, and Share waits for the present', async ({ p
 test('the terminal types at the servers, and another world leaves them alone @long', async ({
   page,
   serve,
+  complaints,
 }) => {
   const served = await serve('--deployment', 'standalone');
   const client = new Redis(served.ports[0] ?? 0);
@@ -268,6 +314,14 @@ test('the terminal types at the servers, and another world leaves them alone @lo
   await page.goBack();
   await expect(mark(page)).toHaveText('Live');
   await expect(node(page, 's1')).toHaveCount(0);
+
+  await page.goForward();
+  await expect(mark(page)).toHaveCount(0);
+  await served.end();
+  await button(page, 'Back to your run').click();
+  await expect(page.getByText('This run stops where you left it')).toBeVisible();
+  await expect(page.locator('.panel')).toContainText('SET name');
+  complaints.splice(0); // the request for the stream
 });
 
 test('the file that follows the servers may be missing: the next click loads it @long', async ({

@@ -10,7 +10,7 @@ export interface ServedTexts {
     readonly line: (at: string, now: string) => string;
   };
   /** Why the picture has stopped for good. */
-  readonly over: Readonly<Record<'ended' | 'tooLong' | 'absent', string>>;
+  readonly over: Readonly<Record<'ended' | 'missed' | 'tooLong' | 'absent', string>>;
   /** Why an action was not sent to the servers. */
   readonly notSent: Readonly<Record<'past' | 'behind' | 'over', string>>;
   /** After the clients were pointed at another master. */

@@ -12,6 +12,7 @@ export const served: ServedTexts = {
   },
   over: {
     ended: '서버가 종료됐습니다. 지난 기록은 계속 보고 공유할 수 있습니다.',
+    missed: '서버가 종료됐습니다. 다른 화면으로 이동하기 전까지의 기록만 있고, 그 뒤의 명령은 빠져 있습니다.',
     tooLong:
       '세션이 너무 길어 더 이상 표시할 수 없습니다. 서버는 계속 실행 중입니다. 다시 보려면 hashslot serve를 재시작하세요.',
     absent: '이 주소에서 실행 중인 서버가 없습니다. hashslot serve를 실행하고 출력된 주소를 여세요.',

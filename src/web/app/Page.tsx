@@ -9,7 +9,6 @@ import { useDrawer } from '../store/drawer';
 import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
-import { isLiveAddress } from '../ui/address';
 import { useBehind, useComputing, useHasPrograms, useIsServed } from '../ui/served';
 import { useKeys } from '../ui/keys';
 import { part } from '../ui/part';
@@ -38,7 +37,8 @@ function toPanel(event: MouseEvent): void {
 }
 
 function ServedRow() {
-  const isWatching = useIsServed() || isLiveAddress(); // the notice also says that no servers run here
+  const isStandIn = useStore(({ opened }) => opened?.world.isStandIn === true);
+  const isWatching = useIsServed() || isStandIn; // the notice also says that no servers run here
   return (
     isWatching && (
       <div className="served-notices" role="status">

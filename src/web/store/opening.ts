@@ -174,7 +174,13 @@ function endLesson(): void {
 export const again = (): void => restartAs((opening) => opening);
 
 /** The opening without a served run's servers, and without what a person did: branches, and actions repeated from another world. */
-const anew = ({ branches: _, served: _served, repeated, ...opening }: Opening): Opening =>
+const anew = ({
+  branches: _,
+  served: _served,
+  isStandIn: _standIn,
+  repeated,
+  ...opening
+}: Opening): Opening =>
   repeated
     ? { ...opening, timeline: opening.timeline.filter((timed) => !repeated.includes(timed)) }
     : opening;

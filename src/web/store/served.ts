@@ -1,6 +1,5 @@
 // Follows the run of `hashslot serve`: reads its stream into the engine, and sends a person's actions to the servers.
 // Boundary: loaded on demand. An action shows only when it comes back in the stream; worker/served.ts replays it.
-import { create } from 'zustand';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { Action } from '../../engine/record';
 import { PARTS_META } from '../../runs/share/siteFiles';
@@ -8,23 +7,14 @@ import { LIVE } from '../../runs/timeline/feed';
 import type { FeedLine } from '../../runs/timeline/feed';
 import { actionToJson } from '../../runs/transcript/actionJson';
 import { metaContent } from '../offline/register';
-import { BEHIND_US, session } from './session';
+import { atFirst, useFollowing } from './servedState';
+import type { Following } from './servedState';
+import { BEHIND_US, send, session } from './session';
 import type { Opening, ServedRun } from './session';
 import { frames, useStore } from './stores';
 
-interface Following {
-  /** Why nothing more will come. */
-  readonly over: 'ended' | 'tooLong' | 'absent' | null;
-  /** The picture is seconds older than the servers. */
-  readonly isBehind: boolean;
-  /** Why the latest action was not sent. */
-  readonly notSent: 'past' | 'behind' | 'over' | null;
-  /** The master at which the latest action has pointed the clients. Real programs do not follow. */
-  readonly repointed: string | null;
-}
-
-const atFirst: Following = { over: null, isBehind: false, notSent: null, repointed: null };
-export const useFollowing = create<Following>(() => atFirst);
+/** The run that this tab has followed last. Once the servers have ended, it exists nowhere else. */
+const last: { opening: Opening | null; over: Following['over'] } = { opening: null, over: null };
 
 /** With so many actions still to be replayed, reading waits. So a paused or hidden tab takes nothing more from the servers. */
 const MOST_AHEAD = 20_000;
@@ -54,13 +44,27 @@ function fetchParts(): void {
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
 }
 
-/** Null when no servers run here. Reading begins once the run is open, and ends when another one is. */
+/** The last run once more, as far as this tab has read it. */
+function keptOpening(over: Following['over']): Opening | null {
+  const { opening } = last;
+  useFollowing.setState({ ...atFirst, over: opening ? over : 'absent' });
+  if (!opening?.served) return null;
+  const { actions, until } = opening.served;
+  function begin(): void {
+    send({ type: 'grow', actions, until, isOver: true });
+    send({ type: 'goLive' });
+  }
+  return { ...opening, served: { ...opening.served, now: until, isOver: true, begin } };
+}
+
+/** Null when no servers run here, and none have. Reading begins once the run is open, and ends when another one is. */
 export async function servedOpening(): Promise<Opening | null> {
+  if (last.over === 'ended') return keptOpening('ended');
   const response = await fetch(LIVE).catch(() => null);
   const lines = response?.ok && response.body ? linesIn(response.body) : null;
   const world = (await lines?.next())?.value;
-  useFollowing.setState({ ...atFirst, over: world?.type === 'world' ? null : 'absent' });
-  if (!lines || world?.type !== 'world') return null;
+  if (!lines || world?.type !== 'world') return keptOpening('missed');
+  useFollowing.setState(atFirst);
   fetchParts();
   const served: ServedRun = {
     actions: [],
@@ -72,7 +76,7 @@ export async function servedOpening(): Promise<Opening | null> {
   };
   // The page allows DEBUG unless a world says otherwise, and a copy must replay the same refusals.
   const parameters = { 'enable-debug-command': 'no', ...world.config.parameters };
-  return {
+  last.opening = {
     config: { ...world.config, parameters },
     seed: world.seed,
     timeline: [],
@@ -80,6 +84,7 @@ export async function servedOpening(): Promise<Opening | null> {
     preset: null,
     served,
   };
+  return last.opening;
 }
 
 /** The latest frame of this run. */
@@ -113,7 +118,9 @@ async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<
   }
   served.isOver = true;
   tell([]);
-  if (isOpen()) useFollowing.setState({ over, isBehind: false });
+  if (!isOpen()) return;
+  last.over = over;
+  useFollowing.setState({ over, isBehind: false });
 }
 
 function say({ isBehind }: Pick<Following, 'isBehind'>): void {
@@ -122,13 +129,13 @@ function say({ isBehind }: Pick<Following, 'isBehind'>): void {
 
 /** The actions of an offer, and typed lines, must arrive in their order. */
 function inTurn(): ServedRun['act'] {
-  let last = Promise.resolve();
+  let sent = Promise.resolve();
   return (action, isLive) => {
     const { over, isBehind } = useFollowing.getState();
     const notSent = over ? 'over' : !isLive ? 'past' : isBehind ? 'behind' : null;
     useFollowing.setState({ notSent, repointed: !notSent && action.type === 'repoint' ? action.id : null });
     if (!notSent)
-      last = last.then(() => post(action)).catch(() => useFollowing.setState({ notSent: 'over' }));
+      sent = sent.then(() => post(action)).catch(() => useFollowing.setState({ notSent: 'over' }));
   };
 }
 

@@ -30,6 +30,8 @@ export interface Opening {
   readonly lesson?: LessonPlace;
   /** It is the run of `hashslot serve`, which grows. */
   readonly served?: ServedRun;
+  /** The address asked for that run, but no servers run there. */
+  readonly isStandIn?: true;
 }
 
 /** A picture that is so much older than the servers is not their present, µs. */

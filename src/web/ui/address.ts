@@ -11,8 +11,7 @@ import type { Opening, Start } from '../store';
 export const isLink = (hash: string): boolean => /:|%(25)*3a|.{40}/i.test(hash);
 
 /** Whether the address asks for the run of `hashslot serve`. */
-export const isLiveAddress = (): boolean =>
-  new URLSearchParams(location.search).has(LIVE) && !isLink(location.hash);
+const isLiveAddress = (): boolean => new URLSearchParams(location.search).has(LIVE) && !isLink(location.hash);
 
 const known = { address: '' };
 
@@ -45,6 +44,11 @@ export function problemsOf({ problems, version }: Query, hash: string): readonly
   return [...others, { field: 'version', value: version, allowed: '', ignored: version }];
 }
 
+export async function servedRun(): Promise<Opening | null> {
+  const { servedOpening } = await later(() => import('../store/served'), whenMissing('part'));
+  return servedOpening();
+}
+
 export type FirstRun = Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
 
 export async function startOf(query: Query, panes: 'one' | 'two'): Promise<FirstRun> {
@@ -55,11 +59,9 @@ export async function startOf(query: Query, panes: 'one' | 'two'): Promise<First
     if (opening && !('why' in opening))
       return { opening, playing: false, speed: speed ?? 1, director: speed === null };
   }
-  if (panes === 'two' && isLiveAddress()) {
-    const { servedOpening } = await later(() => import('../store/served'), whenMissing('part'));
-    const opening = await servedOpening();
-    if (opening) return { opening };
-  }
+  const wantsServed = panes === 'two' && isLiveAddress();
+  const served = wantsServed && (await servedRun());
+  if (served) return { opening: served };
   const name = scenario ?? firstPresets[deployment ?? 'cluster'];
   const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one
   const pace = { playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
@@ -68,6 +70,7 @@ export async function startOf(query: Query, panes: 'one' | 'two'): Promise<First
     seed: seed ?? preset.seed,
     from: t ?? preset.from,
     preset: name,
+    ...(wantsServed && { isStandIn: true as const }),
   };
   if (compare === null || panes === 'one') return { opening, ...pace };
   const other = otherWorld(compare, opening);

@@ -1,12 +1,19 @@
 // Whether the page shows the run of `hashslot serve`, or one with real programs. Boundary: panels/served has what is shown then.
 import { CLIENTS } from '../../engine/names';
 import { useStore } from '../store';
+import { useFollowing } from '../store/servedState';
 import { BEHIND_US } from '../store/session';
 import { useRunLive, useRunState } from './runStores';
 import { useCatchingUp } from './useCatchingUp';
 import { useWords } from './words';
 
 export const useIsServed = (): boolean => useStore(({ opened }) => opened?.world.served !== undefined);
+
+/** The page shows a served run that takes no more actions. */
+export function useIsOver(): boolean {
+  const isOver = useFollowing(({ over }) => over !== null);
+  return useIsServed() && isOver;
+}
 
 /** m:ss */
 export const minutes = (us: number): string =>

@@ -4,6 +4,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { promptSpot } from '../../../scene/diagram/promptSpot';
 import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
+import { useIsOver } from '../../ui/served';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
 import { offerText } from '../../../scene/offers/offerText';
@@ -21,9 +22,10 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
   const isJudged = useStore(({ verdict }) => verdict !== null); // somebody's own servers, before they choose to play
   const view = useStore((state) => state.keyView);
+  const isOver = useIsOver();
   const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
-  if (!offer || isAsked || isJudged) return null;
+  if (!offer || isAsked || isJudged || isOver) return null;
   const button = (
     <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
       {offerText(offer, context, texts)}

@@ -1,7 +1,7 @@
 // While the page shows the run of `hashslot serve`: the mark that says whether the picture is the present, and its notices.
 import { useState } from 'react';
 import { controls, useStore } from '../../store';
-import { useFollowing } from '../../store/served';
+import { useFollowing } from '../../store/servedState';
 import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 
@@ -18,7 +18,7 @@ export function LiveMark() {
   const isLive = useStore((state) => state.isLive);
   const { over, isBehind } = useFollowing();
   if (over === 'absent') return null;
-  const state = over ?? (!isLive ? 'goLive' : isBehind ? 'behind' : 'live');
+  const state = (over === 'missed' ? 'ended' : over) ?? (!isLive ? 'goLive' : isBehind ? 'behind' : 'live');
   return (
     <button
       type="button"

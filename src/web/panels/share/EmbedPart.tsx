@@ -6,7 +6,7 @@ import type { SharedRun } from '../../../runs/share/run';
 import { frameAddress, frameCode, isLocal, playerCode } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { figureMistakes } from '../../../scene/figureMistakes';
-import { useFollowing } from '../../store/served';
+import { useFollowing } from '../../store/servedState';
 import { useWords } from '../../ui/words';
 import { Choice, Part } from './controls';
 import type { Copying } from './copying';
@@ -112,7 +112,7 @@ export function EmbedPart({ run, still, choices, copying }: Props) {
   const [isOpen, open] = useState(false);
   const [changed, setChanged] = useState<Partial<Readers>>({});
   const [link, setLink] = useState<string | null>();
-  const hasEnded = useFollowing(({ over }) => over === 'ended'); // the figure's page has gone with the servers
+  const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed'); // the figure's page has gone with the servers
   const { attempt } = copying;
   // A figure has room for one world only.
   useEffect(() => attempt(() => printLink({ ...run, beside: undefined }).then(setLink)), [run, attempt]);

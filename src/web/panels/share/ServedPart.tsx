@@ -3,7 +3,7 @@ import { isAnonymous } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
 import { BEHIND_US } from '../../store/session';
-import { useFollowing } from '../../store/served';
+import { useFollowing } from '../../store/servedState';
 import { useRunLive } from '../../ui/runStores';
 import { minutes } from '../../ui/served';
 import { useWords } from '../../ui/words';
@@ -18,7 +18,7 @@ interface Props {
 export function ServedPart({ run, serversAt, catchUp }: Props) {
   const texts = useWords().served.share;
   const served = useStore(({ opened }) => opened?.world.served);
-  const hasEnded = useFollowing(({ over }) => over === 'ended');
+  const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed');
   const at = useRunLive((live) => minutes(live.at));
   const said = [
     served && !hasEnded && texts.copy,

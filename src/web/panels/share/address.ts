@@ -76,7 +76,7 @@ function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [st
 
 /** Whether Back should lead from one to the other. */
 function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNullable<Opened>): boolean {
-  if (before.served) return true;
+  if (before.served || world.served) return true;
   if (before.lesson || world.lesson)
     return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
   return !isSameWorld(runStartOf(before), runStartOf(world));
@@ -94,6 +94,7 @@ async function linkWithoutNames(run: SharedRun): Promise<string | null> {
 
 /** The query that names what was opened, and the link. */
 async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly [string, string]> {
+  if (world.served) return [LIVE, ''];
   if (world.lesson) return stepNames(world.lesson);
   const { strip, branches, playing, speed, director, settings } = useStore.getState();
   const first = runStartOf(world);

@@ -6,6 +6,7 @@ import { nextOffers } from '../../../scene/offers/next';
 import { isUndoing } from '../../../scene/offers/scaling';
 import { useOfferContext } from '../act/useOfferContext';
 import { useRunLive, useRunState } from '../../ui/runStores';
+import { useIsOver } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { replay } from '../time/runs';
 import type { Chapter } from '../../../scene/story/chapters';
@@ -63,8 +64,15 @@ export function NextActions({
   const view = useRunState((state) => state.keyView);
   const notes = useRunState((state) => state.notes);
   const isScripted = useIsScriptAhead(preset);
+  const isOver = useIsOver();
   const isResting = (hasBegun(chapters) || context.blockers.length > 0) && isAtRest(coming);
   if (!isResting) return null;
+  const again = chapters.some(isAct) && (
+    <button type="button" className="soft" onClick={replay}>
+      {texts.replay}
+    </button>
+  );
+  if (isOver) return <div className="next-acts">{again}</div>;
   const next = withKeyKill(nextOffers(context, preset, isScripted), view, context, notes);
   const unset = view && maySet(view, context, notes) ? view.key : null;
   const read = view && replicaRead(view, context);
@@ -95,11 +103,7 @@ export function NextActions({
         </button>
       ))}
       {move && <MoveButton of={view.key} move={move} />}
-      {chapters.some(isAct) && (
-        <button type="button" className="soft" onClick={replay}>
-          {texts.replay}
-        </button>
-      )}
+      {again}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 // Offers the run that was left, in this visit or the last one, for as long as a person may want it back.
 import { useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { versionedIn } from '../../../engine/config';
 import { versionNames } from '../../../engine/versions';
 import type { KeptRun as Kept } from '../../../runs/share/kept';
@@ -7,7 +8,7 @@ import { presetNamed } from '../../../runs/share/presets';
 import { useWords } from '../../ui/words';
 import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
-import { discard, goOn, keepRuns, offer } from './keeping';
+import { discard, goOn, goOnServed, keepRuns, offer, servedOffer } from './keeping';
 
 /** The versions with which its servers began, and those that they were given later. */
 function versionsOf({ config, branches, beside }: Kept): string {
@@ -23,28 +24,49 @@ function versionsOf({ config, branches, beside }: Kept): string {
   return other === own ? own : `${own} / ${other}`;
 }
 
+interface OfferProps {
+  readonly onOpen: () => void;
+  readonly onDiscard: () => void;
+  readonly children: ReactNode;
+}
+
+function Offer({ onOpen, onDiscard, children }: OfferProps) {
+  const texts = useWords().time;
+  return (
+    <aside className="kept" aria-label={texts.goBack}>
+      <button type="button" onClick={onOpen}>
+        {texts.goBack}
+      </button>
+      <button type="button" className="quiet" aria-label={texts.discard} onClick={onDiscard}>
+        ✕
+      </button>
+      <p>{children}</p>
+    </aside>
+  );
+}
+
 export function KeptRun() {
   const { labels, time: texts } = useWords();
   const kept = useStore(offer);
+  const served = useStore(servedOffer);
   useEffect(keepRuns, []);
+  // The run that was left last comes first.
+  if (served && (!kept || kept === served.before))
+    return (
+      <Offer onOpen={() => void goOnServed()} onDiscard={() => servedOffer.setState(null, true)}>
+        <span>hashslot serve</span>
+      </Offer>
+    );
   if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');
   const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
   return (
-    <aside className="kept" aria-label={texts.goBack}>
-      <button type="button" onClick={() => goOn(kept)}>
-        {texts.goBack}
-      </button>
-      <button type="button" className="quiet" aria-label={texts.discard} onClick={discard}>
-        ✕
-      </button>
-      <p>
-        <span>{versionsOf(kept)}</span>
-        <span className="kept-run">
-          {' · '}
-          {texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at))}
-        </span>
-      </p>
-    </aside>
+    <Offer onOpen={() => goOn(kept)} onDiscard={discard}>
+      <span>{versionsOf(kept)}</span>
+      <span className="kept-run">
+        {' · '}
+        {texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at))}
+      </span>
+    </Offer>
   );
 }

@@ -9,6 +9,7 @@ import { beside, controls, frames, homeOf, useStore } from '../../store';
 import type { Opening, State } from '../../store';
 import { keptRunOf } from '../../store/handOver';
 import { hasArrived } from '../../store/opening';
+import { servedRun } from '../../ui/address';
 import { hasActed } from './acted';
 import { createStore } from 'zustand';
 import { discardText, keepText, keptTexts } from './storage';
@@ -22,6 +23,19 @@ const MOST_LEFT = 8;
 
 /** The run that can be opened again. */
 export const offer = createStore<KeptRun | null>(() => null);
+
+/** The run of `hashslot serve` was left, when `offer` had `before`. It is not saved: store/served.ts keeps it. */
+export const servedOffer = createStore<{ readonly before: KeptRun | null } | null>(() => null);
+
+function offerServed({ opened }: State, before: State): void {
+  if (opened?.world.served) servedOffer.setState(null, true);
+  else if (before.opened?.world.served) servedOffer.setState({ before: offer.getState() }, true);
+}
+
+export async function goOnServed(): Promise<void> {
+  const opening = await servedRun();
+  if (opening) controls.open(opening);
+}
 
 /** The runs that were left in this visit, one for each world and version. The latest is first. */
 const left = { runs: [] as readonly KeptRun[] };
@@ -126,6 +140,7 @@ export function keepRuns(): () => void {
   const onLeave = (): void => keep(present());
   addEventListener('pagehide', onLeave);
   const unsubscribe = useStore.subscribe((state, before) => {
+    if (state.opened !== before.opened) offerServed(state, before);
     if (state.run?.number === before.run?.number) {
       const isNews = state.branches !== before.branches && isAct(state, before);
       if (isNews && ++kept.acts >= OFFERED_FOR_ACTS) offer.setState(null, true);
