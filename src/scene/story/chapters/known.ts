@@ -23,7 +23,7 @@ export interface Known {
   readonly agreed: Set<string>;
   /** Whether a person has acted, and whether slots have changed hands by command. */
   readonly past: Set<'acted' | 'resharded'>;
-  /** The nodes that have taken over, and the masters that sentinels have replaced. */
+  /** The nodes that have taken over since the last new fault, and the masters that sentinels have replaced. */
   readonly successors: Set<string>;
   readonly replaced: Set<string>;
   /** The replica that each leader has promoted, until its own switch. */
@@ -113,8 +113,17 @@ function learnPast({ past, scripted }: Known, note: Note): void {
   else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
 }
 
+/** After a new fault, clients that find an earlier successor would seem to belong to the next failover. */
+function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): void {
+  const isStop = ['killed', 'unplugged', 'frozen', 'exited'].includes(note.type);
+  const hit = note.type === 'cut' ? shutOff(note) : isStop ? [note.process] : [];
+  const isNew = hit.some((name) => hasSeat(name) && !doubted.has(name) && !stopped.has(name));
+  if (isNew || note.type === 'manualFailoverStarted') successors.clear();
+}
+
 export function learn(known: Known, note: Note): void {
   const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
+  forgetSuccessors(known, note);
   learnMajority(outnumbered, note);
   learnRefusal(known, note);
   learnAgreement(known.agreed, note);
