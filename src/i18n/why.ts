@@ -9,6 +9,8 @@ export interface WhyTexts {
   readonly chain: string;
   /** Above the action that a loss goes back to. */
   readonly beginning: string;
+  /** Above the actions that kept a lost write from the replicas. */
+  readonly hindrances: string;
   readonly conditions: string;
   /** The instant for which the conditions hold. */
   readonly asOf: (stamp: string) => string;

@@ -8,6 +8,7 @@ const ms = (milliseconds: number): string => length(milliseconds * 1000);
 export const why: WhyTexts = {
   chain: 'Because',
   beginning: 'It began with',
+  hindrances: 'What held up replication',
   conditions: 'What it would take',
   asOf: (stamp) => `as it is at ${stamp}`,
   nobody: 'No earlier cause is recorded.',

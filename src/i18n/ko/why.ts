@@ -9,6 +9,7 @@ const ms = (milliseconds: number): string => length(milliseconds * 1000);
 export const why: WhyTexts = {
   chain: '원인',
   beginning: '발단',
+  hindrances: '복제를 방해한 요인',
   conditions: '필요한 조건',
   asOf: (stamp) => `${stamp} 기준`,
   nobody: '이보다 앞선 원인은 기록에 없습니다.',

@@ -2,9 +2,11 @@
 // conditions that it would have needed.
 import { useEffect, useState } from 'react';
 import type { WhyTexts } from '../../../../i18n';
+import type { NoteOf } from '../../../../i18n/catalogue';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRunStores } from '../../../ui/runStores';
+import { hindrancesOf } from '../../../../scene/story/hindrances';
 import { beginningOf, stepsOf } from '../../../../scene/story/retries';
 import { isHindered } from '../../../../scene/story/rows';
 import { Conditions } from './Conditions';
@@ -64,6 +66,43 @@ function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts 
   );
 }
 
+/** What kept a lost write from the replicas, unless the chain has it. */
+function Hindrances({
+  loss,
+  among,
+}: {
+  readonly loss: NoteOf<'writeLost'>;
+  readonly among: readonly Note[];
+}) {
+  const texts = useWords().why;
+  const stores = useRunStores();
+  const [found, setFound] = useState<readonly Note[]>([]);
+  useEffect(() => {
+    let wanted = true;
+    void controls.look(stores, { kind: 'ledger', count: Infinity, lostOnly: true }).then((page) => {
+      const row = page?.rows.findLast(
+        ({ by, offset, lostAt }) => by === loss.by && offset === loss.offset && lostAt === loss.at,
+      );
+      const { run, notes, nodes } = stores.state.getState();
+      return wanted && setFound(row && run ? hindrancesOf(loss, row.at, { run, notes, nodes }) : []);
+    });
+    return () => {
+      wanted = false;
+    };
+  }, [stores, loss]);
+  const untold = found.filter(({ n }) => among.every((told) => told.n !== n));
+  return (
+    untold.length > 0 && (
+      <>
+        <h4>{texts.hindrances}</h4>
+        {untold.map((note) => (
+          <Step key={note.n} note={note} among={untold} />
+        ))}
+      </>
+    )
+  );
+}
+
 export function Why({ note }: { readonly note: Note }) {
   const texts = useWords().why;
   const stores = useRunStores();
@@ -80,6 +119,7 @@ export function Why({ note }: { readonly note: Note }) {
     <div ref={intoSight} className="why">
       {isHindered(note) && <Conditions about={note.n} texts={texts} />}
       <Chain seen={seen} texts={texts} />
+      {note.type === 'writeLost' && <Hindrances loss={note} among={all(seen.cause)} />}
     </div>
   );
 }
