@@ -143,7 +143,7 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await page.setViewportSize({ width: 390, height: 720 });
   await expect(counter(page, 'lost')).toBeInViewport({ ratio: 1 });
   await page.locator('[data-figure="lost"] button').click();
-  await expect(button(page, 'Save as CSV')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('tr[data-lost="true"]').first()).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a copy that is a transcript opens at its end, too', async ({ page }) => {

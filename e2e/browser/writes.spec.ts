@@ -42,3 +42,38 @@ test('writes on the smaller side of a split are at risk until it heals, and lost
   await expect(figure).toHaveText('writes lost');
   await expect(page.locator('[data-figure="lost"]')).toHaveAttribute('data-bad', 'true');
 });
+
+test('all writes can be listed, also the replaced ones, and a loss names the cut before it', async ({
+  page,
+}) => {
+  const key = '{b}:mail:stalled-check';
+  const lines = [
+    'cluster cluster-node-timeout=2000 rate=0 seed=7',
+    'at 1s socket 1 open n1',
+    'at 2s cut n1 | n4',
+    `at 3s socket 1 say SET {b}lock grace PX 500`,
+    ...Array.from({ length: 123 }, (_, i) => `at 3s socket 1 say SET ${key}${i} 1`),
+    'at 5s kill n1',
+    'run until=15s',
+  ];
+  const text = ['# Hashslot, rules 4: hash 0123456789abcdef at 15000ms', ...lines].join('\n');
+  await openPage(page, '');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const file = { name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
+  await page.locator('input[type="file"]').setInputFiles(file);
+  const loss = page.locator('[data-chapter="lost"]');
+  await loss.locator('.chapter-title').click();
+  await loss.getByRole('button', { name: 'Why?' }).click();
+  await expect(loss.locator('.why')).toContainText(/killed n1.*held up replication.*cut n1 off from n4/);
+
+  await page.getByRole('button', { name: 'writes lost', exact: true }).click();
+  const list = page.locator('[data-fold="writes list"]');
+  for (const shown of [100, 123]) {
+    await list.getByRole('button', { name: 'Show more' }).click();
+    await expect(list).toContainText(`The last ${shown} of 123`);
+  }
+  await expect(list.getByRole('button', { name: 'Show more' })).toHaveCount(0);
+  await expect(list.getByRole('columnheader', { name: 'applied by' })).toHaveCSS('overflow-wrap', 'normal');
+  await page.getByRole('button', { name: 'Replaced or expired, one by one' }).click();
+  await expect(page.locator('[data-fold="writes replaced"] tbody tr')).toHaveText([/SET \{b\}lock grace/]);
+});

@@ -44,6 +44,8 @@ export interface Bereft {
   /** The latest lost write of a real program: who has acknowledged it, and when. */
   readonly lostBy?: string | undefined;
   readonly ackedAt?: number | undefined;
+  /** The master lacks it, but it does not count as lost. */
+  readonly isUncounted?: boolean | undefined;
 }
 
 export interface KeyNewsFields {

@@ -13,9 +13,13 @@ export interface WritesTexts {
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
   >;
   readonly places: string;
-  readonly place: Readonly<Record<Place | 'lost' | 'durable' | 'outdated' | 'failed', string>>;
+  readonly place: Readonly<
+    Record<Place | 'lost' | 'durable' | 'outdated' | 'othersOutdated' | 'failed', string>
+  >;
   /** Why writes that the master lacks are not lost, and what harm they may have done. */
   readonly superseded: string;
+  /** The name of their list. */
+  readonly supersededList: string;
   /** The heading of the figures that are no places. */
   readonly others: string;
   /** So many of the oldest writes have no row any more. */

@@ -6,12 +6,14 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
+import { readWrites } from '../../../src/runs/share/writes';
 import { keyNewsOf, newsText } from '../../../src/scene/key/news';
 import { showIn } from '../../../src/scene/key/text';
 import { chaptersOf } from '../../../src/scene/story/chapters';
 import { gather } from '../../../src/scene/story/chapters/gather';
 import { chapterText } from '../../../src/scene/story/chapters/text';
 import { headlineOf } from '../../../src/scene/story/headline';
+import { hindrancesOf } from '../../../src/scene/story/hindrances';
 import { beginningOf } from '../../../src/scene/story/retries';
 import { keyViewOf } from '../../../src/worker/key/keyView';
 import { sayingOf } from '../../../src/worker/marks';
@@ -86,7 +88,7 @@ test('the row of a write has its connection and its command, also in a packed bl
     'mail: EVAL -> id job:1',
     'clients: SET k 499',
   ]);
-  expect(ledgerCsv(rows)).toMatch(/^number,.*,failed,command\r\n1,[\d.]+,mail,.*,SET b 1\r\n/);
+  expect(ledgerCsv(rows)).toMatch(/^number,.*,failed,command,replaced\r\n1,[\d.]+,mail,.*,SET b 1,\r\n/);
 });
 
 function lastChapter(lines: string, type: string, words = en) {
@@ -123,4 +125,65 @@ test("a followed key tells of a program's lost write to it", () => {
     expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it at 3.0 s.');
   expect(line('b', ko)).toContain('유실');
   expect(line('{b}other')).not.toContain('lost');
+});
+
+test('clients that come late to an earlier successor are no part of a later failover', () => {
+  const follows = (lines: string) =>
+    chaptersOf(screenAfter(`${cluster}; socket 1 open n3; ${lines}`).run.notes, { preset: null }).flatMap(
+      ({ summary }) => (summary.type === 'followed' ? summary.to : []),
+    );
+  const both = 'socket 1 say GET b; socket 1 say GET c; run for=1s';
+  expect(follows(`kill n1; run for=20s; freeze n2; run for=8s; ${both}`)).toEqual(['n5']);
+  expect(follows(`freeze n1; run for=20s; kill n1; ${both}`)).toEqual(['n4']);
+});
+
+test("a followed key tells of a program's write that the master lacks, also if it is not lost", () => {
+  const lock = 'socket 1 say SET {b}lock grace PX 500; socket 1 say SET {b}gone 1; socket 1 say DEL {b}gone';
+  const { simulation } = screenAfter(
+    `${cluster}; ${opened}; socket 1 say SET b 2; run for=1s; cut n1 | n4; ${lock}; run for=1s; kill n1; run for=8s`,
+  ).run;
+  const line = (key: string, words = en) => {
+    const news = keyNewsOf(keyViewOf(key, simulation, simulation.survey(), new Map()), [], showIn(words));
+    return news && newsText(news, words).line;
+  };
+  expect(line('{b}lock')).toBe('A write to it is not on the master: n1 had acknowledged it at 4.0 s.');
+  expect(line('{b}lock', ko)).toContain('마스터에 없습니다');
+  expect(line('b')).not.toContain('not on the master');
+
+  const page = readWrites(simulation, { kind: 'ledger', count: Infinity, lostOnly: false });
+  const [head, ...rows] = ledgerCsv(page.rows).trim().split('\r\n');
+  expect(head).toMatch(/,failed,command,replaced$/);
+  const marked = rows.filter((row) => row.endsWith(',yes'));
+  expect(marked).toHaveLength(page.totals.superseded);
+  expect(marked[0]).toContain('SET {b}lock grace');
+  expect([marked.length, page.outdated]).toEqual([3, 1]); // the other one is SET b 1
+});
+
+describe('what kept a lost write from the replica', () => {
+  function hindrances(lines: string, start = cluster): string[] {
+    const [before, after = 'kill n1'] = lines.split('; WRITE; ');
+    const { run, look } = screenAfter(
+      `${start}; ${opened}; ${before}; socket 1 say SET b 2; run for=100ms; ${after}; run for=20s`,
+    );
+    const lost = run.notes.findLast((note) => note.type === 'writeLost');
+    const row = run.simulation.wholeLedger().findLast((each) => each.lost !== null);
+    if (!lost || !row) throw new Error('nothing is lost');
+    return hindrancesOf(lost, row.at, look).map((note) => `${note.type} ${note.at / 1_000_000}`);
+  }
+
+  test.each([
+    ['cut n1 | n4', ['cut 3']],
+    ['cut n1 -> n4; cut n1 | n5; cut n2 | n5', ['cut 3']],
+    ['cut n1 | n4; run for=1s; heal n4 | n1; run for=5s; cut n4 | *', ['cut 9']],
+    ['link n1 n4 latency=2s; WRITE; unplug n1', ['linkChanged 3']],
+    ['link n1 n4 latency=2s; link n4 n1 latency=200us; cut n1 | n4', ['cut 3']],
+    ['freeze n4; run for=1s; thaw n4; run for=1s; kill n4', ['killed 5']],
+    ['freeze n4; WRITE; kill n1; kill n4', ['frozen 3']],
+    ['cut n1 | n4; WRITE; kill n1; run for=1s; freeze n4', ['cut 3']],
+  ])('%s', (lines, expected) => expect(hindrances(lines)).toEqual(expected));
+
+  test('with sentinels, too', () => expect(hindrances('cut n1 | n2 n3', watched)).toEqual(['cut 3']));
+
+  test('nothing, if the replica had it', () =>
+    expect(hindrances('link n1 n4 latency=5ms; WRITE; kill n4; kill n1')).toEqual([]));
 });

@@ -9,8 +9,9 @@ const join = (...parts: readonly (string | false | null)[]): string => parts.fil
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
-const lossOf = ({ lostBy, ackedAt = 0 }: Bereft): string | undefined =>
-  lostBy && `A write to it is lost: ${lostBy} had acknowledged it at ${at(ackedAt)}.`;
+const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft): string | undefined =>
+  lostBy &&
+  `A write to it is ${isUncounted ? 'not on the master' : 'lost'}: ${lostBy} had acknowledged it at ${at(ackedAt)}.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `${names.length} replicas` : list(names);
@@ -108,9 +109,9 @@ export const key: KeyTexts = {
       headline: `Your key ${name} was evicted`,
       line: `${node} was over maxmemory, and removed it to free memory.`,
     }),
-    absent: ({ key: name, master, slot, odd, lostBy, ackedAt }) => ({
+    absent: ({ key: name, master, slot, odd, ...loss }) => ({
       headline: `${master} has no key ${name}`,
-      line: join(lossOf({ lostBy, ackedAt }) ?? slotOf(slot), odd && has(odd)),
+      line: join(lossOf(loss) ?? slotOf(slot), odd && has(odd)),
     }),
   },
   answers: {

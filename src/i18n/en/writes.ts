@@ -34,10 +34,12 @@ export const writes: WritesTexts = {
     lost: 'Lost',
     durable: 'Acknowledged and safe on a disk',
     outdated: 'Overwritten, deleted or expired since',
+    othersOutdated: 'Other writes that were overwritten, deleted or expired since',
     failed: 'Never acknowledged',
   },
   superseded:
     'A write that the master lacks does not count as lost if its key was overwritten, deleted or has expired. It may still have done harm: if it took a lock, a new master could give that lock to a second holder.',
+  supersededList: 'Replaced or expired, one by one',
   others: 'Other counts',
   forgotten: (n) =>
     `The list leaves out the oldest writes: ${number(n)} so far. They are counted where they were last seen, and not as overwritten, deleted or expired.`,

@@ -11,8 +11,9 @@ const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
-const lossOf = ({ lostBy, ackedAt = 0 }: Bereft): string | undefined =>
-  lostBy && `${josa(lostBy, '이/가')} ${at(ackedAt)}에 성공으로 응답한 이 키의 쓰기가 유실됐습니다.`;
+const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft): string | undefined =>
+  lostBy &&
+  `${josa(lostBy, '이/가')} ${at(ackedAt)}에 성공으로 응답한 이 키의 쓰기가 ${isUncounted ? '마스터에 없습니다' : '유실됐습니다'}.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
@@ -116,9 +117,9 @@ export const key: KeyTexts = {
       headline: `${name} 키가 축출됐습니다`,
       line: `${josa(node, '이/가')} maxmemory를 넘어 메모리를 확보하려고 이 키를 지웠습니다.`,
     }),
-    absent: ({ key: name, master, slot, odd, lostBy, ackedAt }) => ({
+    absent: ({ key: name, master, slot, odd, ...loss }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
-      line: join(lossOf({ lostBy, ackedAt }) ?? slotOf(slot), odd && has(odd)),
+      line: join(lossOf(loss) ?? slotOf(slot), odd && has(odd)),
     }),
   },
   answers: {

@@ -16,6 +16,7 @@ import {
 } from '../../runs/transcript';
 import type { Finished, Mistake, Script } from '../../runs/transcript';
 import { ledgerCsv } from '../../runs/share/ledgerCsv';
+import { readWrites } from '../../runs/share/writes';
 import { hashNamedIn } from '../../runs/share/storedHash';
 import { textIn } from './input';
 import { parseCount, parseRange, UsageError } from './options';
@@ -99,5 +100,6 @@ function runOnce(
 
 /** Writes every write in the ledger as CSV. Keys are written byte for byte. */
 function writeLedger(file: string, simulation: Simulation): void {
-  save(file, Buffer.from(ledgerCsv(simulation.wholeLedger()), 'latin1'));
+  const { rows } = readWrites(simulation, { kind: 'ledger', count: Infinity, lostOnly: false });
+  save(file, Buffer.from(ledgerCsv(rows), 'latin1'));
 }

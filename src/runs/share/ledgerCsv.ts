@@ -3,14 +3,20 @@
 import type { LedgerRow } from '../../engine';
 import { toCsv } from './csv';
 import type { Cell } from './csv';
+import type { WriteRow } from './writes';
 
 const COLUMNS = 'number,ms,client,db,key,by,offset,on,durable,lost,lostMs,sentMs,failed';
 const US_PER_MS = 1000;
 
-/** The writes of real programs add a last column. */
-export const ledgerCsv = (rows: readonly LedgerRow[]): string =>
+type Row = LedgerRow & Pick<WriteRow, 'isReplaced'>;
+
+/** The writes of real programs add two columns at the end. */
+export const ledgerCsv = (rows: readonly Row[]): string =>
   rows.some(({ command }) => command !== undefined)
-    ? toCsv([[...COLUMNS.split(','), 'command'], ...rows.map((row) => [...cellsOf(row), row.command ?? ''])])
+    ? toCsv([
+        [...COLUMNS.split(','), 'command', 'replaced'],
+        ...rows.map((row) => [...cellsOf(row), row.command ?? '', row.isReplaced ? 'yes' : '']),
+      ])
     : toCsv([COLUMNS.split(','), ...rows.map(cellsOf)]);
 
 const cellsOf = (row: LedgerRow): readonly Cell[] => [

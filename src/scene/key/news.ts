@@ -90,7 +90,11 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   if (rival && acting.isMaster)
     return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };
   const spread = spreadOf(view, acting, show);
-  const lost = lostWrite && { lostBy: lostWrite.by, ackedAt: lostWrite.at };
+  const lost = lostWrite && {
+    lostBy: lostWrite.by,
+    ackedAt: lostWrite.at,
+    isUncounted: lostWrite.isUncounted,
+  };
   const lacking = missing(view, acting, show);
   if (lacking || value === null)
     return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd, ...lost };

@@ -155,7 +155,7 @@ export function keyViewOf(
     };
   });
   const hashed = key.slice(...hashedPart(key));
-  const lostWrite = lostWriteTo(key, simulation, totals.writesLost, lostWrites);
+  const lostWrite = lostWriteTo(key, simulation, { ring, totals, master: acting }, lostWrites);
   return {
     key,
     slot: config.deployment === 'cluster' ? slot : null,

@@ -2,10 +2,8 @@
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
 import { commandText } from '../../../i18n/wire';
-import type { LedgerPage } from '../../store';
+import type { WriteRow as Row } from '../../../runs/share/writes';
 import { useWords } from '../../ui/words';
-
-type Row = LedgerPage['rows'][number];
 
 const always = ['time', 'key', 'on'] as const;
 const wide = ['client', 'by', 'sentAt', 'durable'] as const;
@@ -19,8 +17,10 @@ export function Rows({ rows, texts }: Props) {
   const why = useWords().reading.ledger.why;
   const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
   /** What became of a write that failed, was lost, or whose value is no longer there. */
-  const fate = ({ failed, lost, since }: Row): string | null =>
-    failed !== null ? texts.failed(failed) : lost !== null ? why[lost] : since && texts.since[since];
+  function fate({ failed, lost, since, isReplaced }: Row): string | null {
+    if (failed !== null) return texts.failed(failed);
+    return lost !== null ? why[lost] : isReplaced ? texts.place.superseded : since && texts.since[since];
+  }
   const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
     client: row.client,
     by: row.by || texts.nobody,

@@ -1,9 +1,12 @@
 // What became of all writes: in a sentence, in figures, by place, one by one, and as a file.
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
+import type { WritesQuestion } from '../../../runs/share/writes';
 import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';
+import { useDrawer } from '../../store/drawer';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
@@ -66,35 +69,75 @@ function Counts({ title, counts }: CountsProps) {
   );
 }
 
-function List({ page, texts }: Props) {
+interface ListProps extends Props {
+  readonly only: 'lost' | 'superseded' | null;
+  /** How many rows it begins with. */
+  readonly first: number;
+  readonly children?: ReactNode;
+}
+
+function List({ page, texts, only, first, children }: ListProps) {
   const { number } = useWords();
-  const hasLost = page.totals.lost > 0;
-  const [chosen, setLostOnly] = useState<boolean | null>(null);
-  const [isLong, setLong] = useState(!hasLost);
-  const lostOnly = chosen ?? hasLost;
-  const lost = useLook(
-    lostOnly ? ({ kind: 'ledger', count: SHOWN, lostOnly } as const) : null,
-    LOOK_EVERY_MS,
-  );
-  const { totals } = lost ?? page;
-  const known = lost?.rows ?? page.rows.filter((row) => !lostOnly || row.lost !== null);
-  const rows = isLong ? known : known.slice(-FIRST_LOST);
-  const all = lostOnly ? totals.lost : totals.acknowledged + totals.failed;
+  const [count, setCount] = useState(first);
+  const asked: WritesQuestion = {
+    kind: 'ledger',
+    count: count + 1, // one more tells whether there are more
+    lostOnly: only === 'lost',
+    replacedOnly: only === 'superseded',
+  };
+  const answer = useLook(asked, LOOK_EVERY_MS);
+  const [last, setLast] = useState(answer); // it stays until the next answer comes, so the panel does not jump
+  if (answer && answer !== last) setLast(answer);
+  const { totals } = last ?? page;
+  const known = last?.rows ?? [];
+  const rows = known.slice(-count);
+  const all = only ? totals[only] : totals.acknowledged + totals.failed;
+  const place = useRef<HTMLDivElement>(null);
+  const isWanted = useDrawer() && only === 'lost' && rows.length > 0;
+  useEffect(() => {
+    if (isWanted) place.current?.querySelector('tbody tr')?.scrollIntoView({ block: 'nearest' }); // a phone has little room
+  }, [isWanted]);
   return (
-    <>
+    <div ref={place}>
       <div className="writes-list">
-        <span className="muted">{texts.shown(number(rows.length), number(all))}</span>
-        <label className="check">
-          <input type="checkbox" checked={lostOnly} onChange={(event) => setLostOnly(event.target.checked)} />
-          {texts.lostOnly}
-        </label>
+        <span className="muted">{last && texts.shown(number(rows.length), number(all))}</span>
+        {children}
       </div>
       {rows.length > 0 && <Rows rows={rows} texts={texts} />}
       {rows.length < known.length && (
-        <button type="button" className="quiet" onClick={() => setLong(true)}>
+        <button
+          type="button"
+          className="quiet"
+          onClick={() => setCount(count < SHOWN ? SHOWN : count + SHOWN)}
+        >
           {texts.more}
         </button>
       )}
+    </div>
+  );
+}
+
+function AllOrLost({ page, texts }: Props) {
+  const hasLost = page.totals.lost > 0;
+  const [chosen, setLostOnly] = useState<boolean | null>(null);
+  const lostOnly = chosen ?? hasLost;
+  return (
+    <List page={page} texts={texts} only={lostOnly ? 'lost' : null} first={hasLost ? FIRST_LOST : SHOWN}>
+      <label className="check">
+        <input type="checkbox" checked={lostOnly} onChange={(event) => setLostOnly(event.target.checked)} />
+        {texts.lostOnly}
+      </label>
+    </List>
+  );
+}
+
+function Superseded({ page, texts }: Props) {
+  return (
+    <>
+      <p className="muted">{texts.superseded}</p>
+      <Fold id="writes replaced" name={texts.supersededList}>
+        {() => <List page={page} texts={texts} only="superseded" first={SHOWN} />}
+      </Fold>
     </>
   );
 }
@@ -108,7 +151,7 @@ function OneByOne({ page, texts }: Props) {
         {texts.save}
       </button>
       <Fold id="writes list" name={texts.list} open={page.totals.lost > 0}>
-        {() => <List page={page} texts={texts} />}
+        {() => <AllOrLost page={page} texts={texts} />}
       </Fold>
       {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
     </>
@@ -119,7 +162,7 @@ export function WritesTool() {
   const texts = useWords().writes;
   const hasPrograms = useHasPrograms();
   // One answer for all figures of writes, so that they are of one instant.
-  const page = useLook({ kind: 'ledger', count: SHOWN, lostOnly: false }, LOOK_EVERY_MS);
+  const page = useLook({ kind: 'ledger', count: 1, lostOnly: false }, LOOK_EVERY_MS);
   if (!page) return null;
   const { lost, superseded } = page.totals;
   // The ledger does not know which writes of real programs have failed.
@@ -130,7 +173,7 @@ export function WritesTool() {
       {lost > 0 && <OneByOne page={page} texts={texts} />}
       <Metrics page={page} texts={texts} />
       <Counts title={texts.places} counts={placesIn(page)} />
-      {superseded > 0 && <p className="muted">{texts.superseded}</p>}
+      {superseded > 0 && <Superseded page={page} texts={texts} />}
       <Counts title={texts.others} counts={others} />
       {lost === 0 && <OneByOne page={page} texts={texts} />}
     </div>

@@ -26,6 +26,6 @@ export function placesIn({ totals }: LedgerPage) {
 export const othersIn = ({ totals, outdated }: LedgerPage) =>
   [
     ['durable', totals.durable],
-    ['outdated', outdated],
+    [totals.superseded > 0 ? 'othersOutdated' : 'outdated', outdated],
     ['failed', totals.failed],
   ] as const;
