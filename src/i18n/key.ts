@@ -75,7 +75,7 @@ export type KeyNews = { [K in KeyNewsType]: { readonly type: K } & KeyNewsFields
 
 /** `aside` is one sentence, for the line below another headline. */
 export interface KeySaid extends Said {
-  readonly aside?: string;
+  readonly aside?: string | undefined;
 }
 
 /** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. `wrote` is the error of a script that has written. */

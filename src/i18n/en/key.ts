@@ -9,9 +9,9 @@ const join = (...parts: readonly (string | false | null)[]): string => parts.fil
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
-const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft): string | undefined =>
+const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft, name = 'it'): string | undefined =>
   lostBy &&
-  `A write to it is ${isUncounted ? 'not on the master' : 'lost'}: ${lostBy} had acknowledged it at ${at(ackedAt)}.`;
+  `A write to ${name} is ${isUncounted ? 'not on the master' : 'lost'}: ${lostBy} had acknowledged it at ${at(ackedAt)}.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `${names.length} replicas` : list(names);
@@ -60,6 +60,7 @@ export const key: KeyTexts = {
     holds: (held) => ({
       headline: `${held.key} is ${held.value} on ${held.master}`,
       line: lossOf(held) ?? join(slotOf(held.slot), spread(held)),
+      aside: lossOf(held, held.key),
     }),
     behind: (held) => ({
       headline: `${held.master} ${held.isOk ? 'said OK' : 'acknowledged the write'}, and ${held.node} ${held.old === null ? 'does not have the key' : 'still has the old value'}`,
@@ -112,6 +113,7 @@ export const key: KeyTexts = {
     absent: ({ key: name, master, slot, odd, ...loss }) => ({
       headline: `${master} has no key ${name}`,
       line: join(lossOf(loss) ?? slotOf(slot), odd && has(odd)),
+      aside: lossOf(loss, name),
     }),
   },
   answers: {

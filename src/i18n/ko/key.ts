@@ -11,9 +11,9 @@ const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
-const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft): string | undefined =>
+const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft, name = '이'): string | undefined =>
   lostBy &&
-  `${josa(lostBy, '이/가')} ${at(ackedAt)}에 성공으로 응답한 이 키의 쓰기가 ${isUncounted ? '마스터에 없습니다' : '유실됐습니다'}.`;
+  `${josa(lostBy, '이/가')} ${at(ackedAt)}에 성공으로 응답한 ${name} 키의 쓰기가 ${isUncounted ? '마스터에 없습니다' : '유실됐습니다'}.`;
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
@@ -71,6 +71,7 @@ export const key: KeyTexts = {
     holds: (held) => ({
       headline: `${held.master}의 ${held.key} 키 값은 ${held.value}입니다`,
       line: lossOf(held) ?? join(slotOf(held.slot), spread(held)),
+      aside: lossOf(held, held.key),
     }),
     behind: (held) => ({
       headline: `${josa(held.master, '은/는')} ${replyAs(held.isOk)} 응답했지만 ${held.node}에는 ${held.old === null ? '키가 없습니다' : '이전 값이 남아 있습니다'}`,
@@ -120,6 +121,7 @@ export const key: KeyTexts = {
     absent: ({ key: name, master, slot, odd, ...loss }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
       line: join(lossOf(loss) ?? slotOf(slot), odd && has(odd)),
+      aside: lossOf(loss, name),
     }),
   },
   answers: {

@@ -183,6 +183,7 @@ export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadl
   const command = latestCommand(notes, view.key);
   const isServed = isAllServed(known);
   if (command && isServed) return endOf(command, notes) ? whole : null;
+  if ('lostBy' in news) return { news, isAside: true };
   if (kind === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
   const isOdd = view.copies.some(({ differs }) => differs === 'value');
   const isUsed = view.write?.value != null || notes.some((note) => isAbout(note, view.key));

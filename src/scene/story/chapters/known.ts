@@ -119,6 +119,7 @@ function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): 
   const hit = note.type === 'cut' ? shutOff(note) : isStop ? [note.process] : [];
   const isNew = hit.some((name) => hasSeat(name) && !doubted.has(name) && !stopped.has(name));
   if (isNew || note.type === 'manualFailoverStarted') successors.clear();
+  else if (isStop) successors.delete(note.process);
 }
 
 export function learn(known: Known, note: Note): void {
@@ -134,7 +135,6 @@ export function learn(known: Known, note: Note): void {
     case 'unplugged':
     case 'frozen':
     case 'exited':
-      successors.delete(note.process);
       if (hasSeat(note.process)) stopped.add(note.process);
       break;
     case 'restarted':

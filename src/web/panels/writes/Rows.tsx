@@ -8,6 +8,12 @@ import { useWords } from '../../ui/words';
 const always = ['time', 'key', 'on'] as const;
 const wide = ['client', 'by', 'sentAt', 'durable'] as const;
 
+const wordsOf = (command: string): string =>
+  command
+    .split(' ')
+    .map((word) => commandText([word]))
+    .join(' ');
+
 interface Props {
   readonly rows: readonly Row[];
   readonly texts: WritesTexts;
@@ -54,11 +60,7 @@ export function Rows({ rows, texts }: Props) {
               {commandText([row.key])}
               {row.command !== undefined && (
                 <small className="writes-command">
-                  {row.client}:{' '}
-                  {row.command
-                    .split(' ')
-                    .map((word) => commandText([word]))
-                    .join(' ')}
+                  {row.client}: {wordsOf(row.command)}
                 </small>
               )}
               {fate(row) && <small>{fate(row)}</small>}
