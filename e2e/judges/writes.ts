@@ -4,21 +4,23 @@
 import type { Simulation } from '../../src/engine';
 import { databaseAt, findEntry } from '../../src/engine/server/keyspace/dataset';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
-import { readWrites } from '../../src/runs/share/writes';
-import type { WritesPage } from '../../src/runs/share/writes';
+import { readLedger } from '../../src/engine/insight/ledger';
+import type { LedgerPage } from '../../src/engine/insight/ledger';
 import { othersIn, placesIn, verdictOf } from '../../src/web/panels/writes/summary';
 import { truthOf } from './claims/labels/truth';
 import type { Truth } from './claims/labels/truth';
 import { randomRun } from './randomRun';
 
-type Row = WritesPage['rows'][number];
+type Row = LedgerPage['rows'][number];
 type Place = ReturnType<typeof placesIn>[number][0];
 
 const WRITER = 'c9';
 const EVERY = 400_000; // µs
 
-export const pageOf = (simulation: Simulation): WritesPage =>
-  readWrites(simulation, { kind: 'ledger', count: 9999, lostOnly: false });
+export const pageOf = (simulation: Simulation): LedgerPage =>
+  simulation.read((seen) =>
+    readLedger({ kind: 'ledger', count: 9999, lostOnly: false }, { ...seen, notes: [] }),
+  );
 
 const runningIn = (truth: Truth): string[] =>
   truth.named('node', 'server').filter((name) => truth.process(name).status !== 'dead');
@@ -40,7 +42,7 @@ function truePlaces(truth: Truth, { on, lost }: Row): Place[] {
   return hasRival ? [...places, 'otherMaster', 'superseded'] : places;
 }
 
-function wrongFigures(simulation: Simulation, page: WritesPage): string[] {
+function wrongFigures(simulation: Simulation, page: LedgerPage): string[] {
   const truth = truthOf(simulation);
   const rows = page.rows.filter(({ failed }) => failed === null);
   const possible = rows.map((row) => truePlaces(truth, row));
@@ -51,10 +53,9 @@ function wrongFigures(simulation: Simulation, page: WritesPage): string[] {
   if (placesIn(page).reduce((sum, [, writes]) => sum + writes, 0) !== rows.length)
     wrong.push('the places do not add up');
   const kept = rows.filter(({ lost }) => lost === null);
-  const { superseded, elsewhere } = page.totals;
+  const { superseded } = page.totals;
   const marked = rows.filter(({ isReplaced }) => isReplaced).length;
-  if (marked > superseded || (marked < superseded && elsewhere === 0))
-    wrong.push(`superseded is ${superseded}, but the list marks ${marked}`);
+  if (marked !== superseded) wrong.push(`superseded is ${superseded}, but the list marks ${marked}`);
   const outdated = kept.filter(({ since, isReplaced }) => since !== null && !isReplaced).length;
   const counted = {
     durable: kept.filter(({ durableOn }) => durableOn.length > 0).length,

@@ -5,7 +5,6 @@ import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
 import type { Config } from '../engine/config';
 import type { Action, Note } from '../engine/record';
-import { readWrites } from '../runs/share/writes';
 import {
   actOn as actOnPlayer,
   createBranching,
@@ -189,9 +188,7 @@ export const openedAs = ({
 });
 
 export const lookAt = ({ player: { simulation, log } }: Side, question: Question): Answer | null =>
-  question.kind === 'ledger'
-    ? readWrites(simulation, question)
-    : simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
+  simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
 
 /** What is needed to compute the run again up to its present instant. */
 export function tripleOf({ player, served }: Side): RunSoFar {

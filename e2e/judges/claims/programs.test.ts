@@ -6,7 +6,6 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
-import { readWrites } from '../../../src/runs/share/writes';
 import { keyNewsOf, newsText } from '../../../src/scene/key/news';
 import { showIn } from '../../../src/scene/key/text';
 import { chaptersOf } from '../../../src/scene/story/chapters';
@@ -14,6 +13,7 @@ import { gather } from '../../../src/scene/story/chapters/gather';
 import { chapterText } from '../../../src/scene/story/chapters/text';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { hindrancesOf } from '../../../src/scene/story/hindrances';
+import { pageOf } from '../writes';
 import { beginningOf } from '../../../src/scene/story/retries';
 import { keyViewOf } from '../../../src/worker/key/keyView';
 import { sayingOf } from '../../../src/worker/marks';
@@ -150,7 +150,7 @@ test("a followed key tells of a program's write that the master lacks, also if i
   expect(line('{b}lock', ko)).toContain('마스터에 없습니다');
   expect(line('b')).not.toContain('not on the master');
 
-  const page = readWrites(simulation, { kind: 'ledger', count: Infinity, lostOnly: false });
+  const page = pageOf(simulation);
   const [head, ...rows] = ledgerCsv(page.rows).trim().split('\r\n');
   expect(head).toMatch(/,failed,command,replaced$/);
   const marked = rows.filter((row) => row.endsWith(',yes'));

@@ -211,6 +211,17 @@ export function placesOf(kept: Kept, world: Observed, master?: SeenServer): Plac
   return places;
 }
 
+/** W7. The numbers of the remembered writes that `placesOf` counts as superseded. */
+export function supersededIn(kept: Kept, world: Observed, master?: SeenServer): ReadonlySet<number> {
+  const look = lookup(kept, world, master);
+  const isSuperseded = (write: Write): boolean => {
+    const [owner] = look.groupOf(write);
+    return !(owner && look.has(owner, look.markOf(write))) && !look.isWatched(write);
+  };
+  const notLost = rememberedIn(kept.rows).filter(({ number }) => !kept.rows.losses.has(number));
+  return new Set(notLost.filter(isSuperseded).map(({ number }) => number));
+}
+
 /** How many rows are remembered, and one of them by its position. */
 export const rowCount = ({ blocks, open }: Rows): number => blocks.length * BLOCK + open.length;
 export function rowAt({ blocks, open }: Rows, place: number): Write | undefined {

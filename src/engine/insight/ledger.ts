@@ -6,16 +6,24 @@ import {
   ledgerRows,
   ledgerTotals,
   outdatedWrites,
+  supersededWrites,
   totals as runTotals,
 } from '../survey/observers';
 import type { LedgerRow, LedgerTotals } from '../survey/view';
 import type { Looked } from './looked';
 
-/** Asks for the last `count` rows, or for the last lost ones. */
+/** Asks for the last `count` rows, or for the last lost or replaced ones. */
 export interface LedgerQuestion {
   readonly kind: 'ledger';
   readonly count: number;
   readonly lostOnly: boolean;
+  readonly replacedOnly?: boolean;
+}
+
+interface WriteRow extends LedgerRow {
+  readonly since: Since | null;
+  /** It is among the `superseded` of the totals. */
+  readonly isReplaced?: true;
 }
 
 export interface LedgerPage {
@@ -25,19 +33,21 @@ export interface LedgerPage {
   readonly atRisk: number;
   /** W12. Lost initial keys, which have no rows. */
   readonly keysLost: number;
-  /** How many of the remembered writes have a `since`. */
+  /** How many of the remembered writes have a `since`, without the replaced ones. */
   readonly outdated: number;
-  readonly rows: readonly (LedgerRow & { readonly since: Since | null })[];
+  readonly rows: readonly WriteRow[];
 }
 
-export function readLedger({ count, lostOnly }: LedgerQuestion, { run }: Looked): LedgerPage {
+export function readLedger({ count, lostOnly, replacedOnly }: LedgerQuestion, { run }: Looked): LedgerPage {
   const totals = ledgerTotals(run);
-  const { acknowledged, firstRow } = totals;
-  const from = lostOnly ? firstRow : Math.max(firstRow, acknowledged - count + 1);
+  const { acknowledged, firstRow, superseded } = totals;
+  const replaced = superseded > 0 ? supersededWrites(run) : new Set<number>();
+  const isFiltered = lostOnly || replacedOnly === true;
+  const from = isFiltered ? firstRow : Math.max(firstRow, acknowledged - count + 1);
   const rows = ledgerRows(run, { from, count: acknowledged });
-  const asked = lostOnly
-    ? rows.filter(({ lost }) => lost !== null).slice(-count)
-    : inOrder(rows, ledgerFailures(run)).slice(-count);
+  const asked = isFiltered
+    ? rows.filter(({ lost, number }) => (lostOnly ? lost !== null : replaced.has(number ?? 0)))
+    : inOrder(rows, ledgerFailures(run));
   const { writesAtRisk, keysLost } = runTotals(run);
   const outdated = outdatedWrites(run);
   return {
@@ -46,7 +56,11 @@ export function readLedger({ count, lostOnly }: LedgerQuestion, { run }: Looked)
     totals,
     atRisk: writesAtRisk,
     keysLost,
-    outdated: outdated.size,
-    rows: asked.map((row) => ({ ...row, since: outdated.get(row.number ?? 0) ?? null })),
+    outdated: [...outdated.keys()].filter((number) => !replaced.has(number)).length,
+    rows: asked.slice(-count).map((row) => ({
+      ...row,
+      since: outdated.get(row.number ?? 0) ?? null,
+      ...(replaced.has(row.number ?? 0) && { isReplaced: true }),
+    })),
   };
 }

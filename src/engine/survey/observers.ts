@@ -51,7 +51,7 @@ import type { Blocker, Cut, LedgerTotals, PastCondition, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
 import { writesAtRisk, writesAtRiskOn } from '../checkers/risk';
-import { placesOf, rowsFrom } from '../checkers/rows';
+import { placesOf, rowsFrom, supersededIn } from '../checkers/rows';
 import { outdatedIn } from '../checkers/since';
 import type { Since } from '../checkers/since';
 import type { LedgerRow, RowsWanted } from '../checkers/row';
@@ -307,6 +307,10 @@ export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRo
 /** W7. By number: the writes whose key has been overwritten or has gone since. */
 export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
   outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
+
+/** W7. The writes that are not on the master, but replaced or expired anyway. */
+export const supersededWrites = (run: RunState): ReadonlySet<number> =>
+  supersededIn(ledgerOf(run), run, masterWithoutSlots(run));
 
 /** W13. By server. */
 export const atRiskOf = (run: RunState): ReadonlyMap<string, number> =>

@@ -1,8 +1,8 @@
 // `hashslot run`: a transcript in, the same transcript with its results (or its notes as JSON lines) out.
 // Boundary: files and streams only; src/runs/transcript reads and runs transcripts.
 import { documented } from '../../runs/commandDocs';
-import { create } from '../../engine';
-import type { Instant, Simulation } from '../../engine';
+import { answer, create } from '../../engine';
+import type { Instant, LedgerPage, Simulation } from '../../engine';
 import { versionsAmong } from '../../engine/versions';
 import {
   copyRun,
@@ -16,7 +16,6 @@ import {
 } from '../../runs/transcript';
 import type { Finished, Mistake, Script } from '../../runs/transcript';
 import { ledgerCsv } from '../../runs/share/ledgerCsv';
-import { readWrites } from '../../runs/share/writes';
 import { hashNamedIn } from '../../runs/share/storedHash';
 import { textIn } from './input';
 import { parseCount, parseRange, UsageError } from './options';
@@ -100,6 +99,7 @@ function runOnce(
 
 /** Writes every write in the ledger as CSV. Keys are written byte for byte. */
 function writeLedger(file: string, simulation: Simulation): void {
-  const { rows } = readWrites(simulation, { kind: 'ledger', count: Infinity, lostOnly: false });
+  const question = { kind: 'ledger', count: Infinity, lostOnly: false } as const;
+  const { rows } = simulation.read((seen) => answer(question, { ...seen, notes: [] })) as LedgerPage;
   save(file, Buffer.from(ledgerCsv(rows), 'latin1'));
 }

@@ -3,12 +3,11 @@
 import type { LedgerRow } from '../../engine';
 import { toCsv } from './csv';
 import type { Cell } from './csv';
-import type { WriteRow } from './writes';
 
 const COLUMNS = 'number,ms,client,db,key,by,offset,on,durable,lost,lostMs,sentMs,failed';
 const US_PER_MS = 1000;
 
-type Row = LedgerRow & Pick<WriteRow, 'isReplaced'>;
+type Row = LedgerRow & { readonly isReplaced?: true };
 
 /** The writes of real programs add two columns at the end. */
 export const ledgerCsv = (rows: readonly Row[]): string =>

@@ -2,11 +2,13 @@
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
 import { commandText } from '../../../i18n/wire';
-import type { WriteRow as Row } from '../../../runs/share/writes';
+import type { LedgerPage } from '../../store';
 import { useWords } from '../../ui/words';
 
 const always = ['time', 'key', 'on'] as const;
 const wide = ['client', 'by', 'sentAt', 'durable'] as const;
+
+type Row = LedgerPage['rows'][number];
 
 const wordsOf = (command: string): string =>
   command

@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
-import type { WritesQuestion } from '../../../runs/share/writes';
 import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';
 import { useDrawer } from '../../store/drawer';
@@ -79,12 +78,12 @@ interface ListProps extends Props {
 function List({ page, texts, only, first, children }: ListProps) {
   const { number } = useWords();
   const [count, setCount] = useState(first);
-  const asked: WritesQuestion = {
+  const asked = {
     kind: 'ledger',
     count: count + 1, // one more tells whether there are more
     lostOnly: only === 'lost',
     replacedOnly: only === 'superseded',
-  };
+  } as const;
   const answer = useLook(asked, LOOK_EVERY_MS);
   const [last, setLast] = useState(answer); // it stays until the next answer comes, so the panel does not jump
   if (answer && answer !== last) setLast(answer);
