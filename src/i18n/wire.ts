@@ -1,6 +1,7 @@
 // Commands and replies as text for notes: as redis-cli prints them, cut to one line.
 import type { NoteContent } from '../engine/record';
 import { echoed } from '../runs/rediscli/echo';
+import { headOfCommand, headOfReply } from '../runs/rediscli/head';
 
 /** Byte strings have one character per byte; this reads them as UTF-8. */
 export function readable(bytes: string): string {
@@ -10,7 +11,9 @@ export function readable(bytes: string): string {
 type Reply = Extract<NoteContent, { readonly type: 'reply' }>['reply'];
 
 /** A reply on one line, as redis-cli prints it. */
-export function replyText(reply: Reply): string {
+export const replyText = (reply: Reply): string => lineOf(headOfReply(reply));
+
+function lineOf(reply: Reply): string {
   switch (reply.type) {
     case 'simple':
       return readable(reply.text);
@@ -52,7 +55,7 @@ export function replyText(reply: Reply): string {
 const reportText = (bytes: string): string => shorten(readable(bytes).trim().replace(/\s+/g, ' '));
 
 const itemsText = (items: readonly Reply[], kind: string): string =>
-  items.length === 0 ? `(empty ${kind})` : shorten(items.map(replyText).join(' '));
+  items.length === 0 ? `(empty ${kind})` : shorten(items.map(lineOf).join(' '));
 
 /** The process that runs redis-cli --cluster. */
 export const OPERATOR = 'op';
@@ -87,7 +90,11 @@ export function slotMove(process: string, argv: readonly string[]): SlotMove | n
 }
 
 export const commandText = (argv: readonly string[]): string =>
-  shorten(argv.map((word) => readable(echoed(word))).join(' '));
+  shorten(
+    headOfCommand(argv)
+      .map((word) => readable(echoed(word)))
+      .join(' '),
+  );
 
 function shorten(text: string): string {
   return text.length > 60 ? `${text.slice(0, 59)}…` : text;

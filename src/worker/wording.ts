@@ -1,6 +1,7 @@
 // The exchange in the middle of the stage in words: a command as it was typed and an answer as redis-cli prints it, both cut to
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
 import { formatReply } from '../runs/rediscli';
+import { headOf, headOfCommand, headOfReply } from '../runs/rediscli/head';
 import { hasScriptRun } from '../runs/rediscli/scriptError';
 import { toText } from '../runs/transcript/bytes';
 import { quoteText } from '../runs/transcript/words';
@@ -45,7 +46,7 @@ export const inWords = ({
   ...(program !== undefined && { program }),
   number,
   text: commandLine(withoutScript(argv, key)),
-  key: key === null ? null : shorten(toText(key) ?? quoteText(key)),
+  key: key === null ? null : shorten(toText(headOf(key)) ?? quoteText(headOf(key))),
   slot,
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
@@ -71,10 +72,12 @@ export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly 
   exchanges.filter((one) => !isSetUp(one, setUp)).map(inWords);
 
 export const commandLine = (argv: readonly string[]): string =>
-  shorten(argv.slice(0, TEXT_LENGTH).map(quoteText).join(' '));
+  shorten(headOfCommand(argv.slice(0, TEXT_LENGTH)).map(quoteText).join(' '));
 
-export const replyLine = (argv: readonly string[], reply: NonNullable<FollowedHop['reply']>): string =>
-  shorten(placeIn(argv, reply) ?? idsIn(argv, reply) ?? answerOf(argv, reply));
+export function replyLine(argv: readonly string[], whole: NonNullable<FollowedHop['reply']>): string {
+  const reply = headOfReply(whole);
+  return shorten(placeIn(argv, reply) ?? idsIn(argv, reply) ?? answerOf(argv, reply));
+}
 
 /** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */
 function placeIn([command]: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {

@@ -10,12 +10,18 @@ const LONGEST_WORD = 48;
 /** The arguments of these do not tell what they have written. */
 const indirect = /^(?:eval|evalsha|exec)$/i;
 
+/** A letter of UTF-8 is not cut in two. */
+function shortened(word: string): string {
+  if (word.length <= LONGEST_WORD) return word;
+  let end = LONGEST_WORD;
+  while (end > LONGEST_WORD - 3 && (word.charCodeAt(end) & 0xc0) === 0x80) end -= 1;
+  return `${word.slice(0, end)}...`;
+}
+
 export function senderOf({ program, argv }: Asked, writes: readonly Write[]): Sender {
   const [name = ''] = argv;
   const words = indirect.test(name) ? [name, '->', ...writes.map(({ key }) => key)] : redacted(argv);
-  const shown = words
-    .slice(0, MOST_WORDS)
-    .map((word) => (word.length > LONGEST_WORD ? `${word.slice(0, LONGEST_WORD)}...` : word));
+  const shown = words.slice(0, MOST_WORDS).map(shortened);
   if (words.length > MOST_WORDS) shown.push('...');
   return { immutable: true, program, command: shown.join(' ') };
 }

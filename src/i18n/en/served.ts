@@ -15,7 +15,7 @@ export const served: ServedTexts = {
     ended: 'The servers have ended. You can still look back and share the run.',
     missed: 'The servers have ended. This run stops where you left it, so later commands are missing.',
     tooLong:
-      'This session is too long to follow. The servers go on; start hashslot serve again to watch them.',
+      'This session is too long to follow, or one of its commands has more than 16 MiB. The servers go on; start hashslot serve again to watch them.',
     absent: 'No servers run at this address. Start hashslot serve, and open the address that it prints.',
   },
   notSent: {

@@ -135,3 +135,11 @@ test.each([
 ])('%s is the output of servers', async (_, text) => {
   expect([isMeant(text), await detectFormat(bytes(text))]).toEqual([true, { report: text }]);
 });
+
+test('a printed transcript may be larger than other files', async () => {
+  const lines = `standalone seed=7\nat 1s socket 1 open n1\nat 2s socket 1 say SET k ${'x'.repeat(limits.fileBytes)}\n`;
+  const detected = (head: string) => detectFormat(new TextEncoder().encode(head + lines));
+  for (const head of ['# Hashslot, rules 4: hash 0123456789abcdef at 3s\n', '# hash 0123456789abcdef\n'])
+    expect(Object.keys(await detected(head))).toEqual(['script']);
+  expect(await detected('')).toEqual({ why: 'tooLarge', limit: limits.fileBytes });
+});

@@ -42,10 +42,18 @@ function isLesson(whole: string): boolean {
 export const isMeant = (text: string): boolean =>
   /^\s*\{/.test(text) || link.test(text) || beginsWithWorld(text) || isLesson(text) || isTopology(text);
 
+/** How large a file may be that begins with these bytes. */
+const limitOfFile = (start: Uint8Array): number =>
+  /^# (?:Hashslot, rules|hash) /.test(new TextDecoder().decode(start.subarray(0, 30)))
+    ? limits.transcriptBytes
+    : limits.fileBytes;
+
 export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
-  if (bytes.length > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
+  const limit = limitOfFile(bytes);
+  if (bytes.length > limit) return { why: 'tooLarge', limit };
   const text = readText(bytes);
   if (isNotText(text)) return { why: 'notText', reason: text };
+  if (bytes.length > limits.fileBytes) return scriptOf(text);
   const run = /^\s*\{/.test(text) ? readFile(text) : null;
   if (run && !(isRefusal(run) && run.why === 'notARun' && isTopology(text))) return opened(run);
   if (isLesson(text)) return { lesson: text };
@@ -58,6 +66,10 @@ export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
   if (shared !== undefined) return opened(await readLink(shared));
   if (!beginsWithWorld(text) && !/^[^\S\r\n]*(?:run|at|client|node|kill)\b/m.test(text))
     return { why: 'notARun' };
+  return scriptOf(text);
+}
+
+function scriptOf(text: string): Detected {
   const script = parseTranscript(text);
   return isMistake(script) ? wrongLine(text.split(/\r\n|[\r\n]/)[script.line - 1] ?? '', script) : { script };
 }

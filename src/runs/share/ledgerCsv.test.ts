@@ -71,3 +71,10 @@ describe('a row', () => {
     },
   );
 });
+
+test("a program's binary data are escaped, and its text stays", () => {
+  const name = '\xea\xb9\x80'; // 김
+  const [, cells] = read(ledgerCsv([{ ...row('k\xff'), command: `SET k\xff \x00\x01 {"a":"${name}"}` }]));
+  expect(cells?.[4]).toBe(String.raw`"k\xff"`);
+  expect(cells?.[13]).toBe(String.raw`SET "k\xff" "\x00\x01" {"a":"${name}"}`);
+});

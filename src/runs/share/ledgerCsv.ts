@@ -1,6 +1,8 @@
 // The ledger's rows as CSV, for spreadsheets.
 // Boundary: texts only; the caller chooses the rows and saves them.
 import type { LedgerRow } from '../../engine';
+import { echoed } from '../rediscli/echo';
+import { toText } from '../transcript/bytes';
 import { toCsv } from './csv';
 import type { Cell } from './csv';
 
@@ -14,9 +16,16 @@ export const ledgerCsv = (rows: readonly Row[]): string =>
   rows.some(({ command }) => command !== undefined)
     ? toCsv([
         [...COLUMNS.split(','), 'command', 'replaced'],
-        ...rows.map((row) => [...cellsOf(row), row.command ?? '', row.isReplaced ? 'yes' : '']),
+        ...rows.map((row) => [
+          ...cellsOf({ ...row, key: asText(row.key) }),
+          (row.command ?? '').split(' ').map(asText).join(' '),
+          row.isReplaced ? 'yes' : '',
+        ]),
       ])
     : toCsv([COLUMNS.split(','), ...rows.map(cellsOf)]);
+
+/** Binary data get the escapes of redis-cli, so that the file is UTF-8. */
+const asText = (word: string): string => (/^\P{Cc}*$/u.test(toText(word) ?? '\0') ? word : echoed(word));
 
 const cellsOf = (row: LedgerRow): readonly Cell[] => [
   row.number ?? '',

@@ -10,6 +10,8 @@ export const limits = {
   bytes: 256 * 1024,
   /** Of a file, which is not packed. */
   fileBytes: 4 * 1024 * 1024,
+  /** Of a transcript that Hashslot has printed, as for a run with real programs. */
+  transcriptBytes: 32 * 1024 * 1024,
   actions: 10_000,
   nodes: 1000,
   /** Chats and mail programs begin to break longer links, so the page offers a file. */

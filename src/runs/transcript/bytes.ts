@@ -7,15 +7,16 @@ export function toBytes(text: string): string {
   return bytes;
 }
 
-/** null when the bytes are not UTF-8. */
+const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** null when the bytes are not UTF-8. A decoder that throws would take far longer on binary data. */
 export function toText(bytes: string): string | null {
   if (/^[\0-\x7f]*$/.test(bytes)) return bytes;
-  const codes = Uint8Array.from(bytes, (character) => character.charCodeAt(0));
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(codes);
-  } catch {
-    return null;
-  }
+  const codes = new Uint8Array(bytes.length);
+  for (let at = 0; at < bytes.length; at++) codes[at] = bytes.charCodeAt(at);
+  const text = lenient.decode(codes);
+  // Each mistake has become U+FFFD, which the bytes may also spell themselves.
+  return text.split('\ufffd').length === bytes.split('\xef\xbf\xbd').length ? text : null;
 }
 
 /** Bytes in JSON: text if they are UTF-8, else base64. */

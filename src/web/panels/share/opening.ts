@@ -60,8 +60,11 @@ function asWanted(run: SharedRun, { t, autoplay, speed }: Query): SharedRun {
 
 /** Opens a file that was chosen or dropped. If it is refused, the page keeps its run. */
 export async function openFile(file: File): Promise<void> {
-  if (file.size > limits.fileBytes) return refuse(file.name, { why: 'tooLarge', limit: limits.fileBytes });
-  const bytes = await file.arrayBuffer().catch(() => null);
+  // One byte more is enough for the refusal.
+  const bytes = await file
+    .slice(0, limits.transcriptBytes + 1)
+    .arrayBuffer()
+    .catch(() => null);
   if (bytes === null) return refuse(file.name, { why: 'unreadable' });
   return openBytes(file.name, new Uint8Array(bytes));
 }

@@ -72,7 +72,7 @@ export function saveRun(run: SharedRun): boolean {
   const fits = json !== null && json.length <= limits.fileBytes;
   const bytes = fits ? json : toBytes(transcriptOf(run));
   saveFile(nameOf(run, fits ? FILE_ENDING : '.txt'), fits ? 'application/json' : 'text/plain', bytes);
-  return bytes.length <= limits.fileBytes;
+  return bytes.length <= limits.transcriptBytes;
 }
 
 /** The file of a pasted deployment also says what was assumed. */
