@@ -50,21 +50,16 @@ function readWord(line: string, start: number): Word | null {
 }
 
 function readDoubleQuoted(line: string, start: number): Word | null {
-  let text = '';
-  for (let at = start; at < line.length; at++) {
-    const character = line.charAt(at);
-    if (character === '"') return { text, end: at + 1 };
-    const escape = character === '\\' ? /^\\(?:x([0-9a-f]{2})|([^]))/i.exec(line.slice(at, at + 4)) : null;
-    if (escape === null) {
-      text += character;
-      continue;
-    }
-    const [whole, hex, letter = ''] = escape;
-    text += hex === undefined ? (letters[letter] ?? letter) : String.fromCharCode(Number.parseInt(hex, 16));
-    at += whole.length - 1;
-  }
-  return null;
+  let end = start;
+  while (end < line.length && line[end] !== '"') end += line[end] === '\\' ? 2 : 1;
+  if (end >= line.length) return null;
+  return { text: line.slice(start, end).replace(/\\(?:x[0-9a-f]{2}|[^])/gi, unescaped), end: end + 1 };
 }
+
+const unescaped = (escape: string): string =>
+  escape.length > 2
+    ? String.fromCharCode(Number.parseInt(escape.slice(2), 16))
+    : (letters[escape.charAt(1)] ?? escape.charAt(1));
 
 function readSingleQuoted(line: string, start: number): Word | null {
   let text = '';
@@ -77,16 +72,15 @@ function readSingleQuoted(line: string, start: number): Word | null {
 }
 
 /** Always in double quotes. */
-export function represent(bytes: string): string {
-  let text = '"';
-  for (const character of bytes) text += escapes[character] ?? printable(character);
-  return `${text}"`;
-}
+export const represent = (bytes: string): string =>
+  `"${bytes.replace(/[^ !#-[\]-~]/gu, (character) => escaped[character.charCodeAt(0)] ?? inHex(character))}"`;
 
-const printable = (character: string): string =>
-  character >= ' ' && character <= '~'
-    ? character
-    : `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
+const inHex = (character: string): string => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
+
+/** By the code of a byte. */
+const escaped = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code)).map(
+  (character) => escapes[character] ?? inHex(character),
+);
 
 /** Writes a word that splitArguments reads back: unquoted if possible, else in double quotes. */
 export function quoteArgument(bytes: string): string {

@@ -4,7 +4,7 @@
 import { crc32 } from './crc32';
 import { limits } from './refusal';
 import type { ShareRefusal } from './refusal';
-import { printRun, readRun } from './run';
+import { mayFit, printRun, readRun } from './run';
 import type { SharedRun } from './run';
 
 const CHECK_BYTES = 4;
@@ -15,7 +15,7 @@ type Codec = 'd1' | 'j1' | 'l1';
 
 /** Null when the run is too large for a link. */
 export async function printLink(run: SharedRun): Promise<string | null> {
-  if (run.timeline.length > limits.actions) return null;
+  if (!mayFit(run, limits.bytes)) return null;
   const plain = new TextEncoder().encode(JSON.stringify(printRun(run)));
   if (plain.length > limits.bytes) return null;
   const canPack = typeof CompressionStream === 'function';

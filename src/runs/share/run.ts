@@ -32,6 +32,12 @@ export interface SharedRun {
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** Whether the run may fit into so many bytes, without printing it: a real program's commands can have many megabytes. */
+export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
+  timeline.length <= limits.actions &&
+  timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=
+    bytes;
+
 export function printRun({ rules, config, seed, timeline, at, hash, view, beside }: SharedRun): Fields {
   const chosen = Object.entries(configAtStart(config)).filter(
     ([field, value]) => field !== 'servers' && value !== base[field],

@@ -1,8 +1,9 @@
 // Saves a file that was made on the page.
+import { codesOf } from '../../runs/transcript/bytes';
 
 /** `bytes` is a byte string: each character becomes one byte. */
 export function saveFile(name: string, type: string, bytes: string): void {
-  saveBlob(name, new Blob([Uint8Array.from(bytes, (character) => character.charCodeAt(0))], { type }));
+  saveBlob(name, new Blob([codesOf(bytes)], { type }));
 }
 
 export function saveBlob(name: string, blob: Blob): void {

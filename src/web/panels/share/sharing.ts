@@ -8,6 +8,7 @@ import { FILE_ENDING, printFile } from '../../../runs/share/file';
 import { presetNamed } from '../../../runs/share/presets';
 import { limits } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
+import { mayFit } from '../../../runs/share/run';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { markdownCode, pageAddress } from '../../../runs/share/snippet';
@@ -68,7 +69,7 @@ const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
 
 /** A run with more than such a file may hold is saved as its transcript. False if the page cannot open that either. */
 export function saveRun(run: SharedRun): boolean {
-  const json = run.timeline.length <= limits.actions ? toBytes(printFile(run)) : null;
+  const json = mayFit(run, limits.fileBytes) ? toBytes(printFile(run)) : null;
   const fits = json !== null && json.length <= limits.fileBytes;
   const bytes = fits ? json : toBytes(transcriptOf(run));
   saveFile(nameOf(run, fits ? FILE_ENDING : '.txt'), fits ? 'application/json' : 'text/plain', bytes);
