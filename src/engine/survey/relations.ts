@@ -8,7 +8,7 @@ import type { SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
-import { CLIENT, SERVER, processAt, rowOf } from '../kernel/connections';
+import { CLIENT, SERVER, hasLetGo, processAt, rowOf } from '../kernel/connections';
 import { eachSpecial, isCut } from '../kernel/paths';
 import type { Address, Input } from '../kernel/process';
 import { listenerAt, processAtIndex } from '../kernel/state';
@@ -46,6 +46,7 @@ const MOST_NAMED = 16;
 function resending({ connections, paths, processes }: RunState): Map<number, string[]> {
   const held = new Map<number, string[]>();
   for (const key of connections.held.keys()) {
+    if (hasLetGo(connections, key >> 1, CLIENT)) continue; // nobody waits for it: a new one takes its place
     const [from, to] = [processAt(connections, key >> 1, CLIENT), processAt(connections, key >> 1, SERVER)];
     const [names, name] = [held.get(from) ?? [], processes[to]?.name];
     if (name && names.length < MOST_NAMED && !isCut(paths, from, to) && !isCut(paths, to, from))

@@ -29,6 +29,12 @@ test.each<[what: string, lines: string, name: string, entry: string]>([
   ],
   ['a planned failover', replicas, 'n2', 'Make n2 the master'],
   ['a manual failover in a cluster', cluster, 'n4', 'Make n4 the master'],
+  [
+    'the same after a long cut, while closed connections still wait to say so',
+    `${cluster}; cut n1 | n4; run for=5s; kill n1; run for=51s; heal; restart n1; run for=15s`,
+    'n1',
+    'Make n1 the master',
+  ],
 ])('%s', (_, lines, name, entry) => {
   const context = contextOf(screenAfter(lines).run.simulation);
   const offers = context.servers
