@@ -47,6 +47,14 @@ describe('a question about a node', () => {
     expect(page.rows.find(({ type }) => type === 'string')?.ttl).toBeGreaterThan(9000);
   });
 
+  test('a small hash counts its fields, and not their values', () => {
+    const { ask, say } = world();
+    say('c1', 'HSET', 'user:7', 'name', 'Ada', 'city', 'Seoul');
+    expect(ask({ kind: 'keys', name: 'n1', db: 0, match: 'user:7', page: 0 }).rows).toMatchObject([
+      { length: 2 },
+    ]);
+  });
+
   test('[X2] the error of a CONFIG SET is known before it is sent', () => {
     const { ask } = world();
     const objection = (parameter: string, value: string) =>

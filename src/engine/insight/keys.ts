@@ -5,7 +5,7 @@ import { keyAt, findEntry, keysIn } from '../server/keyspace/dataset';
 import type { Database } from '../server/keyspace/dataset';
 import { matchesGlob } from '../server/keyspace/glob';
 import { keySlot } from '../server/keyspace/slot';
-import { elementCount, typeOf } from '../server/keyspace/value';
+import { collectionLength, typeOf } from '../server/keyspace/value';
 import type { TypeName } from '../server/keyspace/value';
 import type { Looked } from './looked';
 
@@ -82,7 +82,7 @@ function rowOf(database: Database, key: string, now: number): SeenKey[] {
       type: typeOf(value),
       slot: keySlot(key),
       ttl: expiresAt === null ? null : expiresAt - now,
-      length: text?.length ?? elementCount(value),
+      length: text?.length ?? collectionLength(value),
       value: text?.slice(0, BEGINNING) ?? null,
     },
   ];

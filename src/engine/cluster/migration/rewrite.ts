@@ -8,7 +8,7 @@ import { elementsOf } from '../../server/keyspace/list';
 import { cardinality, scoredBetween } from '../../server/keyspace/sortedSet';
 import type { Stream } from '../../server/keyspace/stream';
 import { membersOf } from '../../server/keyspace/stringSet';
-import { elementCount } from '../../server/keyspace/value';
+import { collectionLength } from '../../server/keyspace/value';
 import type { Value } from '../../server/keyspace/value';
 import { writeFooter } from '../../server/payload/footer';
 import { writePayload } from '../../server/payload/write';
@@ -39,7 +39,7 @@ export function commandsFor(server: ServerState, entry: Entry): Argv[] {
   const { key, value, expiresAt } = entry;
   const expiry = expiresAt === null ? [] : [['PEXPIREAT', key, String(expiresAt)]];
   if (typeof value === 'string') return [['SET', key, value], ...expiry];
-  if (value.type === 'stream' || elementCount(value) <= traitsOf(server).restoresSlotKeysUpTo)
+  if (value.type === 'stream' || collectionLength(value) <= traitsOf(server).restoresSlotKeysUpTo)
     return [['RESTORE', key, String(expiresAt ?? 0), writePayload(entry, server), 'ABSTTL']];
   const [name, items] = itemsOf(value);
   const commands: Argv[] = [];

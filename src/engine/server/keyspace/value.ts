@@ -69,6 +69,11 @@ export function elementCount(value: Value): number {
   }
 }
 
+/** What LLEN, SCARD, HLEN, ZCARD or XLEN answers. A listpack holds a field and its value as two elements. */
+export const collectionLength = (value: Value): number =>
+  elementCount(value) /
+  (typeof value !== 'string' && value.type === 'hash' && value.encoding === 'listpack' ? 2 : 1);
+
 /** The approximate size in an RDB file: one byte more for each element, and eight for a score. */
 export function valueBytes(value: Value): number {
   if (typeof value === 'string') return value.length;

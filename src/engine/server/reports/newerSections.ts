@@ -3,7 +3,7 @@ import { traitsOf } from '../../versions';
 import { countClients } from '../clients/client';
 import type { Reported } from '../commands/table';
 import { entriesIn } from '../keyspace/dataset';
-import { elementCount, typeOf } from '../keyspace/value';
+import { collectionLength, typeOf } from '../keyspace/value';
 import type { TypeName } from '../keyspace/value';
 
 type Lines = (reported: Reported) => readonly string[];
@@ -57,7 +57,7 @@ export const keySizeLines: Lines = ({ process: { server } }) =>
       stream: [],
     };
     for (const { value } of entriesIn(database)) {
-      const bin = 32 - Math.clz32(typeof value === 'string' ? value.length : elementCount(value));
+      const bin = 32 - Math.clz32(typeof value === 'string' ? value.length : collectionLength(value));
       const counts = bins[typeOf(value)];
       counts[bin] = (counts[bin] ?? 0) + 1;
     }
