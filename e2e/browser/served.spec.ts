@@ -139,7 +139,7 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await expect(counter(page, 'lost')).toHaveText(`${missing}`);
   await expect(page.locator('.programs')).toContainText('shop');
   await expect(page.locator('.notice')).toHaveCount(0); // another hash would be told
-  expect(summary).toContain(`, ${await counter(page, 'errors').textContent()} error`);
+  await expect(counter(page, 'errors')).toHaveText(/, (\d+) error/.exec(summary)?.[1] ?? 'no count');
   await page.setViewportSize({ width: 390, height: 720 });
   await expect(counter(page, 'lost')).toBeInViewport({ ratio: 1 });
   await page.locator('[data-figure="lost"] button').click();
