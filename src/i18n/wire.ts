@@ -1,11 +1,20 @@
 // Commands and replies as text for notes: as redis-cli prints them, cut to one line.
 import type { NoteContent } from '../engine/record';
+import { represent } from '../engine/quoting';
 import { echoed } from '../runs/rediscli/echo';
 import { headOfCommand, headOfReply } from '../runs/rediscli/head';
 
 /** Byte strings have one character per byte; this reads them as UTF-8. */
 export function readable(bytes: string): string {
   return new TextDecoder().decode(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
+}
+
+/** The same, but with escapes for what is not text. A cut within the last letter is no reason for them. */
+export function printed(bytes: string): string {
+  const text = readable(bytes);
+  return /\ufffd|(?!\s)\p{Cc}/u.test(text.replace(/(?<=.{8})\ufffd$/s, ''))
+    ? represent(bytes).slice(1, -1)
+    : text;
 }
 
 type Reply = Extract<NoteContent, { readonly type: 'reply' }>['reply'];
@@ -23,6 +32,7 @@ function lineOf(reply: Reply): string {
       return `(integer) ${reply.value}`;
     case 'bulk':
       if (reply.value === null) return '(nil)';
+      if (printed(reply.value) !== readable(reply.value)) return shorten(represent(reply.value));
       return reply.value.endsWith('\n')
         ? reportText(reply.value)
         : shorten(JSON.stringify(readable(reply.value)));

@@ -26,7 +26,7 @@ export interface LedgerRow {
   readonly sentAt: number | null;
   /** For a real program, the name of its connection, if that has one. */
   readonly client: string;
-  /** Only of a real program: the beginning of its command. For a script or EXEC, the keys that it has changed. */
+  /** Only of a real program: the beginning of its command, in redis-cli's quoting. For a script or EXEC, the keys that it has changed. */
   readonly command?: string;
   readonly db: number | null;
   readonly key: string;

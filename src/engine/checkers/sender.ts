@@ -2,6 +2,7 @@
 // Boundary: a short text for the row; nothing in a run depends on it.
 import type { Asked } from '../client/sockets';
 import { redacted } from '../server/clients/redacted';
+import { quoteArgument } from '../server/quoting';
 import type { Sender, Write } from './write';
 
 const MOST_WORDS = 8;
@@ -23,5 +24,5 @@ export function senderOf({ program, argv }: Asked, writes: readonly Write[]): Se
   const words = indirect.test(name) ? [name, '->', ...writes.map(({ key }) => key)] : redacted(argv);
   const shown = words.slice(0, MOST_WORDS).map(shortened);
   if (words.length > MOST_WORDS) shown.push('...');
-  return { immutable: true, program, command: shown.join(' ') };
+  return { immutable: true, program, command: shown.map(quoteArgument).join(' ') };
 }

@@ -1,5 +1,5 @@
 // An argument as a person would have typed it. Boundary: byte strings; replies keep the escapes of redis-cli.
-import { quoteArgument, represent } from '../../engine/quoting';
+import { quoteArgument, represent, splitArguments } from '../../engine/quoting';
 import { toBytes, toText } from '../transcript/bytes';
 
 const VISIBLE_BEYOND_ASCII = /([^\p{ASCII}\p{C}\p{Z}]+)/gu;
@@ -13,3 +13,6 @@ export function echoed(word: string): string {
   const parts = text.split(VISIBLE_BEYOND_ASCII).map(toBytes);
   return `"${parts.map((part, at) => (at % 2 === 1 ? part : represent(part).slice(1, -1))).join('')}"`;
 }
+
+/** The same for a line in redis-cli's quoting. */
+export const echoedLine = (line: string): string => splitArguments(line)?.map(echoed).join(' ') ?? line;

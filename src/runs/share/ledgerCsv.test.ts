@@ -1,6 +1,7 @@
 // The file contains what was written, and a spreadsheet runs nothing in it.
 import { describe, expect, test } from 'vitest';
 import type { LedgerRow } from '../../engine';
+import { toText } from '../transcript/bytes';
 import { ledgerCsv } from './ledgerCsv';
 
 const row = (key: string): LedgerRow => ({
@@ -73,8 +74,8 @@ describe('a row', () => {
 });
 
 test("a program's binary data are escaped, and its text stays", () => {
-  const name = '\xea\xb9\x80'; // 김
-  const [, cells] = read(ledgerCsv([{ ...row('k\xff'), command: `SET k\xff \x00\x01 {"a":"${name}"}` }]));
-  expect(cells?.[4]).toBe(String.raw`"k\xff"`);
-  expect(cells?.[13]).toBe(String.raw`SET "k\xff" "\x00\x01" {"a":"${name}"}`);
+  const command = String.raw`SET "k\xff" "\x00 \x01" "\xea\xb9\x80 100"`;
+  const [, cells = []] = read(ledgerCsv([{ ...row('k\xff'), command }]));
+  expect(cells[4]).toBe(String.raw`"k\xff"`);
+  expect(toText(cells[13] ?? '')).toBe(String.raw`SET "k\xff" "\x00 \x01" "김 100"`);
 });

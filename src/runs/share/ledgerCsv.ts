@@ -1,7 +1,7 @@
 // The ledger's rows as CSV, for spreadsheets.
 // Boundary: texts only; the caller chooses the rows and saves them.
 import type { LedgerRow } from '../../engine';
-import { echoed } from '../rediscli/echo';
+import { echoed, echoedLine } from '../rediscli/echo';
 import { toText } from '../transcript/bytes';
 import { toCsv } from './csv';
 import type { Cell } from './csv';
@@ -18,7 +18,7 @@ export const ledgerCsv = (rows: readonly Row[]): string =>
         [...COLUMNS.split(','), 'command', 'replaced'],
         ...rows.map((row) => [
           ...cellsOf({ ...row, key: asText(row.key) }),
-          (row.command ?? '').split(' ').map(asText).join(' '),
+          echoedLine(row.command ?? ''),
           row.isReplaced ? 'yes' : '',
         ]),
       ])

@@ -3,7 +3,9 @@
 import { useEffect, useRef, useState } from 'react';
 import type { SlotlessLabels } from '../../../i18n';
 import { stamp } from '../../../i18n';
-import { formatReply, quoteArgument } from '../../../runs/rediscli';
+import { readable } from '../../../i18n/wire';
+import { formatReply } from '../../../runs/rediscli';
+import { echoed } from '../../../runs/rediscli/echo';
 import { controls } from '../../store';
 import type { SaidLine } from '../../store';
 import { copy } from '../../ui/clipboard';
@@ -26,7 +28,7 @@ function textOf(line: SaidLine, { ended }: Texts): string {
     case 'sent':
       return line.to === OPERATOR
         ? `$ ${line.argv.join(' ')}`
-        : `${line.to}> ${line.argv.map(quoteArgument).join(' ')}`;
+        : `${line.to}> ${readable(line.argv.map(echoed).join(' '))}`;
     case 'answered':
       return formatReply(line.reply, line.argv);
     case 'printed':

@@ -1,6 +1,6 @@
 // The keys of a server, a page at a time: type, slot, time to live, the beginning of the value.
 import { useState } from 'react';
-import { readable } from '../../../i18n/wire';
+import { printed } from '../../../i18n/wire';
 import type { KeysPage, SeenKey } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { useLook } from '../../ui/look';
@@ -20,12 +20,12 @@ function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolea
   const left = ttl === null ? texts.forever : ttl < 0 ? texts.over : words.length(ttl * 1000);
   return (
     <tr>
-      <th scope="row">{readable(key)}</th>
+      <th scope="row">{printed(key)}</th>
       <td>{type}</td>
       {slotted && <td className="figure">{slot}</td>}
       <td>{left}</td>
       <td className="details-value">
-        {value === null ? texts.elements(words.number(length)) : readable(value)}
+        {value === null ? texts.elements(words.number(length)) : printed(value)}
       </td>
     </tr>
   );

@@ -1,7 +1,8 @@
 // Single writes, the latest first. A wider panel has more columns.
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
-import { commandText } from '../../../i18n/wire';
+import { commandText, readable } from '../../../i18n/wire';
+import { echoedLine } from '../../../runs/rediscli/echo';
 import type { LedgerPage } from '../../store';
 import { useWords } from '../../ui/words';
 
@@ -9,12 +10,6 @@ const always = ['time', 'key', 'on'] as const;
 const wide = ['client', 'by', 'sentAt', 'durable'] as const;
 
 type Row = LedgerPage['rows'][number];
-
-const wordsOf = (command: string): string =>
-  command
-    .split(' ')
-    .map((word) => commandText([word]))
-    .join(' ');
 
 interface Props {
   readonly rows: readonly Row[];
@@ -62,7 +57,7 @@ export function Rows({ rows, texts }: Props) {
               {commandText([row.key])}
               {row.command !== undefined && (
                 <small className="writes-command">
-                  {row.client}: {wordsOf(row.command)}
+                  {row.client}: {readable(echoedLine(row.command))}
                 </small>
               )}
               {fate(row) && <small>{fate(row)}</small>}
