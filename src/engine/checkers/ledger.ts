@@ -123,7 +123,8 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   const row = writes[0] as Write;
   const { changes } = acknowledged.write;
   const { asked } = acknowledged;
-  addRow(ledger, world, asked ? { ...row, sender: senderOf(asked, writes) } : row);
+  // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
+  addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...row } : row);
   if (changes?.some(movesValue))
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
   for (const write of writes) ledger.pending.push(write);

@@ -22,7 +22,7 @@ function shortened(word: string): string {
 export function senderOf({ program, argv }: Asked, writes: readonly Write[]): Sender {
   const [name = ''] = argv;
   const words = indirect.test(name) ? [name, '->', ...writes.map(({ key }) => key)] : redacted(argv);
-  const shown = words.slice(0, MOST_WORDS).map(shortened);
+  const shown = words.slice(0, MOST_WORDS).map((word) => quoteArgument(shortened(word)));
   if (words.length > MOST_WORDS) shown.push('...');
-  return { immutable: true, program, command: shown.map(quoteArgument).join(' ') };
+  return { immutable: true, program, command: shown.join(' ') };
 }
