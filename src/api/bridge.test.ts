@@ -240,6 +240,18 @@ test('act takes times and shares as serve does, and a cut is both ways by defaul
   expect(() => redis.act({ type: 'disk', id: 'n1', stall: '5' })).toThrow("stall: '5' needs a unit");
 });
 
+test('act refuses a value of the wrong type, and the servers go on', async () => {
+  const redis = await served({});
+  // @ts-expect-error: a side is a list
+  expect(() => redis.act({ type: 'cut', from: ['n1'], to: 'n4' })).toThrow('to: expected a list of names');
+  // @ts-expect-error: arguments are strings
+  expect(() => redis.act({ type: 'command', id: 'c1', argv: ['SET', 'a', 1] })).toThrow(
+    'argv: expected a list',
+  );
+  await redis.advance('1s');
+  expect(await ask(redis, 'n2', 'PING')).toBe('+PONG');
+});
+
 test('advance lets a key expire, and real time goes on from there', async () => {
   const redis = await served({ deployment: 'standalone' });
   await ask(redis, 'n1', 'SET k v EX 60');

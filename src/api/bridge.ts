@@ -105,10 +105,11 @@ export async function serve(options: FixtureOptions = {}): Promise<Fixture> {
 
 function act({ bridge }: Held, given: SpelledAction): number {
   const action = actionOf(given);
+  const read = readAction(action); // the engine trusts the types, and would end the run
+  if (isWrongAction(read)) throw new Error(read.wrong);
   const result = bridge.act(action);
   if ('at' in result) return result.at;
-  const read = readAction(action);
-  throw new Error(isWrongAction(read) ? read.wrong : result.error);
+  throw new Error(result.error);
 }
 
 function masterOf({ bridge }: Held, key: string | Uint8Array): string {
@@ -154,6 +155,10 @@ function follow({ bridge, followers }: Held): void {
   bridge.notes.follow((note) => {
     for (const { follower } of followers) notify(follower, note);
   });
+  // Otherwise clients would hang without a word.
+  void bridge.ended.then(() =>
+    process.emitWarning(`Hashslot's simulation broke; seed ${bridge.seed}\n${bridge.broken()}`),
+  );
 }
 
 /** An exception in a follower does not end the run. It is reported like one in any other callback. */
