@@ -13,7 +13,7 @@ import { note } from '../notes';
 import { isLoading, isLoadingAside } from '../persistence/loading';
 import { lacksReplicas } from '../replication/attached';
 import { MASTERDOWN, NOREPLICAS, OUT_OF_MEMORY, READONLY_REPLICA, renderVerdict } from '../render';
-import { isOutOfMemory } from '../reports/memory';
+import { incomingBytes, isOutOfMemory } from '../reports/memory';
 import { error } from '../reply';
 import type { Reply } from '../reply';
 import { asDeclared } from '../scripts/cache';
@@ -167,8 +167,9 @@ const notQueued: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'wat
 /** K25, K26. A transaction that could need more memory is refused as well. */
 const outOfMemory: Check = (asked) => {
   const { call, found } = asked;
-  evict(call.process.server, call.out);
-  if (!isOutOfMemory(call.process.server)) return null;
+  const incoming = incomingBytes(call.argv);
+  evict(call.process.server, call.out, incoming);
+  if (!isOutOfMemory(call.process.server, incoming)) return null;
   const isQueued = call.client.transaction !== null && !notQueued.has(found.name);
   return isQueued || does(asked, 'denyoom') ? OUT_OF_MEMORY : null;
 };

@@ -80,3 +80,15 @@ test('[K27] a frequency rises ever more slowly, and falls with time', () => {
   say('SET k v');
   expect(say('OBJECT FREQ k')).toBe('5');
 });
+
+test.each(['noeviction', 'allkeys-lru'])(
+  '[K25] with %s, a value beyond maxmemory is refused, and the next is not',
+  (policy) => {
+    const { ask, say } = dialogue();
+    say(`CONFIG SET maxmemory 8mb maxmemory-policy ${policy}`);
+    expect(ask(1, 'SET', 'huge', 'x'.repeat(10_000_000))).toMatchObject({
+      text: expect.stringMatching(/^OOM /),
+    });
+    expect(say('SET a b')).toBe('OK');
+  },
+);

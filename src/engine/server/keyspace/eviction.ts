@@ -18,10 +18,10 @@ import { itemAt } from './sequence';
 const POOL = 16; // candidates that are kept from one eviction to the next: EVPOOL_SIZE
 
 /** K26. Each deletion travels by itself, before the command that has caused it. */
-export function evict(server: ServerState, out: Outbox): void {
+export function evict(server: ServerState, out: Outbox, incoming = 0): void {
   if (!mayEvict(server) || pausedNow(server) !== null || isLoading(server)) return;
   const keys: Omit<Candidate, 'score'>[] = [];
-  while (isBeyondLimit(server)) {
+  while (isBeyondLimit(server, incoming)) {
     const victim = server.parameters['maxmemory-policy'].endsWith('random')
       ? drawAny(server, out)
       : takeBest(server, out);

@@ -47,11 +47,17 @@ export function notePeakMemory(server: ServerState): void {
   server.peakMemory = Math.max(server.peakMemory, memoryUse(server).total);
 }
 
+const BIG_ARGUMENT = 32 * 1024; // PROTO_MBULK_BIG_ARG
+
+/** K25. The bytes that a command takes before it runs. Small arguments fit into its client's constant. */
+export const incomingBytes = (argv: readonly string[]): number =>
+  argv.reduce((sum, { length }) => sum + (length >= BIG_ARGUMENT ? length : 0), 0);
+
 /** K25. A replica leaves evictions to its master. Source: getMaxmemoryState, replica-ignore-maxmemory. */
-export const isBeyondLimit = (server: ServerState): boolean =>
+export const isBeyondLimit = (server: ServerState, incoming = 0): boolean =>
   server.parameters.maxmemory > 0 &&
   server.master === null &&
-  memoryUse(server).total > server.parameters.maxmemory;
+  memoryUse(server).total + incoming > server.parameters.maxmemory;
 
 /** K26. It has a limit, and a policy that evicts. */
 export const mayEvict = ({ parameters }: ServerState): boolean =>
@@ -62,8 +68,8 @@ export const evictableIn = ({ parameters }: ServerState, { index, expires }: Dat
   parameters['maxmemory-policy'].startsWith('allkeys') ? index : expires;
 
 /** K25. Beyond the limit, and without a key to evict. */
-export const isOutOfMemory = (server: ServerState): boolean =>
-  isBeyondLimit(server) &&
+export const isOutOfMemory = (server: ServerState, incoming = 0): boolean =>
+  isBeyondLimit(server, incoming) &&
   !(
     mayEvict(server) && server.dataset.databases.some((database) => evictableIn(server, database).length > 0)
   );
