@@ -84,5 +84,5 @@ const escaped = Array.from({ length: 256 }, (_, code) => String.fromCharCode(cod
 
 /** Writes a word that splitArguments reads back: unquoted if possible, else in double quotes. */
 export function quoteArgument(bytes: string): string {
-  return /^[!#-&(-[\]-~]+$/.test(bytes) ? bytes : represent(bytes);
+  return bytes === '' || /[^!#-&(-[\]-~]/.test(bytes) ? represent(bytes) : bytes;
 }

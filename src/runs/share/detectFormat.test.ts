@@ -1,6 +1,8 @@
 // What people bring, in every form in which they save it: it is the same run, or its mistake has a place.
 import { describe, expect, test } from 'vitest';
 import { blanks, spellings } from '../transcript/testdata/spellings';
+import { toBytes } from '../transcript/bytes';
+import { quoteText, splitText } from '../transcript/words';
 import { isMeant, detectFormat } from './detectFormat';
 import { printLessonLink, printLink, readLessonLink, readLink } from './codec';
 import { printFile } from './file';
@@ -136,10 +138,20 @@ test.each([
   expect([isMeant(text), await detectFormat(bytes(text))]).toEqual([true, { report: text }]);
 });
 
-test('a printed transcript may be larger than other files', async () => {
+test('a printed transcript may be larger than other files', { timeout: 60_000 }, async () => {
   const lines = `standalone seed=7\nat 1s socket 1 open n1\nat 2s socket 1 say SET k ${'x'.repeat(limits.fileBytes)}\n`;
   const detected = (head: string) => detectFormat(new TextEncoder().encode(head + lines));
   for (const head of ['# Hashslot, rules 4: hash 0123456789abcdef at 3s\n', '# hash 0123456789abcdef\n'])
     expect(Object.keys(await detected(head))).toEqual(['script']);
   expect(await detected('')).toEqual({ why: 'tooLarge', limit: limits.fileBytes });
+});
+
+test.each([
+  ['JSON', '{"a":1}'.repeat(1_500_000)],
+  ['Korean', toBytes('가'.repeat(1_000_000))],
+])('a value of megabytes is printed and read again: %s', { timeout: 60_000 }, async (_, value) => {
+  const word = quoteText(value);
+  expect(splitText(word)?.[0] === value).toBe(true);
+  const text = `# hash 0123456789abcdef\nstandalone seed=7\nat 1s socket 1 open n1\nat 2s socket 1 say SET k ${word}\n`;
+  expect(Object.keys(await detectFormat(new TextEncoder().encode(text)))).toEqual(['script']);
 });

@@ -126,7 +126,7 @@ interface Reading {
 /** wait=no, reuse=no or answers=… may stand behind a command, without quotes. Returns where the command ends. */
 function readLast(tokens: Token[], reading: Reading): number | null {
   const last = tokens.length > 1 ? tokens.at(-1) : undefined;
-  const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(last?.text ?? '') ?? [];
+  const [, name = '', value = ''] = /^([\w-]{1,40})=(.{0,65536})$/.exec(last?.text ?? '') ?? [];
   const field = reading.row.takes[reading.named.get(name) ?? ''];
   if (!last || !field || Object.hasOwn(reading.action, reading.named.get(name) ?? '')) return null;
   if ((writingOf(field)?.read(value) ?? null) === null) return null;

@@ -1,11 +1,11 @@
 // Between text (UTF-8) and the engine's byte strings, whose characters are at most 0xFF.
 // Boundary: the engine and rediscli see byte strings only; files, consoles and JSON see text.
 
-const ASCII = /^[\0-\x7f]*$/;
+const BEYOND_ASCII = /[^\0-\x7f]/;
 const CHUNK = 8192; // arguments of one call
 
 export function toBytes(text: string): string {
-  if (ASCII.test(text)) return text;
+  if (!BEYOND_ASCII.test(text)) return text;
   const codes = new TextEncoder().encode(text);
   let bytes = '';
   for (let at = 0; at < codes.length; at += CHUNK)
@@ -23,7 +23,7 @@ const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** null when the bytes are not UTF-8. A decoder that throws would take far longer on binary data. */
 export function toText(bytes: string): string | null {
-  if (ASCII.test(bytes)) return bytes;
+  if (!BEYOND_ASCII.test(bytes)) return bytes;
   const text = lenient.decode(codesOf(bytes));
   // Each mistake has become U+FFFD, which the bytes may also spell themselves.
   return text.split('\ufffd').length === bytes.split('\xef\xbf\xbd').length ? text : null;

@@ -28,8 +28,12 @@ const anywhere: readonly Check[] = [
   ['blank', /[\u00a0\u00ad\u1680\u2000-\u200b\u2028\u2029\u202f\u205f\u2060\u3000\ufeff]/],
 ];
 
+/** Nobody types a longer line, and patterns could overflow the stack on it. */
+const LONGEST = 256 * 1024;
+
 /** `text` is a command as it was written. Each kind is said once. */
 export function hintsOn(text: string): readonly Hint[] {
+  if (text.length > LONGEST) return [];
   const unquoted = text.replaceAll(/"(?:\\.|[^"\\])*"|'(?:\\'|[^'])*'/g, ({ length }) => '_'.repeat(length));
   const look = (within: string, checks: readonly Check[]): Hint[] =>
     checks.flatMap(([why, pattern]) => {

@@ -83,8 +83,12 @@ export interface Token {
 
 /** Blanks of any kind part words, also those without a width. */
 export function tokensOf(text: string): Token[] {
-  return [...text.matchAll(/[^\s\u00ad\u200b\u2060]+/g)].map((match) => ({
-    text: match[0],
-    column: match.index + 1,
-  }));
+  const tokens: Token[] = [];
+  let start = 0;
+  // A pattern for the word itself could overflow the stack on a value of megabytes.
+  for (const { index } of text.matchAll(/[\s\u00ad\u200b\u2060]|$/g)) {
+    if (index > start) tokens.push({ text: text.slice(start, index), column: start + 1 });
+    start = index + 1;
+  }
+  return tokens;
 }

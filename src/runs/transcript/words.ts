@@ -19,9 +19,9 @@ export function quoteText(bytes: string): string {
 /** UTF-8 begins with the first byte of a letter and a further one, and ends with a further one. Most binary data fail here. */
 const LIKE_TEXT = /^\\x[c-f].(?=\\x[89ab]).*\\x[89ab].$/;
 
-/** Turns escaped bytes into text if they are printable UTF-8. An escaped backslash stays. */
+/** Turns escaped bytes into text if they are printable UTF-8. An escaped backslash stays. Megabytes go in parts of whole letters. */
 function readable(quoted: string): string {
-  return quoted.replace(/\\\\|(?:\\x[89a-f][0-9a-f])+/g, (escaped) => {
+  return quoted.replace(/\\\\|(?:\\x[89a-f][0-9a-f]){1,30000}(?:\\x[89ab][0-9a-f]){0,3}/g, (escaped) => {
     if (!LIKE_TEXT.test(escaped)) return escaped;
     const bytes = escaped.replace(/\\x(..)/g, (_, hex: string) =>
       String.fromCharCode(Number.parseInt(hex, 16)),
