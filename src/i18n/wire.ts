@@ -9,7 +9,7 @@ export function readable(bytes: string): string {
   return new TextDecoder().decode(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
 }
 
-/** The same, but with escapes for what is not text. A cut within the last letter is no reason for them. */
+/** Like `readable`, but binary data get escapes. Text that is cut within its last letter still counts as text. */
 export function printed(bytes: string): string {
   const text = readable(bytes);
   return /\ufffd|(?!\s)\p{Cc}/u.test(text.replace(/(?<=.{8})\ufffd$/s, ''))

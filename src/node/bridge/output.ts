@@ -16,11 +16,11 @@ import { nextTurn, steadyMs, unixMs } from './realTime';
  * since one process serves all. A single reply may be larger, as long as the client has read those before it.
  */
 export const OUTPUT_LIMIT = 32 * 1024 * 1024;
-/** For so long a client has not read before it is disconnected for that. */
+/** A client counts as not reading after this time. */
 const DEAF_AFTER_MS = 2000;
-/** What may wait for a client that reads. */
+/** The limit for a client that does read. */
 const READER_LIMIT = 256 * 1024 * 1024;
-/** A socket gets no more at once, so that it shows whether its client reads. */
+/** The size of one write. Its drain shows that the client reads. */
 const PORTION = 1024 * 1024;
 const BUFFER = 16 * 1024; // replies up to here are not counted for client-output-buffer-limit: PROTO_REPLY_CHUNK_BYTES
 /** The longest time between two replies that go out together. */
@@ -71,7 +71,7 @@ export function putBytes(ports: Ports, line: Line, pieces: readonly string[]): v
   else if (line.isCrowded && held > READER_LIMIT) overflow(line, READER_LIMIT);
 }
 
-/** No real server would do this, and a library that reconnects hides it. */
+/** Disconnects with a warning, since a library that reconnects would hide it. */
 function overflow(line: Line, limit: number): void {
   const waiting = `more than ${limit / 1024 / 1024} MiB of replies waited for it`;
   process.emitWarning(`Hashslot disconnected a client of ${line.to}: ${waiting}`);
@@ -106,7 +106,7 @@ function writePortion(line: Line): void {
   if (!line.socket.write(out.splice(0, count).join(''), 'latin1')) line.blockedAt = steadyMs();
 }
 
-/** Before a connection ends. */
+/** Writes all that is left, before a connection ends. */
 export function writeRest(line: Line): void {
   while (line.out.length > 0) writePortion(line);
 }
