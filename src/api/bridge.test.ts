@@ -324,3 +324,19 @@ test('misspelled names are refused by the compiler and at run time', async () =>
 test('programs written for the first types still compile', () => {
   expectTypeOf<typeof notes>().returns.resolves.toEqualTypeOf<Served>();
 });
+
+test('a fault of the engine is reported with its seed, since clients only hang', async () => {
+  const redis = await served({ deployment: 'standalone', seed: 7 });
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  const { imul } = Math;
+  onTestFinished(() => {
+    Math.imul = imul;
+    warn.mockRestore();
+  });
+  Math.imul = () => {
+    Math.imul = imul;
+    throw new Error('broken on purpose');
+  };
+  await expect(redis.advance('1s')).rejects.toThrow('the simulation has ended');
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/broke; seed 7\n.*broken on purpose/)]]);
+});

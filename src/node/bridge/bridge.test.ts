@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { request } from 'node:http';
 import { once } from 'node:events';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Note } from '../../engine/record';
 import { serve } from '../../api/bridge';
 import type { Bridge } from './bridge';
@@ -122,7 +122,9 @@ describe('what a program says', () => {
     expect(await program.rest()).toBe('');
   });
 
-  test('a client that never reads is disconnected, and the others go on', async () => {
+  test('a client that never reads is disconnected with a warning, and the others go on', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
     const writer = await programAt(bridge, 'n1');
     writer.say(`SET user:7 ${'x'.repeat(60_000)}\r\n`);
     await writer.until('+OK\r\n');
@@ -135,6 +137,7 @@ describe('what a program says', () => {
     await ended;
     deaf.socket.resume();
     await closed;
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/disconnected a client of n1: .* 32 MiB/)]]);
     writer.say('PING\r\n');
     expect(await writer.until('+PONG\r\n')).toContain('+PONG');
     writer.socket.destroy();
