@@ -20,6 +20,8 @@ const SAMPLE_MS = 2000;
 const REDIRECT_MS = 3600;
 /** While every request is refused, the next error waits longer. */
 const ERROR_MS = 4000;
+/** Real programs do not wait for the picture. Their command gives way to one that is so much later, unless it was redirected, µs. */
+const PROGRAM_US = 1_500_000;
 const stays = [SAMPLE_MS, ERROR_MS, REDIRECT_MS, REDIRECT_MS] as const;
 /** A workload may try many nodes: only its last hops are shown. A person's command is shown whole. */
 const LAST_HOPS = 2;
@@ -61,6 +63,7 @@ function replaces(request: Request, shown: Request, age: number): boolean {
   if (before === 3 && waits && request.at - endOf(shown) <= OWN_US) return false;
   if (rank === 1 && how === 'waiting') return false; // a retry after an error is no news
   if (before < 3 && isOutdated(shown.hops, request.hops)) return true;
+  if (before < 2 && shown.program !== undefined && request.at - shown.at >= PROGRAM_US) return true;
   return how === 'stale' || rank > before || age >= stays[before];
 }
 

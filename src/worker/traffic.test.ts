@@ -124,6 +124,16 @@ describe('the middle of the stage', () => {
     expect(shown(all)?.text).toBe('GET a');
   });
 
+  test('renews the sample of a real program by the time of its commands', () => {
+    const all = playing();
+    const says = (number: number, at: number) => {
+      const aside = { exchange: number, cause: 0, program: 'mail' };
+      follow(all, flight('w1', 'n1', { ...request(number, ['GET', `k${number}`]), aside }, at));
+      return shown(all)?.text;
+    };
+    expect([says(1, 0), says(2, 1_000_000), says(3, 1_600_000)]).toEqual(['GET k1', 'GET k1', 'GET k3']);
+  });
+
   test('follows a redirect to the right node', () => {
     const all = playing();
     follow(

@@ -63,6 +63,9 @@ const fadeMs = 700;
 const routineFadesMs = 350;
 /** With reduced motion, a message stands on the track for at least so long, wall ms. */
 const readableMs = 1200;
+/** In a live run, a message that decides something takes so long, wall ms, and is not drawn any later after its arrival, µs. */
+const liveMs = 450;
+const latestUs = 1_000_000;
 
 export const createMotion = (): Motion => ({
   movers: [],
@@ -121,7 +124,7 @@ function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, voting: 
 
 function setOut(
   record: FlightRecord,
-  { speed }: StageInput,
+  { speed, isLive }: StageInput,
   layout: Layout,
   { movers: others, walls }: Motion,
 ): Mover | null {
@@ -143,7 +146,7 @@ function setOut(
     progress: 0,
     foot: footOf(to, path, layout),
     end: endOf(from, to, path, layout, walls),
-    span: Math.min(3000, Math.max(leastTime(kind), real)),
+    span: Math.min(3000, Math.max(isLive && groupOf(kind) === 'weight' ? liveMs : leastTime(kind), real)),
     shown: 0,
     fading: 0,
     lead: null,
@@ -198,6 +201,15 @@ export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls:
   if (motion.layout !== layout) moveOver(motion, layout);
   Object.assign(motion, { at: input.at, playing: input.playing, voting, walls });
   if (motion.buffer !== input.flights) setOutAll(motion, input, layout);
+  if (input.isLive) dropLate(motion);
+}
+
+function dropLate(motion: Motion): void {
+  for (const mover of motion.movers) {
+    const endedAt = isLost(mover) ? mover.sentAt : mover.arrivesAt;
+    if (groupOf(mover.kind) === 'weight' && motion.at - endedAt > latestUs) mover.gone = true;
+  }
+  motion.movers = motion.movers.filter(({ gone }) => !gone);
 }
 
 function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {

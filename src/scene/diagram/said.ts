@@ -1,4 +1,4 @@
-// Which messages have words beside their dot. Boundary: pure; web/view/captions.ts finds room for a few of them.
+// Which messages have words beside their dot. Boundary: pure; draw/captions.ts finds room for a few of them.
 import { isVoting } from './flights';
 import type { MoverKind } from './flights';
 import type { SaidKind, StageInput } from './stage';

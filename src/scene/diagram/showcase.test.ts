@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { choose, emptyShowcase, isAtRest } from './showcase';
 import type { Showcase } from './showcase';
 import type { Exchange, Hop, StageInput } from './stage';
+import { createStaging, updateStaging } from './staging';
 import { redirect } from './testdata/moments';
+import { roughly } from './type';
 
 const hop = (to: string, how: Hop['how']): Hop => ({
   to,
@@ -83,6 +85,20 @@ test('another request of the workload waits until this one has been read', () =>
   const next = latest(asks('w1', 2, hop('n2', 'ok')));
   expect(watch(next, 200, showcase).showcase.shown?.number).toBe(1);
   expect(watch(next, 2000, showcase).showcase.shown?.number).toBe(2);
+});
+
+test('a live run shows the latest sample, read or not', () => {
+  const { showcase } = watch(latest(asks('w1', 1, hop('n1', 'ok'))), 600);
+  const next = { ...latest(asks('w1', 2, hop('n2', 'ok'))), isLive: true };
+  expect(choose(showcase, next, 20).shown?.number).toBe(2);
+});
+
+test('a live run takes its steps by its own clock, however few frames it has', () => {
+  const staging = createStaging({ width: 1092, height: 768 }, roughly);
+  const input = { ...latest(asks('w1', 1, hop('n1', 'ok'))), isLive: true };
+  updateStaging(staging, input, 1);
+  updateStaging(staging, { ...input, at: input.at + 500_000 }, 501);
+  expect(wordsOf(staging.showcase)).toBe('n1 ok');
 });
 
 test('a person’s own command comes at once', () => {

@@ -112,7 +112,7 @@ export function choose(showcase: Showcase, input: StageInput, elapsed: number): 
   const age = showcase.age + elapsed;
   const isRead = age >= readMs[shown.hops.at(-1)?.how ?? 'waiting'];
   const isOver = isWhole(shown, latest);
-  const isPast = next !== null && urgency(latest) < 2 && isOutdated(latest.hops, next.hops);
+  const isPast = next !== null && urgency(latest) < 2 && (input.isLive || isOutdated(latest.hops, next.hops));
   if (next && !isSame && ((isOver && isRead) || isPast || urgency(next) > Math.min(1, urgency(latest))))
     return begin(next, generation, false);
   if (!isOver && isTold(latest)) return begin(latest, generation, true);

@@ -31,6 +31,8 @@ export interface StageInput {
   /** µs of virtual time. */
   readonly at: number;
   readonly playing: boolean;
+  /** The run keeps up with `hashslot serve`, so it never waits for the picture. */
+  readonly isLive?: boolean;
   /** Virtual seconds per wall second. */
   readonly speed: number;
   /** The director holds the picture at this note's number, or 0. */

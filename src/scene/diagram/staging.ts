@@ -95,7 +95,7 @@ interface Staged {
 export function updateStaging(staging: Staging, input: StageInput, wall: number): Staged {
   const { size, measure, placing, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
   staging.updatedAt = wall;
-  const elapsed = updatedAt === 0 ? 0 : Math.min(250, wall - updatedAt);
+  const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wall - updatedAt);
   staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
   const exchange = staging.showcase.shown;
   const quiet = (staging.quiet = isQuiet(staging, input));

@@ -4,8 +4,8 @@ import { setAttribute, write } from './brush';
 import type { Layer } from './brush';
 import { isCrowd } from '../diagram/flights';
 import { boxesOf } from '../diagram/gaps';
-import { overlaps, polar, touchesCircle } from '../diagram/geometry';
-import type { Box, Point } from '../diagram/geometry';
+import { gapTo, overlaps, polar, touchesCircle } from '../diagram/geometry';
+import type { Box, Circle, Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { Motion, Mover } from '../diagram/motion';
 import { lengthOf, pointAt } from '../diagram/paths';
@@ -80,13 +80,14 @@ const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   bottom: y + height / 2,
 });
 
-/** Outside the track, clear of nodes and labels; null where there is no room. */
+/** Outside the track, clear of nodes and labels, and nearer to `sender` than to any other node; null where there is no room. */
 function placeFor(
   dot: Point,
   width: number,
   height: number,
   layout: Layout,
   taken: readonly Box[],
+  sender: Circle | undefined,
 ): Point | null {
   const { geometry, seats, labels } = layout;
   const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y);
@@ -102,14 +103,15 @@ function placeFor(
       box.bottom < layout.height &&
       !taken.some((other) => overlaps(box, other)) &&
       ![...labels.values()].some((label) => overlaps(box, label.box)) &&
-      ![...seats.values()].some((seat) => touchesCircle(box, { ...seat, r: seat.r * 1.3 }));
+      ![...seats.values()].some((seat) => touchesCircle(box, { ...seat, r: seat.r * 1.3 })) &&
+      (!sender || [...seats.values()].every((seat) => gapTo(box, seat) >= gapTo(box, sender)));
     if (isFree) return at;
   }
   return null;
 }
 
 interface Worded {
-  readonly input: Pick<StageInput, 'nodes' | 'texts' | 'playing'>;
+  readonly input: Pick<StageInput, 'nodes' | 'texts' | 'playing' | 'isLive'>;
   readonly layout: Layout;
   readonly type: TypeScale;
   readonly measure: Measure;
@@ -119,10 +121,10 @@ interface Worded {
   readonly before: readonly Caption[];
 }
 
-/** On a phone, where the nodes have no places for labels, the messages have no words. */
+/** On a phone, where the nodes have no places for labels, the messages have no words. In a live run they pass too quickly. */
 export function captionsOf(motion: Motion, worded: Worded): Caption[] {
   const { input, layout, type, measure, before, nodes = [] } = worded;
-  if (layout.detail === 'labels' && layout.labels.size === 0) return [];
+  if (input.isLive || (layout.detail === 'labels' && layout.labels.size === 0)) return [];
   const { texts, playing } = input;
   const speaking = speakers(motion, input);
   const kept = before.filter(
@@ -134,11 +136,14 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
   return speaking.flatMap(({ key, kind, from, about, path, progress }) => {
     const same = kept.find((caption) => caption.key === key);
     if (same && same.playing === playing) return [same];
-    const { tone, size: share } = sayings[kind];
-    const size = type.title * share;
+    const { tone, size: scale } = sayings[kind];
+    const size = type.title * scale;
     const text = texts.says(kind, from, about);
     const width = measure(text, 'strong', size);
-    const at = placeFor(pointAt(path, playing ? 0.5 : progress), width, size * 1.2, layout, taken);
+    // The word stays while its dot moves on, so it would seem to belong to a node half way.
+    const sender = playing && !isCrowd(input) ? layout.seats.get(from) : undefined;
+    const share = !playing ? progress : sender ? Math.min(0.5, (3 * sender.r) / lengthOf(path)) : 0.5;
+    const at = placeFor(pointAt(path, share), width, size * 1.2, layout, taken, sender);
     if (!at) return [];
     taken.push(boxOf(at, width, size * 1.2));
     return [{ key, tone, text, size, width, at, playing, layout }];

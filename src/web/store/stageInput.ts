@@ -13,6 +13,7 @@ export function stageInputOf(
   return {
     ...latest,
     generation,
+    isLive: state.isLive,
     deployment: run?.config.deployment ?? 'cluster',
     cuts,
     nodes,

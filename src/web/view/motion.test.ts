@@ -4,15 +4,17 @@ import { METRIC_STRIDE, FLIGHT_STRIDE, flightKinds } from '../../worker/protocol
 import { captionsOf } from '../../scene/draw/captions';
 import { metricStride } from '../../scene/diagram/metrics';
 import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
-import { distance } from '../../scene/diagram/geometry';
+import { distance, gapTo } from '../../scene/diagram/geometry';
 import { advance, createMotion, isCarried, takeIn } from '../../scene/diagram/motion';
 import type { Motion } from '../../scene/diagram/motion';
 import { pointAt, trackPath } from '../../scene/diagram/paths';
 import { createPlacing, place } from '../../scene/diagram/placing';
+import { boxAt } from '../../scene/diagram/room';
 import type { StageInput } from '../../scene/diagram/stage';
 import { clusterOf, flightsOf, moment } from '../../scene/diagram/testdata/cluster';
 import type { Sent } from '../../scene/diagram/testdata/cluster';
 import { election, promoted, redirect, suspicion } from '../../scene/diagram/testdata/moments';
+import { inputAfter } from '../../scene/diagram/testdata/played';
 import { roughly, typeScale } from '../../scene/diagram/type';
 
 const layout = place(createPlacing(), redirect, { width: 1092, height: 768 }, roughly);
@@ -175,6 +177,51 @@ describe('a request for votes', () => {
     const motion = set(playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]));
     takeIn(motion, playing(election, [{ from: 'n3', to: 'n6', kind: 'stream' }]), layout);
     pass(motion, 500);
+    expect(motion.movers).toEqual([]);
+  });
+});
+
+test.each([
+  ['sentinel', 1020, 690],
+  ['cluster', 1092, 768],
+  ['cluster', 986, 560],
+])('the words of a moving message stand beside its sender: %s, %i px', (deployment, width, height) => {
+  const input = inputAfter(deployment, 'run until=2s');
+  const on = place(createPlacing(), input, { width, height }, roughly);
+  const seats = [...on.seats.values()];
+  for (const { name: from } of seats)
+    for (const { name: to } of seats.filter(({ name }) => name !== from)) {
+      const processes = seats.map(({ name }) => name);
+      const sent = playing({ ...input, processes }, [{ from, to, kind: 'vote' }]);
+      const motion = createMotion();
+      takeIn(motion, sent, on);
+      const type = typeScale(width, 'light');
+      const [word] = captionsOf(motion, { input: sent, layout: on, type, measure: roughly, before: [] });
+      const box = word && boxAt(word.at, { width: word.width, height: word.size });
+      const nearest = box && seats.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0];
+      expect(nearest?.name, `${from} to ${to}`).toBe(from);
+    }
+});
+
+describe('a live run does not wait for its picture', () => {
+  const sent: Sent[] = [
+    { from: 'n4', to: 'n2', kind: 'voteRequest', ago: 700 },
+    { from: 'n2', to: 'n4', kind: 'vote', ago: 400 },
+  ];
+  const live = { ...playing(election, sent), isLive: true };
+
+  test('so a request and its vote are both seen within a second, too briefly for words', () => {
+    const motion = set(live);
+    pass(motion, 700);
+    expect(told(motion)).toEqual(['n2 n4 vote']);
+    expect(wordsOf(motion, live)).toEqual([]);
+    pass(motion, 300);
+    expect(motion.movers).toEqual([]);
+  });
+
+  test('so they are gone after that second, however few frames it had', () => {
+    const motion = set(live);
+    takeIn(motion, { ...playing(election, [], election.at + 1_100_000), isLive: true }, layout);
     expect(motion.movers).toEqual([]);
   });
 });
