@@ -40,12 +40,21 @@ interface Missing extends Acknowledged {
   readonly now: string | null;
 }
 
-export interface Bereft {
-  /** The latest lost write of a real program: who has acknowledged it, and when. */
-  readonly lostBy?: string | undefined;
-  readonly ackedAt?: number | undefined;
-  /** The master lacks it, but it does not count as lost. */
-  readonly isUncounted?: boolean | undefined;
+/** The writes of real programs that the key's master lacks. */
+export interface Lacked {
+  /** Who has acknowledged them, and when the first and the last one, µs. */
+  readonly by: readonly string[];
+  readonly firstAt: number;
+  readonly lastAt: number;
+  readonly count: number;
+  /** How many of them count as lost. */
+  readonly lost: number;
+  /** There may be more. */
+  readonly isPartial: boolean;
+}
+
+interface Bereft {
+  readonly lacked?: Lacked | undefined;
 }
 
 export interface KeyNewsFields {

@@ -6,7 +6,7 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
-import { keyNewsOf, newsText } from '../../../src/scene/key/news';
+import { keyHeadlineOf, keyNewsOf, newsText } from '../../../src/scene/key/news';
 import { showIn } from '../../../src/scene/key/text';
 import { chaptersOf } from '../../../src/scene/story/chapters';
 import { gather } from '../../../src/scene/story/chapters/gather';
@@ -125,6 +125,38 @@ test("a followed key tells of a program's lost write to it", () => {
     expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it at 3.0 s.');
   expect(line('b', ko)).toContain('유실');
   expect(line('{b}other')).not.toContain('lost');
+});
+
+describe('a followed key with several lost writes', () => {
+  const writes = 'socket 1 say INCR b; run for=1s; socket 1 say INCR b; socket 1 say INCR b; run for=1s';
+  const lost = `${cluster}; ${opened}; cut n1 | n4; ${writes}; kill n1; run for=8s`;
+  function told(lines: string, key = 'b', words = en) {
+    const { run, look } = screenAfter(lines);
+    const view = keyViewOf(key, run.simulation, run.simulation.survey(), new Map());
+    const found = keyHeadlineOf(view, look, showIn(words));
+    return found && newsText(found.news, words)[found.isAside ? 'aside' : 'line'];
+  }
+
+  test('counts them, from the first to the last', () => {
+    expect(told(lost)).toBe('3 writes to b are lost: n1 had acknowledged them from 3.0 s to 4.0 s.');
+    expect(told(lost, 'b', ko)).toContain('3건');
+  });
+
+  test('tells of the taking of a lock, too, where only its release counts as lost', () => {
+    const held =
+      'socket 1 say SET lock ada PX 60000 NX; run for=5s; socket 2 open n3; socket 2 say SET lock grace; run for=1s';
+    const split = `${watched}; ${opened}; cut n1 | n2 n3 s1 s2 s3; ${held}; socket 1 say DEL lock; run for=1s`;
+    expect(told(`${split}; heal; run for=20s`, 'lock')).toMatch(
+      /^2 writes to \w+ are not on the master, 1 of them lost: n1 had acknowledged them from 3.0 s to 9.0 s/,
+    );
+  });
+
+  test('leaves the line to the next incident', () => {
+    const back = `${lost}; heal; restart n1; run for=10s`;
+    expect(told(back)).toContain('3 writes');
+    expect(told(`${back}; socket 2 open n1; socket 2 say CLUSTER FAILOVER; run for=3s`)).toBeNull();
+    expect(told(`${back}; kill n2; run for=8s`)).toBeNull();
+  });
 });
 
 test('clients that come late to an earlier successor are no part of a later failover', () => {

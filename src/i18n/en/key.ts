@@ -1,7 +1,7 @@
 // The followed key, in English.
-import type { Bereft, Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
 import { lateLine, otherClientLine } from './clientChapters';
-import { at, count, list } from './format';
+import { at, count, list, number } from './format';
 
 const MOST_NAMED = 3;
 
@@ -9,9 +9,14 @@ const join = (...parts: readonly (string | false | null)[]): string => parts.fil
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
-const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft, name = 'it'): string | undefined =>
-  lostBy &&
-  `A write to ${name} is ${isUncounted ? 'not on the master' : 'lost'}: ${lostBy} had acknowledged it at ${at(ackedAt)}.`;
+function lossOf(lacked: Lacked | undefined, name = 'it'): string | undefined {
+  if (!lacked) return undefined;
+  const { by, firstAt, lastAt, count: all, lost, isPartial } = lacked;
+  const fate = lost === all ? 'lost' : `not on the master${lost > 0 ? `, ${number(lost)} of them lost` : ''}`;
+  const when = at(firstAt) === at(lastAt) ? `at ${at(lastAt)}` : `from ${at(firstAt)} to ${at(lastAt)}`;
+  if (all === 1) return `A write to ${name} is ${fate}: ${list(by)} had acknowledged it ${when}.`;
+  return `${isPartial ? 'At least ' : ''}${number(all)} writes to ${name} are ${fate}: ${list(by)} had acknowledged them ${when}.`;
+}
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `${names.length} replicas` : list(names);
@@ -59,8 +64,8 @@ export const key: KeyTexts = {
     }),
     holds: (held) => ({
       headline: `${held.key} is ${held.value} on ${held.master}`,
-      line: lossOf(held) ?? join(slotOf(held.slot), spread(held)),
-      aside: lossOf(held, held.key),
+      line: lossOf(held.lacked) ?? join(slotOf(held.slot), spread(held)),
+      aside: lossOf(held.lacked, held.key),
     }),
     behind: (held) => ({
       headline: `${held.master} ${held.isOk ? 'said OK' : 'acknowledged the write'}, and ${held.node} ${held.old === null ? 'does not have the key' : 'still has the old value'}`,
@@ -110,10 +115,10 @@ export const key: KeyTexts = {
       headline: `Your key ${name} was evicted`,
       line: `${node} was over maxmemory, and removed it to free memory.`,
     }),
-    absent: ({ key: name, master, slot, odd, ...loss }) => ({
+    absent: ({ key: name, master, slot, odd, lacked }) => ({
       headline: `${master} has no key ${name}`,
-      line: join(lossOf(loss) ?? slotOf(slot), odd && has(odd)),
-      aside: lossOf(loss, name),
+      line: join(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
+      aside: lossOf(lacked, name),
     }),
   },
   answers: {

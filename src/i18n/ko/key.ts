@@ -1,8 +1,8 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
-import type { Bereft, Copy, KeyNewsFields, KeyTexts, Spread } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
 import { lateLine, otherClientLine } from './clientChapters';
-import { at, list } from './format';
+import { at, list, number } from './format';
 
 const MOST_NAMED = 3;
 
@@ -11,9 +11,19 @@ const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
-const lossOf = ({ lostBy, ackedAt = 0, isUncounted }: Bereft, name = '이'): string | undefined =>
-  lostBy &&
-  `${josa(lostBy, '이/가')} ${at(ackedAt)}에 성공으로 응답한 ${name} 키의 쓰기가 ${isUncounted ? '마스터에 없습니다' : '유실됐습니다'}.`;
+function lossOf(lacked: Lacked | undefined, name = '이'): string | undefined {
+  if (!lacked) return undefined;
+  const { by, firstAt, lastAt, count: all, lost, isPartial } = lacked;
+  const when = at(firstAt) === at(lastAt) ? `${at(lastAt)}에` : `${at(firstAt)}부터 ${at(lastAt)}까지`;
+  const writes = all === 1 ? '쓰기가' : `쓰기 ${isPartial ? '최소 ' : ''}${number(all)}건이`;
+  const fate =
+    lost === all
+      ? '유실됐습니다'
+      : lost > 0
+        ? `마스터에 없고, 그중 ${number(lost)}건은 유실됐습니다`
+        : '마스터에 없습니다';
+  return `${josa(list(by), '이/가')} ${when} 성공으로 응답한 ${name} 키의 ${writes} ${fate}.`;
+}
 
 const replicas = (names: readonly string[]): string =>
   names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
@@ -70,8 +80,8 @@ export const key: KeyTexts = {
     }),
     holds: (held) => ({
       headline: `${held.master}의 ${held.key} 키 값은 ${held.value}입니다`,
-      line: lossOf(held) ?? join(slotOf(held.slot), spread(held)),
-      aside: lossOf(held, held.key),
+      line: lossOf(held.lacked) ?? join(slotOf(held.slot), spread(held)),
+      aside: lossOf(held.lacked, held.key),
     }),
     behind: (held) => ({
       headline: `${josa(held.master, '은/는')} ${replyAs(held.isOk)} 응답했지만 ${held.node}에는 ${held.old === null ? '키가 없습니다' : '이전 값이 남아 있습니다'}`,
@@ -118,10 +128,10 @@ export const key: KeyTexts = {
       headline: `${name} 키가 축출됐습니다`,
       line: `${josa(node, '이/가')} maxmemory를 넘어 메모리를 확보하려고 이 키를 지웠습니다.`,
     }),
-    absent: ({ key: name, master, slot, odd, ...loss }) => ({
+    absent: ({ key: name, master, slot, odd, lacked }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
-      line: join(lossOf(loss) ?? slotOf(slot), odd && has(odd)),
-      aside: lossOf(loss, name),
+      line: join(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
+      aside: lossOf(lacked, name),
     }),
   },
   answers: {

@@ -83,6 +83,7 @@ const anything = (
         if (key === 'keyCounts') return [{ name, keys: figure }];
         if (key === 'mayHoldCopy' || key === 'demoted') return [name];
         if (key === 'ballot') return { have: figure, need: figure };
+        if (key === 'lacked') return { by: [name], firstAt: 0, lastAt: figure * 1e6, count: figure, lost: 1 };
         if (key === 'range') return [0, figure];
         if (key in ours) return ours[key];
         if (lists && (oneOrMany.test(key) || manyOrCount.test(key))) return [name];

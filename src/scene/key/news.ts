@@ -82,7 +82,7 @@ function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): Cop
 
 /** Null while the key has no running master: then the failover is the news. */
 export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): KeyNews | null {
-  const { write, copies, slot, lostWrite } = view;
+  const { write, copies, slot, missingWrites } = view;
   const acting = actingCopy(view);
   if (!acting) return null;
   const [key, master, { value }] = [keyText(view.key), acting.name, copyOf(acting, show)];
@@ -90,11 +90,7 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   if (rival && acting.isMaster)
     return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };
   const spread = spreadOf(view, acting, show);
-  const lost = lostWrite && {
-    lostBy: lostWrite.by,
-    ackedAt: lostWrite.at,
-    isUncounted: lostWrite.isUncounted,
-  };
+  const lost = missingWrites && { lacked: missingWrites };
   const lacking = missing(view, acting, show);
   if (lacking || value === null)
     return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd, ...lost };
@@ -173,6 +169,19 @@ function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly
   return isFate && (write?.fate?.n ?? 0) > since;
 }
 
+const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
+const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
+
+/** Whether nothing but repairs has followed the incident that cost writes until `endedAt`. Its own failover may come later than that. */
+function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
+  const beganAt = notes.findLast((note) => isLoss(note) && note.at <= endedAt)?.at ?? endedAt;
+  const turn = notes.find((note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'));
+  const end = Math.max(endedAt, turn?.at ?? 0);
+  const isNew = (note: Note): boolean =>
+    isLoss(note) || isPromotion(note) || (isAction(note) && !isRepair(note));
+  return !notes.some((note) => note.at > end && isNew(note));
+}
+
 /** A failover and an outage keep their headlines, and the opening of a world does until the key is used. */
 export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadline | null {
   const { notes } = known;
@@ -183,7 +192,10 @@ export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadl
   const command = latestCommand(notes, view.key);
   const isServed = isAllServed(known);
   if (command && isServed) return endOf(command, notes) ? whole : null;
-  if ('lostBy' in news) return { news, isAside: true };
+  if ('lacked' in news && view.missingWrites) {
+    if (kind === 'calm' && isServed) return whole;
+    return isLastIncident(view.missingWrites.endedAt, notes) ? { news, isAside: true } : null;
+  }
   if (kind === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
   const isOdd = view.copies.some(({ differs }) => differs === 'value');
   const isUsed = view.write?.value != null || notes.some((note) => isAbout(note, view.key));

@@ -2,8 +2,8 @@
 // Boundary: follows from the run, the instant and the key alone; scene/key makes words of it.
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
-import { lostWriteTo } from './lostWrite';
-import type { LostWrite, LostWrites } from './lostWrite';
+import { missingWritesTo } from './lostWrite';
+import type { LostWrites, MissingWrites } from './lostWrite';
 import type { Receipt } from './milestones';
 import { withEnd } from './ownWrites';
 import { hasExpired, hasValue, hasWrite } from './record';
@@ -70,8 +70,8 @@ export interface KeyView {
   readonly fates: readonly KeyEvent[];
   /** Of the person's acknowledged writes. */
   readonly receipts: readonly Receipt[];
-  /** Of a real program. */
-  readonly lostWrite?: LostWrite;
+  /** Of real programs. */
+  readonly missingWrites?: MissingWrites;
 }
 
 const FRESH_US = 20_000;
@@ -155,7 +155,7 @@ export function keyViewOf(
     };
   });
   const hashed = key.slice(...hashedPart(key));
-  const lostWrite = lostWriteTo(key, simulation, { ring, totals, master: acting }, lostWrites);
+  const missingWrites = missingWritesTo(key, simulation, { ring, totals, master: acting }, lostWrites);
   return {
     key,
     slot: config.deployment === 'cluster' ? slot : null,
@@ -166,6 +166,6 @@ export function keyViewOf(
     write: write && writeView(write, acting, all, now),
     fates,
     receipts,
-    ...(lostWrite && { lostWrite }),
+    ...(missingWrites && { missingWrites }),
   };
 }

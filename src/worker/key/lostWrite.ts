@@ -1,36 +1,63 @@
-// The latest write of a real program to a key that is lost, or else the latest that no master in charge has.
+// The writes of real programs to a key that are lost, or that no master in charge has.
 // Boundary: reads the ledger's rows, and so misses those that it has forgotten.
 import type { KeyCopy, LedgerRow, Simulation, Survey } from '../../engine';
 import { CLIENTS } from '../../engine/names';
 
-export interface LostWrite {
-  readonly by: string;
-  /** When it was acknowledged, µs. */
-  readonly at: number;
-  /** It does not count as lost: another server has it, or its key was replaced or has expired. */
-  readonly isUncounted: boolean;
+export interface MissingWrites {
+  /** The servers that have acknowledged them, and when the first and the last one was acknowledged, µs. */
+  readonly by: readonly string[];
+  readonly firstAt: number;
+  readonly lastAt: number;
+  readonly count: number;
+  /** How many count as lost. Another server has the others, or their key was replaced or has expired. */
+  readonly lost: number;
+  /** When the last one was acknowledged or lost, µs. */
+  readonly endedAt: number;
+  /** There may be more: rows are forgotten, or a replaced master may still take writes. */
+  readonly isPartial: boolean;
 }
 
-/** The last answer, under what it depends on, since reading all rows takes too long for each frame. */
-export type LostWrites = Map<string, LostWrite | undefined>;
+/** The last answer and its instant, under what it depends on, since reading all rows takes too long for each frame. */
+export type LostWrites = Map<string, { readonly at: number; readonly found: MissingWrites | undefined }>;
 
-export function lostWriteTo(
+/** While writes are at risk, their rows are read this often, µs. */
+const AT_RISK_US = 1_000_000;
+
+function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrites | undefined {
+  const [first, last] = [rows[0], rows.at(-1)];
+  if (!first || !last) return undefined;
+  return {
+    by: [...new Set(rows.map(({ by }) => by))],
+    firstAt: first.at,
+    lastAt: last.at,
+    count: rows.length,
+    lost: rows.filter(({ lost }) => lost !== null).length,
+    endedAt: rows.reduce((end, { lostAt }) => Math.max(end, lostAt ?? 0), last.at),
+    isPartial,
+  };
+}
+
+export function missingWritesTo(
   key: string,
-  simulation: Pick<Simulation, 'ledgerRows' | 'processes'>,
+  simulation: Pick<Simulation, 'ledgerRows' | 'processes' | 'now'>,
   { ring, totals, master }: Pick<Survey, 'ring' | 'totals'> & { readonly master: KeyCopy | undefined },
   known: LostWrites,
-): LostWrite | undefined {
+): MissingWrites | undefined {
   if (!master || !simulation.processes.includes(CLIENTS)) return undefined;
-  const asked = `${totals.writesLost} ${totals.writesAtRisk > 0} ${master.name} ${master.history} ${key}`;
-  if (!known.has(asked)) {
-    const owners = new Set([master.name, ...ring.map(({ owner }) => owner)]);
-    const isLacked = ({ on }: LedgerRow): boolean => !on.some((name) => owners.has(name));
-    const rows = simulation
-      .ledgerRows({ from: 1, count: Infinity })
-      .filter((row) => row.key === key && row.db === 0 && row.command !== undefined);
-    const found = rows.findLast(({ lost }) => lost !== null) ?? rows.findLast(isLacked);
-    known.clear();
-    known.set(asked, found && { by: found.by, at: found.at, isUncounted: found.lost === null });
-  }
-  return known.get(asked);
+  const [{ now }, isAtRisk] = [simulation, totals.writesAtRisk > 0];
+  const asked = `${totals.writesLost} ${isAtRisk} ${master.name} ${master.history} ${key}`;
+  const last = known.get(asked);
+  if (last && last.at <= now && (!isAtRisk || now - last.at < AT_RISK_US)) return last.found;
+  const owners = new Set([master.name, ...ring.map(({ owner }) => owner)]);
+  const isMissing = ({ lost, on }: LedgerRow): boolean =>
+    lost !== null || !on.some((name) => owners.has(name));
+  const all = simulation.ledgerRows({ from: 1, count: Infinity });
+  const rows = all.filter(
+    (row) => row.key === key && row.db === 0 && row.command !== undefined && isMissing(row),
+  );
+  const isPartial = all[0]?.number !== 1 || (isAtRisk && rows.some(({ on }) => on.length > 0));
+  const found = summaryOf(rows, isPartial);
+  known.clear();
+  known.set(asked, { at: now, found });
+  return found;
 }
