@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
 import { createStill } from '../draw/still';
-import { boxAround, overlaps, touchesCircle } from './geometry';
+import { boxAround, distance, overlaps, touchesCircle } from './geometry';
+import { linkPath } from './links';
 import { metricStride } from './metrics';
 import { promptSpot } from './promptSpot';
 import { boxAt, shownIn } from './spot';
@@ -68,6 +69,18 @@ test.each([215, 330])('on a phone, %i px high, the bars of memory and disk end b
   expect(
     data?.stores.map(({ box }) => touchesCircle({ ...box, bottom: box.top + 2 * line + 8 }, ring)),
   ).toEqual([false, false]);
+  expect(data?.stores.map(({ box }) => box.left)).toEqual([16, 16]); // the page's margin
+});
+
+test.each([150, 180, 215, 330])('on a phone, %i px high, an arrow keeps clear of the sentinels', (height) => {
+  const { layout } = sceneOn(
+    { ...inputAfter('sentinel seed=7', 'run for=1s'), texts },
+    { width: 390, height },
+  );
+  const [from, to, passed] = ['n1', 'n2', 's1'].map((name) => layout.seats.get(name));
+  if (!from || !to || !passed) throw new Error('a seat is missing');
+  const gaps = linkPath(from, to, layout.geometry).points.map((point) => distance(point, passed) - passed.r);
+  expect(Math.min(...gaps)).toBeGreaterThanOrEqual(3.5);
 });
 
 test('in a mixed cluster each node has the whole name of its version', () => {

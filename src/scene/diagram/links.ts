@@ -18,13 +18,16 @@ const smooth = (share: number) => share * share * (3 - 2 * share);
 
 /** The gap between an arrow and the nodes at both ends, px. */
 const inset = 6;
+/** And the least one to the nodes that it passes. */
+const clearance = 3;
 
 /** The link between two nodes; the same in both directions. */
 export function linkPath(from: Seat, to: Seat, geometry: Geometry): Path {
   const shorter = turnTo(from.angle, to.angle);
   const turn = Math.abs(shorter) < Math.PI - 1e-6 ? shorter : from.angle < to.angle ? Math.PI : -Math.PI;
   const { nodes, road, lane, masterRadius } = geometry;
-  const inside = from.beside.includes(to.name) ? nodes : (road + lane + nodes - masterRadius) / 2;
+  const passing = Math.min((road + lane + nodes - masterRadius) / 2, nodes - masterRadius - clearance);
+  const inside = from.beside.includes(to.name) ? nodes : passing;
   const ramp = Math.min(Math.abs(turn) / 2, (2 * masterRadius) / nodes);
   const steps = Math.ceil(12 + Math.abs(turn) * (inside === nodes ? 20 : 60));
   const points = Array.from({ length: steps + 1 }, (_, step) => {

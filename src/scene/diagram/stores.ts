@@ -70,6 +70,8 @@ export function storeShapes(input: StageInput, taken: readonly Box[], drawn: Dra
 
 /** Px. A thousand keys still fit into the bar. */
 const NARROWEST = 90;
+/** That of the page, px. */
+const MARGIN = 16;
 
 /** The bars end before the ring. With an append-only file the memory has no third line, so the disk moves up. */
 function inFirstCorner(
@@ -78,7 +80,7 @@ function inFirstCorner(
   isLogged: boolean,
   { layout: { geometry }, type }: Drawn,
 ): StoreShape[] {
-  const [left, first] = [GAP / 2, isLogged ? height - type.line : height];
+  const [left, first] = [MARGIN, isLogged ? height - type.line : height];
   const tops = [4, 4 + first + GAP / 2];
   const barEnd = (tops[1] ?? 0) + height - type.line;
   const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - Math.max(0, geometry.y - barEnd) ** 2));
