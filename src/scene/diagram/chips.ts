@@ -4,11 +4,12 @@ import type { Box, Point } from './geometry';
 import { isFree } from './labels';
 import type { Surroundings } from './labels';
 import { ARROW_DOT, surroundingsOn } from './layout';
+import { linkPath } from './links';
 import { shownName } from './marks';
 import type { Drawn } from './pill';
 import type { ChipShape, NodeLabel, NodeShape, Scene } from './shapes';
 import type { Chip, StageKey } from './stage';
-import { cornerBox, freeCorner } from './corner';
+import { REPLY_LINE, cornerBox, freeCorner } from './corner';
 import { wallBoxes } from './wallBoxes';
 
 type Size = { readonly width: number; readonly height: number };
@@ -89,7 +90,7 @@ function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn
     [chip.wordings.slice(0, 1), (size: Size) => atLabel(node, size, drawn), outside],
     [chip.wordings.slice(0, 2), (size: Size) => atLabel(node, size, drawn), anywhere],
     [chip.wordings.slice(0, 3), near, outside],
-    [chip.wordings.slice(1), near, anywhere],
+    [chip.wordings.slice(2), near, anywhere],
     [named, far, anywhere],
   ] as const;
   for (const [wordings, places, area] of tries)
@@ -104,9 +105,14 @@ function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn
 }
 
 function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room {
-  const { layout } = drawn;
+  const { layout, type, measure } = drawn;
   const outside = surroundingsOn(layout);
   const signs = links.filter(({ state }) => state !== 'follows').map(({ middle }) => middle);
+  const heads = links.flatMap(({ key, master }) => {
+    const [from, to] = [layout.seats.get(master), layout.seats.get(key)];
+    const tip = from && to && linkPath(from, to, layout.geometry).points.at(-1);
+    return tip ? [boxAt(tip, { width: 16, height: 16 })] : [];
+  });
   const ballots = nodes.flatMap(({ votes, x, y, r, ballots: side }) =>
     votes ? [boxAt({ x, y: y + side * (r + 14) }, { width: 3 * r, height: 24 })] : [],
   );
@@ -115,8 +121,13 @@ function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room 
     ...tags.map((tag) => boxAt(tag, tag)),
     ...signs.map((sign) => boxAt(sign, { width: 14, height: 14 })),
     ...ballots,
-    ...(data ? [...data.piles, ...data.stores] : []).map(({ box }) => box),
-    ...(layout.width > NARROW ? [cornerBox(layout, freeCorner(layout))] : []),
+    ...(data?.piles ?? []).map(({ box }) => box),
+    ...(data?.stores ?? []).map(({ box, pending }) => ({
+      ...box,
+      right: Math.max(box.right, box.left + measure(pending, 'plain', type.mono)),
+    })),
+    ...heads,
+    ...(layout.width > NARROW ? [cornerBox(layout, freeCorner(layout), REPLY_LINE)] : []),
     ...wallBoxes(walls, drawn),
   ];
   const circles = outside.circles.filter(({ r }) => r !== ARROW_DOT);
@@ -132,12 +143,12 @@ function chipShapes({ chips, master }: StageKey, parts: Parts, drawn: Drawn): Ch
     .toSorted((a, b) => rank(a) - rank(b))
     .slice(0, MOST_CHIPS)
     .flatMap((chip) => {
-      const { node, value, differs, isEmpty } = chip;
+      const { node, differs, isEmpty } = chip;
       const shape = parts.nodes.find(({ name }) => name === node);
       const placed = shape && place(chip, shape, room, drawn);
       if (!placed) return [];
       room.taken.push(grown(placed.box, 1));
-      return [{ node, value, differs, isEmpty, isSource: node === master, ...placed }];
+      return [{ node, differs, isEmpty, isSource: node === master, ...placed }];
     });
 }
 

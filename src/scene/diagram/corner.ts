@@ -19,11 +19,13 @@ const WIDEST = 266;
 const NARROWEST = 154;
 const HEIGHT = 58;
 const STEP = 8;
+/** One line of the reply above the field. */
+export const REPLY_LINE = 24;
 
-export const cornerBox = ({ height }: Size, right: number): Box => ({
+export const cornerBox = ({ height }: Size, right: number, reply = 0): Box => ({
   left: 0,
   right,
-  top: height - HEIGHT,
+  top: height - HEIGHT - reply,
   bottom: height,
 });
 

@@ -191,7 +191,6 @@ export interface TagShape extends Point {
 export interface ChipShape {
   readonly node: string;
   readonly text: string;
-  readonly value: string;
   readonly differs: boolean;
   readonly isEmpty: boolean;
   /** It belongs to the key's master, from which a new value comes to the others. */

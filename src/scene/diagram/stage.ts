@@ -74,7 +74,6 @@ export interface Chip {
   readonly node: string;
   /** The longest first. */
   readonly wordings: readonly string[];
-  readonly value: string;
   /** It is not as on the key's master. */
   readonly differs: boolean;
   /** The server has no such key. */

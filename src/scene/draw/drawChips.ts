@@ -1,5 +1,5 @@
-// Draws the followed key: its pin on the ring, and its chips. A value that reaches a replica fades in there: on a way from the
-// master's chip it would cover labels.
+// Draws the followed key: its pin on the ring, and its chips. A key that reaches a replica fades in there: on a way from the
+// master's chip it would cover labels. A new value does not, or the chip of a busy key would never be seen.
 import { pinPath } from '../diagram/geometry';
 import type { ChipShape, Scene } from '../diagram/shapes';
 import { mend, write } from './brush';
@@ -17,12 +17,11 @@ export function drawPin(layer: Layer, { pin, layout: { geometry } }: Scene): voi
     .attr('d', (angle) => pinPath(geometry, angle));
 }
 
-/** The value that each chip showed last. */
-const shown = new WeakMap<Element, string>();
+const drawn = new WeakSet<Element>();
 
-function fadeIn(element: SVGGElement, { value, isSource, differs, isEmpty }: ChipShape, brush: Brush): void {
-  const isNew = shown.get(element) !== value;
-  shown.set(element, value);
+function fadeIn(element: SVGGElement, { isSource, differs, isEmpty }: ChipShape, brush: Brush): void {
+  const isNew = !drawn.has(element);
+  drawn.add(element);
   if (!isNew && !brush.still) return;
   stopTween(element, 'copy');
   element.removeAttribute('opacity');

@@ -9,6 +9,8 @@ import type { Typed } from './typed';
 export interface FieldReply {
   readonly text: string;
   readonly isError: boolean;
+  /** It is data, of which the beginning is enough. */
+  readonly isValue?: boolean;
 }
 
 /** Null unless the command is the last thing that the person did. */
@@ -21,8 +23,10 @@ export function commandReply(
   const command = notes.findLast(isAction);
   if (command?.type !== 'command' || command.argv.join(' ') !== argv.join(' ')) return null;
   const end = endOf(command, notes);
-  if (end?.type === 'reply')
-    return { text: `${end.from}: ${replyText(end.reply)}`, isError: end.reply.type === 'error' };
+  if (end?.type === 'reply') {
+    const isError = end.reply.type === 'error';
+    return { text: `${end.from}: ${replyText(end.reply)}`, isError, isValue: !isError };
+  }
   if (!end) return { text: isPaused ? field.waitingPaused : field.waiting, isError: false };
   const to = redirectOf(command, notes);
   return { text: to === null ? field.noReply : field.noResult(to), isError: true };

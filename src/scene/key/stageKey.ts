@@ -14,7 +14,6 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
     return {
       node,
       wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5) + sign],
-      value: value ? valueText(value) : text(),
       differs: differs !== null,
       isEmpty: value === null,
       spoken: words.key.spoken({

@@ -1,9 +1,10 @@
 // The field on the stage: takes a command or a bare key, follows that key, and shows the reply.
-import { useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
 import { freeCorner, hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
 import { replyTo } from '../../../scene/key/reply';
+import type { FieldReply } from '../../../scene/key/reply';
 import { keyText } from '../../../scene/key/text';
 import { questionOf, readTyped } from '../../../scene/key/typed';
 import type { Typed } from '../../../scene/key/typed';
@@ -30,7 +31,35 @@ function Stop({ name, onStop }: { readonly name: string; readonly onStop: () => 
   );
 }
 
-export function KeyField({ layout }: { readonly layout: Layout | null }) {
+/** Tells its height, px, so that the red button can keep clear of it. */
+function Reply({
+  reply,
+  onHeight,
+}: {
+  readonly reply: FieldReply | null;
+  readonly onHeight: Props['onReply'];
+}) {
+  const box = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => onHeight(box.current?.offsetHeight ?? 0));
+  return (
+    <p
+      ref={box}
+      className="key-reply"
+      aria-live="polite"
+      data-error={reply?.isError}
+      data-value={reply?.isValue}
+    >
+      {reply?.text}
+    </p>
+  );
+}
+
+interface Props {
+  readonly layout: Layout | null;
+  readonly onReply: (height: number) => void;
+}
+
+export function KeyField({ layout, onReply }: Props) {
   const words = useWords();
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
@@ -80,9 +109,7 @@ export function KeyField({ layout }: { readonly layout: Layout | null }) {
         />
         {name !== null && <Stop name={texts.stop(name)} onStop={() => setLast(null)} />}
       </div>
-      <p className="key-reply" aria-live="polite" data-error={reply?.isError}>
-        {reply?.text}
-      </p>
+      <Reply reply={reply} onHeight={onReply} />
     </form>
   );
 }

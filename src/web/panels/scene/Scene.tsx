@@ -2,8 +2,9 @@
 import { useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { QueryProblem } from '../../../runs/share/query';
-import { hasCorner } from '../../../scene/diagram/corner';
+import { cornerBox, freeCorner, hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
+import type { Places } from '../../../scene/diagram/spot';
 import { Sentence } from '../story/Sentence';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { AllowedActions } from '../act/AllowedActions';
@@ -64,6 +65,13 @@ function usePressed() {
   return { pressed, close, onPress };
 }
 
+/** The layout, with the field and its reply among what the red button should leave in sight. */
+function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layout & Pick<Places, 'shown'> {
+  if (!hasCorner(layout)) return layout;
+  const box = cornerBox(layout, freeCorner(layout), reply);
+  return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
+}
+
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const view = useView(props);
@@ -75,12 +83,14 @@ export function Scene(props: Props) {
   const measure = useCallback((scene: HTMLElement | null) => {
     if (scene) setFirstWidth(scene.clientWidth);
   }, []);
+  const [reply, setReply] = useState(0);
   const { pressed, close, onPress } = usePressed();
   const isBeside = useRunStores() === beside;
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const hasField = field && !isJudged && !isEmpty;
+  const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
     <div
       ref={measure}
@@ -107,8 +117,8 @@ export function Scene(props: Props) {
           {view ?? <Stage looks={looks} onLayout={setLayout} onPress={onPress} />}
         </ErrorBoundary>
         {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
-        {acts === true && !isSeen && layout && (
-          <NodeActions layout={layout} hasStory={looks} pressed={pressed} close={close} />
+        {acts === true && !isSeen && places && (
+          <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />
         )}
         {view && looks && props.acts === undefined && <Prompt layout={null} hasStory />}
         {typeof acts === 'object' && layout && (
@@ -117,7 +127,7 @@ export function Scene(props: Props) {
       </div>
       {(acts === true || (isBeside && !view)) && !isJudged && layout && <Progress layout={layout} />}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
-      {hasField && <KeyField layout={view ? null : layout} />}
+      {hasField && <KeyField layout={view ? null : layout} onReply={setReply} />}
     </div>
   );
 }
