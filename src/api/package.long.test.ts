@@ -77,7 +77,7 @@ async function expectPage(program: ChildProcessWithoutNullStreams): Promise<void
   const closed = once(program, 'close');
   try {
     const [said] = await Promise.race([once(program.stdout, 'data'), once(program.stderr, 'data')]);
-    expect(String(said)).toMatch(/^Hashslot runs at http:\/\/localhost:\d+\/ /);
+    expect(String(said)).toMatch(/^Hashslot runs at http:\/\/(?:localhost|127\.0\.0\.1):\d+\/ /);
     await look(/http:\S+/.exec(String(said))?.[0] ?? '');
   } finally {
     program.kill();
@@ -88,7 +88,7 @@ async function expectPage(program: ChildProcessWithoutNullStreams): Promise<void
 
 test('a checkout serves the page, and npm start leaves its package alone', { timeout: 180_000 }, async () => {
   const start = (...args: string[]) => spawn(process.execPath, args, { cwd: checkout });
-  await expectPage(start('scripts/run-ts.mjs', 'src/node/cli/main.ts', 'open'));
+  await expectPage(start('scripts/run-ts.mjs', 'src/node/cli/main.ts', 'open', '--port', '0'));
   await expectPage(start('scripts/start.mjs'));
   expect(await evaluate(checkout, "console.log(require('hashslot/engine').create().now)", 'commonjs')).toBe(
     '0',

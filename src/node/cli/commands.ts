@@ -184,9 +184,11 @@ export const commands = {
     },
   },
   open: {
-    usage: [''],
-    help: 'Serves the page on a free port of this machine, and prints its address.',
-    options: {},
+    usage: ['[--port N]'],
+    help: 'Serves the page to this machine, and prints its address. A browser keeps runs and settings for each port.',
+    options: {
+      port: { value: 'N', help: 'the port, or 0 for any (the first free one from 4173 on)' },
+    },
   },
   site: {
     usage: ['DIR'],

@@ -52,7 +52,7 @@ export async function serveFiles({ folder, port = 0, base = '/' }: Options): Pro
 }
 
 /** Windows answers EACCES for a port that it has reserved. */
-const isTaken = (error: unknown): boolean =>
+export const isTaken = (error: unknown): boolean =>
   ['EADDRINUSE', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '');
 
 /**

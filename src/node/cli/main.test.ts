@@ -126,7 +126,7 @@ describe('hashslot', () => {
     });
     expect(await hashslot([])).toMatchObject({
       code: 2,
-      err: expect.stringMatching(/^usage: hashslot run FILE[^]*\n +hashslot open\n/),
+      err: expect.stringMatching(/^usage: hashslot run FILE[^]*\n +hashslot open \[--port N\]\n/),
     });
   });
   test('prints the help of one command', async () => {
@@ -145,6 +145,7 @@ describe('hashslot', () => {
   test.each([
     [['serve', 'masters=3'], 'expected --name value, not masters=3'],
     [['serve', '--masters', '1001'], 'masters: expected 1 to 1000, not 1001'],
+    [['open', '--port', '70000'], '--port takes 0 to 65535, not 70000'],
     [['walk'], 'there is no command walk'],
   ])('%j is refused', async (argv, words) => {
     expect(await hashslot(argv)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(words) });

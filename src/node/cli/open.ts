@@ -2,8 +2,9 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { serveOnFreePort } from './fileServer';
-import { UsageError } from './options';
+import { isTaken, serveFiles, serveOnFreePort } from './fileServer';
+import { UsageError, parseCount } from './options';
+import type { Arguments } from './options';
 
 /** The package has the site beside this program. `npm run hashslot` runs it from node_modules/.cache/hashslot/NAME in a checkout. */
 const sites = ['site', '../../../../dist'];
@@ -20,15 +21,24 @@ export function builtSite(): string {
   return site;
 }
 
-export async function open(): Promise<number> {
-  await serveSite(builtSite());
+export async function open({ values }: Arguments): Promise<number> {
+  const text = values.get('port');
+  const port = text === undefined ? undefined : parseCount('port', text, { min: 0, max: 65_535 });
+  await serveSite(builtSite(), port);
   return 0;
 }
 
-export async function serveSite(folder: string): Promise<void> {
-  const { port, close } = await serveOnFreePort(folder);
+function serveOn(folder: string, port: number) {
+  return serveFiles({ folder, port }).catch((error: unknown) => {
+    throw isTaken(error) ? new UsageError(`port ${port} is taken; choose another one with --port`) : error;
+  });
+}
+
+export async function serveSite(folder: string, wanted?: number): Promise<void> {
+  const { port, close } = await (wanted === undefined ? serveOnFreePort(folder) : serveOn(folder, wanted));
+  const host = wanted === 0 ? '127.0.0.1' : 'localhost'; // such a port is bound on IPv4 only
   const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
-  process.stdout.write(`Hashslot runs at http://localhost:${port}/  (Ctrl+C stops it)\n`);
+  process.stdout.write(`Hashslot runs at http://${host}:${port}/  (Ctrl+C stops it)\n`);
   await stopped;
   close();
 }
