@@ -201,7 +201,7 @@ export function frame(
       keyView: keyViewOf(framing.key, player.simulation, survey, framing.ownWrites, framing.lostWrites),
     }),
     strip: changedStrip(framing, served?.acted ?? player.actions),
-    branches: changedBranches(framing, served ? null : player, branching),
+    ...changedBranches(framing, served ? null : player, branching),
   };
 }
 
@@ -270,19 +270,21 @@ function changedBranches(
   framing: Framing,
   player: Player | null,
   { branches }: Branching,
-): BranchList | null {
+): Pick<Frame, 'branches' | 'undo'> {
   const before = framing.sentBranches;
   const undo = player?.actions[player.applied - 1] ?? null;
-  const redo = redoneOf(branches);
-  const isSame = before?.undo === undo && before.redo === redo && framing.tree === branches;
-  if (isSame) return null;
+  if (before && framing.tree === branches) {
+    if (before.undo === undo) return { branches: null };
+    framing.sentBranches = { ...before, undo };
+    return { branches: null, undo };
+  }
   framing.tree = branches;
   framing.sentBranches = {
     current: branches.current,
     given: branches.given,
     all: print(branches),
     undo,
-    redo,
+    redo: redoneOf(branches),
   };
-  return framing.sentBranches;
+  return { branches: framing.sentBranches };
 }

@@ -266,6 +266,8 @@ export interface Frame {
   /** Instants and kinds for the timeline strip. Sent only when it changed, like the branches. */
   readonly strip: Strip | null;
   readonly branches: BranchList | null;
+  /** Instead of the branches, if only this has changed in them. They hold all actions, which may be megabytes. */
+  readonly undo?: BranchList['undo'];
 }
 
 export type StepBy = 'event' | 'note' | 'message' | 'cron';

@@ -1,7 +1,7 @@
 // Time in both directions, as the page sees it: steps back, branches, undoing, and two branches side by side.
 import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
-import type { Action, Config, Note } from '../engine';
+import type { Action, Config, Note, TimedAction } from '../engine';
 import { createHost } from './host';
 import type { BranchList, Frame, FromWorker, Strip, ToWorker } from './protocol';
 
@@ -22,6 +22,7 @@ function connect() {
     page.notes = frame.reset ? frame.notes : [...page.notes, ...frame.notes];
     kept.strip = frame.strip ?? kept.strip;
     kept.branches = frame.branches ?? kept.branches;
+    if (kept.branches && frame.undo !== undefined) kept.branches = { ...kept.branches, undo: frame.undo };
   };
   const host = createHost({ post, create, wall: { now: () => 0, sliceMs: 12, share: 0 } });
   const send = (message: Unnumbered<ToWorker>, run = 1): void => host.receive({ ...message, run });
@@ -242,4 +243,17 @@ describe('a branch', () => {
     expect(hash(2)).toBe(failedOver().hash());
     expect(hash(1)).not.toBe(hash(2));
   });
+});
+
+test('the actions of a run are not sent again with each one that is carried out', () => {
+  const { page, kept, send, tick } = connect();
+  const first = { at: 200_000, action: { type: 'kill', id: 'n4' } } as TimedAction;
+  send({ type: 'open', config, seed: 7, timeline: [first], from: 0 });
+  tick();
+  send({ type: 'play' });
+  tick();
+  expect(kept.branches?.undo).toBeNull();
+  for (let ticks = 0; ticks < 100 && !kept.branches?.undo; ticks++) send({ type: 'tick', elapsed: 50 });
+  expect(kept.branches?.undo).toBe(first);
+  expect(page.frame?.branches).toBeNull();
 });

@@ -122,6 +122,7 @@ function changes(frame: Frame, state: State): Partial<State> {
   if (frame.cuts) changed.cuts = frame.cuts;
   if (frame.strip) changed.strip = frame.strip;
   if (frame.branches) changed.branches = frame.branches;
+  if (frame.undo !== undefined) changed.branches = { ...state.branches, undo: frame.undo };
   if (frame.processes && state.run) changed.run = { ...state.run, processes: frame.processes };
   if (frame.config && state.run) changed.run = { ...(changed.run ?? state.run), config: frame.config };
   const { keyView = null } = frame;
