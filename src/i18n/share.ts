@@ -51,6 +51,7 @@ export interface ShareTexts {
   readonly file: {
     readonly heading: string;
     readonly save: string;
+    readonly saving: string;
     readonly open: string;
     /** That a file can also be dropped on the page. */
     readonly hint: string;

@@ -82,6 +82,7 @@ export const share: ShareTexts = {
   file: {
     heading: 'File',
     save: 'Save as a file',
+    saving: 'Saving the file',
     open: 'Open a file …',
     hint: 'A saved run or a transcript can also be dropped anywhere on the page, or pasted there as text.',
     drop: 'Drop the file to open its run',

@@ -77,6 +77,7 @@ export const share: ShareTexts = {
   file: {
     heading: '파일',
     save: '파일로 저장',
+    saving: '파일 저장 중',
     open: '파일 열기…',
     hint: '저장한 실행이나 실행 기록은 페이지에 끌어다 놓거나 텍스트로 붙여 넣어도 열립니다.',
     drop: '파일을 놓으면 실행을 엽니다',

@@ -5,14 +5,13 @@ import type { Triple } from './script';
 import { printTimed } from './timed';
 import { printWorld } from './world';
 
-export function copyRun({ config, seed, timeline, end }: Triple, comment?: string): string {
-  const actions = timeline.map((timed) => `at ${printTimed(timed)}`);
-  const until = timeline.reduce<number>((latest, { at }) => Math.max(latest, at), end);
-  return [
-    ...(comment === undefined ? [] : comment.split('\n').map((line) => `# ${line}`)),
-    printWorld({ config, seed }),
-    ...actions,
-    `run until=${printTime(until)}`,
-    '',
-  ].join('\n');
+/** Line by line, since a served run may take seconds. */
+export function* linesOfRun({ config, seed, timeline, end }: Triple, comment?: string): Generator<string> {
+  for (const line of comment?.split('\n') ?? []) yield `# ${line}\n`;
+  yield `${printWorld({ config, seed })}\n`;
+  for (const timed of timeline) yield `at ${printTimed(timed)}\n`;
+  yield `run until=${printTime(timeline.reduce<number>((latest, { at }) => Math.max(latest, at), end))}\n`;
 }
+
+export const copyRun = (triple: Triple, comment?: string): string =>
+  [...linesOfRun(triple, comment)].join('');

@@ -62,17 +62,23 @@ function FilePart({
 }: PartProps & { readonly isFirst?: boolean }) {
   const { tooLarge } = useWords().served.share;
   const [opens, setOpens] = useState(true);
+  const [progress, setProgress] = useState<number | null>(null);
+  const save = () =>
+    saveRun(run, setProgress)
+      .then(setOpens)
+      .finally(() => setProgress(null));
   const content = (
     <>
       <div className="actions">
         <button
           type="button"
           className={isFirst ? 'primary' : undefined}
-          onClick={() => copying.attempt(() => setOpens(saveRun(run)))}
+          onClick={() => progress === null && copying.attempt(save)}
         >
           {file.save}
         </button>
         <OpenFile label={file.open} />
+        {progress !== null && <progress value={progress} aria-label={file.saving} />}
       </div>
       {opens ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
     </>

@@ -18,9 +18,9 @@ import type { RunRecord } from '../../store';
 import { yoursEntries } from '../../store/yoursKept';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
-import { saveFile } from '../../ui/saveFile';
+import { saveBlob, saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
-import { ledgerOf, notesOf, transcriptOf } from './texts';
+import { ledgerOf, notesOf, transcriptInParts } from './texts';
 import { MAX_START_US, printQuery } from '../../../runs/share/query';
 import type { Choices } from './useFigures';
 import { DEFAULT_VERSION } from '../../../engine/versions';
@@ -68,12 +68,18 @@ const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
   `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
 
 /** A run with more than such a file may hold is saved as its transcript. False if the page cannot open that either. */
-export function saveRun(run: SharedRun): boolean {
-  const json = mayFit(run, limits.fileBytes) ? toBytes(printFile(run)) : null;
-  const fits = json !== null && json.length <= limits.fileBytes;
-  const bytes = fits ? json : toBytes(transcriptOf(run));
-  saveFile(nameOf(run, fits ? FILE_ENDING : '.txt'), fits ? 'application/json' : 'text/plain', bytes);
-  return bytes.length <= limits.transcriptBytes;
+export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<boolean> {
+  function draw(share: number): Promise<void> | null {
+    onProgress(share);
+    return document.hidden ? null : new Promise((resume) => setTimeout(resume)); // a hidden tab slows its timers down
+  }
+  const json = mayFit(run, limits.fileBytes)
+    ? new Blob([printFile(run)], { type: 'application/json' })
+    : null;
+  const fits = json !== null && json.size <= limits.fileBytes;
+  const file = fits ? json : new Blob(await transcriptInParts(run, draw), { type: 'text/plain' });
+  saveBlob(nameOf(run, fits ? FILE_ENDING : '.txt'), file);
+  return file.size <= limits.transcriptBytes;
 }
 
 /** The file of a pasted deployment also says what was assumed. */

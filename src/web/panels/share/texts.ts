@@ -1,7 +1,7 @@
 // A run as text: transcript, notes, ledger. Boundary: no DOM; the run answers on the page, or in a replay without names.
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import type { SharedRun } from '../../../runs/share/run';
-import { copyRun } from '../../../runs/transcript/copy';
+import { linesOfRun } from '../../../runs/transcript/copy';
 import { noteToJson, printNote } from '../../../runs/transcript/notes';
 import { printTime } from '../../../runs/transcript/quantities';
 import type { Replay } from '../../store/replay';
@@ -9,11 +9,32 @@ import type { Replay } from '../../store/replay';
 type Asked = Pick<Replay, 'run' | 'look'>;
 
 /** Only up to its instant, since the command line would run through the actions that lie ahead. */
-export const transcriptOf = ({ config, seed, timeline, at, hash, rules }: SharedRun): string =>
-  copyRun(
+const linesOf = ({ config, seed, timeline, at, hash, rules }: SharedRun): Iterable<string> =>
+  linesOfRun(
     { config, seed, timeline: timeline.filter((action) => action.at <= at), end: at as never },
     `Hashslot, rules ${rules}: hash ${hash} at ${printTime(at)}`,
   );
+
+export const transcriptOf = (run: SharedRun): string => [...linesOf(run)].join('');
+
+const LETTERS_AT_ONCE = 200_000;
+
+/** Between the parts, it waits for `onProgress`, which gets the share of the actions that is done. */
+export async function transcriptInParts(
+  run: SharedRun,
+  onProgress: (share: number) => unknown,
+): Promise<string[]> {
+  const parts: string[] = [];
+  let letters = 0;
+  for (const line of linesOf(run)) {
+    parts.push(line);
+    letters += line.length;
+    if (letters < LETTERS_AT_ONCE) continue;
+    letters = 0;
+    await onProgress(Math.min(1, parts.length / run.timeline.length));
+  }
+  return parts;
+}
 
 export async function notesOf({ run, look }: Asked, format: 'text' | 'json'): Promise<string> {
   const answer = await look({ kind: 'notes' });
