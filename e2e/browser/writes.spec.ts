@@ -68,12 +68,13 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
 
   await page.getByRole('button', { name: 'writes lost', exact: true }).click();
   const list = page.locator('[data-fold="writes list"]');
+  await expect(list.locator('tbody tr').first()).toContainText('Acknowledged by n1 while cut off from n4');
   for (const shown of [100, 123]) {
     await list.getByRole('button', { name: 'Show more' }).click();
     await expect(list).toContainText(`The last ${shown} of 123`);
   }
   await expect(list.getByRole('button', { name: 'Show more' })).toHaveCount(0);
-  await expect(list.getByRole('columnheader', { name: 'applied by' })).toHaveCSS('overflow-wrap', 'normal');
+  await expect(list.getByRole('columnheader', { name: 'now on' })).toHaveCSS('overflow-wrap', 'normal');
   await page.getByRole('button', { name: 'Replaced or expired, one by one' }).click();
   await expect(page.locator('[data-fold="writes replaced"] tbody tr')).toHaveText([/SET \{b\}lock grace/]);
   await page.getByPlaceholder('Try a key').fill('{b}lock');

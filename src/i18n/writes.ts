@@ -33,6 +33,11 @@ export interface WritesTexts {
   readonly save: string;
   readonly columns: Readonly<Record<'time' | 'key' | 'on' | 'client' | 'by' | 'sentAt' | 'durable', string>>;
   readonly nobody: string;
+  readonly acknowledgedBy: (server: string) => string;
+  readonly acknowledgedWhile: Readonly<
+    Record<'cutOff' | 'replaced', (server: string, successor: string) => string>
+  >;
+  readonly lostBecause: (why: string) => string;
   /** The write was never acknowledged: `why` is the error's first word, or timeout, unreachable, hops. */
   readonly failed: (why: string) => string;
 }

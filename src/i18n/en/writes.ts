@@ -56,12 +56,18 @@ export const writes: WritesTexts = {
   columns: {
     time: 'time',
     key: 'key',
-    on: 'applied by',
+    on: 'now on',
     client: 'client',
     by: 'answered by',
     sentAt: 'sent at',
     durable: 'on disk of',
   },
   nobody: 'none',
+  acknowledgedBy: (server) => `Acknowledged by ${server}`,
+  acknowledgedWhile: {
+    cutOff: (server, successor) => `Acknowledged by ${server} while cut off from ${successor}`,
+    replaced: (server, successor) => `Acknowledged by ${server} after ${successor} had become master`,
+  },
+  lostBecause: (why) => `Lost: ${why}`,
   failed: (why) => `Not acknowledged: ${failures.get(why) ?? `the answer was ${why}`}`,
 };

@@ -1,4 +1,5 @@
 // Korean: writes, and what became of them.
+import { josa } from '../josa';
 import type { WritesTexts } from '../writes';
 import { number } from './format';
 
@@ -52,12 +53,18 @@ export const writes: WritesTexts = {
   columns: {
     time: '시각',
     key: '키',
-    on: '반영한 노드',
+    on: '현재 위치',
     client: '클라이언트',
     by: '응답한 노드',
     sentAt: '보낸 시각',
     durable: '디스크',
   },
   nobody: '없음',
+  acknowledgedBy: (server) => `${server}에서 OK 응답`,
+  acknowledgedWhile: {
+    cutOff: (server, successor) => `${josa(successor, '과/와')} 단절된 ${server}에서 OK 응답`,
+    replaced: (server, successor) => `${successor} 승격 후에 ${server}에서 OK 응답`,
+  },
+  lostBecause: (why) => `유실: ${why}`,
   failed: (why) => `OK를 받지 못함: ${failures.get(why) ?? `${why} 오류`}`,
 };

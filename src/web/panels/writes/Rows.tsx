@@ -4,7 +4,9 @@ import type { WritesTexts } from '../../../i18n';
 import { commandText, readable } from '../../../i18n/wire';
 import { echoedLine } from '../../../runs/rediscli/echo';
 import type { LedgerPage } from '../../store';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { originOf } from './origin';
 
 const always = ['time', 'key', 'on'] as const;
 const wide = ['client', 'by', 'sentAt', 'durable'] as const;
@@ -16,14 +18,36 @@ interface Props {
   readonly texts: WritesTexts;
 }
 
+/** The key, the command, and what became of a write that failed, was lost, or whose value is no longer there. */
+function About({ row, texts }: { readonly row: Row; readonly texts: WritesTexts }) {
+  const { why } = useWords().reading.ledger;
+  const notes = useRunState((state) => (row.lost === null ? null : state.notes));
+  const { key, db, client, command, by, failed, lost, since, isReplaced } = row;
+  const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
+  const fate =
+    failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated;
+  const origin = notes && originOf(row, notes);
+  return (
+    <th scope="row">
+      {commandText([key])}
+      {db !== null && db > 0 && <span className="muted"> db {db}</span>}
+      {command !== undefined && (
+        <small>
+          {client}: {readable(echoedLine(command))}
+        </small>
+      )}
+      {(lost !== null || isReplaced) && (
+        <small>
+          {origin ? texts.acknowledgedWhile[origin.was](by, origin.successor) : texts.acknowledgedBy(by)}
+        </small>
+      )}
+      {fate && <small className="writes-fate">{fate}</small>}
+    </th>
+  );
+}
+
 export function Rows({ rows, texts }: Props) {
-  const why = useWords().reading.ledger.why;
   const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
-  /** What became of a write that failed, was lost, or whose value is no longer there. */
-  function fate({ failed, lost, since, isReplaced }: Row): string | null {
-    if (failed !== null) return texts.failed(failed);
-    return lost !== null ? why[lost] : isReplaced ? texts.place.superseded : since && texts.since[since];
-  }
   const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
     client: row.client,
     by: row.by || texts.nobody,
@@ -53,15 +77,7 @@ export function Rows({ rows, texts }: Props) {
             data-lost={row.lost !== null}
           >
             <td>{stamp(row.at)}</td>
-            <th scope="row">
-              {commandText([row.key])}
-              {row.command !== undefined && (
-                <small className="writes-command">
-                  {row.client}: {readable(echoedLine(row.command))}
-                </small>
-              )}
-              {fate(row) && <small>{fate(row)}</small>}
-            </th>
+            <About row={row} texts={texts} />
             <td>{names(row.on)}</td>
             {wide.map((column) => (
               <td key={column} className="writes-wide">

@@ -1,0 +1,49 @@
+// Lost writes with one reason in the ledger are told apart by how their master stood to its successor.
+import { expect, test } from 'vitest';
+import { create, parseConfig } from '../../../engine';
+import type { Config } from '../../../engine';
+import { answer } from '../../../engine/insight';
+import type { Action, Duration, Instant, Note } from '../../../engine/record';
+import { isShown } from '../../../worker/story';
+import { originOf } from './origin';
+
+const set = (key: string): Action => ({ type: 'command', id: 'n1', argv: ['SET', `{b}${key}`, '1'] });
+const cut = (from: string, to: string, oneWay = false): Action => ({
+  type: 'cut',
+  from: [from],
+  to: [to],
+  oneWay,
+});
+
+/** One action each second, and time for a failover after each null. */
+function originsAfter(steps: readonly (Action | null)[]) {
+  const [notes, shown] = [[] as Note[], new Map<string, number>()];
+  const note = (heard: Note): void => void (isShown(heard, shown) && notes.push(heard));
+  const config = parseConfig({ deployment: 'cluster', rate: 0, 'cluster-node-timeout': 5000 });
+  const run = create(config as Config, 7, { listener: { note } });
+  for (const action of steps) {
+    run.runUntil((run.now + (action ? 1_000_000 : 15_000_000)) as Instant);
+    if (action) run.act(action);
+  }
+  const page = run.read((seen) => answer({ kind: 'ledger', count: 9, lostOnly: true }, { ...seen, notes }));
+  return (page?.kind === 'ledger' ? page.rows : []).map((row) => [row.key, originOf(row, notes)]);
+}
+
+test('a write during a cut, and one after the failover', () => {
+  const alone: Action = { type: 'cut', from: ['n1'], to: ['n2', 'n3', 'n4', 'n5', 'n6'], oneWay: false };
+  const takeover: Action = { type: 'command', id: 'n4', argv: ['CLUSTER', 'FAILOVER', 'TAKEOVER'] };
+  expect(
+    originsAfter([set('kept'), alone, set('cut'), takeover, set('late'), { type: 'heal' }, null]),
+  ).toEqual([
+    ['{b}cut', { was: 'cutOff', successor: 'n4' }],
+    ['{b}late', { was: 'replaced', successor: 'n4' }],
+  ]);
+});
+
+test('a cut that is healed, or in the other direction, is not blamed', () => {
+  const slow: Action = { type: 'link', from: 'n1', to: 'n4', latency: 30_000_000 as Duration };
+  const before = [cut('n1', 'n4'), { type: 'heal' } as const, slow, cut('n4', 'n1', true)];
+  expect(originsAfter([...before, set('slow'), { type: 'kill', id: 'n1' }, null])).toEqual([
+    ['{b}slow', null],
+  ]);
+});
