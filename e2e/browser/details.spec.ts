@@ -157,3 +157,32 @@ test('long commands of offers stay inside the panel, and can be read to their en
   const panel = await page.locator('.panels').evaluate((panels) => panels.getBoundingClientRect().right);
   expect(right).toBeLessThanOrEqual(panel);
 });
+
+test('a server shows only what it was sent or has answered, in letters, and its keys with their sizes', async ({
+  page,
+}) => {
+  const lines = [
+    'cluster rate=0 seed=7',
+    `at 1s node n1 SET {b}이름 ${'김철수'.repeat(100)}`,
+    'at 2s client c1 GET {b}이름',
+    'at 3s node n2 PING',
+    'run until=4s',
+  ];
+  await page.setViewportSize({ width: 1280, height: 500 });
+  await openPage(page, '');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const file = { name: 'run.txt', mimeType: 'text/plain', buffer: Buffer.from(lines.join('\n')) };
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await page.getByRole('tab', { name: 'Details' }).click();
+  const said = panel(page).getByRole('log');
+  await expect(said).toContainText('PONG', told);
+  await expect.soft(said).toContainText(/c1> GET \{b\}이름answered by n1"김철수김철수/);
+  await row(page, 'n1').getByRole('button').click();
+  await expect.soft(said.locator('[data-line="sent"]')).toHaveText([/n1> SET/, /c1> GET/]);
+  await unfold(page, 'Keys');
+  const value = part(page, 'keys').locator('.details-value');
+  await expect.soft(value).toContainText(/^900 B.*김철수/);
+  await value.evaluate((cell) => cell.scrollIntoView({ block: 'center', inline: 'start' }));
+  await expect.soft(said).not.toBeInViewport();
+  expect((await value.boundingBox())?.width).toBeGreaterThan(250);
+});

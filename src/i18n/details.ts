@@ -87,7 +87,7 @@ export interface DetailsTexts {
     readonly match: string;
     readonly database: string;
     readonly none: string;
-    readonly columns: Readonly<Record<'key' | 'type' | 'slot' | 'ttl' | 'value', string>>;
+    readonly columns: Readonly<Record<'key' | 'type' | 'slot' | 'ttl', string>>;
     readonly count: (keys: string) => string;
     readonly page: (page: number, pages: number) => string;
     readonly before: string;

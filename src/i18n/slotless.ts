@@ -78,7 +78,9 @@ export interface SlotlessLabels {
     readonly copied: string;
     readonly notCopied: string;
     readonly ended: (ok: boolean) => string;
-    readonly older: (hidden: number) => string;
+    readonly older: string;
+    readonly shortened: string;
+    readonly answeredBy: (server: string) => string;
   };
   readonly memoryOf: (copies: number) => string;
 }

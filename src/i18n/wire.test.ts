@@ -1,7 +1,8 @@
-// What the story says of an operator's commands.
+// What the story says of commands and their replies.
 import { expect, test } from 'vitest';
 import type { Note } from '../engine/record';
 import { english, loadCatalogue, noteText, plain } from '.';
+import { replyText } from './wire';
 
 function said(line: string, process = 'op', words = english): string {
   const note = { type: 'command', process, argv: line.split(' '), n: 1, at: 0, causes: [] };
@@ -35,4 +36,21 @@ test('a command ends with its subcommand, and never with half an option', () => 
 
 test('a server whose name begins like the operator’s is sent its commands', () => {
   expect(said('SET a b EX 10', 'ops-1')).toContain('sent SET a b EX 10 to ops-1');
+});
+
+test.each(['en', 'ko'] as const)('binary data have escapes in keys and errors, in %s', async (language) => {
+  const [bytes, escaped] = ['\x93N\x1c', '\\x93N\\x1c'];
+  const words = await loadCatalogue(language);
+  const error = `ERR no "${bytes}"`;
+  for (const content of [
+    { type: 'clientError', from: 'n1', error },
+    { type: 'reply', from: 'n1', reply: { type: 'error', text: error } },
+    { type: 'reply', from: 'n1', reply: { type: 'bulk', value: `${bytes}\n` } },
+    { type: 'writeLost', by: 'n1', key: bytes, why: 'unreplicated' },
+    { type: 'socketSaid', socket: 1, argv: ['GET', bytes] },
+  ]) {
+    const note = { ...content, process: 'c1', n: 1, at: 0, causes: [] };
+    expect(plain(noteText(words, note as unknown as Note))).toContain(escaped);
+  }
+  expect(replyText({ type: 'error', text: error })).toBe(`(error) ERR no "${escaped}"`);
 });

@@ -1,20 +1,15 @@
 // Commands and replies as text for notes: as redis-cli prints them, cut to one line.
 import type { NoteContent } from '../engine/record';
-import { represent } from '../engine/quoting';
 import { echoed } from '../runs/rediscli/echo';
 import { headOfCommand, headOfReply } from '../runs/rediscli/head';
+import { printable, quotable } from '../runs/rediscli/printable';
+import { toText } from '../runs/transcript/bytes';
+
+export { printable };
 
 /** Byte strings have one character per byte; this reads them as UTF-8. */
 export function readable(bytes: string): string {
   return new TextDecoder().decode(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
-}
-
-/** Like `readable`, but binary data get escapes. Text that is cut within its last letter still counts as text. */
-export function printed(bytes: string): string {
-  const text = readable(bytes);
-  return /\ufffd|(?!\s)\p{Cc}/u.test(text.replace(/(?<=.{8})\ufffd$/s, ''))
-    ? represent(bytes).slice(1, -1)
-    : text;
 }
 
 type Reply = Extract<NoteContent, { readonly type: 'reply' }>['reply'];
@@ -25,17 +20,14 @@ export const replyText = (reply: Reply): string => lineOf(headOfReply(reply));
 function lineOf(reply: Reply): string {
   switch (reply.type) {
     case 'simple':
-      return readable(reply.text);
+      return printable(reply.text);
     case 'error':
-      return `(error) ${readable(reply.text)}`;
+      return `(error) ${printable(reply.text)}`;
     case 'integer':
       return `(integer) ${reply.value}`;
     case 'bulk':
       if (reply.value === null) return '(nil)';
-      if (printed(reply.value) !== readable(reply.value)) return shorten(represent(reply.value));
-      return reply.value.endsWith('\n')
-        ? reportText(reply.value)
-        : shorten(JSON.stringify(readable(reply.value)));
+      return isReport(reply.value) ? reportText(reply.value) : shorten(`"${quotable(reply.value)}"`);
     case 'array':
       if (reply.items === null) return '(nil)';
       return itemsText(reply.items, 'array');
@@ -62,6 +54,8 @@ function lineOf(reply: Reply): string {
 }
 
 /** INFO, CLUSTER NODES and the like have no quotes or escapes. In RESP2 they are bulk strings that end with a line break. */
+const isReport = (bytes: string): boolean => /^[\s\P{Cc}]*\n$/u.test(toText(bytes) ?? '');
+
 const reportText = (bytes: string): string => shorten(readable(bytes).trim().replace(/\s+/g, ' '));
 
 const itemsText = (items: readonly Reply[], kind: string): string =>

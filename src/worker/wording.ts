@@ -2,9 +2,10 @@
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
 import { formatReply } from '../runs/rediscli';
 import { headOf, headOfCommand, headOfReply } from '../runs/rediscli/head';
+import { printable } from '../runs/rediscli/printable';
 import { hasScriptRun } from '../runs/rediscli/scriptError';
 import { toText } from '../runs/transcript/bytes';
-import { quoteText } from '../runs/transcript/words';
+import { quoteText, withLetters } from '../runs/transcript/words';
 import type { Followed, FollowedHop } from './protocol';
 
 export interface Exchange extends Pick<
@@ -95,7 +96,9 @@ function idsIn([command = '']: readonly string[], reply: NonNullable<FollowedHop
 
 /** An error is shown without redis-cli's "(error)", and the lines of a report as one. */
 const answerOf = (argv: readonly string[], reply: NonNullable<FollowedHop['reply']>): string =>
-  reply.type === 'error' ? reply.text : formatReply(reply, argv).trimEnd().replaceAll(/\r?\n/g, ' ');
+  reply.type === 'error'
+    ? printable(reply.text)
+    : withLetters(printable(formatReply(reply, argv).replaceAll(/\r?\n/g, ' '))).trimEnd();
 
 const shorten = (text: string): string =>
   text.length > TEXT_LENGTH ? `${text.slice(0, TEXT_LENGTH - 1)}…` : text;

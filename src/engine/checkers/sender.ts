@@ -2,7 +2,7 @@
 // Boundary: a short text for the row; nothing in a run depends on it.
 import type { Asked } from '../client/sockets';
 import { redacted } from '../server/clients/redacted';
-import { quoteArgument } from '../server/quoting';
+import { cutAtLetter, quoteArgument } from '../server/quoting';
 import type { Sender, Write } from './write';
 
 const MOST_WORDS = 8;
@@ -11,13 +11,8 @@ const LONGEST_WORD = 48;
 /** The arguments of these do not tell what they have written. */
 const indirect = /^(?:eval|evalsha|exec)$/i;
 
-/** A letter of UTF-8 is not cut in two. */
-function shortened(word: string): string {
-  if (word.length <= LONGEST_WORD) return word;
-  let end = LONGEST_WORD;
-  while (end > LONGEST_WORD - 3 && (word.charCodeAt(end) & 0xc0) === 0x80) end -= 1;
-  return `${word.slice(0, end)}...`;
-}
+const shortened = (word: string): string =>
+  word.length <= LONGEST_WORD ? word : `${cutAtLetter(word, LONGEST_WORD)}...`;
 
 export function senderOf({ program, argv }: Asked, writes: readonly Write[]): Sender {
   const [name = ''] = argv;

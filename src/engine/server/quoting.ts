@@ -86,3 +86,10 @@ const escaped = Array.from({ length: 256 }, (_, code) => String.fromCharCode(cod
 export function quoteArgument(bytes: string): string {
   return bytes === '' || /[^!#-&(-[\]-~]/.test(bytes) ? represent(bytes) : bytes;
 }
+
+/** At most so many bytes. A letter of UTF-8 is not cut in two. */
+export function cutAtLetter(bytes: string, most: number): string {
+  let end = most;
+  while (end > most - 3 && (bytes.charCodeAt(end) & 0xc0) === 0x80) end -= 1;
+  return bytes.slice(0, end);
+}

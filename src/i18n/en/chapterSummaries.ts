@@ -6,7 +6,7 @@ import { sentences } from '../sentences';
 import type { By, ChapterTexts, Did, SummaryOf } from '../chapters';
 import type { Side } from '../cut';
 import { isScriptError } from '../../runs/rediscli/scriptError';
-import { readable } from '../wire';
+import { printable } from '../wire';
 import { cleared } from './clearedChapter';
 import {
   abandoned,
@@ -118,7 +118,7 @@ const keyIsBack = ({
 }): string =>
   undeleted === null
     ? ''
-    : `The deleted key ${readable(undeleted)} is back: ${node} has not carried out the DEL.`;
+    : `The deleted key ${printable(undeleted)} is back: ${node} has not carried out the DEL.`;
 
 function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
   if (unfit.length === 0) return 'It knew no replica. Only the master can tell it of them.';
@@ -168,7 +168,7 @@ export const summaries: ChapterTexts['summaries'] = {
   repointed: { title: ({ node }) => `You pointed the clients at ${node}` },
   condition: {
     title: ({ node, condition, command }) =>
-      `${node} ${command === null ? conditions[condition][0] : `is busy with ${readable(command)}`}`,
+      `${node} ${command === null ? conditions[condition][0] : `is busy with ${printable(command)}`}`,
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
   ...failoverChapters,
@@ -376,14 +376,14 @@ export const summaries: ChapterTexts['summaries'] = {
   stale: {
     title: () => 'A client reads old data',
     line: ({ from, key, behind }) =>
-      `${from} did not have the last write to ${readable(key)}. The client had made it ${length(behind)} earlier.`,
+      `${from} did not have the last write to ${printable(key)}. The client had made it ${length(behind)} earlier.`,
   },
   refused: {
     title: ({ from, error, mayHaveRun }) =>
       isScriptError(error)
         ? `A script fails on ${from}`
         : `${from} ${mayHaveRun ? 'answers with an error' : 'refuses a request'}`,
-    line: ({ error }) => readable(error),
+    line: ({ error }) => printable(error),
   },
   fault: { title: () => 'A fault in Hashslot', line: ({ rule }) => `The rule ${rule} does not hold.` },
 };

@@ -89,7 +89,7 @@ export const details: DetailsTexts = {
     match: 'Keys that match',
     database: 'Database',
     none: 'No key matches.',
-    columns: { key: 'key', type: 'type', slot: 'slot', ttl: 'TTL', value: 'value' },
+    columns: { key: 'key', type: 'type', slot: 'slot', ttl: 'TTL' },
     count: (keys) => `${keys} ${keys === '1' ? 'key' : 'keys'}`,
     page: (page, pages) => `page ${page} of ${pages}`,
     before: 'Previous page',

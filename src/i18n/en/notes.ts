@@ -4,7 +4,7 @@ import { delays } from './delays';
 import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
-import { OPERATOR, commandText, readable, replyText, slotMove, toolText } from '../wire';
+import { OPERATOR, commandText, printable, readable, replyText, slotMove, toolText } from '../wire';
 import { say, term } from '../text';
 import { count, length, list, namedSlots, number } from './format';
 import { operations } from './operations';
@@ -179,7 +179,7 @@ export const notes: NoteTexts = {
     process === from ? say`answers ${replyText(reply)}` : say`is answered by ${from}: ${replyText(reply)}`,
   pushed: ({ from, reply }) => say`gets a push message from ${from}: ${replyText(reply)}`,
   socketOpened: ({ to }) => say`connects to ${to}`,
-  socketSaid: ({ argv }) => say`sends ${argv.map(readable).join(' ')}`,
+  socketSaid: ({ argv }) => say`sends ${argv.map(printable).join(' ')}`,
   socketReply: ({ from, reply }) => say`is answered by ${from}: ${replyText(reply)}`,
   socketCopied: ({ from, text }) => say`copies ${String(text.length)} bytes from ${from}`,
   socketGarbled: ({ error }) => say`sends data that is no command (${error})`,
@@ -194,7 +194,7 @@ export const notes: NoteTexts = {
   clientTimeout: ({ to }) => say`gets no answer from ${to}`,
   clientRefused: ({ to }) => say`cannot connect to ${to}: connection refused`,
   clientDisconnected: ({ to }) => say`loses its connection to ${to}`,
-  clientError: ({ from, error }) => say`is answered by ${from}: ${readable(error)}`,
+  clientError: ({ from, error }) => say`is answered by ${from}: ${printable(error)}`,
   redirectFollowed: ({ slot, to, how }) => say`follows ${term('moved', how)} ${slot} to ${to}`,
   gaveUp: ({ after, why, context }) =>
     why === 'hops'
@@ -211,9 +211,9 @@ export const notes: NoteTexts = {
   foundMaster: ({ master, from }) =>
     say`finds its master ${master}: ${from} named it, and ${master} confirms`,
   staleRead: ({ from, key, behind }) =>
-    say`reads an old value of ${readable(key)} from ${from}: its own write of ${length(behind)} ago is missing`,
+    say`reads an old value of ${printable(key)} from ${from}: its own write of ${length(behind)} ago is missing`,
   writeAcknowledged: ({ by, key }) =>
-    say`gets a reply from ${by}: its write to ${readable(key)} is ${term('acknowledged', 'acknowledged')}`,
+    say`gets a reply from ${by}: its write to ${printable(key)} is ${term('acknowledged', 'acknowledged')}`,
   replicasCounted: ({ replicas, offset }) =>
     say`counts ${count(replicas, 'replica', 'replicas')} that acknowledged ${term('offset', 'offset')} ${offset}`,
   operatorSaid: ({ text }) => say`prints: ${readable(text)}`,
@@ -225,6 +225,6 @@ export const notes: NoteTexts = {
   hungUp: ({ process }) => say`closed terminal ${process}`,
 
   writeLost: ({ process, by, key, why }) =>
-    say`has lost a write to ${readable(key)} that ${by === process ? 'it' : by} had ${term('acknowledged', 'acknowledged')}: ${losses[why]}`,
+    say`has lost a write to ${printable(key)} that ${by === process ? 'it' : by} had ${term('acknowledged', 'acknowledged')}: ${losses[why]}`,
   violation: ({ rule, detail }) => say`A fault in Hashslot: ${rule} does not hold (${detail})`,
 };

@@ -2,7 +2,7 @@
 
 import { isLabName } from '../../engine/names';
 import type { NoteTexts, OperationNote } from '../catalogue';
-import { readable } from '../wire';
+import { printable } from '../wire';
 import { say, term } from '../text';
 import type { Text } from '../text';
 import { count, namedSlots, number } from './format';
@@ -63,8 +63,8 @@ export const operations: Pick<NoteTexts, OperationNote> = {
       : say`opens slot ${note.slot}: its keys come from ${note.with}`,
   slotClosed: ({ slot, owner }) => say`closes slot ${slot}: it stays with ${owner}`,
   keyMigrated: ({ key, to, copy }) =>
-    copy ? say`copies ${readable(key)} to ${to}` : say`hands ${readable(key)} over to ${to}`,
-  migrationFailed: ({ to, error }) => say`cannot move keys to ${to}: ${readable(error)}`,
+    copy ? say`copies ${printable(key)} to ${to}` : say`hands ${printable(key)} over to ${to}`,
+  migrationFailed: ({ to, error }) => say`cannot move keys to ${to}: ${printable(error)}`,
   keysDeleted: ({ slots, keys }) =>
     say`deletes ${count(keys, 'key', 'keys')} of ${namedSlots(slots)}, which it no longer owns`,
   replicaMigrated: ({ master, from }) =>

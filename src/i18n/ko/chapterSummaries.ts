@@ -7,7 +7,7 @@ import type { ChapterTexts, Did, SummaryOf } from '../chapters';
 import type { Side } from '../cut';
 import { josa } from '../josa';
 import { isScriptError } from '../../runs/rediscli/scriptError';
-import { readable } from '../wire';
+import { printable } from '../wire';
 import { at, length, list, number } from './format';
 import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
 import { conditions, endings } from './conditions';
@@ -92,7 +92,7 @@ const keyIsBack = ({
 }): string =>
   undeleted === null
     ? ''
-    : `DEL이 ${node}에 반영되지 않아, 삭제한 ${readable(undeleted)} 키가 되살아났습니다.`;
+    : `DEL이 ${node}에 반영되지 않아, 삭제한 ${printable(undeleted)} 키가 되살아났습니다.`;
 
 function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
   if (unfit.length === 0)
@@ -156,7 +156,7 @@ export const summaries: ChapterTexts['summaries'] = {
   repointed: { title: ({ node }) => `클라이언트 접속 주소를 ${josa(node, '으로/로')} 바꿨습니다` },
   condition: {
     title: ({ node, condition, command }) =>
-      `${josa(node, '이/가')} ${command === null ? conditions[condition][0] : `오래 걸리는 ${readable(command)} 명령을 실행합니다`}`,
+      `${josa(node, '이/가')} ${command === null ? conditions[condition][0] : `오래 걸리는 ${printable(command)} 명령을 실행합니다`}`,
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
   ...failoverChapters,
@@ -377,14 +377,14 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   stale: {
     title: () => '클라이언트가 오래된 값을 읽었습니다',
-    line: ({ from, key, behind }) => `${length(behind)} 전에 쓴 ${readable(key)} 값이 ${from}에 없었습니다.`,
+    line: ({ from, key, behind }) => `${length(behind)} 전에 쓴 ${printable(key)} 값이 ${from}에 없었습니다.`,
   },
   refused: {
     title: ({ from, error, mayHaveRun }) =>
       isScriptError(error)
         ? `${from}에서 스크립트가 실패했습니다`
         : `${josa(from, '이/가')} ${mayHaveRun ? '오류로 응답했습니다' : '요청을 거부했습니다'}`,
-    line: ({ error }) => readable(error),
+    line: ({ error }) => printable(error),
   },
   fault: { title: () => 'Hashslot 오류', line: ({ rule }) => `규칙 ${rule} 위반` },
 };

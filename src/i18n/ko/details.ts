@@ -90,7 +90,7 @@ export const details: DetailsTexts = {
     match: '키 패턴',
     database: '데이터베이스',
     none: '일치하는 키가 없습니다.',
-    columns: { key: '키', type: '타입', slot: '슬롯', ttl: 'TTL', value: '값' },
+    columns: { key: '키', type: '타입', slot: '슬롯', ttl: 'TTL' },
     count: (keys) => (keys === '0' ? '키 없음' : `키 ${keys}개`),
     page: (page, pages) => `${page}/${pages} 페이지`,
     before: '이전 페이지',

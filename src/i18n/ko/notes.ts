@@ -3,7 +3,7 @@ import { delays } from './delays';
 import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
-import { OPERATOR, commandText, readable, replyText, slotMove, toolText } from '../wire';
+import { OPERATOR, commandText, printable, readable, replyText, slotMove, toolText } from '../wire';
 import { josa } from '../josa';
 import { say, term } from '../text';
 import { length, list, number } from './format';
@@ -188,7 +188,7 @@ export const notes: NoteTexts = {
       : say`${from}의 응답을 받았습니다: ${replyText(reply)}`,
   pushed: ({ from, reply }) => say`${from}의 푸시 메시지를 받았습니다: ${replyText(reply)}`,
   socketOpened: ({ to }) => say`${to}에 연결했습니다`,
-  socketSaid: ({ argv }) => say`명령을 보냈습니다: ${argv.map(readable).join(' ')}`,
+  socketSaid: ({ argv }) => say`명령을 보냈습니다: ${argv.map(printable).join(' ')}`,
   socketReply: ({ from, reply }) => say`${from}의 응답을 받았습니다: ${replyText(reply)}`,
   socketCopied: ({ from, text }) => say`${from}에서 ${String(text.length)}바이트를 복제했습니다`,
   socketGarbled: ({ error }) => say`명령이 아닌 데이터를 보냈습니다(${error})`,
@@ -205,7 +205,7 @@ export const notes: NoteTexts = {
   clientTimeout: ({ to }) => say`${to}의 응답을 시한 안에 받지 못했습니다`,
   clientRefused: ({ to }) => say`${to}에 연결하지 못했습니다(연결 거부)`,
   clientDisconnected: ({ to }) => say`${josa(to, '과/와')} 연결이 끊겼습니다`,
-  clientError: ({ from, error }) => say`${from}에서 오류를 받았습니다: ${readable(error)}`,
+  clientError: ({ from, error }) => say`${from}에서 오류를 받았습니다: ${printable(error)}`,
   redirectFollowed: ({ slot, to, how }) =>
     say`${term('moved', how)} 안내에 따라 ${to}에 다시 요청했습니다(슬롯 ${slot})`,
   gaveUp: ({ after, why, context }) =>
@@ -222,9 +222,9 @@ export const notes: NoteTexts = {
     say`${from}에서 ${term('slotTable', '슬롯 테이블')}을 받아 슬롯 ${number(changed)}개를 갱신했습니다`,
   foundMaster: ({ master, from }) => say`${from}에서 주소를 받아 마스터 ${master}에 연결했습니다`,
   staleRead: ({ from, key, behind }) =>
-    say`${from}에서 ${readable(key)}의 오래된 값을 읽었습니다(${length(behind)} 전에 쓴 값이 아직 없음)`,
+    say`${from}에서 ${printable(key)}의 오래된 값을 읽었습니다(${length(behind)} 전에 쓴 값이 아직 없음)`,
   writeAcknowledged: ({ by, key }) =>
-    say`${by}에서 ${readable(key)} 쓰기에 ${term('acknowledged', '성공 응답')}을 받았습니다`,
+    say`${by}에서 ${printable(key)} 쓰기에 ${term('acknowledged', '성공 응답')}을 받았습니다`,
   replicasCounted: ({ replicas, offset }) =>
     replicas === 0
       ? say`${term('offset', '오프셋')} ${offset}까지 복제한 레플리카가 없었습니다`
@@ -239,7 +239,7 @@ export const notes: NoteTexts = {
 
   writeLost: ({ process, by, key, why }) =>
     by === process
-      ? say`${term('acknowledged', 'OK로 응답')}한 ${readable(key)} 쓰기를 유실했습니다(${losses[why]})`
-      : say`${by}에서 ${term('acknowledged', '성공 응답')}을 받은 ${readable(key)} 쓰기를 유실했습니다(${losses[why]})`,
+      ? say`${term('acknowledged', 'OK로 응답')}한 ${printable(key)} 쓰기를 유실했습니다(${losses[why]})`
+      : say`${by}에서 ${term('acknowledged', '성공 응답')}을 받은 ${printable(key)} 쓰기를 유실했습니다(${losses[why]})`,
   violation: ({ rule, detail }) => say`Hashslot 오류: ${rule} 규칙 위반(${detail})`,
 };

@@ -3,7 +3,7 @@
 import { isLabName } from '../../engine/names';
 import type { NoteTexts, OperationNote } from '../catalogue';
 import { slotsText } from '../format';
-import { readable } from '../wire';
+import { printable } from '../wire';
 import { josa } from '../josa';
 import { say, term } from '../text';
 import type { Text } from '../text';
@@ -71,9 +71,9 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   slotClosed: ({ slot, owner }) => say`슬롯 ${slot} 이동을 끝냈습니다(${owner} 담당)`,
   keyMigrated: ({ key, to, copy }) =>
     copy
-      ? say`${readable(key)} 키를 ${to}에 복사했습니다`
-      : say`${readable(key)} 키를 ${josa(to, '으로/로')} 옮겼습니다`,
-  migrationFailed: ({ to, error }) => say`${josa(to, '으로/로')} 키를 옮기지 못했습니다: ${readable(error)}`,
+      ? say`${printable(key)} 키를 ${to}에 복사했습니다`
+      : say`${printable(key)} 키를 ${josa(to, '으로/로')} 옮겼습니다`,
+  migrationFailed: ({ to, error }) => say`${josa(to, '으로/로')} 키를 옮기지 못했습니다: ${printable(error)}`,
   keysDeleted: ({ slots, keys }) =>
     say`더 이상 맡지 않는 슬롯 ${slotsText(slots)}의 키 ${number(keys)}개를 삭제했습니다`,
   replicaMigrated: ({ master, from }) =>

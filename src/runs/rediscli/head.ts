@@ -1,16 +1,12 @@
 // The beginning of a command or a reply, for a text of one line. Formatting megabytes for each frame would stop the page.
 // Boundary: what is left is always longer than such a line, so the caller still marks its own cut.
+import { cutAtLetter } from '../../engine/quoting';
 import type { Reply } from './reply';
 
 const BYTES = 1024;
 const ITEMS = 100;
 
-/** Does not end within a letter. */
-export function headOf(bytes: string): string {
-  let end = BYTES;
-  while (end > BYTES - 3 && (bytes.charCodeAt(end) & 0xc0) === 0x80) end -= 1;
-  return bytes.slice(0, end);
-}
+export const headOf = (bytes: string): string => cutAtLetter(bytes, BYTES);
 
 export const headOfCommand = (argv: readonly string[]): string[] => argv.slice(0, ITEMS).map(headOf);
 

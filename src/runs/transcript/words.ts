@@ -13,14 +13,14 @@ export function quoteText(bytes: string): string {
   const quoted = quoteArgument(bytes);
   // At the end of a line, show=…, answers=…, wait=no and reuse=no have a meaning of their own, so an argument that
   // looks like one needs quotes.
-  return readable(/^(?:show=|answers=|(?:wait|reuse)=no$)/.test(quoted) ? `"${quoted}"` : quoted);
+  return withLetters(/^(?:show=|answers=|(?:wait|reuse)=no$)/.test(quoted) ? `"${quoted}"` : quoted);
 }
 
 /** UTF-8 begins with the first byte of a letter and a further one, and ends with a further one. Most binary data fail here. */
 const LIKE_TEXT = /^\\x[c-f].(?=\\x[89ab]).*\\x[89ab].$/;
 
 /** Turns escaped bytes into text if they are printable UTF-8. An escaped backslash stays. Megabytes go in parts of whole letters. */
-function readable(quoted: string): string {
+export function withLetters(quoted: string): string {
   return quoted.replace(/\\\\|(?:\\x[89a-f][0-9a-f]){1,30000}(?:\\x[89ab][0-9a-f]){0,3}/g, (escaped) => {
     if (!LIKE_TEXT.test(escaped)) return escaped;
     const bytes = escaped.replace(/\\x(..)/g, (_, hex: string) =>

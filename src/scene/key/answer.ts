@@ -2,7 +2,7 @@
 import { isClientName } from '../../engine/names';
 import type { Catalogue, Said } from '../../i18n';
 import type { Answer } from '../../i18n/key';
-import { readable, replyText } from '../../i18n/wire';
+import { printable, replyText } from '../../i18n/wire';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Known } from '../story/facts';
 import { endOf, isAllServed, kindOf, latestDeed } from './news';
@@ -25,7 +25,7 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
   if (reply.type === 'error') {
     const hasWritten = view?.write?.hasFailed && view.write.causes.includes(sent.n);
     const type = hasWritten ? 'wrote' : reply.text.startsWith('CROSSSLOT ') ? 'crossSlot' : 'error';
-    return { type, node, command, reply: cutTo(readable(reply.text), REPLY_LETTERS) };
+    return { type, node, command, reply: cutTo(printable(reply.text), REPLY_LETTERS) };
   }
   const isKeyNews = kind === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
   if (!isKeyless || isKeyNews || (kind !== 'calm' && kind !== 'outcome')) return null;

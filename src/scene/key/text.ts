@@ -1,30 +1,10 @@
 // Keys and values as they are shown: on one line, with redis-cli's escapes for what is not printable, and shortened. Pure.
 import type { Catalogue } from '../../i18n';
-import { toText } from '../../runs/transcript/bytes';
+import { quotable } from '../../runs/rediscli/printable';
 import type { ShortValue } from '../../worker/key/values';
 
 const KEY_LETTERS = 20;
 const VALUE_LETTERS = 22;
-
-/** A cut may fall inside a letter of up to four bytes. */
-const beginningOf = (bytes: string): string | null =>
-  [0, 1, 2, 3].reduce<string | null>(
-    (text, cut) =>
-      text ?? (cut === 0 || bytes.length > 100 ? toText(bytes.slice(0, bytes.length - cut)) : null),
-    null,
-  );
-
-const named: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't', '"': '"', '\\': '\\' };
-
-function escaped(letter: string): string {
-  const code = letter.codePointAt(0) ?? 0;
-  return `\\${named[letter] ?? (code > 0xff ? `u${code.toString(16)}` : `x${code.toString(16).padStart(2, '0')}`)}`;
-}
-
-/** Marks of writing direction would turn the sentence around them. */
-const printable = (bytes: string): string =>
-  beginningOf(bytes)?.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069"\\]/gu, escaped) ??
-  bytes.replace(/[^ -~]|["\\]/g, escaped);
 
 /** At most so many letters, the ellipsis included. */
 export function cutTo(text: string, most: number): string {
@@ -34,14 +14,14 @@ export function cutTo(text: string, most: number): string {
 
 /** In quotes only if it would not be read as one word. */
 export function keyText(key: string): string {
-  const text = cutTo(printable(key), KEY_LETTERS);
+  const text = cutTo(quotable(key), KEY_LETTERS);
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
 
 /** `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a hash `{field: value}` or a sorted set `{member (1)}`. */
 export function valueText({ type, elements, count }: ShortValue, most = VALUE_LETTERS): string {
   const texts = elements.map((parts) => {
-    const [first = '', second = ''] = parts.map(printable);
+    const [first = '', second = ''] = parts.map(quotable);
     return type === 'hash' ? `${first}: ${second}` : type === 'zset' ? `${first} (${second})` : first;
   });
   if (type === 'string') return `"${cutTo(texts.join(''), most)}"`;

@@ -2,7 +2,7 @@
 import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
-import { OPERATOR, readable } from '../../i18n/wire';
+import { OPERATOR, printable } from '../../i18n/wire';
 import type { Says, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
 import type { Note } from '../run';
 import type { Chapter } from '../story/chapters';
@@ -118,7 +118,7 @@ const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Ton
 function happened(note: Note, { sequence }: Catalogue): readonly [text: string, Tone] | null {
   const says = sequence.events;
   if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
-  if (note.type === 'writeLost') return [says.keyLost(readable(note.key)), 'failed'];
+  if (note.type === 'writeLost') return [says.keyLost(printable(note.key)), 'failed'];
   if (note.type === 'exited') return [says[exits[note.how]](''), 'failed'];
   if (note.type === 'fail') {
     const { reports = 0, masters = 0 } = note.context ?? {};

@@ -127,7 +127,9 @@ export const labels: SlotlessLabels = {
     copied: 'Copied',
     notCopied: 'Could not copy',
     ended: (ok) => (ok ? '— done' : '— ended with an error'),
-    older: (hidden) => `${count(hidden, 'older line is', 'older lines are')} not shown; Copy takes all`,
+    older: 'Older lines are not shown; Copy takes all',
+    shortened: 'Shortened; Copy takes all',
+    answeredBy: (server) => `answered by ${server}`,
   },
   memoryOf: (copies) => `memory of ${count(copies, 'copy', 'copies')}`,
 };

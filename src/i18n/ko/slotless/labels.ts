@@ -120,7 +120,9 @@ export const labels: SlotlessLabels = {
     copied: '복사됨',
     notCopied: '복사 실패',
     ended: (ok) => (ok ? '— 완료' : '— 오류로 종료'),
-    older: (hidden) => `이전 ${hidden}줄은 생략됐습니다. 복사하면 모두 포함됩니다`,
+    older: '이전 줄은 생략됐습니다. 복사하면 모두 포함됩니다',
+    shortened: '일부만 표시했습니다. 복사하면 모두 포함됩니다',
+    answeredBy: (server) => `${server}의 응답`,
   },
   memoryOf: (copies) => `서버 ${copies}대의 메모리`,
 };

@@ -3,15 +3,17 @@
 import { useEffect, useRef, useState } from 'react';
 import type { SlotlessLabels } from '../../../i18n';
 import { stamp } from '../../../i18n';
-import { readable } from '../../../i18n/wire';
+import { OPERATOR, readable } from '../../../i18n/wire';
 import { formatReply } from '../../../runs/rediscli';
 import { echoed } from '../../../runs/rediscli/echo';
+import { withLetters } from '../../../runs/transcript/words';
 import { controls } from '../../store';
 import type { SaidLine } from '../../store';
 import { copy } from '../../ui/clipboard';
 import { useLook } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { answererOf, linesAt, shortened } from './saidLines';
 
 type Texts = SlotlessLabels['said'];
 
@@ -19,8 +21,6 @@ const SHOWN = 200;
 const ALL = 1_000_000;
 const LOOK_EVERY_MS = 200;
 const COPIED_MS = 2000;
-
-const OPERATOR = 'op';
 
 /** The line as a terminal would show it. */
 function textOf(line: SaidLine, { ended }: Texts): string {
@@ -30,7 +30,7 @@ function textOf(line: SaidLine, { ended }: Texts): string {
         ? `$ ${line.argv.join(' ')}`
         : `${line.to}> ${readable(line.argv.map(echoed).join(' '))}`;
     case 'answered':
-      return formatReply(line.reply, line.argv);
+      return withLetters(readable(formatReply(line.reply, line.argv)));
     case 'printed':
       return line.text;
     case 'ended':
@@ -38,12 +38,18 @@ function textOf(line: SaidLine, { ended }: Texts): string {
   }
 }
 
-function CopyButton({ texts }: { readonly texts: Texts }) {
+function CopyButton({ texts, server }: { readonly texts: Texts; readonly server: string | null }) {
   const stores = useRunStores();
   const [copied, setCopied] = useState<boolean | null>(null);
   const press = async () => {
     const page = await controls.look(stores, { kind: 'said', count: ALL });
-    setCopied(await copy((page?.lines ?? []).map((line) => textOf(line, texts)).join('\n')));
+    setCopied(
+      await copy(
+        linesAt(server, page?.lines ?? [])
+          .map((line) => textOf(line, texts))
+          .join('\n'),
+      ),
+    );
     setTimeout(() => setCopied(null), COPIED_MS);
   };
   return (
@@ -69,17 +75,32 @@ function useNewest(lines: readonly SaidLine[]) {
   return { frame, onScroll };
 }
 
-const none: readonly SaidLine[] = [];
+interface LineProps {
+  readonly line: SaidLine;
+  readonly before: SaidLine | undefined;
+  readonly texts: Texts;
+}
 
-/** Shows nothing before the first command. */
-export function Said() {
+function Line({ line, before, texts }: LineProps) {
+  const [shown, by] = [shortened(line), answererOf(line, before)];
+  return (
+    <p data-line={line.type} data-ok={line.type === 'ended' ? line.ok : null}>
+      {line.type === 'sent' && <time>{stamp(line.at)}</time>}
+      {by !== null && <small>{texts.answeredBy(by)}</small>}
+      <code>{textOf(shown, texts) || ' '}</code>
+      {shown !== line && <small>{texts.shortened}</small>}
+    </p>
+  );
+}
+
+/** With a `server`, only what concerns it. Shows nothing before the first command. */
+export function Said({ server = null }: { readonly server?: string | null }) {
   const { slotless } = useWords();
   const page = useLook({ kind: 'said', count: SHOWN }, LOOK_EVERY_MS);
-  const lines = page?.lines ?? none;
+  const lines = linesAt(server, page?.lines ?? []);
   const { frame, onScroll } = useNewest(lines);
   if (!page || lines.length === 0) return null;
   const texts = slotless.labels.said;
-  const hidden = page.all - lines.length;
   return (
     <section className="said" aria-label={texts.title}>
       <header>
@@ -89,7 +110,7 @@ export function Said() {
             {texts.interrupt} <code>Ctrl-C</code>
           </button>
         )}
-        <CopyButton texts={texts} />
+        <CopyButton texts={texts} server={server} />
       </header>
       <div
         className="said-lines"
@@ -100,16 +121,9 @@ export function Said() {
         ref={frame}
         onScroll={onScroll}
       >
-        {hidden > 0 && <p className="muted">{texts.older(hidden)}</p>}
+        {page.all > SHOWN && <p className="muted">{texts.older}</p>}
         {lines.map((line, index) => (
-          <p
-            key={`${line.n} ${index}`}
-            data-line={line.type}
-            data-ok={line.type === 'ended' ? line.ok : null}
-          >
-            {line.type === 'sent' && <time>{stamp(line.at)}</time>}
-            <code>{textOf(line, texts) || ' '}</code>
-          </p>
+          <Line key={`${line.n} ${index}`} line={line} before={lines[index - 1]} texts={texts} />
         ))}
       </div>
     </section>

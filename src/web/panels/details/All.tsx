@@ -54,11 +54,13 @@ export function All() {
       <NodeTable />
       {hasPrograms && <Programs />}
       <Clients />
-      <Said />
-      <div>
+      <div className="details-acting">
+        <Said />
         <Section name="offers" open>
           {() => <Offers />}
         </Section>
+      </div>
+      <div>
         {believe && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
         <Section name="wire">{() => <WirePart of={[]} />}</Section>
       </div>

@@ -1,6 +1,6 @@
-// The keys of a server, a page at a time: type, slot, time to live, the beginning of the value.
+// The keys of a server, a page at a time: type, slot and time to live, and below them the size and the beginning of the value.
 import { useState } from 'react';
-import { printed } from '../../../i18n/wire';
+import { printable, quotable } from '../../../runs/rediscli/printable';
 import type { KeysPage, SeenKey } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { useLook } from '../../ui/look';
@@ -15,27 +15,32 @@ interface TableProps {
 
 function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolean }) {
   const words = useWords();
-  const { keys: texts } = words.details;
-  const { key, type, slot, ttl, length, value } = row;
+  const { keys: texts, facts } = words.details;
+  const size = words.number(row.length);
+  const { key, type, slot, ttl, value } = row;
   const left = ttl === null ? texts.forever : ttl < 0 ? texts.over : words.length(ttl * 1000);
   return (
-    <tr>
-      <th scope="row">{printed(key)}</th>
-      <td>{type}</td>
-      {slotted && <td className="figure">{slot}</td>}
-      <td>{left}</td>
-      <td className="details-value">
-        {value === null ? texts.elements(words.number(length)) : printed(value)}
-      </td>
-    </tr>
+    <tbody className="details-key">
+      <tr>
+        <th scope="rowgroup">{printable(key)}</th>
+        <td>{type}</td>
+        {slotted && <td className="figure">{slot}</td>}
+        <td>{left}</td>
+      </tr>
+      <tr>
+        <td className="details-value" colSpan={slotted ? 4 : 3}>
+          {value === null
+            ? texts.elements(size)
+            : `${facts.bytes(size)} · "${quotable(value)}${value.length < row.length ? '…' : '"'}`}
+        </td>
+      </tr>
+    </tbody>
   );
 }
 
 function Table({ rows, slotted, label }: TableProps) {
   const { keys: texts } = useWords().details;
-  const columns = (['key', 'type', 'slot', 'ttl', 'value'] as const).filter(
-    (column) => slotted || column !== 'slot',
-  );
+  const columns = (['key', 'type', 'slot', 'ttl'] as const).filter((column) => slotted || column !== 'slot');
   return (
     <Scrolling className="details-table" label={label}>
       <table>
@@ -48,11 +53,9 @@ function Table({ rows, slotted, label }: TableProps) {
             ))}
           </tr>
         </thead>
-        <tbody>
-          {rows.map((row) => (
-            <Row key={row.key} row={row} slotted={slotted} />
-          ))}
-        </tbody>
+        {rows.map((row) => (
+          <Row key={row.key} row={row} slotted={slotted} />
+        ))}
       </table>
     </Scrolling>
   );

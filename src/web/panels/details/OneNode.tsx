@@ -58,13 +58,15 @@ export function OneNode({ node }: { readonly node: NodeView }) {
           : says.server(node, statusOf(node, noMetrics, null, world))}
       </h2>
       <NodeFacts node={node} />
-      <Said />
-      {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
-      {believes && <SeeAs name={name} />}
-      <div>
+      <div className="details-acting">
+        <Said server={name} />
+        {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
+        {believes && <SeeAs name={name} />}
         <Section name="offers" open>
           {() => <Offers node={node} />}
         </Section>
+      </div>
+      <div>
         <Section name="facts">{() => <MoreFacts node={node} />}</Section>
         {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
         <Section name="links">{() => <LinksPart name={name} />}</Section>

@@ -1,0 +1,45 @@
+// Which of the sent and answered lines the details show, and how much of each. Boundary: no texts.
+import { OPERATOR } from '../../../i18n/wire';
+import { headOfCommand, headOfReply } from '../../../runs/rediscli/head';
+import type { Reply } from '../../../runs/rediscli';
+import type { SaidLine } from '../../store';
+
+/** The commands that a server was sent or has answered, and those of redis-cli --cluster, which talks to all. */
+export function linesAt(server: string | null, lines: readonly SaidLine[]): readonly SaidLine[] {
+  if (server === null) return lines;
+  const commands: SaidLine[][] = [];
+  for (const line of lines) {
+    if (line.type === 'sent' || commands.length === 0) commands.push([]);
+    commands.at(-1)?.push(line);
+  }
+  const concerns = (line: SaidLine): boolean =>
+    line.type === 'sent'
+      ? line.to === server || line.to === OPERATOR
+      : line.type !== 'answered' || line.by === server;
+  return commands.filter((command) => command.some(concerns)).flat();
+}
+
+/** Null if the line before names that server, or this one is no answer. */
+export const answererOf = (line: SaidLine, before: SaidLine | undefined): string | null =>
+  line.type === 'answered' && !(before?.type === 'sent' && before.to === line.by) ? line.by : null;
+
+/** INFO ALL fits. */
+const MOST_BYTES = 20_000;
+
+const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
+
+function sizeOf(reply: Reply): number {
+  if (reply.type === 'bulk') return reply.value?.length ?? 0;
+  if ('text' in reply) return reply.text.length;
+  const parts = 'items' in reply ? (reply.items ?? []) : 'pairs' in reply ? reply.pairs.flat() : [];
+  return parts.length + sum(parts.map(sizeOf));
+}
+
+/** The line itself, unless it is so large that printing it would stop the page. */
+export function shortened(line: SaidLine): SaidLine {
+  if (line.type === 'sent' && sum(line.argv.map(({ length }) => length)) > MOST_BYTES)
+    return { ...line, argv: headOfCommand(line.argv) };
+  if (line.type === 'answered' && sizeOf(line.reply) > MOST_BYTES)
+    return { ...line, reply: headOfReply(line.reply) };
+  return line;
+}
