@@ -74,7 +74,9 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
     await expect(list).toContainText(`The last ${shown} of 123`);
   }
   await expect(list.getByRole('button', { name: 'Show more' })).toHaveCount(0);
-  await expect(list.getByRole('columnheader', { name: 'now on' })).toHaveCSS('overflow-wrap', 'normal');
+  await expect(list.getByRole('columnheader', { name: 'applied by' })).toHaveCount(0);
+  await list.getByLabel('Lost only').uncheck();
+  await expect(list.getByRole('columnheader', { name: 'applied by' })).toHaveCSS('overflow-wrap', 'normal');
   await page.getByRole('button', { name: 'Replaced or expired, one by one' }).click();
   await expect(page.locator('[data-fold="writes replaced"] tbody tr')).toHaveText([/SET \{b\}lock grace/]);
   await page.getByPlaceholder('Try a key').fill('{b}lock');

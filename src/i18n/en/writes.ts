@@ -56,7 +56,7 @@ export const writes: WritesTexts = {
   columns: {
     time: 'time',
     key: 'key',
-    on: 'now on',
+    on: 'applied by',
     client: 'client',
     by: 'answered by',
     sentAt: 'sent at',

@@ -53,7 +53,7 @@ export const writes: WritesTexts = {
   columns: {
     time: '시각',
     key: '키',
-    on: '현재 위치',
+    on: '반영한 노드',
     client: '클라이언트',
     by: '응답한 노드',
     sentAt: '보낸 시각',

@@ -8,7 +8,6 @@ import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { originOf } from './origin';
 
-const always = ['time', 'key', 'on'] as const;
 const wide = ['client', 'by', 'sentAt', 'durable'] as const;
 
 type Row = LedgerPage['rows'][number];
@@ -48,6 +47,8 @@ function About({ row, texts }: { readonly row: Row; readonly texts: WritesTexts 
 
 export function Rows({ rows, texts }: Props) {
   const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
+  const hasCopies = rows.some(({ lost }) => lost === null);
+  const always = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
   const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
     client: row.client,
     by: row.by || texts.nobody,
@@ -78,7 +79,7 @@ export function Rows({ rows, texts }: Props) {
           >
             <td>{stamp(row.at)}</td>
             <About row={row} texts={texts} />
-            <td>{names(row.on)}</td>
+            {hasCopies && <td>{row.lost === null ? names(row.on) : '–'}</td>}
             {wide.map((column) => (
               <td key={column} className="writes-wide">
                 {cells(row)[column]}
