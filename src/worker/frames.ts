@@ -176,7 +176,7 @@ export function frame(
   const { reset } = framing;
   const survey = surveyed(framing, player);
   const { clients } = survey;
-  if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0, sentBranches: null });
+  if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0 });
   const notes = reset ? storySoFar(framing, player) : framing.fresh;
   framing.fresh = [];
   framing.reset = false;

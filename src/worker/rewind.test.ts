@@ -245,8 +245,8 @@ describe('a branch', () => {
   });
 });
 
-test('the actions of a run are not sent again with each one that is carried out', () => {
-  const { page, kept, send, tick } = connect();
+test('the actions of a run are not sent again with each one that is carried out, or with a jump', () => {
+  const { page, kept, send, tick, seek } = connect();
   const first = { at: 200_000, action: { type: 'kill', id: 'n4' } } as TimedAction;
   send({ type: 'open', config, seed: 7, timeline: [first], from: 0 });
   tick();
@@ -256,4 +256,6 @@ test('the actions of a run are not sent again with each one that is carried out'
   for (let ticks = 0; ticks < 100 && !kept.branches?.undo; ticks++) send({ type: 'tick', elapsed: 50 });
   expect(kept.branches?.undo).toBe(first);
   expect(page.frame?.branches).toBeNull();
+  seek(0);
+  expect(page.frame).toMatchObject({ reset: true, branches: null, undo: null });
 });
