@@ -5,9 +5,9 @@ const HIDDEN = '(redacted)';
 
 /** C58. The command with the arguments hidden that the server hides. */
 export function redacted(argv: readonly string[]): readonly string[] {
-  const name = argv[0]?.toLowerCase() ?? '';
-  if (!Object.hasOwn(secrets, name)) return argv;
-  const places = secrets[name as keyof typeof secrets](argv.map((word) => word.toLowerCase()));
+  const findSecrets = secretsByCommand.get(argv[0]?.toLowerCase() ?? '');
+  if (!findSecrets) return argv;
+  const places = findSecrets(argv.map((word) => word.toLowerCase()));
   return places.length === 0 ? argv : argv.map((word, place) => (places.includes(place) ? HIDDEN : word));
 }
 
@@ -35,6 +35,9 @@ const secrets = {
   sentinel: (words: readonly string[]) =>
     words[1] === 'set' ? words.flatMap((word, i) => (word === 'auth-pass' ? i + 1 : [])) : [],
 } as const;
+
+/** A name from the wire is found faster in a map than among properties. */
+const secretsByCommand = new Map(Object.entries(secrets));
 
 /** The places of the values behind some options. `values` says how many each option has. */
 function behind(
