@@ -49,3 +49,15 @@ test('[P13] a write that the ledger reports lost, and that a server still has', 
   expect(wrong()).toEqual([`P13: write ${write.version} to ${write.key} is lost, and n2 has it`]);
   expect(run.checkers.promises?.survival.lost.has(placeOf(write))).toBe(false); // reported once
 });
+
+test.each(['SET a 1', 'PERSIST a'])('[P13] a lost %s leaves an older copy with the same number', (line) => {
+  const run = watched(create, { deployment: 'standalone', rate: 0 }, 2);
+  for (const each of ['SET a 1 EX 100', 'SAVE', line]) {
+    run.act({ type: 'command', id: 'c1', argv: each.split(' ') });
+    run.forAnother(0.1);
+  }
+  run.act({ type: 'kill', id: 'n1' });
+  run.forAnother(3);
+  expect(run.checkers.ledger.lost).toBe(1);
+  expect(violationsOf(run.checkers)).toEqual([]);
+});

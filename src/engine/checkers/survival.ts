@@ -1,5 +1,6 @@
 // Whether the ledger is right: a write exists somewhere unless the ledger reports it lost, and a lost write exists nowhere.
 // Source: SPEC P13. Boundary: looks at the keys in memory, on disks and in messages; knows no histories.
+import { isWorkloadName } from '../names';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import { EMPTY_TABLE, findInTable } from '../server/keyspace/table';
@@ -32,7 +33,8 @@ export const createSurvival = (): Survival => ({ written: new Map(), lost: new M
 export function noteWritten({ written, lost }: Survival, write: Write): void {
   const place = placeOf(write);
   lost.delete(place);
-  if (write.version === null || write.expiresAt !== null) written.delete(place);
+  if (!isWorkloadName(write.client) || write.version === null || write.expiresAt !== null)
+    written.delete(place);
   else written.set(place, write);
 }
 
