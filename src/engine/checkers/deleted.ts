@@ -36,8 +36,8 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
   const nowMs = unixMsIn(world);
   const isUndone = undoing(ledger, world, nowMs);
   return (write) => {
-    if (isDeletion(write)) return !isUndone(write);
-    if (wasEvicted(ledger, write) || wasEvictedFromSlot(circumstances, write)) return true;
+    if (isDeletion(write) || wasEvicted(ledger, write)) return !isUndone(write);
+    if (wasEvictedFromSlot(circumstances, write)) return true;
     const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write);
     if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
       return isReplaced && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
@@ -61,7 +61,7 @@ function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Data
   return found.filter((dataset) => dataset !== undefined);
 }
 
-/** A deletion or an expiry is lost if the key is still in a memory or on a disk, unless that is a leftover in another shard. */
+/** A deletion, an expiry or an evicted write is lost if the key is still in a memory or on a disk, unless that is a leftover in another shard. */
 function undoing(ledger: Ledger, world: Observed, nowMs: number): (write: Write) => boolean {
   const { histories } = ledger;
   const isLatest = isLatestIn(ledger);

@@ -83,6 +83,40 @@ test('[W15] a value that is written after the eviction can be lost', () => {
   expect(lost()).toEqual([1, 0]);
 });
 
+test.each<Action>([save, { type: 'cut', from: ['n1'], to: ['n2'], oneWay: false }])(
+  '[W15] an evicted update is lost if the older value comes back: %j',
+  (before) => {
+    const config =
+      before === save ? { deployment: 'standalone' } : { deployment: 'replication', replicas: 1 };
+    const run = watched(create, { rate: 0, ...config }, 2);
+    const order = (line: string): Action => ({ type: 'command', id: 'c1', argv: line.split(' ') });
+    const updates = ['SET price new', 'SET other x', 'CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru'];
+    for (const action of [order('SET price old'), before, ...updates.map(order), kill('n1')]) {
+      run.act(action);
+      run.forAnother(0.2);
+    }
+    expect(run.said('writeLost').map(({ key }) => key)).toEqual(['price']);
+  },
+);
+
+test('[W11] [W15] such an update is at risk while its master is being replaced', () => {
+  const simulation = create({ rate: 0, 'cluster-node-timeout': 2000 }, 2);
+  const act = (action: Action, seconds = 0.1): void => {
+    simulation.act(action);
+    simulation.runUntil((simulation.now + seconds * 1_000_000) as Instant);
+  };
+  const order = (line: string) => act({ type: 'command', id: 'n1', argv: line.split(' ') });
+  order('SET {b}price old');
+  act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
+  ['SET {b}price new', 'SET {b}other x', 'CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru'].forEach(
+    order,
+  );
+  act({ type: 'freeze', id: 'n1' }, 8);
+  expect(simulation.survey().totals).toMatchObject({ writesAtRisk: 1, writesLost: 0 });
+  act({ type: 'kill', id: 'n1' });
+  expect(simulation.survey().totals).toMatchObject({ writesAtRisk: 0, writesLost: 1 });
+});
+
 test.each(['allkeys-lru', 'allkeys-lfu', 'allkeys-random'])(
   '[K26] a full cache with %s fails over, and a checkpoint replays it',
   (policy) => {

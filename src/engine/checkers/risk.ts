@@ -149,8 +149,8 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     const stops = write.leaves === 'noKeys' ? onlyStop : stopsOf(write.slot);
     const answering = stops.length === 1 ? stops[0] : stops.find((stop) => haveKey(stop, write));
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
-    if (isDeletion(write)) return answering !== undefined && isLatest(write) && haveKey(answering, write);
-    if (wasEvicted(ledger, write)) return false;
+    if (isDeletion(write) || wasEvicted(ledger, write))
+      return answering !== undefined && isLatest(write) && haveKey(answering, write);
     const isDoomed = hold(shown, write) && !hold(kept, write);
     if (isDoomed) return isStored(shown, write);
     // If both are left only in the files of running servers, they are lost together.
