@@ -1,6 +1,7 @@
 // The ledger's rows: where each write is, whether it would survive a power cut, why it was lost, and how many are remembered.
 import { describe, expect, test } from 'vitest';
 import { create } from '..';
+import { readLedger } from '../insight/ledger';
 import type { Simulation } from '../simulation';
 import { MOST_FAILURES } from './failures';
 import { MOST_ROWS } from './rows';
@@ -142,6 +143,31 @@ describe('[W8] what is remembered of the rows', () => {
     expect(acknowledged - firstRow).toBeLessThan(MOST_ROWS + 1000);
     expect(simulation.ledgerRows({ from: 1, count: 1 })).toMatchObject([{ number: firstRow }]);
     expect(simulation.ledgerRows({ from: acknowledged, count: 9 })).toMatchObject([{ number: acknowledged }]);
+  });
+
+  test('keeps the rows of lost writes, whether they are lost before or after their block is dropped', () => {
+    const simulation = world({ deployment: 'standalone', rate: 0, reads: 0, keys: 1, 'command-time': 0 });
+    const crash = (): void => {
+      for (const type of ['kill', 'restart'] as const) simulation.act({ type, id: 'n1' });
+      run(simulation, 1);
+    };
+    const keys = (lostOnly: boolean): string[] =>
+      simulation
+        .read((seen) => readLedger({ kind: 'ledger', count: Infinity, lostOnly }, { ...seen, notes: [] }))
+        .rows.flatMap(({ key, lost }) => (lost === null ? [] : key));
+    tell(simulation, 'c1', 'SET', 'early', 'x');
+    crash();
+    tell(simulation, 'c2', 'SET', 'late', 'x');
+    simulation.act({ type: 'workload', rate: 10_000 });
+    run(simulation, 2.2);
+    simulation.act({ type: 'workload', rate: 0 });
+    run(simulation, 2);
+    expect(simulation.ledger().firstRow).toBeGreaterThan(2);
+    expect(keys(true)).toEqual(['early']);
+    crash();
+    expect(keys(true).slice(0, 2)).toEqual(['early', 'late']);
+    expect(keys(true)).toHaveLength(simulation.ledger().lost);
+    expect(keys(false)).toEqual(keys(true));
   });
 });
 

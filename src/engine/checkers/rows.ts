@@ -18,11 +18,17 @@ import type { Write } from './write';
 /** W8. How many rows are remembered, and how many make a block. */
 export const MOST_ROWS = 20_000;
 const BLOCK = 500;
+/** W8. How many rows of lost writes are kept beyond those. */
+const MOST_OLDER_LOSSES = 100_000;
 
 export interface Loss {
   readonly immutable: true;
   readonly why: Why;
   readonly at: number;
+}
+
+interface OlderLoss extends Loss {
+  readonly write: Write;
 }
 
 /** W7. Each write that is not lost is in exactly one of the first five places. `LedgerTotals` explains them. */
@@ -55,6 +61,8 @@ export interface Rows {
   /** Counts of the rows that have been dropped, as they were at that moment. */
   readonly folded: Places;
   foldedRows: number;
+  /** The lost writes among them, in no order. */
+  readonly olderLosses: OlderLoss[];
 }
 
 export const createRows = (): Rows => ({
@@ -71,6 +79,7 @@ export const createRows = (): Rows => ({
     durable: 0,
   },
   foldedRows: 0,
+  olderLosses: [],
 });
 
 /** W8. Adds a row. If there are too many, the oldest block is replaced by its counts. */
@@ -83,18 +92,29 @@ export function addRow(kept: Kept, world: Observed, write: Write): void {
   if (rows.blocks.length * BLOCK <= MOST_ROWS) return;
   const oldest = rows.blocks.shift();
   if (oldest === undefined) return;
-  countPlaces(rows, writesOf(oldest), lookup(kept, world), rows.folded);
+  const dropped = writesOf(oldest);
+  countPlaces(rows, dropped, lookup(kept, world), rows.folded);
   rows.foldedRows += BLOCK;
-  for (let i = 0; i < BLOCK; i++) rows.losses.delete(oldest.first + i);
+  for (const write of dropped) {
+    keepIfLost(rows, write);
+    rows.losses.delete(write.number);
+  }
+}
+
+function keepIfLost({ losses, olderLosses }: Rows, write: Write): void {
+  const loss = losses.get(write.number);
+  if (loss && olderLosses.length < MOST_OLDER_LOSSES) olderLosses.push({ write, ...loss });
 }
 
 const writesOf = (block: Block): Write[] => block.keys.map((_, i) => unpackWrite(block, i));
 
 export const rememberedIn = ({ blocks, open }: Rows): Write[] => [...blocks.flatMap(writesOf), ...open];
 
-export function markLost(rows: Rows, { number }: Write, why: Why, at: number): void {
-  rows.losses.set(number, { immutable: true, why, at });
-  if (number <= rows.foldedRows) loseFolded(rows, 1);
+export function markLost(rows: Rows, write: Write, why: Why, at: number): void {
+  rows.losses.set(write.number, { immutable: true, why, at });
+  if (write.number > rows.foldedRows) return;
+  loseFolded(rows, 1);
+  keepIfLost(rows, write);
 }
 
 /** W8. Writes whose rows have been dropped are lost. Where they were counted is forgotten, so the least safe places give way. */
@@ -241,6 +261,15 @@ export function rowsFrom(kept: Kept, world: Observed, { from, count }: RowsWante
     found.push(rowOf(write, rows.losses.get(write.number) ?? null, look));
   }
   return found;
+}
+
+/** W8. The last `count` rows of lost writes before the first remembered one. */
+export function olderLostRows(kept: Kept, world: Observed, count: number): LedgerRow[] {
+  const { olderLosses } = kept.rows;
+  if (count <= 0 || olderLosses.length === 0) return [];
+  const look = lookup(kept, world);
+  const wanted = olderLosses.toSorted((a, b) => a.write.number - b.write.number).slice(-count);
+  return wanted.map((loss) => rowOf(loss.write, loss, look));
 }
 
 function rowOf(write: Write, loss: Loss | null, { markOf, servers, has, keeps }: Lookup): LedgerRow {

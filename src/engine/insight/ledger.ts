@@ -1,8 +1,10 @@
 // What has become of the writes: totals, and the last rows. Source: SPEC W7, W10. Boundary: reads.
 import { inOrder } from '../checkers/failures';
+import { olderLostRows } from '../checkers/rows';
 import type { Since } from '../checkers/since';
 import {
   ledgerFailures,
+  ledgerOf,
   ledgerRows,
   ledgerTotals,
   outdatedWrites,
@@ -45,9 +47,11 @@ export function readLedger({ count, lostOnly, replacedOnly }: LedgerQuestion, { 
   const isFiltered = lostOnly || replacedOnly === true;
   const from = isFiltered ? firstRow : Math.max(firstRow, acknowledged - count + 1);
   const rows = ledgerRows(run, { from, count: acknowledged });
-  const asked = isFiltered
+  const recent = isFiltered
     ? rows.filter(({ lost, number }) => (lostOnly ? lost !== null : replaced.has(number ?? 0)))
-    : inOrder(rows, ledgerFailures(run));
+    : rows;
+  const older = replacedOnly ? [] : olderLostRows(ledgerOf(run), run, count - recent.length);
+  const asked = isFiltered ? [...older, ...recent] : inOrder([...older, ...recent], ledgerFailures(run));
   const { writesAtRisk, keysLost } = runTotals(run);
   const outdated = outdatedWrites(run);
   return {

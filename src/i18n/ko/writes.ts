@@ -39,7 +39,7 @@ export const writes: WritesTexts = {
   supersededList: '대체·만료된 쓰기 목록',
   others: '기타 집계',
   forgotten: (n) =>
-    `가장 오래된 쓰기 ${number(n)}개는 목록에서 빠졌습니다. 마지막으로 확인한 위치로 집계하며, 덮어쓰기·삭제·만료 수에는 넣지 않습니다.`,
+    `가장 오래된 쓰기 ${number(n)}개는 유실된 것만 목록에 남습니다. 나머지는 마지막으로 확인한 위치로 집계하며, 덮어쓰기·삭제·만료 수에는 넣지 않습니다.`,
   since: {
     overwritten: '이후 덮어씀',
     gone: '키 없음: 삭제, 만료, 축출 또는 이름 변경',

@@ -37,7 +37,10 @@ export const commands = {
       seed: { value: 'N', help: "uses this seed instead of the transcript's" },
       seeds: { value: 'A..B', help: 'runs it once for each of these seeds' },
       json: { help: 'prints a JSON object for each note, and one with the hash at the end' },
-      ledger: { value: 'CSV', help: 'writes all acknowledged writes, and what became of them, to this file' },
+      ledger: {
+        value: 'CSV',
+        help: 'saves the latest 20,000 writes and older lost ones, with what became of them',
+      },
       encoding,
     },
     instead: { version: CHOOSE_VERSION },

@@ -20,7 +20,7 @@ import { hashNamedIn } from '../../runs/share/storedHash';
 import { textIn } from './input';
 import { parseCount, parseRange, UsageError } from './options';
 import type { Arguments } from './options';
-import { mustBeWritable, save } from './output';
+import { mustBeWritable, save, warn } from './output';
 import { checkSavedHash, savedRunIn, warnIfOther } from './savedRun';
 import { isDefault, versionsOfScript } from './versions';
 
@@ -97,9 +97,12 @@ function runOnce(
   return finished;
 }
 
-/** Writes every write in the ledger as CSV. Keys are written byte for byte. */
+/** Writes the ledger as CSV, and says what it has forgotten. Keys are written byte for byte. */
 function writeLedger(file: string, simulation: Simulation): void {
   const question = { kind: 'ledger', count: Infinity, lostOnly: false } as const;
-  const { rows } = simulation.read((seen) => answer(question, { ...seen, notes: [] })) as LedgerPage;
+  const { rows, totals } = simulation.read((seen) => answer(question, { ...seen, notes: [] })) as LedgerPage;
   save(file, Buffer.from(ledgerCsv(rows), 'latin1'));
+  const missing = totals.acknowledged + totals.failed - rows.length;
+  const missingLost = totals.lost - rows.filter(({ lost }) => lost !== null).length;
+  if (missing > 0) warn([`${file} leaves out ${missing} older writes; ${missingLost} of them are lost`]);
 }

@@ -37,7 +37,9 @@ const secrets = {
 } as const;
 
 /** A name from the wire is found faster in a map than among properties. */
-const secretsByCommand = new Map(Object.entries(secrets));
+const secretsByCommand: ReadonlyMap<string, (words: readonly string[]) => number[]> = new Map(
+  Object.entries(secrets),
+);
 
 /** The places of the values behind some options. `values` says how many each option has. */
 function behind(
