@@ -200,7 +200,7 @@ export function programsIn(seed: number) {
   const keys = keysOfMasters(stage);
   const said = {
     errors: Number(/(\d+) errors?\b/.exec(summary)?.[1]),
-    lost: Number(/(\d+) lost writes?$/.exec(summary)?.[1]),
+    lost: Number(/(\d+) lost writes?/.exec(summary)?.[1]),
     acknowledged: totals.writesAcknowledged,
     byKind: clients[0]?.errorsBy,
     byName: tally(programs.flatMap(({ name, errors }) => Array.from({ length: errors }, () => name))),

@@ -229,6 +229,33 @@ test('until says why no note has come', async () => {
   await expect(alone.until('clusterUp', { within })).rejects.toThrow('only a cluster has this note');
 });
 
+test.each<[FixtureOptions, string]>([
+  [{ quorum: 4 }, '3 of 4 needed sentinels'],
+  [{ 'replica-priority': 0 }, 'noReplica: priority'],
+])('until says why sentinels with %j replace no master', async (options, reason) => {
+  const redis = await served({ deployment: 'sentinel', 'down-after-milliseconds': 2000, ...options });
+  redis.act({ type: 'kill', id: 'n1' });
+  await expect(redis.until('+switch-master', { within: '20s' })).rejects.toThrow(
+    `n1 is not replaced (${reason}`,
+  );
+});
+
+test.each<[FixtureOptions, number]>([
+  [{ requirepass: 'pw' }, 1],
+  [{ deployment: 'sentinel', requirepass: 'pw', masterauth: 'other' }, 1],
+  [{ deployment: 'replication', servers: 'server a requirepass=pw\nserver b master=a' }, 1],
+  [{ deployment: 'replication', servers: 'server a requirepass=pw\nserver b master=a masterauth=pw' }, 0],
+  [{ requirepass: 'pw', masterauth: 'pw' }, 0],
+  [{ requirepass: 'pw', replicas: 0 }, 0],
+  [{ requirepass: 'pw', deployment: 'standalone' }, 0],
+])('replicas that could never have logged in are named in a warning: %j', async (options, count) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await served(options);
+  const text = expect.stringContaining('masterauth does not match requirepass');
+  expect(warn.mock.calls).toEqual(Array.from({ length: count }, () => [text]));
+});
+
 test('act takes times and shares as serve does, and a cut is both ways by default', async () => {
   const redis = await served({});
   const seen: Note[] = [];

@@ -7,7 +7,7 @@ import type { Note as EngineNote } from '../engine/record';
 import { openBridge } from '../node/bridge';
 import type { Opened } from '../node/bridge';
 import type { FixtureOptions } from '../node/bridge/world';
-import { isWrongAction, readAction } from '../runs/transcript';
+import { describeHint, hintsOnConfig, isWrongAction, readAction } from '../runs/transcript';
 import type { Action, Note } from './engine';
 import type {
   Fixture,
@@ -75,6 +75,8 @@ export async function serve(options: FixtureOptions = {}): Promise<Fixture> {
     changing: Promise.resolve(),
     isClosed: false,
   };
+  for (const hint of hintsOnConfig(held.bridge.config))
+    process.emitWarning(`Hashslot: ${describeHint(hint)}`);
   follow(held);
   const close = (): Promise<void> =>
     inTurn(held, () => {

@@ -1,7 +1,7 @@
 // `until` of the fixture: its options, how long a failover is followed, and why no note has come.
 // Boundary: node/bridge/skip.ts lets the time pass.
 import type { Note } from '../engine/record';
-import type { Survey } from '../engine/survey/view';
+import type { ServerView, Survey } from '../engine/survey/view';
 import type { Opened } from '../node/bridge';
 import { isNoteType } from '../runs/transcript/notes';
 import { printTime } from '../runs/transcript/quantities';
@@ -142,7 +142,7 @@ const OF_CLUSTER =
   /^(?:p?fail(?:Cleared|ureReported)?$|demoted$|cluster|election|vote|slot|epoch|manualFailover)/;
 
 function obstacles(bridge: Opened, type: NoteType): string[] {
-  const { sentinels, outlook } = bridge.survey();
+  const { nodes, sentinels, outlook } = bridge.survey();
   if (OF_SENTINELS.test(type) && sentinels.length === 0) return ['only sentinels have this note'];
   if (OF_CLUSTER.test(type) && bridge.config.deployment !== 'cluster')
     return ['only a cluster has this note'];
@@ -150,5 +150,15 @@ function obstacles(bridge: Opened, type: NoteType): string[] {
   return [
     ...(blocker ? [`service is down (${blocker.node ? `${blocker.node}: ` : ''}${blocker.cause})`] : []),
     ...outlook.map(({ master, state }) => `${master} is not replaced (${state})`),
+    ...nodes.flatMap(obstacleOfSentinels),
   ];
+}
+
+function obstacleOfSentinels({ name, process, sentinelOutlook }: ServerView): string[] {
+  const obstacle = sentinelOutlook?.obstacle;
+  if (!obstacle || process === 'up') return [];
+  const why = 'why' in obstacle ? `: ${obstacle.why}` : '';
+  const reason =
+    'need' in obstacle ? `${obstacle.have} of ${obstacle.need} needed sentinels` : obstacle.type + why;
+  return [`${name} is not replaced (${reason})`];
 }

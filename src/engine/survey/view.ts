@@ -312,6 +312,15 @@ export interface LedgerTotals {
   readonly firstRow: number;
 }
 
+/** What a served run has cost its clients so far. */
+export interface ClientTotals extends Pick<Totals, 'writesAcknowledged' | 'writesLost' | 'writesAtRisk'> {
+  /** Error replies by their first word, without those that libraries expect. */
+  readonly errors: Readonly<Record<string, number>>;
+  /** The longest time in which some slot took no writes, and the one that is not over, or 0. In microseconds. */
+  readonly longestPause: number;
+  readonly currentPause: number;
+}
+
 export interface Totals {
   readonly requests: number;
   readonly redirects: number;

@@ -27,6 +27,8 @@ function hint({ line, why, what }: LineHint): string {
       return `Line ${line} sends ${what} as it is. Options begin with -.`;
     case 'ignored':
       return `${what} in line ${line} changes nothing in this world.`;
+    case 'masterauth':
+      return `${what} does not match requirepass. Real replicas would never sync. These start in sync, but cannot reconnect.`;
     case 'blank':
       return `Line ${line} sends an invisible character, ${what}.`;
   }

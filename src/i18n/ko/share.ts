@@ -22,6 +22,8 @@ function hint({ line, why, what }: LineHint): string {
       return `${line}행의 ${what} 기호는 그대로 전송됩니다. 옵션은 -로 시작합니다.`;
     case 'ignored':
       return `${line}행의 ${what} 설정은 이 구성에서 쓰이지 않습니다.`;
+    case 'masterauth':
+      return `${what} 값이 requirepass와 다릅니다. 실제 레플리카라면 동기화하지 못합니다. 여기서는 동기화된 상태로 시작하지만, 연결이 끊기면 다시 연결하지 못합니다.`;
     case 'blank':
       return `${line}행에서 보이지 않는 문자(${what})가 그대로 전송됩니다.`;
   }

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { create, promises } from '../../engine';
 import type { Config, Service, Simulation } from '../../engine';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record';
-import type { NodeView, Survey } from '../../engine/survey/view';
+import type { ClientTotals, NodeView, Survey } from '../../engine/survey/view';
 import { copyRun, printTimed } from '../../runs/transcript';
 import { closeBus, createBuses, onBusNote, openBus, shutBuses } from './bus';
 import type { Buses } from './bus';
@@ -23,6 +23,7 @@ import { createNotes } from './notes';
 import { unixMs } from './realTime';
 import { skip, skipToNote } from './skip';
 import type { Awaited } from './skip';
+import { totalsOf } from './totals';
 import { followIntake } from './unread';
 import { readInTurns, readTimeline } from './timeline';
 import type { Notes } from './notes';
@@ -64,6 +65,7 @@ export interface Bridge extends Steered {
   state(): {
     readonly at: number;
     readonly nodes: readonly StateOfProcess[];
+    readonly totals: ClientTotals;
     readonly checkers: { readonly ok: boolean; readonly violations: readonly unknown[] };
   };
   /**
@@ -308,7 +310,8 @@ const addressesOf = (simulation: Simulation): Record<string, string> =>
   );
 
 function stateOf(simulation: Simulation): ReturnType<Bridge['state']> {
-  const { nodes, sentinels } = simulation.survey();
+  const survey = simulation.survey();
+  const { nodes, sentinels } = survey;
   const violations = simulation.violations();
   return {
     at: simulation.now,
@@ -316,6 +319,7 @@ function stateOf(simulation: Simulation): ReturnType<Bridge['state']> {
       const { name: id, address, process, role } = view;
       return { id, address, process, role, view };
     }),
+    totals: totalsOf(survey, simulation.service(), simulation.now),
     checkers: { ok: violations.length === 0, violations },
   };
 }

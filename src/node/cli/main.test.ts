@@ -33,6 +33,17 @@ run until=5s
 `;
 
 describe('hashslot run', () => {
+  test('says what a long ledger leaves out', async () => {
+    const file = fileWith('standalone rate=10000 reads=0%\nrun until=2.2s show=none');
+    const { err } = await hashslot(['run', file, '--ledger', join(folder, 'long.csv')]);
+    expect(err).toMatch(/long\.csv leaves out \d+00 older writes; 0 of them are lost/);
+  });
+
+  test('says that replicas lack their password', async () => {
+    const { err } = await hashslot(['run', fileWith('replication replicas=1 requirepass=pw')]);
+    expect(err).toContain('line 1, column 1: masterauth does not match requirepass');
+  });
+
   test('prints the transcript with its results', async () => {
     expect(await hashslot(['run', fileWith(`${KILLED}run until=5s`)])).toEqual({
       code: 0,

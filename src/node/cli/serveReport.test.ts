@@ -48,6 +48,25 @@ test('the summary has the pause of a failover, and the write that no replica got
   expect(summary()).toMatch(/^longest pause [5-9]\.\d s, 0 errors, 1 lost write$/);
 });
 
+test('writes that only a frozen, replaced master has are at risk, in the summary and in the state', async () => {
+  const { bridge, summary, program } = await watched();
+  bridge.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
+  program.say('SET user:7 Ada\r\nGET\r\n');
+  await program.until('ERR');
+  bridge.act({ type: 'freeze', id: 'n1' });
+  await bridge.skip(60_000_000);
+  expect(summary()).toMatch(/, 0 lost writes \(1 more at risk\)$/);
+  const { longestPause, ...rest } = bridge.state().totals;
+  expect(summary()).toContain(`longest pause ${(longestPause / 1e6).toFixed(1)} s, 1 error (1 ERR)`);
+  expect(rest).toEqual({
+    writesAcknowledged: 1,
+    writesLost: 0,
+    writesAtRisk: 1,
+    errors: { ERR: 1 },
+    currentPause: 0,
+  });
+});
+
 test('what libraries expect is no error, and connections are counted by their name', async () => {
   const { bridge, summary, program } = await watched();
   const [named, bare] = [await programAt(bridge, 'n1'), await programAt(bridge, 'n1')];

@@ -1,8 +1,9 @@
 // What `hashslot serve` tells about its clients: each command that is not simulated, which libraries tend to hide, and a summary.
 // Boundary: words only; serve.ts prints them.
 import type { Note } from '../../engine/record';
-import type { ClientView } from '../../engine/survey/view';
+import type { ClientTotals } from '../../engine/survey/view';
 import type { Bridge } from '../bridge';
+import { totalsOf } from '../bridge/totals';
 
 type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
 
@@ -32,28 +33,22 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
 type Run = Pick<Bridge, 'survey' | 'service' | 'now'>;
 
 export function summaryOf(run: Run): string {
-  const { clients, totals } = run.survey(); // the page has its numbers from there, too
-  return [pauseIn(run), errorsIn(clients), count(totals.writesLost, 'lost write')].join(', ');
+  const totals = totalsOf(run.survey(), run.service(), run.now());
+  const atRisk = totals.writesAtRisk > 0 ? ` (${totals.writesAtRisk} more at risk)` : '';
+  return [pauseIn(totals), errorsIn(totals), count(totals.writesLost, 'lost write') + atRisk].join(', ');
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-/** The longest time in which some slot took no writes. */
-function pauseIn(run: Run): string {
-  const { since, outages } = run.service();
-  const present = since === null ? 0 : run.now() - since;
-  const longest = outages.reduce((most, [from, to]) => Math.max(most, to - from), present);
+function pauseIn({ longestPause: longest, currentPause }: ClientTotals): string {
   if (longest === 0) return 'no pause';
   const length =
     longest < 1_000_000 ? `${Math.ceil(longest / 1000)} ms` : `${(longest / 1_000_000).toFixed(1)} s`;
-  return `longest pause ${length}${longest === present ? ' (not over)' : ''}`;
+  return `longest pause ${length}${longest === currentPause ? ' (not over)' : ''}`;
 }
 
-function errorsIn(clients: readonly ClientView[]): string {
-  const errors = new Map<string, number>();
-  for (const [kind, number] of clients.flatMap(({ errorsBy }) => Object.entries(errorsBy)))
-    errors.set(kind, (errors.get(kind) ?? 0) + number);
-  const kinds = [...errors].toSorted(([, a], [, b]) => b - a);
+function errorsIn({ errors }: ClientTotals): string {
+  const kinds = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
   const all = count(
     kinds.reduce((sum, [, number]) => sum + number, 0),
     'error',

@@ -1,13 +1,15 @@
 // What a line contains that its writer hardly meant: a remark behind a command, quotes and blanks from a word processor, a
-// setting that changes nothing.
+// setting that changes nothing or is missing.
 // Boundary: says so and changes nothing, since a value may be exactly that.
+import type { Config } from '../../engine';
 import { isIdleDirective } from '../../engine/directives';
 import { isIdlePair } from './idle';
+import { lacksMasterauth } from './login';
 
 export interface Hint {
   /** From 1, in the text that was given. */
   readonly column: number;
-  readonly why: 'remark' | 'show' | 'quote' | 'dash' | 'blank' | 'ignored';
+  readonly why: 'remark' | 'show' | 'quote' | 'dash' | 'blank' | 'ignored' | 'masterauth';
   /** The words or the character that it is about; of an invisible one, its number. */
   readonly what: string;
 }
@@ -84,6 +86,9 @@ export const hintsOnWorld = ([world, ...settings]: readonly Word[]): readonly Hi
     )
     .map(({ text, column }) => ({ column, why: 'ignored', what: text }));
 
+export const hintsOnConfig = (config: Config): readonly Hint[] =>
+  lacksMasterauth(config) ? [{ column: 1, why: 'masterauth', what: 'masterauth' }] : [];
+
 const numberOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
@@ -100,6 +105,8 @@ export function describeHint({ why, what }: Hint): string {
       return `${what} is sent as it is; options begin with -`;
     case 'ignored':
       return `${what} changes nothing in this world`;
+    case 'masterauth':
+      return `${what} does not match requirepass: real replicas would never sync; these start in sync, but cannot reconnect`;
     case 'blank':
       return `an invisible character (${what}) is sent as it is`;
   }

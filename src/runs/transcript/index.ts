@@ -3,7 +3,7 @@ export { isWrongAction, readAction } from './actionJson';
 export type { WrongAction } from './actionJson';
 export { copyRun } from './copy';
 export { endToJson, isNoteType, noteToJson, printNote } from './notes';
-export { describeHint, hintsOn, hintsOnWorld } from './hints';
+export { describeHint, hintsOn, hintsOnConfig, hintsOnWorld } from './hints';
 export type { Hint } from './hints';
 export { linesOf, parseTranscript } from './parse';
 export { parseInteger, parseTime, printStamp, printTime } from './quantities';

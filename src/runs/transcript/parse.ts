@@ -2,7 +2,7 @@
 // Source: the transcript format. Boundary: says what a line means, not whether it makes sense at its instant.
 import type { Duration, Instant } from '../../engine/record';
 import { parseAction } from './actions';
-import { hintsOn, hintsOnShell, hintsOnWorld } from './hints';
+import { hintsOn, hintsOnConfig, hintsOnShell, hintsOnWorld } from './hints';
 import { isNoteType } from './notes';
 import type { GivenServer } from '../../engine/servers';
 import { parseTime, TIME_EXAMPLE } from './quantities';
@@ -90,7 +90,7 @@ const sends: ReadonlySet<string> = new Set(['command', 'operate']);
 function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
   const hints =
     statement?.type === 'world'
-      ? hintsOnWorld(tokensOf(text))
+      ? [...hintsOnWorld(tokensOf(text)), ...hintsOnConfig(statement.world.config)]
       : statement !== null && 'action' in statement && sends.has(statement.action.type)
         ? hintsOn(text)
         : text.trimStart().startsWith('$')
