@@ -211,7 +211,7 @@ function countError(state: SocketsState, caller: Caller, reply: Reply): void {
   if (failureIn(reply) === null) return;
   for (const counts of [state, caller]) counts.errors += 1;
   const { errorsBy } = state;
-  const [word = 'ERR'] = /^[A-Z]{1,20}\b/.exec(reply.text) ?? [];
+  const [word = 'ERR'] = /^[!-~]{1,30}(?= )/.exec(reply.text) ?? [];
   const kind = errorsBy.has(word) || errorsBy.size < MOST_NAMES ? word : 'ERR';
   errorsBy.set(kind, (errorsBy.get(kind) ?? 0) + 1);
 }

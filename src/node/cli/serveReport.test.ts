@@ -67,6 +67,13 @@ test('writes that only a frozen, replaced master has are at risk, in the summary
   });
 });
 
+test("a script's own error counts under its first word, as in INFO errorstats", async () => {
+  const { summary, program } = await watched();
+  program.say(`EVAL "return redis.error_reply('rate limited')" 0\r\nINFO errorstats\r\n`);
+  await program.until('errorstat_rate:count=1');
+  expect(summary()).toContain('1 error (1 rate)');
+});
+
 test('what libraries expect is no error, and connections are counted by their name', async () => {
   const { bridge, summary, program } = await watched();
   const [named, bare] = [await programAt(bridge, 'n1'), await programAt(bridge, 'n1')];
