@@ -37,7 +37,14 @@ export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';
 export { crc16, hashedPart, keySlot } from './server/keyspace/slot';
 export type { TypeName, Value } from './server/keyspace/value';
-export { elementsOf, evictionAfter, keyCopies, storedAt } from './insight/keyCopies';
+export {
+  elementsOf,
+  evictionAfter,
+  isWriteLost,
+  keyCopies,
+  programWritesTo,
+  storedAt,
+} from './insight/keyCopies';
 export type { KeyCopy, Stored } from './insight/keyCopies';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';

@@ -263,13 +263,43 @@ export function rowsFrom(kept: Kept, world: Observed, { from, count }: RowsWante
   return found;
 }
 
+const byNumber = (a: OlderLoss, b: OlderLoss): number => a.write.number - b.write.number;
+
 /** W8. The last `count` rows of lost writes before the first remembered one. */
 export function olderLostRows(kept: Kept, world: Observed, count: number): LedgerRow[] {
   const { olderLosses } = kept.rows;
   if (count <= 0 || olderLosses.length === 0) return [];
   const look = lookup(kept, world);
-  const wanted = olderLosses.toSorted((a, b) => a.write.number - b.write.number).slice(-count);
+  const wanted = olderLosses.toSorted(byNumber).slice(-count);
   return wanted.map((loss) => rowOf(loss.write, loss, look));
+}
+
+/** W7. The remembered writes of real programs to a key of database 0, also those that have changed other keys first. */
+export function rowsOfKey(kept: Kept, world: Observed, key: string): LedgerRow[] {
+  const { rows } = kept;
+  const [look, place] = [lookup(kept, world), placeOf({ db: 0, key })];
+  const isWanted = (write: Write): boolean =>
+    write.sender !== undefined &&
+    (placeOf(write) === place || write.sender.further?.includes(place) === true);
+  const older = rows.olderLosses.filter(({ write }) => isWanted(write)).sort(byNumber);
+  const recent = rememberedIn(rows).filter(isWanted);
+  return [
+    ...older.map((loss) => rowOf(loss.write, loss, look)),
+    ...recent.map((write) => rowOf(write, rows.losses.get(write.number) ?? null, look)),
+  ];
+}
+
+/** Whether the write with that mark, acknowledged at that instant, is lost. */
+export function isRowLost(rows: Rows, { offset, unheard }: Mark, at: number): boolean {
+  let [low, high] = [0, rowCount(rows)];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((rowAt(rows, middle) as Write).at < at) low = middle + 1;
+    else high = middle;
+  }
+  for (let row = rowAt(rows, low); row?.at === at; row = rowAt(rows, ++low))
+    if (row.offset === offset && row.unheard === unheard) return rows.losses.has(row.number);
+  return false;
 }
 
 function rowOf(write: Write, loss: Loss | null, { markOf, servers, has, keeps }: Lookup): LedgerRow {

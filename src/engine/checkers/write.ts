@@ -46,6 +46,8 @@ export interface Sender {
   /** The name of the connection; empty without one. */
   readonly program: string;
   readonly command: string;
+  /** The places of its keys behind the first. */
+  readonly further?: readonly string[];
 }
 
 /** W5. Its place in the order of the writes to its key. */

@@ -2,6 +2,8 @@
 // Boundary: reads without touching: no key expires by it, and none counts as accessed.
 import { wasEvicted } from '../checkers/evicted';
 import type { Evicted } from '../checkers/evicted';
+import type { LedgerRow } from '../checkers/row';
+import { isRowLost, rowsOfKey } from '../checkers/rows';
 import { mastersIn, serverAt, serversOf } from '../checkers/world';
 import type { Observed, SeenServer } from '../checkers/world';
 import { placeOf } from '../checkers/write';
@@ -68,6 +70,13 @@ export function evictionAfter(run: RunState, key: string, mark: Mark): Pick<Evic
   const last = ledger.evicted.get(placeOf({ db: 0, key }));
   return last && wasEvicted(ledger, { ...mark, db: 0, key, slot: keySlot(key) }) ? last : null;
 }
+
+export const programWritesTo = (run: RunState, key: string): readonly LedgerRow[] =>
+  rowsOfKey(ledgerOf(run), run, key);
+
+/** Whether the write with that mark is lost. `at` is the instant of its acknowledgement. */
+export const isWriteLost = (run: RunState, mark: Mark, at: number): boolean =>
+  isRowLost(ledgerOf(run).rows, mark, at);
 
 export function keyCopies(run: Observed, key: string): KeyCopy[] {
   const servers = serversOf(run);

@@ -1,5 +1,6 @@
 // The writes of real programs to a key that are lost, or that no master in charge has.
 // Boundary: reads the ledger's rows, and so misses those that it has forgotten.
+import { programWritesTo } from '../../engine';
 import type { KeyCopy, LedgerRow, Simulation, Survey } from '../../engine';
 import { CLIENTS } from '../../engine/names';
 
@@ -39,7 +40,7 @@ function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrite
 
 export function missingWritesTo(
   key: string,
-  simulation: Pick<Simulation, 'ledgerRows' | 'processes' | 'now'>,
+  simulation: Pick<Simulation, 'ledgerRows' | 'read' | 'processes' | 'now'>,
   { ring, totals, master }: Pick<Survey, 'ring' | 'totals'> & { readonly master: KeyCopy | undefined },
   known: LostWrites,
 ): MissingWrites | undefined {
@@ -51,11 +52,9 @@ export function missingWritesTo(
   const owners = new Set([master.name, ...ring.map(({ owner }) => owner)]);
   const isMissing = ({ lost, on }: LedgerRow): boolean =>
     lost !== null || !on.some((name) => owners.has(name));
-  const all = simulation.ledgerRows({ from: 1, count: Infinity });
-  const rows = all.filter(
-    (row) => row.key === key && row.db === 0 && row.command !== undefined && isMissing(row),
-  );
-  const isPartial = all[0]?.number !== 1 || (isAtRisk && rows.some(({ on }) => on.length > 0));
+  const rows = simulation.read(({ run }) => programWritesTo(run, key)).filter(isMissing);
+  const [oldest] = simulation.ledgerRows({ from: 1, count: 1 });
+  const isPartial = oldest?.number !== 1 || (isAtRisk && rows.some(({ on }) => on.length > 0));
   const found = summaryOf(rows, isPartial);
   known.clear();
   known.set(asked, { at: now, found });

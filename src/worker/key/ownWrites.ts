@@ -1,7 +1,7 @@
 // A person's last write to each key, and what became of such writes. It is saved with each checkpoint and does not know which key is
 // followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
 import type { Flight, Note, ServerMessage, Stored } from '../../engine';
-import { evictionAfter, storedAt } from '../../engine';
+import { evictionAfter, isWriteLost, storedAt } from '../../engine';
 import { hasSeat, isTrafficName } from '../../engine/names';
 import { afterNote, afterStart } from './failedScript';
 import { moveOf, takeoverOf, withSent } from './milestones';
@@ -64,7 +64,7 @@ function recordEnds(all: OwnWrites, run: Run): void {
 function remember(
   all: OwnWrites,
   key: string,
-  made: Place & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure'>,
+  made: Place & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure' | 'hasOtherKeys'>,
   run: Run,
 ): void {
   const { write: before, fates = [], receipts = [] } = all.get(key) ?? {};
@@ -175,7 +175,8 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   }
   const isOk = message.reply.type === 'simple' && message.reply.text === 'OK';
   const failure = message.reply.type === 'error' ? { client, error: message.reply.text } : undefined;
-  const own = { ...made, isOk, ...(failure && { failure }) };
+  const hasOtherKeys = write.changes?.some(({ key }) => key !== write.key) === true;
+  const own = { ...made, isOk, ...(failure && { failure }), ...(hasOtherKeys && { hasOtherKeys }) };
   if (write.swaps || write.changes?.some(({ leaves }) => leaves === 'noKeys'))
     for (const [key, { write: last }] of new Map(all)) {
       if (!last) continue;
@@ -192,13 +193,20 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   }
 }
 
+/** The note of a write to several keys names only one. */
+const isLostWithOtherKey = ({ hasOtherKeys, mark, answered, fate }: OwnWrite, run: Run): boolean =>
+  hasOtherKeys === true &&
+  answered !== null &&
+  fate?.type !== 'lost' &&
+  run.read((seen) => isWriteLost(seen.run, mark, answered.at));
+
 function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: Run): boolean {
   if (!write.places.some(({ by, offset }) => note.by === by && note.offset === offset)) return false;
   const others = copiesOf(run, key).filter(({ name }) => name !== note.process);
   // The note of a flush, or of a DEL of several keys, need not name this one.
   if (!write.stored)
     return write.fate?.type !== 'lost' && (note.key === key || others.some(({ stored }) => stored));
-  if (note.key !== key) return false;
+  if (note.key !== key && !isLostWithOtherKey(write, run)) return false;
   // The ledger means its expiry: an older copy still has the key. That undoes the write only if the value is the same.
   if (hasExpired(write, note.at)) return others.some((copy) => hasValue(copy, write));
   return !others.some((copy) => hasWrite(copy, write)); // an earlier write may have left the same

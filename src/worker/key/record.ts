@@ -43,6 +43,7 @@ export interface OwnWrite {
   /** Where it is in the history of its master, or of the last target of MIGRATE. */
   readonly mark: Parameters<typeof evictionAfter>[2];
   readonly evictedBy?: string;
+  readonly hasOtherKeys?: boolean;
 }
 
 /**

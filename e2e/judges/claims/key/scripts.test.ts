@@ -88,3 +88,26 @@ test('it also goes back in a restart without a file', () => {
   page.act({ type: 'restart', id: 'n1' }, 1_000_000);
   expect(page.story()).toContain('Your key orders went back');
 });
+
+test.each([
+  ['MSET', '{orders}:count', '1', 'orders', 'Ada'],
+  [
+    'EVAL',
+    "redis.call('INCR',KEYS[1]) return redis.call('XADD',KEYS[2],'*','a','1')",
+    '2',
+    '{orders}:count',
+    'orders',
+  ],
+])('the loss of a write is told for its second key, too: %s', (...argv) => {
+  const page = open('alone-rdb');
+  page.send(...argv);
+  page.act({ type: 'kill', id: 'n1' });
+  expect(page.story()).toMatch(/orders is lost/);
+});
+
+test('the second key of a saved write is not lost with a later write to the first', () => {
+  const page = open('alone-rdb');
+  for (const line of ['MSET count 1 orders Ada', 'SAVE', 'INCR count']) page.send(...line.split(' '));
+  page.act({ type: 'kill', id: 'n1' });
+  expect(page.story()).not.toMatch(/orders is lost/);
+});
