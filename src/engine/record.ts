@@ -153,6 +153,8 @@ export interface NoteContext extends Inheritance {
   readonly isWaiting?: boolean;
   /** A person's client has found the master with nothing to send, while a workload runs. */
   readonly isIdle?: boolean;
+  /** It is of a person's client beside real programs. */
+  readonly isOnlooker?: boolean;
   /** Of the nodes that a client is sent to, those whose cluster state is `fail`. */
   readonly refusing?: readonly string[];
   /** What became of the connection at the only try of a command. */

@@ -21,6 +21,7 @@ export type Difference = { readonly has: string; readonly lacks: string } &
 
 export interface CompareTexts {
   readonly lead: string;
+  readonly leadServed: string;
   /** The suggested pairs: what each one asks, and what to look at. */
   readonly pairs: Readonly<Record<PairName, { readonly title: string; readonly text: string }>>;
   /** Heading: the present world on another version. */

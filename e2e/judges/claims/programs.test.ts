@@ -34,6 +34,12 @@ describe('the line below the headline', () => {
     expect(said(stalled, ko).line).toContain('연결 1개가 아직 n1의 응답을 기다립니다.');
   });
 
+  test('goes on after the heal, until TCP has sent the command again', () => {
+    const healed = `${stalled}; run for=20s; heal; run for=2s`;
+    expect(said(healed).line).toContain('One connection still waits for n1.');
+    expect(said(`${healed}; run for=60s`).line).not.toContain('still waits');
+  });
+
   test('counts those that wait for a frozen one', () => {
     const both = 'socket 2 open n1; run for=1s; freeze n1; socket 1 say GET b; socket 2 say GET b';
     expect(said(`${cluster}; ${opened}; ${both}; run for=8s`).line).toContain(
@@ -151,6 +157,21 @@ describe('a followed key with several lost writes', () => {
     );
   });
 
+  test('says at least, while the replaced master may take more', () => {
+    const frozen = `${cluster}; ${opened}; cut n1 | n4; ${writes.replaceAll('INCR b', 'SET b 1')}; freeze n1; run for=8s`;
+    expect(told(frozen)).toMatch(/^At least 3 writes to b are not on the master/);
+  });
+
+  test.each([
+    ['MSET {b}first 1 b 7'],
+    ['MULTI', 'INCR {b}first', 'INCR b', 'EXEC'],
+    [`EVAL "redis.call('INCR',KEYS[1]) return redis.call('INCR',KEYS[2])" 2 {b}first b`],
+  ])('counts a write under each of its keys: %s', (...commands) => {
+    const sent = commands.map((command) => `socket 1 say ${command}`).join('; ');
+    const lines = `${cluster}; ${opened}; cut n1 | n4; ${sent}; run for=1s; kill n1; run for=8s`;
+    for (const key of ['b', '{b}first']) expect(told(lines, key)).toMatch(/^A write to .* is lost/);
+  });
+
   test('leaves the line to the next incident', () => {
     const back = `${lost}; heal; restart n1; run for=10s`;
     expect(told(back)).toContain('3 writes');
@@ -218,4 +239,35 @@ describe('what kept a lost write from the replica', () => {
 
   test('nothing, if the replica had it', () =>
     expect(hindrances('link n1 n4 latency=5ms; WRITE; kill n4; kill n1')).toEqual([]));
+});
+
+test("a client of the page that lacks the servers' password is no outage", () => {
+  const world = 'standalone requirepass=pw rate=0 seed=7; run until=1s';
+  const { simulation } = screenAfter(`${world}; client c1 GET b; run for=5s`).run;
+  expect(simulation.survey().totals).toMatchObject({ errors: 1, unserved: 0 });
+});
+
+describe('a look at a key changes nothing that is said of a program', () => {
+  const story = (lines: string) => {
+    const { notes, simulation } = screenAfter(lines).run;
+    const { unserved, errors } = simulation.survey().totals;
+    const chapters = chaptersOf(notes, { preset: null })
+      .filter(({ summary }) => summary.type === 'cut' || summary.type === 'followed')
+      .map((chapter) => chapterText(chapter, en));
+    return { unserved, errors, chapters };
+  };
+
+  test.each([
+    [watched, 'cut n1 clients | n2 n3 s1 s2 s3 c1'],
+    [cluster, 'cut n1 | n2 n3 n4 n5 n6 c1'],
+  ])('%s; %s', (world, cut) => {
+    const lookedAt = story(
+      `${world}; ${opened}; client c1 GET b; run until=4s; ${cut}; client c1 GET b wait=no; run until=20s`,
+    );
+    const { unserved, ...rest } = story(
+      `${world}; ${opened}; run until=4s; ${cut.replace(' c1', '')}; run until=20s`,
+    );
+    expect(lookedAt).toMatchObject(rest);
+    expect(Math.abs(lookedAt.unserved - unserved)).toBeLessThan(500_000); // its messages draw random numbers
+  });
 });

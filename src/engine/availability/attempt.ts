@@ -25,6 +25,8 @@ export interface Caller {
   readonly client: ClientState | null;
   readonly writes: boolean;
   readonly timeout: number;
+  /** The requirepass of the world's start. */
+  readonly password: string;
   /** By process index. */
   readonly episodes: readonly (Episode | null)[];
   /** The processes that are cut off from `*`, and so from the assumed client. */
@@ -82,14 +84,20 @@ function isTooSlow({ client, timeout }: Caller, process: ProcessRecord): boolean
 }
 
 /** C33, C89. */
-function admissionCause({ client }: Caller, process: ProcessRecord, link: Link | null): OutageCause | null {
+function admissionCause(
+  { run, index, client, password }: Caller,
+  process: ProcessRecord,
+  link: Link | null,
+): OutageCause | null {
   const server = serverOf(process);
   const { maxclients, requirepass } = server.parameters;
   if (client === null) return null;
   const known = link?.connection == null ? undefined : server.clients.get(link.connection);
   const bus = process.kind === 'node' ? busConnections((process.state as NodeState).cluster.table) : 0;
   if (!known && countClients(server) + bus >= maxclients) return 'maxClients';
-  return requirepass === '' || known?.authenticated ? null : 'noAuth';
+  if (requirepass === '' || known?.authenticated) return null;
+  // A person's client that has not logged in to such a world has lost nothing, and says nothing of real programs.
+  return requirepass === password && processAtIndex(run, index).kind === 'client' ? null : 'noAuth';
 }
 
 /** Why the server would not even look at the key of a request. */

@@ -24,6 +24,8 @@ export interface Monitor {
   /** L1. False in a lab until it has served for the first time. The time before is no outage. */
   isSetUp: boolean;
   readonly timeout: number;
+  /** The requirepass of the world's start. */
+  readonly password: string;
   /** Reads can fail while writes succeed. */
   readonly readsElsewhere: boolean;
   writes: Outages;
@@ -55,6 +57,7 @@ export function createMonitor(run: RunState, config: Config): Monitor {
     isCluster: config.deployment === 'cluster',
     isSetUp: !config.lab,
     timeout: config['client-timeout'],
+    password: config.parameters['requirepass'] ?? '',
     readsElsewhere: config['read-from'] !== 'master',
     writes: noOutages,
     reads: noOutages,
@@ -72,17 +75,21 @@ export function createMonitor(run: RunState, config: Config): Monitor {
   return monitor;
 }
 
-/** V1. A person's redis-cli talks to one server of their choice, so it does not count. */
+export const hasPrograms = ({ processes }: RunState): boolean =>
+  processes.some(({ kind }) => kind === 'sockets');
+
+/** V1. A person's redis-cli talks to one server of their choice, so it does not count. Beside real programs, nor do a person's clients. */
 export function callersIn(
-  { timeout, episodes, isolated }: Monitor,
+  { timeout, password, episodes, isolated }: Monitor,
   run: RunState,
   writes: boolean,
 ): Caller[] {
   const callers: Caller[] = [];
   const add = (index: number, client: ClientState | null): number =>
-    callers.push({ run, index, client, writes, timeout, episodes, isolated });
+    callers.push({ run, index, client, writes, timeout, password, episodes, isolated });
+  const isWatching = hasPrograms(run);
   run.processes.forEach(({ kind, state }, index) => {
-    if (kind === 'client' || kind === 'workload') add(index, state as ClientState);
+    if (kind === 'workload' || (kind === 'client' && !isWatching)) add(index, state as ClientState);
     else if (kind === 'sockets') add(index, null);
   });
   if (callers.length === 0) add(-1, null);

@@ -1,6 +1,6 @@
 // What was true when a note was made. The story tells the past, and a survey shows only the present.
 // Boundary: reads only, in the middle of a handler: most notes come just before the change that they report.
-import { isServer } from '../checkers/world';
+import { hasPrograms } from '../availability/monitor';
 import { firstKey } from '../client/keys';
 import type { ClientState, Link } from '../client/state';
 import { iAmMaster, myMaster } from '../cluster/cluster';
@@ -29,7 +29,8 @@ import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
 import { whySilent } from './silence';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from './stranded';
-import { isIdleBesideWorkload } from './writers';
+import { census } from './census';
+import { isIdleBesideWorkload, isOnlooker } from './writers';
 
 /** `previous` is the note before this one. */
 type Reader<K extends NoteType> = (
@@ -94,15 +95,6 @@ function waitsInVain(run: RunState): boolean {
         isSilent(link) && (exchanges.some(({ node }) => node === index) || table.includes(index)),
     );
   });
-}
-
-function census({ processes }: RunState): NoteContext {
-  const count = (fits: (kind: string) => boolean): number =>
-    processes.filter(({ kind }) => fits(kind)).length;
-  const sentinels = count((kind) => kind === 'sentinel');
-  const clients = count((kind) => kind === 'client' || kind === 'workload');
-  const programs = count((kind) => kind === 'sockets') > 0 && { hasPrograms: true as const };
-  return { nodes: count(isServer) + sentinels, sentinels, clients, ...programs };
 }
 
 /** A peer has restarted at another address than the one in this node's table. */
@@ -348,8 +340,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
       refusing: refusingAmong(run, [to]),
       isWaiting: waitsInVain(run),
       ...(isFollowed(run, note) && { isFollowed: true }),
-      ...(note.causes.length > 0 &&
-        run.processes.some(({ kind }) => kind === 'sockets') && { isProgram: true }),
+      ...(note.causes.length > 0 && hasPrograms(run) && { isProgram: true }),
       isRetry:
         note.how === 'MOVED' &&
         run.processes.some(({ kind, state }) => kind === 'workload' && retries(state as ClientState)),
@@ -360,12 +351,14 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     };
   },
   slotTableUpdated(run, { process }) {
-    const { table, nodes } = stateOf(run, process) as ClientState;
+    const client = stateOf(run, process) as ClientState;
+    const { table, nodes } = client;
     const owners = new Set(table.filter((owner, slot) => owner !== table[slot - 1]));
     const names = nodes
       .filter((_, index) => owners.has(index))
       .flatMap((link) => run.processes[listenerAt(run, link)]?.name ?? []);
     return {
+      ...(isOnlooker(run, client) && { isOnlooker: true }),
       owners: names,
       barred: barredAmong(run, names),
       refusing: refusingAmong(run, names),
@@ -373,6 +366,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     };
   },
   foundMaster: (run, { master, process }) => ({
+    ...(isOnlooker(run, stateOf(run, process) as ClientState) && { isOnlooker: true }),
     ...(isIdleBesideWorkload(run, stateOf(run, process) as ClientState) && { isIdle: true }),
     isWaiting: waitsInVain(run) || barredAmong(run, [master]).length > 0,
   }),

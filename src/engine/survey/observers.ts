@@ -19,7 +19,13 @@ import { followLab, followWrite } from './lab';
 import type { TerminalState } from '../terminal/state';
 import { indexOf } from '../actions/context';
 import type { Action } from '../record';
-import { checkAfterAction, checkAfterInput, createMonitor, markChange } from '../availability/monitor';
+import {
+  hasPrograms,
+  checkAfterAction,
+  checkAfterInput,
+  createMonitor,
+  markChange,
+} from '../availability/monitor';
 import type { Monitor } from '../availability/monitor';
 import { pastConditions } from '../availability/history';
 import { firstAfter, totalAt } from '../availability/outages';
@@ -330,7 +336,9 @@ export const staleness = (run: RunState, replica: SeenServer, leaders: Leaders):
   stalenessOf(stateOf(run).checkers.ledger, run, replica, leaders);
 
 /** The counters that every kind of client has. */
-type Counting = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'>;
+type Counting = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'> & {
+  readonly kind: string;
+};
 
 const clientsOf = (run: RunState): Counting[] =>
   run.processes.flatMap(({ kind, state }) =>
@@ -349,10 +357,11 @@ export function totals(run: RunState): Totals {
   const unserved = totalAt(monitor.writes, run.now);
   const writesLost = checkers.ledger.lost;
   const sum = { requests: 0, redirects: 0, errors: 0 };
+  const isWatching = hasPrograms(run);
   for (const client of clientsOf(run)) {
     sum.requests += client.requests;
     sum.redirects += client.redirects;
-    sum.errors += client.errors;
+    if (!isWatching || client.kind === 'sockets') sum.errors += client.errors;
   }
   return {
     ...sum,

@@ -56,14 +56,15 @@ function resending({ connections, paths, processes }: RunState): Map<number, str
 }
 
 /** By the name of the server. */
-function stalledIn({ processes, paths }: RunState): Map<string, number> {
+function stalledIn({ processes, paths, connections }: RunState): Map<string, number> {
   const stalled = new Map<string, number>();
   const from = processes.findIndex(({ kind }) => kind === 'sockets');
   const sockets = (processes[from]?.state as SocketsState | undefined)?.sockets.values() ?? [];
-  for (const { to: name, unanswered } of sockets) {
+  for (const { to: name, unanswered, connection } of sockets) {
     if (unanswered.length === 0) continue;
     const to = processes.findIndex((process) => process.name === name);
-    if (processes[to]?.status === 'frozen' || isCut(paths, from, to) || isCut(paths, to, from))
+    const isResent = [CLIENT, SERVER].some((end) => connections.held.has(connection * 2 + end));
+    if (isResent || processes[to]?.status === 'frozen' || isCut(paths, from, to) || isCut(paths, to, from))
       stalled.set(name, (stalled.get(name) ?? 0) + 1);
   }
   return stalled;

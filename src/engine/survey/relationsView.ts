@@ -18,7 +18,7 @@ export interface Relations {
   readonly slowTo: readonly string[];
   /** The first few processes that it can reach again, but to which TCP has not sent what it holds yet. */
   readonly resendsTo: readonly string[];
-  /** How many connections of real programs wait for its answer, while it is frozen or cut off from them. */
+  /** How many connections of real programs wait for its answer, while it is frozen or cut off from them, or TCP has yet to resend. */
   readonly stalledConnections: number;
   /** redis-cli --cluster is at work on its cluster. */
   readonly operated: boolean;

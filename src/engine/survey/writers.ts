@@ -1,6 +1,6 @@
 // Without a cluster: what share of the writes each server gets. Source: SPEC V1, V3. Boundary: reads only.
 import { attemptInGroup } from '../availability/group';
-import { callersIn } from '../availability/monitor';
+import { callersIn, hasPrograms } from '../availability/monitor';
 import { serversOf } from '../checkers/world';
 import type { ClientState } from '../client/state';
 import type { RunState } from '../kernel/state';
@@ -40,3 +40,7 @@ export function isIdleBesideWorkload({ processes }: RunState, client: ClientStat
   if (client.kind !== 'client' || client.exchanges.length > 0) return false;
   return processes.some(({ kind, state }) => kind === 'workload' && (state as ClientState).workload?.rate);
 }
+
+/** A person's client beside real programs. What it finds says nothing of them. */
+export const isOnlooker = (run: RunState, { kind }: ClientState): boolean =>
+  kind === 'client' && hasPrograms(run);

@@ -24,6 +24,8 @@ function why(of: Difference): string {
 
 export const compare: CompareTexts = {
   lead: 'Two worlds side by side, with the same clients. What you do to one happens to both.',
+  leadServed:
+    'Two worlds side by side, without your program. To compare with its commands, save a copy in Share and open that.',
   pairs: {
     sentinelCluster: {
       title: 'Sentinel or Cluster?',

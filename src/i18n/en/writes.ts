@@ -42,7 +42,7 @@ export const writes: WritesTexts = {
   supersededList: 'Replaced or expired, one by one',
   others: 'Other counts',
   forgotten: (n) =>
-    `The list leaves out the oldest writes (${number(n)} so far), except lost ones. They are counted where they were last seen, and not as overwritten, deleted or expired.`,
+    `The list leaves out the oldest writes (${number(n)} so far), except lost ones. Those left out are counted where they were last seen, and not as overwritten, deleted or expired.`,
   since: {
     overwritten: 'Overwritten since',
     gone: 'The key is gone: deleted, expired, evicted or renamed',

@@ -27,6 +27,8 @@ function why(of: Difference): string {
 
 export const compare: CompareTexts = {
   lead: '같은 클라이언트를 쓰는 두 구성을 나란히 실행합니다. 한쪽에서 한 조작은 양쪽에 똑같이 적용됩니다.',
+  leadServed:
+    '프로그램 없이 두 구성을 나란히 실행합니다. 프로그램의 명령까지 비교하려면 공유에서 사본을 저장한 뒤 여세요.',
   pairs: {
     sentinelCluster: {
       title: '센티널과 클러스터',

@@ -8,7 +8,10 @@ export function totalsOf(
   now: number,
 ): ClientTotals {
   const errors = new Map<string, number>();
-  for (const [kind, number] of clients.flatMap(({ errorsBy }) => Object.entries(errorsBy)))
+  const real = clients.filter(({ programs }) => programs);
+  for (const [kind, number] of (real.length > 0 ? real : clients).flatMap(({ errorsBy }) =>
+    Object.entries(errorsBy),
+  ))
     errors.set(kind, (errors.get(kind) ?? 0) + number);
   const currentPause = since === null ? 0 : now - since;
   return {

@@ -15,12 +15,14 @@ import { readCommand } from './typed';
 /** The value that the page offers for a key that does not exist. */
 export const FIRST_VALUE = 'hello';
 
-/** The person has just read a key that no running server has. */
+/** The person has just read a key that no running server has. A real program's key is left to that program. */
 export function maySet(view: KeyView, context: OfferContext, notes: readonly Note[]): boolean {
   const command = latestCommand(notes, view.key);
   if (!command || command.argv[0]?.toUpperCase() !== 'GET' || !endOf(command, notes) || !isAllServed(context))
     return false;
-  return actingCopy(view) !== undefined && view.copies.every(({ value }) => value === null);
+  return (
+    !context.hasPrograms && actingCopy(view) !== undefined && view.copies.every(({ value }) => value === null)
+  );
 }
 
 export interface ReplicaRead {

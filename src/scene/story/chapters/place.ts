@@ -320,10 +320,12 @@ const places: Places = {
   redirectFollowed: redirectPlace,
   slotTableUpdated({ context }, { successors }) {
     const found = [...successors].findLast((name) => context?.owners?.includes(name));
-    return found === undefined ? null : opens('followed', found);
+    return found === undefined || context?.isOnlooker ? null : opens('followed', found);
   },
   foundMaster: ({ master, context }, { successors }) =>
-    successors.has(master) ? (context?.isIdle ? joins : opens)('followed', master) : null,
+    successors.has(master) && !context?.isOnlooker
+      ? (context?.isIdle ? joins : opens)('followed', master)
+      : null,
   reply: replyPlace,
   gaveUp: gaveUpPlace,
   clientError: ({ error }, known) => errorPlace(error, known),

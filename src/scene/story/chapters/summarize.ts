@@ -30,10 +30,12 @@ const action: Summarize<'action'> = (chapter, scripted) => {
   };
 };
 
-/** Terminals and the like are named only on a side that has nothing else. */
+/** Terminals and the like, and simulated clients beside real programs, are named only on a side that has nothing else. */
 function sideOf(names: readonly string[], other: readonly string[], { context }: Note): Side {
   const nodes = distinct(names.filter(hasSeat));
-  const clients = names.filter((name) => isClientName(name) || isWorkloadName(name)).length;
+  const clients = context?.hasPrograms
+    ? 0
+    : names.filter((name) => isClientName(name) || isWorkloadName(name)).length;
   const opposite = other.filter(hasSeat).length;
   return {
     nodes: nodes.length + clients === 0 ? names : nodes,

@@ -16,6 +16,7 @@ import { translated } from '../../../scene/offers/translation';
 import { controls, front, useStore } from '../../store';
 import type { Opening, RunInfo } from '../../store';
 import { Fold } from '../../ui/Fold';
+import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { AllMetrics } from './AllMetrics';
 import { ownActions } from '../time/actionText';
@@ -140,9 +141,10 @@ function Changed({ texts, run }: Props) {
 
 /** The lab has no settings to change, and its lines run nowhere else. */
 function Choice({ texts, run }: Props) {
+  const isServed = useIsServed();
   return (
     <>
-      <p className="muted compare-lead">{texts.lead}</p>
+      <p className="muted compare-lead">{isServed ? texts.leadServed : texts.lead}</p>
       {!run.config.lab && <OtherVersions texts={texts} run={run} />}
       <ul className="compare-pairs">
         {pairNames.map((pair) => (

@@ -1,4 +1,5 @@
 // Single writes, the latest first. A wider panel has more columns.
+import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
 import { commandText, readable } from '../../../i18n/wire';
@@ -19,7 +20,8 @@ interface Props {
 
 /** The key, the command, and what became of a write that failed, was lost, or whose value is no longer there. */
 function About({ row, texts }: { readonly row: Row; readonly texts: WritesTexts }) {
-  const { why } = useWords().reading.ledger;
+  const { reading, served } = useWords();
+  const { why } = reading.ledger;
   const notes = useRunState((state) => (row.lost === null ? null : state.notes));
   const { key, db, client, command, by, failed, lost, since, isReplaced } = row;
   const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
@@ -32,7 +34,7 @@ function About({ row, texts }: { readonly row: Row; readonly texts: WritesTexts 
       {db !== null && db > 0 && <span className="muted"> db {db}</span>}
       {command !== undefined && (
         <small>
-          {client}: {readable(echoedLine(command))}
+          {client === CLIENTS ? served.programs.unnamed : client}: {readable(echoedLine(command))}
         </small>
       )}
       {(lost !== null || isReplaced) && (
