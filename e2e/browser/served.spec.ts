@@ -271,6 +271,8 @@ test('a tab that is behind says so, and Share waits for the present', async ({ p
   await page.evaluate(() => (document.body.dataset['isSlow'] = ''));
   await expect(page.locator('.headline')).toHaveText('Catching up with the servers');
   await expect(page.locator('.sentence')).toContainText(/0:\d\d of 0:\d\d/);
+  await choose(page, 'n1', 'Kill n1');
+  await expect(page.getByText('Nothing was sent')).toBeVisible();
   await client.set('latest', 'write');
   client.disconnect();
   await button(page, 'Share').click();
@@ -279,6 +281,13 @@ test('a tab that is behind says so, and Share waits for the present', async ({ p
   const { at, timeline } = await saved(page);
   const written = timeline.find((line) => line.includes('set latest write')) ?? '';
   expect(at / 1000).toBeGreaterThan(Number.parseFloat(written) * (/^[\d.]+s /.test(written) ? 1000 : 1));
+  await page.keyboard.press('Escape');
+  await expect(mark(page)).toHaveText('Live');
+  await expect(page.getByText('Nothing was sent')).toHaveCount(0);
+
+  await page.setViewportSize({ width: 390, height: 720 });
+  const [live, clock] = [await mark(page).boundingBox(), await page.locator('.time-end').boundingBox()];
+  expect(live && live.x + live.width).toBeLessThan(clock?.x ?? 0);
 });
 
 test('the terminal types at the servers, and another world leaves them alone @long', async ({

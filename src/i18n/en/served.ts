@@ -20,7 +20,7 @@ export const served: ServedTexts = {
   },
   notSent: {
     past: 'Nothing was sent: you are looking back, and the servers have gone on.',
-    behind: 'Nothing was sent: this tab is still catching up with the servers.',
+    behind: 'Nothing was sent: this tab was still catching up with the servers.',
     over: 'Nothing was sent: this page no longer follows the servers.',
   },
   repointed: (master) =>

@@ -19,7 +19,7 @@ export const served: ServedTexts = {
   },
   notSent: {
     past: '지난 시점을 보고 있어 서버에 보내지 않았습니다.',
-    behind: '이 탭이 아직 서버를 따라잡는 중이라 보내지 않았습니다.',
+    behind: '이 탭이 서버를 따라잡는 중이어서 보내지 않았습니다.',
     over: '서버와 연결이 끊어져 보내지 않았습니다.',
   },
   repointed: (master) =>

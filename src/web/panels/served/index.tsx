@@ -1,5 +1,5 @@
 // While the page shows the run of `hashslot serve`: the mark that says whether the picture is the present, and its notices.
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
 import { useFollowing } from '../../store/servedState';
 import { Notice } from '../../ui/Notice';
@@ -32,10 +32,19 @@ export function LiveMark() {
   );
 }
 
+/** Time to read a notice whose reason has passed, ms. */
+const LINGERS_MS = 3000;
+
 export function ServedNotices() {
   const texts = useWords().served;
-  const { over, notSent, repointed } = useFollowing();
+  const { over, notSent, repointed, isBehind } = useFollowing();
   const [isClosed, setClosed] = useState(false);
+  const isLive = useStore((state) => state.isLive);
+  const isOutdated = (notSent === 'behind' || notSent === 'past') && isLive && !isBehind && !over;
+  useEffect(() => {
+    const timer = isOutdated ? setTimeout(forget, LINGERS_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [isOutdated]);
   if (notSent)
     return (
       <Notice text={texts.notSent[notSent]} onClose={forget}>
