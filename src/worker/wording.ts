@@ -2,7 +2,7 @@
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
 import { formatReply } from '../runs/rediscli';
 import { headOf, headOfCommand, headOfReply } from '../runs/rediscli/head';
-import { printable } from '../runs/rediscli/printable';
+import { printable, withEllipsis } from '../runs/rediscli/printable';
 import { hasScriptRun } from '../runs/rediscli/scriptError';
 import { toText } from '../runs/transcript/bytes';
 import { quoteText, withLetters } from '../runs/transcript/words';
@@ -101,4 +101,4 @@ const answerOf = (argv: readonly string[], reply: NonNullable<FollowedHop['reply
     : withLetters(printable(formatReply(reply, argv).replaceAll(/\r?\n/g, ' '))).trimEnd();
 
 const shorten = (text: string): string =>
-  text.length > TEXT_LENGTH ? `${text.slice(0, TEXT_LENGTH - 1)}…` : text;
+  text.length > TEXT_LENGTH ? withEllipsis(text.slice(0, TEXT_LENGTH - 1)) : text;

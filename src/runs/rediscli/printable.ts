@@ -30,3 +30,6 @@ export function printable(bytes: string): string {
 
 /** The same for a value that stands between quotes. */
 export const quotable = (bytes: string): string => printable(bytes.replace(/["\\]/g, '\\$&'));
+
+/** The beginning of a text, with one ellipsis, also if it was cut right after another. */
+export const withEllipsis = (beginning: string): string => `${beginning.replace(/…,? ?$/, '')}…`;

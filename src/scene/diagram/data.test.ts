@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
 import { createStill } from '../draw/still';
-import { boxAround, distance, overlaps, touchesCircle } from './geometry';
+import { boxAround, distance, gapTo, overlaps, touchesCircle } from './geometry';
 import { linkPath } from './links';
 import { metricStride } from './metrics';
 import { promptSpot } from './promptSpot';
 import { boxAt, shownIn } from './spot';
 import type { StageInput } from './stage';
 import { inputAfter, sceneOn } from './testdata/played';
-import { roughly, typeScale } from './type';
+import { roughly, shortened, typeScale } from './type';
 
 const laptop = { width: 1060, height: 680 };
 const cut = {
@@ -54,11 +54,29 @@ test.each([1366, 986, 390])('a pile and the red button leave a one-way cut reada
     shown: shownIn(scene, { type: typeScale(width, 'light'), measure: roughly }),
   };
   const size = { width: 80, height: 32 };
-  const boxes = [scene.data?.piles[0]?.box, boxAt(promptSpot(places, 'n2', size), size)];
+  const at = promptSpot(places, 'n2', size);
+  const boxes = [scene.data?.piles[0]?.box, at && boxAt(at, size)];
   const marks = scene.walls.flatMap(({ signs, words }) => [signs, words ?? []].flat());
   expect(marks.length).toBeGreaterThan(0);
   for (const { x, y } of marks)
     expect(boxes.map((box) => box && overlaps(box, boxAround({ x, y, r: 7 })))).toEqual([false, false]);
+});
+
+test.each([190, 215, 250])('%i px high, the red button stands at its own server or nowhere', (height) => {
+  const scene = sceneOn(counting(334), { width: 390, height });
+  const shown = shownIn(scene, { type: typeScale(390, 'light'), measure: roughly });
+  const size = { width: 110, height: 32 };
+  for (const { name } of scene.nodes) {
+    const at = promptSpot({ ...scene.layout, shown }, name, size);
+    if (!at) continue;
+    const box = boxAt(at, size);
+    expect(scene.nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe(name);
+  }
+});
+
+test('a text that is cut after an ellipsis gets no second one', () => {
+  for (let width = 20; width < 140; width++)
+    expect(shortened('15-0 …, 16-0 …, 17-0 …', width, 'mono', 12, roughly)).not.toMatch(/…,?…/);
 });
 
 test.each([215, 330])('on a phone, %i px high, the bars of memory and disk end before the ring', (height) => {

@@ -19,7 +19,8 @@ const touches = ({ left, top, right, bottom }: Box, circle: Circle): boolean =>
 const upTo = (end: number): number[] =>
   Array.from({ length: Math.max(0, Math.floor(end / step) - 1) }, (_, at) => (at + 1) * step);
 
-export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot {
+/** Null if there is room only at another node. The node's menu has the same action. */
+export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
   const beside = spot(layout, name, size);
   const { geometry, seats, labels, shown = [] } = layout;
   const seat = seats.get(name);
@@ -27,8 +28,7 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   const ring = { ...geometry, r: geometry.ring };
   const isAtOwn = (at: Spot): boolean =>
     [...seats.values()].every((other) => gapTo(boxAt(at, size), other) >= gapTo(boxAt(at, size), seat));
-  const isOffRing = !touches(boxAt(beside, size), ring);
-  if (isOffRing && isAtOwn(beside)) return beside;
+  if (!touches(boxAt(beside, size), ring) && isAtOwn(beside)) return beside;
   const { circles, disc } = surroundingsOf([...seats.values()], geometry, layout);
   const boxes = [...labels.values(), ...shown].map(({ box }) => box);
   const isFree = (box: Box): boolean =>
@@ -57,6 +57,6 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     free.find(isAtOwn) ??
     onRing(geometry.ringInner) ??
     onRing(geometry.client + step) ??
-    (isOffRing ? beside : (offTrack[0] ?? beside))
+    (isAtOwn(beside) ? beside : null)
   );
 }

@@ -1,5 +1,6 @@
 // Sizes of letters on a stage, and the width of texts. In a browser a canvas measures; elsewhere a rule of thumb.
 // Boundary: no shapes.
+import { withEllipsis } from '../../runs/rediscli/printable';
 import type { StageTheme } from './stage';
 
 export interface TypeScale {
@@ -43,5 +44,5 @@ export function shortened(text: string, width: number, face: Face, size: number,
   if (measure(text, face, size) <= width) return text;
   let end = text.length - 1;
   while (end > 1 && measure(`${text.slice(0, end).trimEnd()}…`, face, size) > width) end--;
-  return `${text.slice(0, end).trimEnd()}…`;
+  return withEllipsis(text.slice(0, end).trimEnd());
 }

@@ -1,5 +1,5 @@
 // With a followed key, chips, piles, labels and the red button stay clear of each other: in every preset, size and language.
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { create, seededShare } from '../../engine';
 import type { Action, Instant, Simulation } from '../../engine';
 import type { Catalogue } from '../../i18n';
@@ -138,7 +138,9 @@ test.for(onPhone)(
     expect(scene.chips.filter(({ box }) => !pill || overlaps(box, pill))).toEqual([]);
     const size = { width: words === en ? 76 : 110, height: 32 };
     const shown = shownIn(scene, { type, measure: roughly });
-    const box = boxAt(promptSpot({ ...layout, shown }, 'n1', size), size);
+    const at = promptSpot({ ...layout, shown }, 'n1', size);
+    assert(at);
+    const box = boxAt(at, size);
     expect(scene.nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe('n1');
     expect(scene.chips.filter((chip) => overlaps(box, chip.box))).toEqual([]);
   },

@@ -16,8 +16,9 @@ export function Beside({ layout, node, place = spot, ...rest }: Props) {
   useLayoutEffect(() => {
     const element = box.current;
     if (!element) return;
-    const { left, top } = place(layout, node, { width: element.offsetWidth, height: element.offsetHeight });
-    element.style.translate = `${Math.round(left)}px ${Math.round(top)}px`;
+    const at = place(layout, node, { width: element.offsetWidth, height: element.offsetHeight });
+    element.style.visibility = at ? '' : 'hidden';
+    if (at) element.style.translate = `${Math.round(at.left)}px ${Math.round(at.top)}px`;
   }); // its size may change with every text
   return <div ref={box} {...rest} />;
 }
