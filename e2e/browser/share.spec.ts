@@ -222,6 +222,9 @@ test('a run is saved as a file and opened again, chosen or dropped; a bad one ch
   page,
 }) => {
   await failover(page);
+  await page.getByRole('textbox', { name: 'Try a key or a command' }).fill('GET 열쇠');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.key-reply')).toContainText('Press Play');
   await openShare(page);
   const hash = await shownHash(page);
   await unfold(page, 'File');
@@ -239,6 +242,7 @@ test('a run is saved as a file and opened again, chosen or dropped; a bad one ch
   await expect(node(page, 'n2')).toHaveCount(0);
 
   await drop(page, 'a.hashslot.json', saved);
+  await expect(button(page, 'Stop following 열쇠')).toBeVisible();
   await expect(node(page, 'n1')).toHaveAttribute('data-state', 'failed');
   await openShare(page);
   expect(await shownHash(page)).toBe(hash);

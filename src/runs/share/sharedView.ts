@@ -12,13 +12,15 @@ export interface SharedView {
   readonly panels: readonly string[];
   /** Instants (µs) of the actions that only bring about a pasted state. Nobody did them. */
   readonly setUp?: readonly number[];
+  /** In a file: the followed key, written as in the query of a link. */
+  readonly follow?: string;
 }
 
 const MOST_PANELS = 20;
 
 export function readView(input: unknown): SharedView {
   const fields = (typeof input === 'object' && input !== null ? input : {}) as Record<string, unknown>;
-  const { playing, speed, director, selection, panels, setUp } = fields;
+  const { playing, speed, director, selection, panels, setUp, follow } = fields;
   const isSpeed = typeof speed === 'number' && speed >= MIN_SPEED && speed <= MAX_SPEED;
   return {
     playing: playing === true,
@@ -31,6 +33,7 @@ export function readView(input: unknown): SharedView {
         : null,
     panels: Array.isArray(panels) ? panels.filter(isPanel).slice(0, MOST_PANELS) : [],
     ...(Array.isArray(setUp) && { setUp: setUp.filter(isInstant) }),
+    ...(typeof follow === 'string' && { follow }),
   };
 }
 

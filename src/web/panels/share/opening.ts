@@ -4,7 +4,7 @@
 import { readLink } from '../../../runs/share/codec';
 import { isMeant, detectFormat, wrongLine } from '../../../runs/share/detectFormat';
 import { idleAction } from '../../../runs/share/idle';
-import { isLessonLink } from '../../../runs/share/query';
+import { isLessonLink, parseKey } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
 import { isRefusal, limits } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
@@ -87,6 +87,8 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   }
   const { opening, beside: other, ...pace } = startOf(detected.run);
   controls.openAt(pace, opening, other);
+  const key = parseKey(detected.run.view.follow ?? null);
+  if (key !== null) controls.followKey(key);
   follow(detected.run, 'file');
 }
 

@@ -21,7 +21,7 @@ import { isPlaying } from '../../ui/pausing';
 import { saveBlob, saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
 import { ledgerOf, notesOf, transcriptInParts } from './texts';
-import { MAX_START_US, printQuery } from '../../../runs/share/query';
+import { MAX_START_US, printKey, printQuery } from '../../../runs/share/query';
 import type { Choices } from './useFigures';
 import { DEFAULT_VERSION } from '../../../engine/versions';
 import { versionsOfPreset } from '../../../runs/share/compared';
@@ -73,8 +73,10 @@ export async function saveRun(run: SharedRun, onProgress: (share: number) => voi
     onProgress(share);
     return document.hidden ? null : new Promise((resume) => setTimeout(resume)); // a hidden tab slows its timers down
   }
+  const { followed } = useStore.getState();
+  const view = { ...run.view, ...(followed !== null && { follow: printKey(followed) }) };
   const json = mayFit(run, limits.fileBytes)
-    ? new Blob([printFile(run)], { type: 'application/json' })
+    ? new Blob([printFile({ ...run, view })], { type: 'application/json' })
     : null;
   const fits = json !== null && json.size <= limits.fileBytes;
   const file = fits ? json : new Blob(await transcriptInParts(run, draw), { type: 'text/plain' });
