@@ -28,6 +28,6 @@ export interface TerminalTexts {
   /** A printed line. The shell's help and advice are English in the run, and are translated when shown. */
   readonly printed: (line: string) => string;
   readonly editor: Readonly<Record<'save' | 'cancel', string>>;
-  /** What was sent as it stands, although its writer hardly meant it. */
+  /** What is taken as it stands, although its writer hardly meant it. The shell may have refused the line. */
   readonly odd: (hint: Hint) => string;
 }

@@ -26,10 +26,10 @@ export const terminal: TerminalTexts = {
   editor: { save: 'Save', cancel: 'Cancel' },
   odd: ({ why, what }) =>
     why === 'blank'
-      ? `An invisible character (${what}) was sent with it.`
+      ? `The line has an invisible character (${what}).`
       : why === 'quote'
-        ? `${what} was sent as it is. Only " and ' hold words together.`
+        ? `${what} does not count as a quote. Only " and ' hold words together.`
         : why === 'ignored'
           ? `${what} is kept, and changes nothing in this simulation.`
-          : `“${what}” was sent as a part of the command.`,
+          : `“${what}” counts as a part of the command.`,
 };
