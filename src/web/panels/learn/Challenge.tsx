@@ -55,12 +55,13 @@ export function Challenge(props: Props) {
   );
   // On a phone, many buttons would push the prompt out of sight.
   const isTypedFirst = buttons.length > 2 && actionsOf(part, challenge.solution)[0]?.type === 'command';
+  const [subject, other] = new Set(challenge.goal.map(({ text }) => text.split(' ')[0]));
   const pressed = buttons.length > 0 && <Buttons actions={buttons} />;
   return (
     <>
       <Goal {...props} />
       {!isTypedFirst && pressed}
-      <StepTerminal follows={follows} isSolved={stepState.isReached} />
+      <StepTerminal follows={follows} subject={other ? undefined : subject} isSolved={stepState.isReached} />
       {isTypedFirst && pressed}
       <div className="hints" aria-live="polite">
         {challenge.hints.slice(0, stepState.hints).map((hint) => (

@@ -18,7 +18,7 @@ const ANY = '';
 const SKIPPED_S = 5;
 
 /** The server that gets the commands. It changes only if the student chooses another, or if it stops before her first command. Start again resets it. */
-function useTarget(follows: boolean) {
+function useTarget(follows: boolean, subject: string | undefined) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
   const [wish, choose] = useState(follows ? ANY : null);
@@ -35,7 +35,8 @@ function useTarget(follows: boolean) {
     if (!acted) choose(follows ? ANY : null);
   }
   const running = nodes.filter(({ process }) => process === 'up').map(({ name }) => name);
-  const first = (acted && usual !== null && running.includes(usual) ? usual : running[0]) ?? null;
+  const first =
+    [acted ? usual : null, subject, ...running].find((name) => name && running.includes(name)) ?? null;
   if (first !== usual) setUsual(first);
   const chosen = wish ?? usualTarget(nodes, first);
   const server = nodes.find(({ name }) => name === (chosen === ANY ? usualTarget(nodes, null) : chosen));
@@ -93,18 +94,20 @@ function useEndInSight(lines: number, isSolved: boolean) {
 interface Props {
   /** Commands go to the server of their key, until the student chooses one. */
   readonly follows?: boolean;
+  /** The server that a whole goal is about. It gets the commands at first. */
+  readonly subject?: string | undefined;
   /** It only shows what the lesson types. */
   readonly isReadOnly?: boolean;
   readonly isSolved?: boolean;
 }
 
-export function StepTerminal({ follows = false, isReadOnly = false, isSolved = false }: Props) {
+export function StepTerminal({ follows = false, subject, isReadOnly = false, isSolved = false }: Props) {
   const { labels, learn, terminal } = useWords();
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useScreens(useRunStores());
   const playing = useRunState((state) => state.playing);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
-  const target = useTarget(follows);
+  const target = useTarget(follows, subject);
   const asked = useRef<string>(undefined);
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
