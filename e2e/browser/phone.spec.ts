@@ -123,3 +123,37 @@ test('a step with a terminal shows its ring, also after the drawer was pulled up
   await page.getByRole('button', { name: 'Let n4 take over' }).click();
   await expect(node(page, 'n1')).toBeVisible();
 });
+
+test('the loss of a followed key is told in full, also above an open drawer', async ({ page }) => {
+  await openPage(page, '?scenario=alone&t=1s&speed=1');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('XADD waiting:jobs:log * a 1');
+  await field.press('Enter');
+  await expect(page.locator('.headline')).toContainText('log is a stream');
+  for (const name of ['Kill n1', 'Bring n1 back']) {
+    await node(page, 'n1').click();
+    await page.locator('.node-menu').getByRole('button', { name }).click();
+  }
+  const sentence = page.locator('.sentence');
+  await expect(sentence).toContainText('Your write to waiting:jobs:log is lost');
+  const cutOff = (selector: string) =>
+    page.locator(selector).evaluate((element) => element.scrollHeight - element.clientHeight);
+  expect(await cutOff('.sentence > .quiet')).toBeLessThanOrEqual(1);
+  await page.locator('.grip').click();
+  await expect(sentence).toMatchAriaSnapshot(
+    '- text: /Your write to waiting:jobs:log is lost.*n1 acknowledged/',
+  );
+  expect(await cutOff('.sentence')).toBe(0);
+});
+
+test('the list of lessons raises the drawer, and a task starts at the server of its goal', async ({
+  page,
+}) => {
+  await openPage(page, '?autoplay=no');
+  await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
+  await page.getByText('One lock, two holders').click();
+  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
+  await openPage(page, '?lesson=lock&step=task');
+  await expect(page.getByLabel('Send to')).toHaveValue('n4');
+});

@@ -208,6 +208,9 @@ export const newsText = (news: KeyNews, { key }: Catalogue): KeySaid =>
 
 export function withKey(usual: Said, found: KeyHeadline | null, words: Catalogue): Said {
   if (!found) return usual;
-  const said = newsText(found.news, words);
-  return found.isAside ? { headline: usual.headline, line: said.aside ?? usual.line } : said;
+  const { news, isAside } = found;
+  const said = newsText(news, words);
+  const shown = isAside ? { headline: usual.headline, line: said.aside ?? usual.line } : said;
+  const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
+  return isMissing ? { ...shown, keyLoss: said.aside } : shown;
 }

@@ -46,7 +46,7 @@ function useHeadline(isEnd: boolean): Said | null {
     recentFrom: recent,
   };
   const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
-  if (isAsking) return { ...say(known), line: '' };
+  if (isAsking) return { headline: say(known).headline, line: '' };
   return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);
 }
 
@@ -57,13 +57,13 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const computed = useComputing();
   const verdict = useRunState((state) => state.verdict);
   const happening = useHeadline(isEnd);
-  const sentence = howFar
+  const sentence: Said | null = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : computed
       ? { headline: served.catchingUp.ofCopy, line: computed }
       : (verdict?.(words) ?? happening);
   return (
-    <div className="sentence">
+    <div className="sentence" data-key-loss={sentence?.keyLoss}>
       <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}
       <p className="quiet">{sentence?.line}</p>
     </div>
