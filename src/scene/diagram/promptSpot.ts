@@ -9,6 +9,8 @@ import type { Places, Size, Spot } from './spot';
 
 /** Px between the places that are tried, and from the edge of the stage. */
 const step = 4;
+/** On a lower stage the button is nearly as large as the ring, and near several nodes wherever it stands. Px. */
+const tiny = 160;
 
 const touches = ({ left, top, right, bottom }: Box, circle: Circle): boolean =>
   distance(circle, {
@@ -51,12 +53,16 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
       (box) =>
         !touches(box, { ...geometry, r }) && ![...nodes, ...boxes].some((other) => overlaps(box, other)),
     ).find(isAtOwn);
+  const gapToOwn = (at: Spot): number => gapTo(boxAt(at, size), seat);
+  const closest = (): Spot | undefined =>
+    free.filter((at) => gapToOwn(at) <= 2 * size.height).toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
   // It covers a bit of the track, or even of the ring, rather than seem to belong to another node.
   return (
     offTrack.find(isAtOwn) ??
     free.find(isAtOwn) ??
     onRing(geometry.ringInner) ??
     onRing(geometry.client + step) ??
+    (layout.height < tiny ? closest() : undefined) ??
     (isAtOwn(beside) ? beside : null)
   );
 }
