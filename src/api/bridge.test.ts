@@ -6,15 +6,10 @@ import { Cluster, Redis } from 'ioredis';
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { programAt, replayed } from '../node/bridge/testdata/testing';
 import { serve, worldOf } from './bridge';
-import type { Fixture, Note, Served, FixtureOptions } from './bridge';
+import type { Note, Served, FixtureOptions } from './bridge';
 import { create } from './engine';
 import type { notes } from './testdata/released';
-
-async function served(options: FixtureOptions): Promise<Fixture> {
-  const redis = await serve({ port: 0, ...options });
-  onTestFinished(() => redis.close());
-  return redis;
-}
+import { served } from './testdata/served';
 
 const placeOf = ({ addresses }: Served, name: string) => ({
   host: '127.0.0.1',
@@ -240,22 +235,6 @@ test.each<[FixtureOptions, string]>([
   );
 });
 
-test.each<[FixtureOptions, number]>([
-  [{ requirepass: 'pw' }, 1],
-  [{ deployment: 'sentinel', requirepass: 'pw', masterauth: 'other' }, 1],
-  [{ deployment: 'replication', servers: 'server a requirepass=pw\nserver b master=a' }, 1],
-  [{ deployment: 'replication', servers: 'server a requirepass=pw\nserver b master=a masterauth=pw' }, 0],
-  [{ requirepass: 'pw', masterauth: 'pw' }, 0],
-  [{ requirepass: 'pw', replicas: 0 }, 0],
-  [{ requirepass: 'pw', deployment: 'standalone' }, 0],
-])('replicas that could never have logged in are named in a warning: %j', async (options, count) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  await served(options);
-  const text = expect.stringContaining('masterauth does not match requirepass');
-  expect(warn.mock.calls).toEqual(Array.from({ length: count }, () => [text]));
-});
-
 test('act takes times and shares as serve does, and a cut is both ways by default', async () => {
   const redis = await served({});
   const seen: Note[] = [];
@@ -278,6 +257,24 @@ test('act refuses a value of the wrong type, and the servers go on', async () =>
   await redis.advance('1s');
   expect(await ask(redis, 'n2', 'PING')).toBe('+PONG');
 });
+
+test.each([{ deployment: 'standalone' }, {}] as const)(
+  'a cut from * holds up a program that connects later: %j',
+  async (options) => {
+    const redis = await served(options);
+    redis.act({ type: 'cut', from: ['n1'], to: ['*'] });
+    const program = await programAt({ addresses: () => redis.addresses }, 'n1');
+    onTestFinished(() => void program.socket.destroy());
+    program.say('SET b 1\r\n');
+    await redis.advance('1s');
+    expect(redis.state().totals.writesAcknowledged).toBe(0);
+    redis.act({ type: 'heal' });
+    await redis.advance('5s');
+    expect(await program.until('\r\n')).toBe('+OK\r\n');
+    const { said, made } = replayed(redis.timeline() ?? '');
+    expect(made).toBe(said);
+  },
+);
 
 test('advance lets a key expire, and real time goes on from there', async () => {
   const redis = await served({ deployment: 'standalone' });
@@ -350,20 +347,4 @@ test('misspelled names are refused by the compiler and at run time', async () =>
 
 test('programs written for the first types still compile', () => {
   expectTypeOf<typeof notes>().returns.resolves.toEqualTypeOf<Served>();
-});
-
-test('a fault of the engine is reported with its seed, since clients only hang', async () => {
-  const redis = await served({ deployment: 'standalone', seed: 7 });
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  const { imul } = Math;
-  onTestFinished(() => {
-    Math.imul = imul;
-    warn.mockRestore();
-  });
-  Math.imul = () => {
-    Math.imul = imul;
-    throw new Error('broken on purpose');
-  };
-  await expect(redis.advance('1s')).rejects.toThrow('the simulation has ended');
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/broke; seed 7\n.*broken on purpose/)]]);
 });

@@ -109,6 +109,9 @@ function act({ bridge }: Held, given: SpelledAction): number {
   const action = actionOf(given);
   const read = readAction(action); // the engine trusts the types, and would end the run
   if (isWrongAction(read)) throw new Error(read.wrong);
+  for (const [field, value] of Object.entries(action))
+    if (value !== undefined && !Object.hasOwn(read, field))
+      process.emitWarning(`Hashslot: ${action.type} has no field ${field}; it is ignored`);
   const result = bridge.act(action);
   if ('at' in result) return result.at;
   throw new Error(result.error);

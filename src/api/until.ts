@@ -32,7 +32,7 @@ export async function until<Type extends NoteType>(
   }
   const { where, within } = readWanted(wanted);
   const isWanted = (note: Note): boolean =>
-    where === ANY ? !repeats(bridge, returned, note) : where(note as unknown as NoteOf<Type>);
+    where === ANY ? !repeats(bridge, returned, note) : answerOf(where(note as unknown as NoteOf<Type>));
   const from = bridge.lastActed();
   const found = await bridge.skipToNote({
     from,
@@ -50,6 +50,12 @@ export async function until<Type extends NoteType>(
   returned.add(found);
   if (found.type === 'promoted' || found.type === '+switch-master') await skipToAgreement(bridge, found);
   return found as unknown as NoteOf<Type>;
+}
+
+/** A promise would count as true. */
+function answerOf(answer: unknown): boolean {
+  if (answer instanceof Promise) throw new RangeError('where: expected a function that is not async');
+  return Boolean(answer);
 }
 
 function readWanted<Type extends NoteType>(wanted: Wanted<Type> = {}): Required<UntilOptions<Type>> {

@@ -4,9 +4,11 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { create, promises } from '../../engine';
 import type { Config, Service, Simulation } from '../../engine';
+import { CLIENTS } from '../../engine/names';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record';
 import type { ClientTotals, NodeView, Survey } from '../../engine/survey/view';
 import { copyRun, printTimed } from '../../runs/transcript';
+import { EVERYBODY } from '../../runs/transcript/processes';
 import { closeBus, createBuses, onBusNote, openBus, shutBuses } from './bus';
 import type { Buses } from './bus';
 import { actNow, catchUp, overdue, startClock, stopClock } from './clock';
@@ -225,7 +227,7 @@ function bridgeOf(
       catchUp(clock);
       const { now } = simulation;
       const next = notes.last() + 1;
-      const error = actNow(clock, action);
+      const error = actNow(clock, withPrograms(action, simulation));
       if (error === null) lastActed = next;
       return error === null ? { at: now } : { error };
     },
@@ -303,6 +305,13 @@ function endControl(server: Server): Promise<void> {
 /** The processes that listen: servers and sentinels. */
 const listeners = ({ state: { processes } }: Simulation): Simulation['state']['processes'] =>
   processes.filter(({ kind }) => kind === 'node' || kind === 'server' || kind === 'sentinel');
+
+/** `*` stands for the processes that exist, and that of real programs begins with their first connection. */
+function withPrograms(action: Action, { processes }: Simulation): Action {
+  if (action.type !== 'cut' || [...processes, ...action.from, ...action.to].includes(CLIENTS)) return action;
+  const widened = (side: readonly string[]) => (side.includes(EVERYBODY) ? [...side, CLIENTS] : side);
+  return { ...action, from: widened(action.from), to: widened(action.to) };
+}
 
 const addressesOf = (simulation: Simulation): Record<string, string> =>
   Object.fromEntries(

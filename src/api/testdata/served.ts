@@ -1,0 +1,10 @@
+// For tests: a fixture on free ports that ends with its test.
+import { onTestFinished } from 'vitest';
+import { serve } from '../bridge';
+import type { Fixture, FixtureOptions } from '../bridge';
+
+export async function served(options: FixtureOptions): Promise<Fixture> {
+  const redis = await serve({ port: 0, ...options });
+  onTestFinished(() => redis.close());
+  return redis;
+}
