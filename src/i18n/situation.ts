@@ -9,8 +9,8 @@ export interface Said {
   readonly headline: string;
   /** One or two short sentences: what it means, or what to look at. */
   readonly line: string;
-  /** What it says of the followed key's missing writes, in words that need no headline. */
-  readonly keyLoss?: string | undefined;
+  /** Shown alone where only one text has room: a followed key's missing writes, or connections that wait. */
+  readonly essential?: string | undefined;
 }
 
 export type { Away };

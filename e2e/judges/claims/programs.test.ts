@@ -7,7 +7,9 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
 import { keyHeadlineOf, keyNewsOf, newsText } from '../../../src/scene/key/news';
+import { keyKill } from '../../../src/scene/key/offers';
 import { showIn } from '../../../src/scene/key/text';
+import { offerContextOf } from '../../../src/scene/offers/context';
 import { chaptersOf } from '../../../src/scene/story/chapters';
 import { gather } from '../../../src/scene/story/chapters/gather';
 import { chapterText } from '../../../src/scene/story/chapters/text';
@@ -31,6 +33,7 @@ describe('the line below the headline', () => {
     expect(said(stalled).line).toBe(
       'Writes to one do not reach the other. One connection still waits for n1.',
     );
+    expect(said(stalled).essential).toMatch(/^\w.*\. One connection still waits for n1\.$/);
     expect(said(stalled, ko).line).toContain('연결 1개가 아직 n1의 응답을 기다립니다.');
   });
 
@@ -270,4 +273,11 @@ describe('a look at a key changes nothing that is said of a program', () => {
     expect(lookedAt).toMatchObject(rest);
     expect(Math.abs(lookedAt.unserved - unserved)).toBeLessThan(500_000); // its messages draw random numbers
   });
+});
+
+test('the suggested kill stays with the master of a lock while that is released', () => {
+  const { run, look } = screenAfter(`${cluster}; ${opened}; socket 1 say DEL b; run for=1s`);
+  const view = keyViewOf('b', run.simulation, run.simulation.survey(), new Map());
+  const context = offerContextOf({ ...look, run: { ...look.run, processes: run.simulation.processes } });
+  expect(keyKill(view, context)).toMatchObject({ kind: 'kill', who: 'n1' });
 });

@@ -38,7 +38,7 @@ export const writes: WritesTexts = {
     failed: 'Never acknowledged',
   },
   superseded:
-    'A write that the master lacks does not count as lost if its key was overwritten, deleted or has expired. It may still have done harm: if it took a lock, a new master could give that lock to a second holder.',
+    'The master lacks these writes. They do not count as lost, since their value would be gone anyway. They may still have done harm: if one took a lock, a new master could give that lock to a second holder.',
   supersededList: 'Replaced or expired, one by one',
   others: 'Other counts',
   forgotten: (n) =>

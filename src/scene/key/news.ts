@@ -212,5 +212,5 @@ export function withKey(usual: Said, found: KeyHeadline | null, words: Catalogue
   const said = newsText(news, words);
   const shown = isAside ? { headline: usual.headline, line: said.aside ?? usual.line } : said;
   const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
-  return isMissing ? { ...shown, keyLoss: said.aside } : shown;
+  return isMissing ? { ...shown, essential: said.aside } : shown;
 }

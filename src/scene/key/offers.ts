@@ -74,9 +74,10 @@ export function keyMove({ slot, master: from }: KeyView, context: OfferContext):
   return takesAll(move, context) ? null : { slot, to, action: reshardOf(move, context) };
 }
 
-/** The kill of the key's master, if that has the key and all is served. */
+/** The kill of the key's master, if that has the key and all is served. A program's key may come and go, as a lock does. */
 export function keyKill(view: KeyView | null, context: OfferContext): Offer | null {
-  const master = view && actingCopy(view)?.value && context.servers.find(({ name }) => name === view.master);
+  const isThere = view && (actingCopy(view)?.value || (context.hasPrograms && actingCopy(view)));
+  const master = isThere && context.servers.find(({ name }) => name === view.master);
   if (!master || !isAllServed(context)) return null;
   return lifeOffers(master).find(({ kind }) => kind === 'kill') ?? null;
 }

@@ -29,7 +29,8 @@ export function headlineOf(known: Known, words: Catalogue): Headline {
   if (awaited.length === 0) return said;
   const connections = awaited.reduce((sum, { relations }) => sum + relations.stalledConnections, 0);
   const names = awaited.map(({ name }) => name);
-  return { ...said, line: `${said.line} ${words.served.programs.stalled(connections, names)}`.trim() };
+  const stalled = words.served.programs.stalled(connections, names);
+  return { ...said, line: `${said.line} ${stalled}`.trim(), essential: `${said.headline}. ${stalled}` };
 }
 
 const withoutIdleHeals = (known: Known): Known =>

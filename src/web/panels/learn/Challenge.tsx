@@ -55,7 +55,9 @@ export function Challenge(props: Props) {
   );
   // On a phone, many buttons would push the prompt out of sight.
   const isTypedFirst = buttons.length > 2 && actionsOf(part, challenge.solution)[0]?.type === 'command';
-  const [subject, other] = new Set(challenge.goal.map(({ text }) => text.split(' ')[0]));
+  const [subject, other] = new Set(
+    challenge.goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
+  );
   const pressed = buttons.length > 0 && <Buttons actions={buttons} />;
   return (
     <>

@@ -63,7 +63,7 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
       ? { headline: served.catchingUp.ofCopy, line: computed }
       : (verdict?.(words) ?? happening);
   return (
-    <div className="sentence" data-key-loss={sentence?.keyLoss}>
+    <div className="sentence" data-essential={sentence?.essential}>
       <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}
       <p className="quiet">{sentence?.line}</p>
     </div>
