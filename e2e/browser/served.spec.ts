@@ -378,3 +378,15 @@ test('a page of another origin can neither read, act nor frame', async ({
   await firstFrame(page);
   await expect(mark(page)).toHaveText('Live');
 });
+
+test('the middle of the ring chooses the program for a cut', async ({ page, serve }) => {
+  const served = await serve('--deployment', 'replication');
+  const client = new Redis(served.ports[0] ?? 0);
+  await client.set('user:7', 'Ada');
+  await watch(page, served.address);
+  await openTool(page, 'Network');
+  await expect(page.locator('.hs-picking')).toBeAttached();
+  await page.locator('.hs-client circle').first().click({ force: true }); // through the layer above it
+  await expect(page.locator('.network-chosen strong')).toHaveText('clients');
+  client.disconnect();
+});

@@ -1,5 +1,6 @@
 // Choosing on the stage: adds a layer above it while a tool is active, and returns what was chosen.
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { isClientName, isTrafficName } from '../../../engine/names';
 import { createPicking } from '../../view/picking';
 import type { PickTool, Picking } from '../../view/picking';
 import { isOpenedByHand } from '../../ui/focus';
@@ -12,7 +13,7 @@ const MARK_EVERY_MS = 500; // nodes move while time passes
 /** The stage of the page's own world. */
 const stageElement = (): HTMLElement | null => document.querySelector<HTMLElement>('.stage-frame .stage');
 
-const isClient = (name: string): boolean => /^[cw]\d/.test(name);
+const isClient = (name: string): boolean => isClientName(name) || isTrafficName(name);
 
 interface Choosing {
   readonly sides: Sides;
