@@ -153,7 +153,7 @@ export interface NoteContext extends Inheritance {
   readonly isWaiting?: boolean;
   /** A person's client has found the master with nothing to send, while a workload runs. */
   readonly isIdle?: boolean;
-  /** It is of a person's client beside real programs. */
+  /** A person's client has made the note while real programs are connected. */
   readonly isOnlooker?: boolean;
   /** Of the nodes that a client is sent to, those whose cluster state is `fail`. */
   readonly refusing?: readonly string[];

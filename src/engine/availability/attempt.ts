@@ -96,7 +96,7 @@ function admissionCause(
   const bus = process.kind === 'node' ? busConnections((process.state as NodeState).cluster.table) : 0;
   if (!known && countClients(server) + bus >= maxclients) return 'maxClients';
   if (requirepass === '' || known?.authenticated) return null;
-  // A person's client that has not logged in to such a world has lost nothing, and says nothing of real programs.
+  // A person's client never had this password, so its NOAUTH is no outage.
   return requirepass === password && processAtIndex(run, index).kind === 'client' ? null : 'noAuth';
 }
 

@@ -78,7 +78,7 @@ export function createMonitor(run: RunState, config: Config): Monitor {
 export const hasPrograms = ({ processes }: RunState): boolean =>
   processes.some(({ kind }) => kind === 'sockets');
 
-/** V1. A person's redis-cli talks to one server of their choice, so it does not count. Beside real programs, nor do a person's clients. */
+/** V1. A person's redis-cli talks to one server of their choice, so it does not count. Once real programs connect, c1 … do not count. */
 export function callersIn(
   { timeout, password, episodes, isolated }: Monitor,
   run: RunState,

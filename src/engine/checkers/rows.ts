@@ -1,4 +1,5 @@
-// The ledger's rows: every acknowledged write, in blocks that all checkpoints share. The oldest rows are replaced by counts.
+// The ledger's rows: every acknowledged write, in blocks that all checkpoints share. The oldest rows are replaced by counts,
+// except those of lost writes.
 // Source: SPEC W7, W8. Boundary: losses.ts decides what is lost. Where a write is gets looked up on request.
 import type { Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';

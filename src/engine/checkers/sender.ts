@@ -1,5 +1,5 @@
 // Which connection of a real program has sent a write, and with which command. Source: SPEC W7.
-// Boundary: a short text for the row; nothing in a run depends on it.
+// Boundary: a short text and the keys for the row; nothing in a run depends on it.
 import type { Asked } from '../client/sockets';
 import { redacted } from '../server/clients/redacted';
 import { cutAtLetter, quoteArgument } from '../server/quoting';

@@ -46,7 +46,7 @@ export interface Sender {
   /** The name of the connection; empty without one. */
   readonly program: string;
   readonly command: string;
-  /** The places of its keys behind the first. */
+  /** Its other keys, as `placeOf` names them. */
   readonly further?: readonly string[];
 }
 
