@@ -5,7 +5,7 @@ import type { Copy, KeyNews, KeySaid, Spread } from '../../i18n/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
 import { namedKey } from '../namedKey';
 import type { Note } from '../run';
-import { isLoss } from '../story/facts';
+import { isLoss, isPromotion } from '../story/facts';
 import type { Known } from '../story/facts';
 import { situationOf } from '../story/situation';
 import { slotlessSituationOf } from '../story/slotlessSituation';
@@ -21,7 +21,7 @@ export const isSet = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpp
 
 /** The last action, or a later change of masters. */
 export const latestDeed = (notes: readonly Note[]): Note | undefined =>
-  notes.findLast((note) => isAction(note) || note.type === 'promoted' || note.type === 'becameMaster');
+  notes.findLast((note) => isAction(note) || isPromotion(note));
 
 /** The person's command on the key, if nothing was done and no master has changed since. */
 export function latestCommand(notes: readonly Note[], key: string): CommandNote | null {
@@ -169,7 +169,6 @@ function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly
   return isFate && (write?.fate?.n ?? 0) > since;
 }
 
-const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
 
 /** Whether nothing but repairs has followed the incident that cost writes until `endedAt`. Its own failover may come later than that. */

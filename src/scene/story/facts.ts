@@ -67,6 +67,8 @@ export const latest = <K extends Note['type']>(notes: readonly Note[], ...types:
 export const isLoss = ({ type }: Note): boolean =>
   type === 'killed' || type === 'unplugged' || type === 'exited' || type === 'frozen' || type === 'cut';
 
+export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
+
 /** A sentinel gave up a failover, with a replica that had lost its link too long ago. */
 export const isTooFarBehind = ({ type, context }: Note): boolean =>
   type === '-failover-abort-no-good-slave' && (context?.unfit ?? []).some(({ why }) => why === 'linkDown');

@@ -1,6 +1,7 @@
 // Why the master's successor did not get a lost write: how the two stood when it was acknowledged.
 // Source: the notes that the page has. Boundary: no texts; what those notes do not show is not said.
 import type { Note } from '../../../engine/record';
+import { isPromotion } from '../../../scene/story/facts';
 import type { LedgerPage } from '../../store';
 
 type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt'>;
@@ -11,7 +12,6 @@ export interface Origin {
   readonly successor: string;
 }
 
-const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
 const masterIn = (note: Note): string | null =>
   note.type === 'demoted' || note.type === 'becameReplica' ? note.master : null;
 
