@@ -4,7 +4,7 @@ import { isLoss } from './facts';
 import type { Known } from './facts';
 
 /** The counts that have grown since the latest fault. Null if none has. */
-function newLoss({ nodes, notes, lost, keysLost }: Known) {
+export function newLoss({ nodes, notes, lost, keysLost }: Known) {
   const from = notes.findLast(isLoss)?.at ?? 0;
   const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= from)) ? keysLost : 0;
   const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= from) ? lost : 0;

@@ -107,7 +107,18 @@ export const serviceClaims = {
       };
     },
   },
-  recovered: { now: (said, screen) => ({ ...nothingToTell(screen), ...costClauses(said, screen) }) },
+  recovered: {
+    now: (said, screen) => ({
+      ...nothingToTell(screen),
+      // A loss matters more than a server without slots that has stopped earlier.
+      ...(said.lost + said.keysLost > 0 && {
+        'all nodes run': allNodes(screen).every(
+          ({ name, status }) => status === 'up' || !isOwner(screen, name),
+        ),
+      }),
+      ...costClauses(said, screen),
+    }),
+  },
   unformed: {
     alarms: true,
     now: ({ nodes, allRun }, screen) => ({

@@ -3,14 +3,22 @@ import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
 import type { ServerView } from '../../run';
 import { awaitedCopyOf } from '../firstCopy';
+import { newLoss } from '../lossFirst';
 import { awayOf, costOf, cutLine, isLoss, isSlow, latest } from '../facts';
 import type { Known } from '../facts';
-import { claimsSlots, isIsolated, isOwner, isUp, namesOf, newsIn, reachesMaster } from './nodes';
+import { claimsSlots, isIsolated, isOwner, isUp, named, namesOf, newsIn, reachesMaster } from './nodes';
 import { redirected } from './operations';
+
+/** The server of the latest fault is back, and data are lost. That is the news, and not a server that stopped before. */
+function isOutdone(known: Known): boolean {
+  const fault = known.notes.findLast(isLoss);
+  const node = named(known, fault?.process);
+  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && newLoss(known) !== null;
+}
 
 export function trouble(known: Known): Situation | null {
   const isCutNews = newsIn(known)[0]?.type === 'cut';
-  const stopped = (): Situation | null => away((node) => !isUp(node), known);
+  const stopped = (): Situation | null => (isOutdone(known) ? null : away((node) => !isUp(node), known));
   const network = (): Situation | null =>
     away((node) => isUp(node) && node.failed && isIsolated(known, node.name), known) ??
     unfed(known) ??
