@@ -89,12 +89,8 @@ function isNewReplica(
   );
 }
 
-/** E2. Its data are too old for an election, and a copy from its master could arrive before that master's FAIL is cleared. */
-function standsOnceCopied(
-  { node, cluster, server }: SeenNode,
-  master: SeenNode | undefined,
-  now: Instant,
-): boolean {
+/** E2. A copy from its master could arrive before that master's FAIL is cleared. */
+function isCopiedInTime({ cluster, server }: SeenNode, master: SeenNode | undefined, now: Instant): boolean {
   const failedAt = master && cluster.table.failedAt.get(master.cluster.id);
   if (!master || failedAt === undefined) return false;
   // A master that starts from its append-only file has a new history, so it has to send a full copy.
@@ -104,10 +100,12 @@ function standsOnceCopied(
     'repl-diskless-sync-delay': delay,
   } = master.server.configFile.parameters;
   const copiedAt = clock(now) + (appendonly && isDiskless ? 1000 * delay : 0);
-  return (
-    copiedAt - failedAt <= 2 * server.parameters['cluster-node-timeout'] &&
-    dataAge(node, { now }) > oldestData(node)
-  );
+  return copiedAt - failedAt <= 2 * server.parameters['cluster-node-timeout'];
+}
+
+function stalenessOf(seen: SeenNode, master: SeenNode | undefined, now: Instant) {
+  const isTooOld = master !== undefined && dataAge(seen.node, { now }) > oldestData(seen.node);
+  return { isTooOld, standsOnceCopied: isTooOld && isCopiedInTime(seen, master, now) };
 }
 
 /** E3. Its next cron sets a delay. A forced failover that arrives after that waits it out, and another replica may win meanwhile. */
@@ -219,7 +217,7 @@ export function membershipIn(
       ),
       ...openSlotsOf(seen, nodes),
       mayLoseKeysToFix: endangered.has(index),
-      standsOnceCopied: standsOnceCopied(seen, membersById.get(master), run.now as Instant),
+      ...stalenessOf(seen, membersById.get(master), run.now as Instant),
       ...verdictsOf(run, seen, membersById),
       mustWait:
         isNewReplica(run, node, membersById) ||

@@ -47,6 +47,7 @@ export const noRelations: Relations = {
   hasLeftKeys: false,
   stranded: null,
   mayLoseKeysToFix: false,
+  isTooOld: false,
   standsOnceCopied: false,
   heldFailed: [],
   heldSuspect: [],

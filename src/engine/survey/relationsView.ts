@@ -92,6 +92,8 @@ export interface Relations {
   readonly stranded: Stranded | null;
   /** Of a master: it has keys of an open or unowned slot, which `--cluster fix` may delete or leave behind. */
   readonly mayLoseKeysToFix: boolean;
+  /** Of a replica in a cluster: its data are too old for an election. */
+  readonly isTooOld: boolean;
   /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
   readonly standsOnceCopied: boolean;
   /** Of a dead or frozen node of a cluster: the first few that its table or its unread packets call failed, and suspect. */

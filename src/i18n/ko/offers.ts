@@ -18,7 +18,7 @@ export const offers: OfferTexts = {
       `${version ? `${versionName(version)} 버전으로 ` : ''}${named(who)} 재시작`,
     restartEmpty: ({ who }) => `빈 디스크로 ${who} 재시작`,
     restartAs: ({ who, whom }) => `${whom} 버전으로 ${who} 재시작`,
-    freeze: ({ who }) => `${who} 정지`,
+    freeze: ({ who, whom }) => (whom ? `승격되지 않도록 ${who} 정지` : `${who} 정지`),
     thaw: ({ who }) => `${who} 재개`,
     cutOff: ({ who }) => `${named(who)} 네트워크 차단`,
     heal: ({ who }) => `${named(who)} 네트워크 차단 해제`,

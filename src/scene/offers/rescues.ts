@@ -5,7 +5,7 @@ import type { ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
 import { isOrphan } from './clusterRepairs';
 import { disputesIn } from './disputes';
-import { isMaster, isReplica, isUp, lacksWritesOf, replicasOf, serverNamed } from './offer';
+import { isMaster, isReplica, isUp, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
 import { revivals } from './repairs';
@@ -116,7 +116,10 @@ const orphanRescues = (context: OfferContext): readonly Offer[] =>
     .flatMap((node) => takeovers(node, context))
     .slice(0, 1);
 
-/** A healing could let a stale replica be elected in place of its running master. A frozen one cannot stand until the master is trusted again. */
+/**
+ * A healing could let a stale replica be elected in place of its running master. A frozen one cannot stand until the master is
+ * trusted again. One whose data are too old cannot stand as it is.
+ */
 function restraints(context: OfferContext): readonly Offer[] {
   if (context.deployment !== 'cluster') return [];
   const isDisputed = disputesIn(() => false, context);
@@ -126,9 +129,9 @@ function restraints(context: OfferContext): readonly Offer[] {
     .filter((node) => {
       const master = serverNamed(context, node.master);
       if (!master || !isUp(master) || !hasSlots(master) || node.relations.hasLastCopy) return false;
-      return lacksWritesOf(node, master) && isDisputed(master);
+      return !node.relations.isTooOld && lacksWritesOf(node, master) && isDisputed(master);
     })
-    .flatMap((node) => lifeOffers(node).filter(({ kind }) => kind === 'freeze'));
+    .map((node) => offer('freeze', { who: node, whom: node.master }, { type: 'freeze', id: node.name }));
 }
 
 /** What saves the writes that a repair would let another server overwrite. */

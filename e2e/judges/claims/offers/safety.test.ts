@@ -86,7 +86,12 @@ test.each<[what: string, lines: string, suggested: string[]]>([
   [
     'one cut keeps the writes from a replica, and another keeps the votes from it',
     'cluster masters=4 cluster-node-timeout=1000 rate=20 seed=7; run until=2s; cut n1 -> n2 n3 n4 n5 n6 n7 n8; cut n3 | n4 n5; run for=1.8s',
-    [warned('Freeze n5'), warned('Reconnect n1')],
+    [warned('Freeze n5, so that it cannot replace n1'), warned('Reconnect n1')],
+  ],
+  [
+    'the replica of a master that is cut off has never synced, so it cannot be elected',
+    'cluster cluster-node-timeout=3000 rate=20 seed=7; run until=2s; kill n1; run for=8s; cut n1 | n4; restart n1; run for=8s; heal; cut n4 | *; run for=10s',
+    [warned('Heal the network')],
   ],
   [
     'an emptied master is about to take writes, and a forced failover would not stop it',
