@@ -24,6 +24,8 @@ interface Connection {
   /** Since when its server has not run. */
   stoppedAt: number;
   isKilled: boolean;
+  /** It has had an error since its last MULTI. */
+  wasRefused?: boolean;
 }
 
 interface Book {
@@ -120,9 +122,13 @@ function enter({ open, acknowledged, errors, impossible }: Book, socket: number,
   const connection = open.get(socket);
   const command = connection?.unanswered.shift();
   if (!connection || !command) return void impossible.push(`socket ${socket} has not asked`);
+  if (command.argv[0] === 'MULTI') connection.wasRefused = false;
   for (const each of reply.type === 'array' ? (reply.items ?? []) : [reply]) {
     const [kind = ''] = each.type === 'error' ? each.text.split(' ') : [];
-    if (!['', 'MOVED', 'ASK', 'NOSCRIPT'].includes(kind)) errors.push({ name: connection.name, kind });
+    if (['', 'MOVED', 'ASK', 'NOSCRIPT'].includes(kind) || (kind === 'EXECABORT' && !connection.wasRefused))
+      continue;
+    connection.wasRefused = true;
+    errors.push({ name: connection.name, kind });
   }
   if (reply.type === 'error' || !command.keys) return;
   acknowledged.push(command.keys);

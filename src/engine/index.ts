@@ -49,7 +49,7 @@ export type { KeyCopy, Stored } from './insight/keyCopies';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';
 export { redacted } from './server/clients/redacted';
-export { failureIn } from './client/programs';
+export { failureIn, isAftermath } from './client/programs';
 export { firstKey, isWrite } from './client/keys';
 export { sha1 } from './server/scripts/sha1';
 export { readSpec } from './server/specs/parse';

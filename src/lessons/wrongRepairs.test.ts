@@ -140,6 +140,8 @@ test.each([
     'growing',
     `${['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET <n4>`).join('; ')}; ${FINISH}; 5`,
   ],
+  ['lock', 'node n4 DEL lock:export; 1'],
+  ['lock', `node n4 EVAL "return redis.call('GET', KEYS[1])" 1 lock:job; node n4 DEL lock:export; 1`],
   ['lock', 'node n4 DEL lock:job; node n4 SET lock:job Ada; node n4 DEL lock:export; 1'],
 ])('%s is never solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(false);

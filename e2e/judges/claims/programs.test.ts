@@ -62,6 +62,16 @@ test.each([cluster, watched])('a heal without a cut leaves the headline as it is
   expect(said(`${over}; heal; run for=1s`)).toEqual(said(`${over}; run for=1s`));
 });
 
+test('a server that was replaced long ago leaves the headline to a later loss', () => {
+  const replaced = `${cluster}; kill n1; run for=15s; socket 1 open n2; socket 1 say SET name Ada; run for=1s`;
+  const lost = `${replaced}; kill n2; restart n2; run for=10s`;
+  expect(said(lost)).toMatchObject({
+    headline: 'All keys are served again',
+    line: expect.stringContaining('1 acknowledged write was lost') as string,
+  });
+  expect(said(`${lost}; kill n6; run for=1s`).headline).toContain('n6');
+});
+
 test.each([
   ['heal', 0],
   ['cut n1 | n2; heal n1 | n3', 0],
@@ -120,6 +130,20 @@ test('the error that a script returns is no refusal', () => {
     lastChapter(`${watched}; socket 1 open n2; socket 1 say ${command}; run for=1s`, 'refused')?.title;
   expect(title(`EVAL "return redis.error_reply('ERR taken')" 0`)).toBe('n2 answers with an error');
   expect(title('SET b 1')).toBe('n2 refuses a request');
+});
+
+test.each([
+  ['a redirect', ['INCR name'], [], 0],
+  ['a refusal', ['INCR'], ['ERR'], 2],
+  ['a redirect, after a refusal in an earlier one', ['INCR', 'DISCARD', 'MULTI', 'INCR name'], ['ERR'], 1],
+])('a transaction that ends for %s is told and counted by that', (_, commands, told, errors) => {
+  const sent = ['MULTI', ...commands, 'EXEC'].map((command) => `socket 1 say ${command}`).join('; ');
+  const { notes, simulation } = screenAfter(`${cluster}; ${opened}; ${sent}; run for=1s`).run;
+  expect(JSON.stringify(notes)).toContain('EXECABORT');
+  const refusals = chaptersOf(notes, { preset: null }).flatMap(({ summary }) =>
+    summary.type === 'refused' ? summary.error.split(' ', 1) : [],
+  );
+  expect([refusals, simulation.survey().totals.errors]).toEqual([told, errors]);
 });
 
 test("a followed key tells of a program's lost write to it", () => {

@@ -15,10 +15,18 @@ export interface Caller extends Counts {
   library: string;
   /** Its replies may have errors inside. */
   hasTransactions: boolean;
+  /** Its errors when its last transaction began. */
+  errorsAtMulti: number;
 }
 
 export const noCounts = (): Counts => ({ requests: 0, redirects: 0, errors: 0 });
-export const newCaller = (): Caller => ({ ...noCounts(), name: '', library: '', hasTransactions: false });
+export const newCaller = (): Caller => ({
+  ...noCounts(),
+  name: '',
+  library: '',
+  hasTransactions: false,
+  errorsAtMulti: 0,
+});
 export const nameOf = ({ name, library }: Caller): string => name || library;
 
 const LONGEST_NAME = 60;
@@ -51,6 +59,9 @@ const expected = /^(?:NOSCRIPT |ERR unknown subcommand '(?:setinfo|maint_notific
 /** The text of an error that a program's user may get to see; else null. */
 export const failureIn = (reply: Reply): string | null =>
   reply.type === 'error' && !isRedirect(reply.text) && !expected.test(reply.text) ? reply.text : null;
+
+/** The answer to EXEC after a queued command has got an error or a redirect. That earlier reply has the cause. */
+export const isAftermath = (text: string): boolean => /^EXECABORT .* previous errors/.test(text);
 
 export function addCounts(all: Map<string, Counts>, name: string, counts: Counts): void {
   const sum = all.get(name) ?? noCounts();

@@ -9,7 +9,16 @@ import { writeSnapshot } from '../server/payload/snapshot';
 import type { Reply } from '../server/reply';
 import { createRequest } from '../server/resp';
 import { isWrite } from './keys';
-import { MOST_NAMES, addCounts, failureIn, hearCommand, isRedirect, nameOf, newCaller } from './programs';
+import {
+  MOST_NAMES,
+  addCounts,
+  failureIn,
+  hearCommand,
+  isAftermath,
+  isRedirect,
+  nameOf,
+  newCaller,
+} from './programs';
 import type { Caller, Counts } from './programs';
 import { tell } from './said';
 
@@ -188,6 +197,8 @@ function onAnswer(
 ): void {
   const causes = [aside.cause];
   if (kind === 'reply') state.answered = takeAnswered(unanswered, aside.exchange);
+  if (reply.type === 'simple' && /^multi$/i.test(state.answered?.argv[0] ?? ''))
+    caller.errorsAtMulti = caller.errors;
   if (caller.hasTransactions && reply.type === 'array')
     for (const item of reply.items ?? []) countError(state, caller, item);
   if (reply.type === 'error') countError(state, caller, reply);
@@ -209,6 +220,7 @@ function countError(state: SocketsState, caller: Caller, reply: Reply): void {
   if (reply.type !== 'error') return;
   if (isRedirect(reply.text)) for (const counts of [state, caller]) counts.redirects += 1;
   if (failureIn(reply) === null) return;
+  if (isAftermath(reply.text) && caller.errors === caller.errorsAtMulti) return; // only redirects
   for (const counts of [state, caller]) counts.errors += 1;
   const { errorsBy } = state;
   const [word = 'ERR'] = /^[!-~]{1,30}(?= )/.exec(reply.text) ?? [];

@@ -1,5 +1,6 @@
 // The chapter of each note: its kind, and the process that it is about. Null is for routine, which is in no chapter.
 // The compiler asks for the place of every new type of note.
+import { failureIn, isAftermath } from '../../../engine';
 import type { NoteOf } from '../../../i18n/catalogue';
 import type { ActionNote } from '../../../engine/record';
 import { OPERATOR } from '../../../i18n/wire';
@@ -351,7 +352,10 @@ const places: Places = {
   pushed: null,
   socketOpened: null,
   socketSaid: null,
-  socketReply: ({ reply }, known) => (reply.type === 'error' ? errorPlace(reply.text, known) : null),
+  socketReply({ reply }, known) {
+    const error = failureIn(reply);
+    return error === null || isAftermath(error) ? null : errorPlace(error, known);
+  },
   socketCopied: null,
   socketGarbled: null,
   socketEnded: null,
