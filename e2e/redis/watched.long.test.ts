@@ -40,7 +40,8 @@ onLinux.describe('a master that is watched', () => {
   let bridge: Bridge;
   beforeAll(async () => {
     place = await claimPlace();
-    const world = { deployment: 'sentinel', seed: 7, ip: place.ip, 'down-after-milliseconds': '500ms' };
+    // A sentinel may take a second to connect to the new master. With less than that, it sometimes replaces that one, too.
+    const world = { deployment: 'sentinel', seed: 7, ip: place.ip, 'down-after-milliseconds': '1500ms' };
     bridge = await startBridge({ ...worldOf(world), host: place.ip, control: null });
   });
   afterAll(async () => {
