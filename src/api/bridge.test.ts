@@ -85,6 +85,17 @@ test('sentinels on free ports lead a client to the new master', async () => {
   expect(await ask(redis, to, 'DBSIZE')).toBe(':1');
 });
 
+test('a lock with two holders that both release it shows among the replaced writes', async () => {
+  const redis = await served({ deployment: 'sentinel' });
+  redis.act({ type: 'cut', from: ['n1'], to: ['n2', 'n3', 's1', 's2', 's3'] });
+  const { to } = await redis.until('+switch-master');
+  for (const name of ['n1', to]) expect(await ask(redis, name, 'SET lock x NX')).toBe('+OK');
+  for (const name of ['n1', to]) expect(await ask(redis, name, 'DEL lock')).toBe(':1');
+  redis.act({ type: 'heal' });
+  await redis.advance('1m');
+  expect(redis.state().totals).toMatchObject({ writesAcknowledged: 4, writesLost: 0, writesReplaced: 2 });
+});
+
 test('until returns each note since the latest action once, and says when none comes', async () => {
   const redis = await served({ masters: 5 });
   for (const id of ['n1', 'n2']) redis.act({ type: 'kill', id });

@@ -314,6 +314,8 @@ export interface LedgerTotals {
 
 /** What a served run has cost its clients so far. */
 export interface ClientTotals extends Pick<Totals, 'writesAcknowledged' | 'writesLost' | 'writesAtRisk'> {
+  /** Writes that the master lacks. They do not count as lost, because their key was later overwritten or deleted, or has expired. */
+  readonly writesReplaced: number;
   /** Error replies by their first word, without those that libraries expect. */
   readonly errors: Readonly<Record<string, number>>;
   /** The longest time in which some slot took no writes, and the one that is not over, or 0. In microseconds. */

@@ -328,7 +328,10 @@ function stateOf(simulation: Simulation): ReturnType<Bridge['state']> {
       const { name: id, address, process, role } = view;
       return { id, address, process, role, view };
     }),
-    totals: totalsOf(survey, simulation.service(), simulation.now),
+    totals: {
+      ...totalsOf(survey, simulation.service(), simulation.now),
+      writesReplaced: simulation.ledger().superseded,
+    },
     checkers: { ok: violations.length === 0, violations },
   };
 }

@@ -6,7 +6,7 @@ export function totalsOf(
   { clients, totals }: Survey,
   { since, outages }: Service,
   now: number,
-): ClientTotals {
+): Omit<ClientTotals, 'writesReplaced'> {
   const errors = new Map<string, number>();
   const real = clients.filter(({ programs }) => programs);
   for (const [kind, number] of (real.length > 0 ? real : clients).flatMap(({ errorsBy }) =>

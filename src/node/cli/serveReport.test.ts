@@ -62,6 +62,7 @@ test('writes that only a frozen, replaced master has are at risk, in the summary
     writesAcknowledged: 1,
     writesLost: 0,
     writesAtRisk: 1,
+    writesReplaced: 0,
     errors: { ERR: 1 },
     currentPause: 0,
   });

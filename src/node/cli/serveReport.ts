@@ -40,14 +40,17 @@ export function summaryOf(run: Run): string {
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-function pauseIn({ longestPause: longest, currentPause }: ClientTotals): string {
+function pauseIn({
+  longestPause: longest,
+  currentPause,
+}: Pick<ClientTotals, 'longestPause' | 'currentPause'>): string {
   if (longest === 0) return 'no pause';
   const length =
     longest < 1_000_000 ? `${Math.ceil(longest / 1000)} ms` : `${(longest / 1_000_000).toFixed(1)} s`;
   return `longest pause ${length}${longest === currentPause ? ' (not over)' : ''}`;
 }
 
-function errorsIn({ errors }: ClientTotals): string {
+function errorsIn({ errors }: Pick<ClientTotals, 'errors'>): string {
   const kinds = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
   const all = count(
     kinds.reduce((sum, [, number]) => sum + number, 0),
