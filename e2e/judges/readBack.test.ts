@@ -165,3 +165,40 @@ test.each([
     expect(wrong, transcript).toEqual([]);
   }
 });
+
+const pops = (count: number, client = 'c1'): string[] =>
+  Array.from({ length: count }, () => `client ${client} LPOP {b}q`);
+const quick = { 'cluster-node-timeout': 1000 };
+const apart = [...wait(2), 'cut n1 | n2 n3'];
+const moved = ['node n2 REPLICAOF NO ONE', 'node n3 REPLICAOF 127.0.0.1 7001', 'repoint n2'];
+
+test.each([2, 3])('[W3] [W5] each job that runs twice is counted, after %i pops of 3', (count) => {
+  const [filled, popped] = [push(...elements), pops(count)];
+  const runs: [Partial<Config>, string[]][] = [
+    [alone, [...filled, 'node n1 SAVE', ...popped, ...crash]],
+    [alone, [...filled, 'node n1 SAVE', ...popped, ...wait(3), ...crash]],
+    [alone, [...filled, ...popped.toSpliced(1, 0, 'node n1 SAVE'), ...wait(3), ...crash]],
+    [alone, [...forEach('SADD {b}q ?'), 'node n1 SAVE', ...forEach('SPOP {b}q').slice(0, count), ...crash]],
+    [quick, [...filled, ...wait(2), 'cut n1 | n4', ...popped, 'kill n1', ...wait(6)]],
+    [quick, [...filled, ...wait(2), 'cut n1 | n4', ...popped, 'freeze n1']],
+    [{ ...alone, ...plain }, [...filled, ...apart, ...popped, ...moved]],
+    [{ ...alone, ...plain }, [...filled, ...apart, ...popped, ...moved, ...pops(3, 'c2')]],
+    [{ ...alone, ...plain }, [...filled, ...apart, ...popped, ...moved, ...pops(3, 'c2'), 'kill n1']],
+    [{ ...alone, ...plain }, [...filled, ...apart, ...popped, ...moved, ...pops(1, 'c2'), 'kill n1']],
+  ];
+  const wrong = runs.flatMap(([config, lines]) =>
+    wrongValues({ ...config, rate: 0 }, 7, () => lines).wrong.map((each) => `${lines.join('; ')}: ${each}`),
+  );
+  expect(wrong).toEqual([]);
+});
+
+test.each<[Partial<Config>, string[]]>([
+  [alone, [...push(...elements), ...pops(3), ...wait(3), ...crash]],
+  [alone, ['node n1 SAVE', ...push(...elements), ...pops(3), ...wait(3), ...crash]],
+  [{ ...alone, ...plain }, [...push(...elements), ...pops(3), ...wait(3), ...crash]],
+  [quick, ['cut n1 | n4', ...push(...elements), ...pops(3), 'kill n1']],
+  [quick, ['cut n1 | n4', ...push(...elements), ...pops(3), 'freeze n1']],
+])('[W3] jobs that came and went since the last copy are not counted, run %#', (config, lines) => {
+  const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
+  expect(wrong, transcript).toEqual([]);
+});

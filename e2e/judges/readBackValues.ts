@@ -106,10 +106,24 @@ function expectElements(lists: Lists, [name, key = '', ...rest]: readonly string
   add(target, moved);
 }
 
-/** Each element that is missing is one write that is lost or at risk, and so is each renaming that has not lasted. */
+interface Elements {
+  readonly lists: Lists;
+  readonly renamings: Renaming[];
+  /** The key and the element of each LPOP and SPOP. */
+  readonly popped: [string, string][];
+}
+
+function expectPopped({ lists, popped }: Elements, [name, key = '']: readonly string[], notes: Note[]): void {
+  const reply = notes.find((note) => note.type === 'reply')?.reply;
+  if ((name !== 'LPOP' && name !== 'SPOP') || reply?.type !== 'bulk' || reply.value === null) return;
+  popped.push([key, reply.value]);
+  lists.set(key, lists.get(key)?.filter((element) => element !== reply.value) ?? []);
+}
+
+/** One write is lost or at risk for each element that is missing, was popped twice or has come back, and each renaming that has not lasted. */
 function wrongElements(
   simulation: Simulation,
-  { lists, renamings }: { readonly lists: Lists; readonly renamings: readonly Renaming[] },
+  { lists, renamings, popped }: Elements,
   repairs: readonly Action[],
 ): string[] {
   const { fork, notes } = atRest(simulation, repairs);
@@ -131,6 +145,8 @@ function wrongElements(
   let missing = renamings.filter(([, to]) => !isFound(to, '')).length;
   for (const [key, elements] of lists)
     missing += elements.filter((element) => !isFound(key, `"${element}"`)).length;
+  missing += popped.filter(([key, element]) => isFound(key, `"${element}"`)).length;
+  missing += popped.length - new Set(popped.map(String)).size;
   if (missing === writesLost + writesAtRisk) return [];
   return [`${writesLost} lost and ${writesAtRisk} at risk, but ${missing} writes are missing`];
 }
@@ -157,7 +173,7 @@ export function wrongValues(
 ): { readonly wrong: string[]; readonly transcript: string } {
   const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
   const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
-  const [lists, renamings]: [Lists, Renaming[]] = [new Map(), []];
+  const elements: Elements = { lists: new Map(), renamings: [], popped: [] };
   const idOf = (_: string, name: string): string =>
     simulation.survey().nodes.find((node) => node.name === name)?.id ?? '';
   pass(simulation, 2 * STEP);
@@ -173,15 +189,14 @@ export function wrongValues(
     expectAfter(keys, action.argv, notes, simulation);
     const [name, key = '', element = ''] = action.argv;
     if (!notes.some(({ type }) => type === 'writeAcknowledged')) continue;
-    expectElements(lists, action.argv);
-    if (name === 'RENAME') renamings.push([key, element]);
+    expectElements(elements.lists, action.argv);
+    expectPopped(elements, action.argv, notes);
+    if (name === 'RENAME') elements.renamings.push([key, element]);
   }
   const dead = simulation.state.processes.filter(({ status }) => status === 'dead');
   const repairs = ['heal', ...dead.map(({ name }) => `restart ${name}`)].map(actionOf);
   const wrong = [[], repairs].flatMap((each) =>
-    lists.size > 0
-      ? wrongElements(simulation, { lists, renamings }, each)
-      : wrongAtRest(simulation, keys, each),
+    elements.lists.size > 0 ? wrongElements(simulation, elements, each) : wrongAtRest(simulation, keys, each),
   );
   const transcript = copyRun(
     { config: simulation.config, seed, timeline, end: simulation.now },

@@ -5,9 +5,8 @@ import type { Circumstances } from './causes';
 import { storesOf } from './copies';
 import { wasEvicted } from './evicted';
 import { areRelated, wasGoneFromSlot } from './histories';
-import { isLatestIn } from './ledger';
 import type { Ledger } from './ledger';
-import { hasKey, hasRemoved, unixMsIn } from './undone';
+import { hasKey, undoneIn, unixMsIn } from './undone';
 import { ownersIn, serversOf } from './world';
 import type { Observed } from './world';
 import { isDeletion, placeOf, rankOf } from './write';
@@ -23,26 +22,26 @@ interface Given {
   readonly taken: readonly Write[];
   readonly circumstances: Circumstances;
   readonly memories: Memories;
+  readonly isKept: (write: Write) => boolean;
 }
 
 export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (write: Write) => boolean {
   const { taken, circumstances } = given;
   const replacedBy = new Map(
     taken
-      .filter(({ adds, movedBy }) => !adds && movedBy === undefined)
+      .filter(({ adds, empties, movedBy }) => !adds && !empties && movedBy === undefined)
       .map((write) => [placeOf(write), write.number]),
   );
   const data = dataOf(given);
   const nowMs = unixMsIn(world);
-  const isUndone = undoing(ledger, world, nowMs);
+  const isUndone = undoing(ledger, world, given.isKept);
   return (write) => {
+    // An older value is lost only if another server might have shown it.
+    if (!circumstances.hadCompany && (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write)) return true;
     if (isDeletion(write) || wasEvicted(ledger, write)) return !isUndone(write);
     if (wasEvictedFromSlot(circumstances, write)) return true;
-    const isReplaced = (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write);
-    if (data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs)))
-      return isReplaced && !circumstances.hadCompany; // an older value is lost only if another server might have shown it
-    const hasExpired = write.expiresAt !== null && write.expiresAt <= nowMs;
-    return !hasExpired || !isUndone(write);
+    const wasThere = data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs));
+    return !wasThere && !isUndone(write);
   };
 }
 
@@ -61,19 +60,18 @@ function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Data
   return found.filter((dataset) => dataset !== undefined);
 }
 
-/** A deletion, an expiry or an evicted write is lost if the key is still in a memory or on a disk, unless that is a leftover in another shard. */
-function undoing(ledger: Ledger, world: Observed, nowMs: number): (write: Write) => boolean {
-  const { histories } = ledger;
-  const isLatest = isLatestIn(ledger);
+/** The older value may be in any memory or on any disk, unless it is a leftover in another shard. */
+function undoing(ledger: Ledger, world: Observed, isKept: Given['isKept']): (write: Write) => boolean {
   const owners = ownersIn(world);
-  const stores = serversOf(world).flatMap((seen) => storesOf(seen.server).map((store) => ({ seen, store })));
-  return (write) =>
-    isLatest(write) &&
-    stores.some(
-      ({ seen, store }) =>
-        hasRemoved(histories, store, write, nowMs) &&
-        (seen.cluster === null ||
-          areRelated(histories, store.extent, write) ||
-          owners.of(write.slot)?.index === seen.index),
-    );
+  const servers = new Map(
+    serversOf(world).flatMap((seen) => storesOf(seen.server).map((store) => [store, seen] as const)),
+  );
+  return undoneIn(ledger, unixMsIn(world), {
+    stores: [...servers.keys()],
+    holds: isKept,
+    isRead: (store, write) =>
+      servers.get(store)?.cluster === null ||
+      areRelated(ledger.histories, store.extent, write) ||
+      owners.of(write.slot)?.index === servers.get(store)?.index,
+  });
 }

@@ -162,13 +162,16 @@ function deletesData(ledger: Ledger, write: Write): boolean {
 function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
   if (!changes) return [named];
-  const replaced = new Set(changes.filter(({ adds }) => !adds).map(placeOf));
+  /** By place: the first change that does not add. */
+  const replaced = new Map<string, Change>();
+  for (const each of changes)
+    if (!each.adds && !replaced.has(placeOf(each))) replaced.set(placeOf(each), each);
   const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(placeOf));
   const isOnlyRead = key !== '' && !changes.some((each) => each.key === key && each.db === db);
   const last = new Map((isOnlyRead ? changes : [named, ...changes]).map((each) => [placeOf(each), each]));
   return [...last].map(([place, each]) => {
     const plain: Change = { db: each.db, key: each.key, leaves: each.leaves };
-    if (whole.has(place)) return plain;
+    if (whole.has(place)) return each.empties && replaced.get(place) === each ? each : plain;
     return replaced.has(place) ? { ...plain, creates: true } : each;
   });
 }
@@ -198,7 +201,7 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
     offset,
     unheard,
   };
-  if (leaves !== 'value') return { ...write, leaves };
+  if (leaves !== 'value') return change.empties ? { ...write, leaves, empties: true } : { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
   const isGone = !entry && (!master || isInMemory(ledger, master, write));
   return withAdds(isGone ? { ...write, leaves: 'gone' } : write, change);
@@ -242,6 +245,7 @@ function settle(ledger: Ledger, write: Write): void {
   const { last, deletions, earlier } = ledger;
   const place = placeOf(write);
   const settled = settledAt(ledger, place);
+  const preceding = write.empties && settled?.leaves === undefined && supersededBy(ledger, write);
   if (!write.adds) dropEarlier(earlier, place, (each) => supersedes(ledger, write, each));
   if (settled) {
     const [older, newer] = settled.number > write.number ? [write, settled] : [settled, write];
@@ -250,21 +254,15 @@ function settle(ledger: Ledger, write: Write): void {
   }
   if (write.leaves === undefined) last.set(place, write);
   else last.delete(place);
-  if (isDeletion(write)) deletions.set(place, write);
+  if (isDeletion(write)) deletions.set(place, preceding ? { ...write, preceding } : write);
   else deletions.delete(place);
 }
 
-/** Whether no later write of the same key is known. */
-export function isLatestIn(ledger: Ledger): (write: Write) => boolean {
-  let waiting: ReadonlyMap<string, Write> | undefined;
-  return (write) => {
-    waiting ??= new Map(ledger.pending.map((each) => [placeOf(each), each]));
-    const place = placeOf(write);
-    return [waiting.get(place), settledAt(ledger, place)].every(
-      (other) => (other?.number ?? 0) <= write.number,
-    );
-  };
-}
+const supersededBy = (ledger: Ledger, write: Write): readonly Write[] =>
+  settledOf(ledger, placeOf(write)).filter((each) => supersedes(ledger, write, each));
+
+export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
+  [ledger.earlier.writes.get(place) ?? [], settledAt(ledger, place) ?? []].flat();
 
 const overwrites = (later: Write, write: Write): boolean =>
   later.number > rankOf(write) && !later.adds && !later.creates;

@@ -17,6 +17,7 @@ import { underWay } from './underWay';
 import { hasKey, unixMsIn } from './undone';
 import { serverAt, serverNamed, serversOf } from './world';
 import type { Say, Observed } from './world';
+import { withPreceding } from './write';
 import type { LostWrite, Write } from './write';
 
 /** W3. Copies are gone. Their writes are lost if no other copy exists, unless they were deleted or may still arrive. */
@@ -45,10 +46,12 @@ export function judgeDepartures(
     const taken = missing.filter((write) => took(each, write));
     const circumstances = taken.length > 0 ? circumstancesOf(world, each) : null;
     if (circumstances === null) continue;
-    const isDeleted = wasDeleted(ledger, world, { taken, circumstances, memories });
+    const isDeleted = wasDeleted(ledger, world, { taken, circumstances, memories, isKept });
     for (const write of taken) {
       if (isDeleted(write) || hasOtherKey(write)) deleted.push(write);
-      else losses.push(lossOf(ledger, circumstances, write));
+      else
+        for (const lost of withPreceding(write))
+          if (lost === write || !isKept(lost)) losses.push(lossOf(ledger, circumstances, lost));
     }
   }
   dismiss(ledger, deleted);

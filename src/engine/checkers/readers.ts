@@ -28,12 +28,14 @@ export function stopsIn<T>(
   const isServing = ({ index }: SeenServer): boolean => alone.has(index);
 
   /** While a master is in trouble, any server may be the one, except those of working shards that will not take the slot. */
-  let anyHeir: T | undefined;
+  const known = new Map<number | null, T>();
   const heirs = (slot: number): T => {
     const mayAnswer = ({ cluster }: SeenServer): boolean =>
       byId.get(cluster ? myShard(cluster) : undefined)?.cluster?.importing.has(slot) ?? true;
-    if (importing.has(slot)) return describe(lasting.filter(mayAnswer));
-    return (anyHeir ??= describe(lasting.filter(mayAnswer)));
+    const special = importing.has(slot) ? slot : null;
+    const found = known.get(special) ?? describe(lasting.filter(mayAnswer));
+    known.set(special, found);
+    return found;
   };
   /** A third node's table may name a master that does not claim the slot itself. */
   const ownerAt = (slot: number): SeenServer | null => {

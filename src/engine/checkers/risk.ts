@@ -8,13 +8,13 @@ import type { Store } from './copies';
 import { allEarlier } from './earlier';
 import { lasting } from './fates';
 import { wasEvicted } from './evicted';
-import { isAmong, isLatestIn, isOutdatedIn } from './ledger';
+import { isAmong, isOutdatedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { stopsIn } from './readers';
 import { twinsIn } from './renamed';
 import { survivors } from './survivors';
 import type { Choices } from './survivors';
-import { hasKey, hasRemoved, unixMsIn } from './undone';
+import { hasKey, hasRemoved, undoneIn, unixMsIn } from './undone';
 import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import { isDeletion } from './write';
@@ -97,7 +97,9 @@ function eachAtRisk(
 ): void {
   const { pending, last, deletions, earlier, rows } = ledger;
   const numbers = new Set<number>();
-  for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier)])
+  const undone = [...deletions.values()].filter((write) => write.preceding?.length && isAtRisk(write));
+  const preceding = undone.flatMap((write) => write.preceding ?? []);
+  for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier), preceding])
     for (const write of writes) {
       if (!isAtRisk(write)) continue;
       const count =
@@ -132,7 +134,6 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
   const onlyStop = [kept];
   const stopsOf = servers[0]?.cluster ? stopsIn(world, keeping, shownBy) : () => onlyStop;
   const nowMs = unixMsIn(world);
-  const isLatest = isLatestIn(ledger);
   const isOutdated = isOutdatedIn(ledger);
   const hold = (stores: readonly Store[], write: Write): boolean =>
     stores.some(({ extent }) => isAmong(ledger, extent, write));
@@ -144,15 +145,22 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     const holders = (hold(shown, write) ? shown : everywhere).filter((store) => hold([store], write));
     return holders.length > 0 && holders.every(({ dataset }) => hasKey(dataset, write, nowMs));
   };
+  const undoing = new Map<readonly Store[], (write: Write) => boolean>();
+  const isUndone = (stores: readonly Store[], write: Write): boolean => {
+    const holds = (each: Write): boolean => hold(stores, each);
+    const judge = undoing.get(stores) ?? undoneIn(ledger, nowMs, { stores, holds, isRead: () => true });
+    undoing.set(stores, judge);
+    return judge(write);
+  };
   const isAtRisk = (write: Write): boolean => {
     if (ledger.adrift.has(write.number)) return true;
     const stops = write.leaves === 'noKeys' ? onlyStop : stopsOf(write.slot);
     const answering = stops.length === 1 ? stops[0] : stops.find((stop) => haveKey(stop, write));
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write) || wasEvicted(ledger, write))
-      return answering !== undefined && isLatest(write) && haveKey(answering, write);
+      return answering !== undefined && isUndone(answering, write);
     const isDoomed = hold(shown, write) && !hold(kept, write);
-    if (isDoomed) return isStored(shown, write);
+    if (isDoomed) return isStored(shown, write) || isUndone(answering ?? kept, write);
     // If both are left only in the files of running servers, they are lost together.
     return !isOutdated(write, (later) => hold(shown, later) || hold(shown, write)) && isLeftOver(write);
   };

@@ -1,6 +1,7 @@
 // Deletions that an older copy undoes, and writes that a replica's own deletion takes away.
 import { expect, test } from 'vitest';
 import { create } from '..';
+import { atRiskOf } from '../survey/observers';
 import { watched } from './testdata/watched';
 import type { Watched } from './testdata/watched';
 
@@ -40,6 +41,53 @@ test.each([
   say(run, 'n1', ...lines);
   run.act({ type: 'kill', id: 'n1' });
   expect(losses(run)).toEqual(lost);
+});
+
+test.each([
+  ['SET l A', ['DEL l', 'SET l B'], 2],
+  ['SET l A', ['DEL l', 'SET l B', 'DEL l'], 3],
+  ['SET l A', ['DEL l', 'SET l B PX 50'], 2],
+  ['RPUSH l a', ['LPOP l', 'RPUSH l b', 'LPOP l'], 3],
+  ['SET other A', ['SET l B', 'DEL l'], 0],
+  ['SET other A', ['SET l B', 'DEL l', 'SET l C'], 2],
+])('[W3] [W11] a replica has only %s; of %j, a failover loses %i', (copied, lines, lost) => {
+  const run = begin('sentinel');
+  say(run, 'n1', copied);
+  run.act({ type: 'cut', from: ['n1'], to: ['n2', 'n3'], oneWay: false });
+  say(run, 'n1', ...lines);
+  run.act({ type: 'freeze', id: 'n1' });
+  expect([...atRiskOf(run.run).values()].reduce((sum, count) => sum + count, 0)).toBe(lost);
+  run.act({ type: 'kill', id: 'n1' });
+  expect(losses(run)).toHaveLength(lost);
+});
+
+test.each([
+  ['a waiting worker has taken', ['c2 BLPOP q 0', 'c1 RPUSH q a']],
+  ['a transaction has added and taken', ['n1 MULTI', 'n1 RPUSH q a', 'n1 LPOP q', 'n1 EXEC']],
+])('[W3] a job that %s is not lost', (_name, lines) => {
+  for (const deployment of ['standalone', 'replication']) {
+    const run = begin(deployment);
+    say(run, 'n1', 'SET a 1', 'SAVE');
+    if (deployment === 'replication') run.act({ type: 'cut', from: ['n1'], to: ['n2'], oneWay: false });
+    run.act({ type: 'link', from: 'n1', to: 'c1', latency: 5000 as never });
+    for (const [id = '', ...argv] of lines.map((line) => line.split(' '))) {
+      run.act({ type: 'command', id, argv });
+      run.forAnother(0.1);
+    }
+    run.act({ type: 'kill', id: 'n1' });
+    expect(run.checkers.ledger.acknowledged).toBe(lines.length === 2 ? 3 : 2);
+    expect(losses(run)).toEqual([]);
+  }
+});
+
+test('[W3] an unlock is not lost once somebody has taken the lock on the new master', () => {
+  const run = begin('replication');
+  say(run, 'n1', 'SET l A');
+  run.act({ type: 'cut', from: ['n1'], to: ['n2'], oneWay: false });
+  say(run, 'n1', 'DEL l');
+  say(run, 'n2', 'REPLICAOF NO ONE', 'SET l B');
+  run.act({ type: 'kill', id: 'n1' });
+  expect(losses(run)).toEqual([]);
 });
 
 test('[W2] [W4] a write that a client has deleted on the replica is lost with the master', () => {

@@ -7,9 +7,11 @@ import { storesOf } from './copies';
 import type { Store } from './copies';
 import { areRelated, holds } from './histories';
 import type { Histories } from './histories';
+import { settledOf } from './ledger';
 import type { Ledger } from './ledger';
 import { serversOf } from './world';
 import type { Observed } from './world';
+import { byPlace, placeOf } from './write';
 import type { Write } from './write';
 
 /** The servers' clock, as Unix time in milliseconds. */
@@ -27,6 +29,67 @@ export function hasRemoved(histories: Histories, store: Store, write: Write, now
   if (write.leaves !== 'noKeys') return hasKey(store.dataset, write, nowMs);
   const isConcerned = isLocalMark(write) || areRelated(histories, store.extent, write);
   return isConcerned && keysIn(databaseAt(store.dataset, write.db)) > 0;
+}
+
+/** The copies that are left, or will be. */
+interface Remaining {
+  readonly stores: readonly Store[];
+  holds(write: Write): boolean;
+  /** Whether a client may come to read the write's key from that store. */
+  isRead(store: Store, write: Write): boolean;
+}
+
+/** W3. For a write that they lack, and whose key has been deleted, emptied, evicted or has expired: whether that is undone. */
+export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): (write: Write) => boolean {
+  const { histories } = ledger;
+  let pending: ReadonlyMap<string, readonly Write[]> | undefined;
+  const known = new Map<string, Turns>();
+  return (write) => {
+    const place = placeOf(write);
+    pending ??= byPlace(ledger.pending);
+    const turns =
+      known.get(place) ?? turnsOf(settledOf(ledger, place), pending.get(place) ?? [], remaining, nowMs);
+    known.set(place, turns);
+    return remaining.stores.some((store) =>
+      turns.draining.has(write)
+        ? areRelated(histories, store.extent, write)
+        : write.number > turns.replacedBy &&
+          hasRemoved(histories, store, write, nowMs) &&
+          remaining.isRead(store, write),
+    );
+  };
+}
+
+/** What the writes to one key say about it. */
+interface Turns {
+  /** The number of the last remaining write that has replaced the value, or 0. What an earlier write removed has not come back. */
+  readonly replacedBy: number;
+  /** Missing writes that have emptied a collection which the remaining copies had, even if those have emptied it again. */
+  readonly draining: ReadonlySet<Write>;
+}
+
+/** A folded write may stand for one that has replaced the value. */
+const isWhole = ({ adds, folded }: Write): boolean => !adds || folded !== undefined;
+
+/** The reply to a blocked pop may overtake the reply to the push that it has waited for. */
+const byExecution = (a: Write, b: Write): number =>
+  a.offset - b.offset || a.unheard - b.unheard || Number(a.empties ?? false) - Number(b.empties ?? false);
+
+function turnsOf(
+  settled: readonly Write[],
+  pending: readonly Write[],
+  remaining: Remaining,
+  nowMs: number,
+): Turns {
+  const all = [...settled, ...pending];
+  const missing = all.filter((write) => !remaining.holds(write)).sort(byExecution);
+  const run = missing.slice(0, missing.findIndex(isWhole) + 1);
+  const [first, last] = [run[0], run.at(-1)];
+  const isDrained = last?.empties && pending.includes(last) && (first?.expiresAt ?? Infinity) > nowMs;
+  return {
+    replacedBy: all.findLast((write) => isWhole(write) && remaining.holds(write))?.number ?? 0,
+    draining: new Set(isDrained ? run : []),
+  };
 }
 
 /** W5. So many settled deletions are remembered without a look at whether they can still be undone. */

@@ -38,7 +38,7 @@ export const writes: WritesTexts = {
     failed: 'Never acknowledged',
   },
   superseded:
-    'The master lacks these writes. They do not count as lost, because their key was later overwritten or deleted, or has expired. They may still matter: a lock can have had two holders, and popped jobs can come back.',
+    'The master lacks these writes. They do not count as lost, because their key was later overwritten or deleted, or has expired. They may still matter: a lock can have had two holders.',
   supersededList: 'Replaced or expired, one by one',
   others: 'Other counts',
   forgotten: (n) =>

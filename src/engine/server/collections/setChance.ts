@@ -41,7 +41,7 @@ function spop(call: ServerCall): Reply {
 }
 
 function popAll(call: ServerCall, key: string, set: StringSet): Reply {
-  deleteKey(call, key);
+  deleteKey(call, key, { empties: true });
   notify(call, 's', 'spop', key);
   notify(call, 'g', 'del', key);
   propagateChange(call, sizeOf(set), deletionOf(call.process.server, key, 'server-del'));

@@ -104,7 +104,7 @@ const rename =
     if (other !== null && onlyNew) return integer(0);
     deleteKey(call, to);
     moveKey(call, to, entry, databaseOf(call));
-    deleteKey(call, from, { db: call.client.db, key: to });
+    deleteKey(call, from, { to: { db: call.client.db, key: to } });
     notify(call, 'g', 'rename_from', from);
     notify(call, 'g', 'rename_to', to);
     propagateChange(call);
@@ -162,7 +162,7 @@ function move(call: ServerCall): Reply {
   const entry = lookupKeyWrite(call, key);
   if (entry === null) return integer(0);
   const moved = transfer(call, { entry, to: key, event: 'move_to', db, replace: false });
-  if (moved === ONE) deleteKey(call, key, { db, key });
+  if (moved === ONE) deleteKey(call, key, { to: { db, key } });
   return moved;
 }
 

@@ -28,7 +28,7 @@ export function storeValue(
   value: Value | null,
   encoding: StringEncoding = null,
 ): void {
-  if (value === null) deleteKey(scope, key);
+  if (value === null) deleteKey(scope, key, { empties: true });
   else write(scope, { key, value, expiresAt: 'keep', encoding }, 'part');
 }
 
@@ -60,11 +60,10 @@ export function setExpire(scope: Scope, entry: Entry, expiresAt: number | null):
   write(scope, { ...entry, expiresAt }, 'part');
 }
 
-/** Returns whether the key existed. `to` tells the ledger where its value has moved. */
-export function deleteKey(scope: Scope, key: string, to?: Change['to']): boolean {
+/** Returns whether the key existed. `reason` is for the ledger. */
+export function deleteKey(scope: Scope, key: string, reason?: Pick<Change, 'to' | 'empties'>): boolean {
   if (!removeEntry(databaseOf(scope), key)) return false;
-  const change: Change = { db: scope.client.db, key, leaves: 'nothing' };
-  scope.changes?.push(to ? { ...change, to } : change);
+  scope.changes?.push({ db: scope.client.db, key, leaves: 'nothing', ...reason });
   touchKey(scope.process.server, scope.client.db, key);
   return true;
 }

@@ -22,6 +22,8 @@ export interface Change {
   readonly adds?: true;
   /** It would have added to a value, but found none. */
   readonly creates?: true;
+  /** The key is deleted because its collection has lost its last element. */
+  readonly empties?: true;
   /** The key is deleted because its value has moved there. */
   readonly to?: Pick<Change, 'db' | 'key'>;
   /** The key has exchanged its value, or its lack of one, with the same key of that database. */
