@@ -65,15 +65,21 @@ test.each([
   ['a waiting worker has taken', ['c2 BLPOP q 0', 'c1 RPUSH q a']],
   ['a transaction has added and taken', ['n1 MULTI', 'n1 RPUSH q a', 'n1 LPOP q', 'n1 EXEC']],
 ])('[W3] a job that %s is not lost', (_name, lines) => {
-  for (const deployment of ['standalone', 'replication']) {
+  for (const [deployment, seconds, late] of [
+    ['standalone', 0, 'c1'],
+    ['standalone', 2, 'c2'],
+    ['replication', 0, 'c1'],
+  ] as const) {
     const run = begin(deployment);
     say(run, 'n1', 'SET a 1', 'SAVE');
     if (deployment === 'replication') run.act({ type: 'cut', from: ['n1'], to: ['n2'], oneWay: false });
-    run.act({ type: 'link', from: 'n1', to: 'c1', latency: 5000 as never });
+    say(run, late, 'PING');
+    run.act({ type: 'link', from: 'n1', to: late, latency: 5000 as never });
     for (const [id = '', ...argv] of lines.map((line) => line.split(' '))) {
       run.act({ type: 'command', id, argv });
       run.forAnother(0.1);
     }
+    run.forAnother(seconds);
     run.act({ type: 'kill', id: 'n1' });
     expect(run.checkers.ledger.acknowledged).toBe(lines.length === 2 ? 3 : 2);
     expect(losses(run)).toEqual([]);
