@@ -12,6 +12,21 @@ test('an answer has the letters of any script, and escapes for binary data', () 
   expect(replyLine(['EVAL'], { type: 'error', text: 'ERR \x93N' })).toBe('ERR \\x93N');
 });
 
+test('the entries of a stream are shown by their IDs', () => {
+  const word = (value: string): Reply => ({ type: 'bulk', value });
+  const list = (...items: Reply[]): Reply => ({ type: 'array', items });
+  const entries = list(...['1-0', '2-0'].map((id) => list(word(id), list(word('a'), word('1')))));
+  for (const [command, reply] of [
+    ['XRANGE', entries],
+    ['XCLAIM', entries],
+    ['XAUTOCLAIM', list(word('0-0'), entries, list())],
+    ['XREAD', list(list(word('orders'), entries))],
+    ['xreadgroup', { type: 'map', pairs: [[word('orders'), entries]] }],
+  ] satisfies [string, Reply][])
+    expect(replyLine([command], reply)).toBe('1-0 …, 2-0 …');
+  expect(replyLine(['XREAD'], { type: 'null' })).toBe('(nil)');
+});
+
 /** How many characters the work has searched for escapes or decoded. */
 function scannedBy(work: () => unknown): number {
   const replace = vi.spyOn(String.prototype, 'replace');

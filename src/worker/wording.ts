@@ -1,6 +1,7 @@
 // The exchange in the middle of the stage in words: a command as it was typed and an answer as redis-cli prints it, both cut to
 // the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
 import { formatReply } from '../runs/rediscli';
+import type { Reply } from '../runs/rediscli';
 import { headOf, headOfCommand, headOfReply } from '../runs/rediscli/head';
 import { printable, withEllipsis } from '../runs/rediscli/printable';
 import { hasScriptRun } from '../runs/rediscli/scriptError';
@@ -75,27 +76,38 @@ export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly 
 export const commandLine = (argv: readonly string[]): string =>
   shorten(headOfCommand(argv.slice(0, TEXT_LENGTH)).map(quoteText).join(' '));
 
-export function replyLine(argv: readonly string[], whole: NonNullable<FollowedHop['reply']>): string {
+export function replyLine(argv: readonly string[], whole: Reply): string {
   const reply = headOfReply(whole);
   return shorten(placeIn(argv, reply) ?? idsIn(argv, reply) ?? answerOf(argv, reply));
 }
 
 /** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */
-function placeIn([command]: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {
+function placeIn([command]: readonly string[], reply: Reply): string | null {
   if (command?.toUpperCase() !== 'SENTINEL' || reply.type !== 'array' || reply.items?.length !== 2)
     return null;
   return reply.items.map((item) => (item.type === 'bulk' ? (item.value ?? '') : '')).join(':');
 }
 
 /** The entries of a stream by their IDs. On one line, the numbers of redis-cli's nested lists would be all there is to see. */
-function idsIn([command = '']: readonly string[], reply: NonNullable<FollowedHop['reply']>): string | null {
-  if (!/^x(?:rev)?range$/i.test(command) || reply.type !== 'array') return null;
-  const ids = reply.items?.map((entry) => (entry.type === 'array' ? entry.items?.[0] : undefined)) ?? [];
-  return ids.flatMap((id) => (id?.type === 'bulk' ? `${id.value} …` : [])).join(', ') || null;
+function idsIn([command = '']: readonly string[], reply: Reply): string | null {
+  const entries = entriesIn(command.toUpperCase(), reply);
+  const ids = entries.flatMap((entry) => itemsOf(entry).slice(0, 1));
+  return ids.flatMap((id) => (id.type === 'bulk' ? `${id.value} …` : [])).join(', ') || null;
+}
+
+const itemsOf = (reply: Reply | undefined): readonly Reply[] =>
+  (reply?.type === 'array' && reply.items) || [];
+
+function entriesIn(command: string, reply: Reply): readonly Reply[] {
+  if (['XRANGE', 'XREVRANGE', 'XCLAIM'].includes(command)) return itemsOf(reply);
+  if (command === 'XAUTOCLAIM') return itemsOf(itemsOf(reply)[1]);
+  if (command !== 'XREAD' && command !== 'XREADGROUP') return [];
+  const streams = reply.type === 'map' ? reply.pairs : itemsOf(reply).map(itemsOf);
+  return streams.flatMap(([, entries]) => itemsOf(entries));
 }
 
 /** An error is shown without redis-cli's "(error)", and the lines of a report as one. */
-const answerOf = (argv: readonly string[], reply: NonNullable<FollowedHop['reply']>): string =>
+const answerOf = (argv: readonly string[], reply: Reply): string =>
   reply.type === 'error'
     ? printable(reply.text)
     : withLetters(printable(formatReply(reply, argv).replaceAll(/\r?\n/g, ' '))).trimEnd();
