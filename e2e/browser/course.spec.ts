@@ -41,14 +41,25 @@ test.describe('on a phone', () => {
     await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
     await page.getByRole('button', { name: 'Cut the power to n1' }).tap();
     const failure = page.getByRole('alert');
-    await expect(failure).toContainText(
-      'cannot succeed any more. The goal was: no acknowledged write is lost.',
-    );
+    await expect(failure).toContainText('cannot succeed any more.Some writes were not on the disk');
     await expect(failure).toBeInViewport();
     expect(await seriousViolations(page)).toEqual([]);
     await failure.getByRole('button', { name: 'Start again' }).tap();
     await expect(failure).toHaveCount(0);
     await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
+  });
+
+  test('the reason for a failed try stays in sight while the terminal fills', async ({ page }) => {
+    await openPage(page, '?lesson=lock&step=task');
+    const lines = ['GET lock:export', 'GET lock:job', 'DEL lock:job', 'SET lock:job Ada', 'DEL lock:export'];
+    for (const [at, line] of lines.entries()) {
+      await send(page, 'n4', line);
+      await expect(page.getByText(/^(?:"\w+"|OK|\(integer\) 1)$/)).toHaveCount(at + 1);
+    }
+    await expect(page.getByRole('alert')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('alert')).toContainText('the lock of Grace');
+    await expect(page.getByRole('alert')).not.toContainText('The goal was');
   });
 
   test('commands go to the same server after a failover, and when the task begins again', async ({

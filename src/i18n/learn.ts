@@ -57,8 +57,8 @@ export interface LearnTexts {
   readonly press: (button: string) => string;
   readonly cutLink: (one: string, other: string) => string;
   readonly playSolution: string;
-  /** A fact of the goal can never hold again in this run. */
-  readonly failed: (fact: string) => string;
+  /** A fact of the goal can never hold again in this run. Null if the lesson gives the reason. */
+  readonly failed: (fact: string | null) => string;
   /** The student has acted before the task began. */
   readonly astray: string;
   /** In the place of praise, after the solution was played. */

@@ -122,6 +122,8 @@ function numberOfServer(
       return nodes.filter((one) => runs(one) && one.role === 'replica' && one.master === server.name).length;
     case 'epoch':
       return server.configEpoch;
+    case 'scripted':
+      return serverNamed(run, server.name)?.server.statistics.writingScripts ?? null;
     case 'synced':
       return countSynced(run, server, nodes);
     default:

@@ -55,6 +55,7 @@ export const quantitiesOfServers = [
   'memory',
   'knows',
   'epoch',
+  'scripted',
 ] as const;
 export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];

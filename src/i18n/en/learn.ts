@@ -47,7 +47,7 @@ export const learn: LearnTexts = {
   press: (button) => `Press “${button}”.`,
   cutLink: (one, other) => `Cut the link between ${one} and ${other}`,
   playSolution: 'Do it for me',
-  failed: (fact) => `This try cannot succeed any more. The goal was: ${fact}.`,
+  failed: (fact) => `This try cannot succeed any more.${fact === null ? '' : ` The goal was: ${fact}.`}`,
   astray: 'You went back to before the task began, so this run does not count.',
   played: 'That was one way. It counts when you start again and do it yourself.',
   sendTo: 'Send to',

@@ -47,7 +47,8 @@ export const learn: LearnTexts = {
   press: (button) => `“${button}” 버튼을 누르세요.`,
   cutLink: (one, other) => `${one}–${other} 연결 차단`,
   playSolution: '자동으로 실행',
-  failed: (fact) => `이번 시도로는 목표를 달성할 수 없습니다. 지키지 못한 조건: ${fact}.`,
+  failed: (fact) =>
+    `이번 시도로는 목표를 달성할 수 없습니다.${fact === null ? '' : ` 지키지 못한 조건: ${fact}.`}`,
   astray: '과제가 시작되기 전으로 돌아가 조작했으므로 이 실행은 인정되지 않습니다.',
   played: '풀이를 자동으로 실행했습니다. 처음부터 다시 직접 풀어야 인정됩니다.',
   sendTo: '받는 서버',

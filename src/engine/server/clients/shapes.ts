@@ -165,6 +165,8 @@ export interface Statistics {
   /** All errors, and how many there were before the present call. Source: stat_total_error_replies, prev_err_count. */
   errorReplies: number;
   errorsBefore: number;
+  /** Runs of scripts that have called a write command. For the goals of lessons; no report has it. */
+  writingScripts: number;
   /** Connections beyond maxclients. */
   turnedAway: number;
   wrongPasswords: number;
@@ -194,6 +196,7 @@ export const createStatistics = (): Statistics => ({
   errors: new Map(),
   errorReplies: 0,
   errorsBefore: 0,
+  writingScripts: 0,
   turnedAway: 0,
   wrongPasswords: 0,
   expiredByCron: 0,

@@ -49,7 +49,7 @@ function Failure({
   return (
     <div className="failure" role="alert" key={`${missed?.text} ${deadEnd?.text}`} ref={inSight}>
       {isAstray && <p>{texts.astray}</p>}
-      {missed && <p>{texts.failed(texts.fact(missed.fact))}</p>}
+      {missed && <p>{texts.failed(deadEnd ? null : texts.fact(missed.fact))}</p>}
       {deadEnd && <Prose text={[deadEnd.text]} />}
       <button type="button" className="primary" onClick={() => void goTo(place)}>
         {texts.startAgain}
@@ -96,27 +96,29 @@ export function Goal(props: Props) {
     if (!acted && isReached) updateStepState(place, { isReached: false }); // the task has begun again
   }, [acted, isAll, isReached, isPlayed, place]);
   return (
-    <section className="goal" aria-label={texts.goal}>
-      <h3>{texts.goal}</h3>
-      <ul>
-        {goal.map(
-          ({ fact }, i) =>
-            (isAllGuards ||
-              !isGuard(fact) ||
-              (!holds[i] && (isRest || (isSeen && counts(fact, 'deleted'))))) && (
-              <li key={i} data-holds={holds[i]}>
-                {texts.fact(fact)}
-                {isSeen &&
-                  !holds[i] &&
-                  counts(fact, 'lost', 'at-risk') &&
-                  ` ${texts.now(seen.facts[i]?.number ?? 0)}`}{' '}
-                {isSeen && <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>}
-              </li>
-            ),
-        )}
-      </ul>
-      {!acted && !isReached && !isPlayed && <NotBegun place={place} isInterrupted={isInterrupted} />}
+    <>
+      <section className="goal" aria-label={texts.goal}>
+        <h3>{texts.goal}</h3>
+        <ul>
+          {goal.map(
+            ({ fact }, i) =>
+              (isAllGuards ||
+                !isGuard(fact) ||
+                (!holds[i] && (isRest || (isSeen && counts(fact, 'deleted'))))) && (
+                <li key={i} data-holds={holds[i]}>
+                  {texts.fact(fact)}
+                  {isSeen &&
+                    !holds[i] &&
+                    counts(fact, 'lost', 'at-risk') &&
+                    ` ${texts.now(seen.facts[i]?.number ?? 0)}`}{' '}
+                  {isSeen && <span className="unseen">{holds[i] ? texts.holds : texts.notYet}</span>}
+                </li>
+              ),
+          )}
+        </ul>
+        {!acted && !isReached && !isPlayed && <NotBegun place={place} isInterrupted={isInterrupted} />}
+      </section>
       {acted && !isReached && !isPlayed && <Failure {...props} isAstray={isAstray} />}
-    </section>
+    </>
   );
 }

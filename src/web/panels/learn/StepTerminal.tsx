@@ -76,13 +76,15 @@ function Skip() {
   );
 }
 
-/** The answer to a line, and any remark on it, come into sight; but not over the news that this line has solved the task. */
+/** The answer to a line, and any remark on it, come into sight; but not over the news that the task is solved or has failed. */
 function useEndInSight(lines: number, isSolved: boolean) {
   const box = useRef<HTMLDivElement>(null);
   const wasSolvedBefore = useRef(false);
   const follow = useEffectEvent(() => {
     if (isSolved && !wasSolvedBefore.current) return;
-    if (box.current?.contains(document.activeElement)) inSight(box.current);
+    if (!box.current?.contains(document.activeElement)) return;
+    inSight(box.current);
+    inSight(box.current.parentElement?.querySelector<HTMLElement>('.failure') ?? null);
   });
   useEffect(() => follow(), [lines]);
   const onLine = (): void => {
