@@ -95,6 +95,8 @@ export interface OfferTexts {
   readonly others: (name: string) => string;
   /** The accessible name of a node's menu. */
   readonly menu: (node: string) => string;
+  /** Above the offers, while a requirepass keeps the page out. */
+  readonly noPassword: string;
   /** The last entry of a menu, which opens the details. */
   readonly more: string;
   /** The offer of a write with WAIT after it. */

@@ -15,6 +15,7 @@ export const noRelations: Relations = {
   lacksAuthPass: false,
   dark: false,
   locked: false,
+  hasPassword: false,
   wrongPassword: false,
   masterPassword: '',
   refusedCopy: false,

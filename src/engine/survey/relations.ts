@@ -242,6 +242,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       lacksAuthPass: shutOut.has(view.index),
       dark: run.paths.dark.has(view.index),
       locked: isLocked(process),
+      hasPassword: serverOf(process).parameters.requirepass !== '',
       wrongPassword: password !== null,
       masterPassword: password ?? '',
       refusedCopy: serverOf(process).master?.hasLostOffset === true,

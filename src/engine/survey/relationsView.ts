@@ -30,6 +30,8 @@ export interface Relations {
   readonly dark: boolean;
   /** It turns new connections away: by requirepass or maxclients. */
   readonly locked: boolean;
+  /** It has a requirepass. */
+  readonly hasPassword: boolean;
   /** Of a replica without a link: its masterauth differs from its master's requirepass. */
   readonly wrongPassword: boolean;
   /** With `wrongPassword`, that requirepass. */

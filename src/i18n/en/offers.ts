@@ -95,6 +95,7 @@ export const offers: OfferTexts = {
   },
   others: (name) => `Instead of “${name}”`,
   menu: (node) => `What can be done to ${node}`,
+  noPassword: 'This page does not know the password, so actions that send a command are left out.',
   more: 'More',
   wait: {
     replicas: 'Replicas',

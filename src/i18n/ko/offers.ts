@@ -92,6 +92,7 @@ export const offers: OfferTexts = {
   },
   others: (name) => `“${name}” 대신 선택`,
   menu: (node) => `${node} 제어`,
+  noPassword: '이 페이지에는 비밀번호가 없어 명령을 보내는 작업은 표시하지 않습니다.',
   more: '더 보기',
   wait: {
     replicas: '레플리카 수',

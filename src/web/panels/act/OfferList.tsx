@@ -61,12 +61,15 @@ function kindsOf(offers: readonly Offer[]): readonly (readonly Offer[])[] {
 /** The groups that most people need are open. */
 const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 'role';
 
+const wantsPassword = ({ process, relations }: NodeView): boolean =>
+  process === 'up' && relations.hasPassword && !relations.takesCommands;
+
 /** The offers for a node, or for the whole world if none is given. */
 export function Offers({ node = null }: { readonly node?: NodeView | null }) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
   const offers = node ? offersFor(node, context) : offersForAll(context);
-  return offerGroups.map((group) => {
+  const groups = offerGroups.map((group) => {
     const kinds = kindsOf(offers.filter((offer) => isIn(group, offer)));
     if (kinds.length === 0) return null;
     return (
@@ -86,4 +89,10 @@ export function Offers({ node = null }: { readonly node?: NodeView | null }) {
       </details>
     );
   });
+  return (
+    <>
+      {(node ? [node] : context.nodes).some(wantsPassword) && <p className="muted">{texts.noPassword}</p>}
+      {groups}
+    </>
+  );
 }
