@@ -163,6 +163,13 @@ test('a copy that is a transcript opens at its end, too', async ({ page }) => {
   await expect(page.locator('.notice')).toHaveCount(1); // its hash is made up
 });
 
+test('with a password, the list of actions says why some are missing', async ({ page, serve }) => {
+  await watch(page, (await serve('--requirepass', 'pw', '--masterauth', 'pw')).address);
+  await choose(page, 'n4', 'More');
+  await expect(page.getByText('does not know the password')).toBeVisible();
+  await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
+});
+
 async function saved(page: Page): Promise<{ at: number; timeline: string[] }> {
   const save = button(page, 'Save as a file');
   await expect(save).toBeInViewport();
@@ -176,9 +183,13 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   await watch(page, served.address);
   const sha = String(await client.script('LOAD', "return redis.call('incr', 'n')"));
   await client.evalsha(sha, 0);
+  const other = new Redis(served.ports[0] ?? 0, { connectionName: 'mail', retryStrategy: () => null });
+  await expect(page.locator('.programs li')).toHaveText([/^mail, ioredis 2 connections$/]);
   client.disconnect();
-  await expect(page.locator('.programs')).toContainText('disconnected');
+  await expect(page.locator('.programs li')).toHaveText(['mail 1 connection']);
   await served.end();
+  other.disconnect();
+  await expect(page.locator('.programs li')).toHaveText(['mail, ioredis disconnected']);
   const notice = page.locator('.notice', { hasText: 'The servers have ended.' });
   await expect(notice).toBeVisible();
   await openTool(page, 'Writes');

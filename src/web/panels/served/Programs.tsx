@@ -1,6 +1,9 @@
 // The real programs of a run, by the names of their connections.
 import type { ProgramView } from '../../../engine/survey/view';
+import { useStore } from '../../store';
+import { useFollowing } from '../../store/servedState';
 import { useRunLive } from '../../ui/runStores';
+import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
 /** ioredis opens such connections by itself, mostly for a moment. */
@@ -17,28 +20,52 @@ const inOrder = (programs: readonly ProgramView[]): readonly ProgramView[] =>
       a.name.localeCompare(b.name),
   );
 
-const [IN_BRIEF, AT_MOST] = [6, 50];
+const AT_MOST = 50;
 
-/** In brief, those that have left and a library's own are named only while there are no others. */
-export function Programs({ isBrief = false }: { readonly isBrief?: boolean }) {
-  const texts = useWords().served.programs;
+/** The servers have taken all connections with them. The past keeps its own. */
+function usePrograms(): readonly ProgramView[] {
   const all = useRunLive(({ clients }) => clients.find((client) => client.programs)?.programs) ?? [];
+  const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed');
+  const isAtEnd = useStore(({ isLive }) => isLive);
+  const areGone = useIsServed() && hasEnded && isAtEnd;
+  return inOrder(areGone ? all.map((program) => ({ ...program, connections: 0 })) : all);
+}
+
+/** One line above the story. Those that have left and a library's own are named only while there are no others. */
+export function ProgramsInBrief() {
+  const texts = useWords().served.programs;
+  const all = usePrograms();
   const own = all.filter((program) => !isHelper(program));
   const connected = own.filter(({ connections }) => connections > 0);
-  const programs = (isBrief && [connected, own].find(({ length }) => length > 0)) || all;
-  const most = isBrief ? IN_BRIEF : AT_MOST;
+  const programs = [connected, own].find(({ length }) => length > 0) ?? all;
+  const names = programs.map(({ name }) => name || texts.unnamed).join(', ');
+  const count = programs.reduce((sum, { connections }) => sum + connections, 0);
   return (
-    <ul className="programs" data-brief={isBrief} aria-label={texts.heading}>
+    <ul className="programs" data-brief="true" aria-label={texts.heading}>
+      {programs.length === 0 ? (
+        <li className="muted">{texts.waiting}</li>
+      ) : (
+        <li>
+          <strong title={names}>{names}</strong> <span>{texts.connections(count)}</span>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+export function Programs() {
+  const texts = useWords().served.programs;
+  const programs = usePrograms();
+  return (
+    <ul className="programs" aria-label={texts.heading}>
       {programs.length === 0 && <li className="muted">{texts.waiting}</li>}
-      {inOrder(programs)
-        .slice(0, most)
-        .map(({ name, connections, requests, redirects, errors }) => (
-          <li key={name}>
-            <strong>{name || texts.unnamed}</strong> <span>{texts.connections(connections)}</span>
-            {!isBrief && <p>{texts.counts(requests, redirects, errors)}</p>}
-          </li>
-        ))}
-      {programs.length > most && <li className="muted">{texts.more(programs.length - most)}</li>}
+      {programs.slice(0, AT_MOST).map(({ name, connections, requests, redirects, errors }) => (
+        <li key={name}>
+          <strong>{name || texts.unnamed}</strong> <span>{texts.connections(connections)}</span>
+          <p>{texts.counts(requests, redirects, errors)}</p>
+        </li>
+      ))}
+      {programs.length > AT_MOST && <li className="muted">{texts.more(programs.length - AT_MOST)}</li>}
     </ul>
   );
 }

@@ -19,7 +19,7 @@ import { isKeyChapter, setChapterOf, setText, withFates } from '../../../scene/k
 import { FateItem, WhySlot } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 
-const Programs = part(() => import('../served/Programs').then((parts) => parts.Programs), null);
+const Programs = part(() => import('../served/Programs').then((parts) => parts.ProgramsInBrief), null);
 
 /** If there are more voters, they are counted instead of named. */
 const mostNamed = 5;
@@ -127,7 +127,7 @@ export function Story() {
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
-      {(isServed || hasPrograms) && <Programs isBrief />}
+      {(isServed || hasPrograms) && <Programs />}
       <ol className="chapters" id="story">
         {start && (
           <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>
