@@ -184,3 +184,17 @@ test('an interrupted reshard leaves a slot open, and the page mends it @long', a
   await expect(said(page).locator('[data-line="ended"]')).toHaveCount(2, told);
   await expect(said(page)).toContainText('[OK] All 16384 slots covered.');
 });
+
+test('behind a password, the list of actions says why some are missing', async ({ page }) => {
+  const text = 'cluster requirepass=pw masterauth=pw rate=0 seed=7\nrun until=1s';
+  await openPage(page, '');
+  await button(page, 'Share').click();
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await node(page, 'n4').click();
+  await page.locator('.node-menu').getByRole('button', { name: 'More' }).click();
+  await expect(page.getByText('does not know the password')).toBeVisible();
+  await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
+});

@@ -163,13 +163,6 @@ test('a copy that is a transcript opens at its end, too', async ({ page }) => {
   await expect(page.locator('.notice')).toHaveCount(1); // its hash is made up
 });
 
-test('with a password, the list of actions says why some are missing', async ({ page, serve }) => {
-  await watch(page, (await serve('--requirepass', 'pw', '--masterauth', 'pw')).address);
-  await choose(page, 'n4', 'More');
-  await expect(page.getByText('does not know the password')).toBeVisible();
-  await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
-});
-
 async function saved(page: Page): Promise<{ at: number; timeline: string[] }> {
   const save = button(page, 'Save as a file');
   await expect(save).toBeInViewport();
