@@ -12,6 +12,19 @@ type Run = Pick<Simulation, 'now' | 'read'>;
 /** How long a workload's request is shown after its last hop, µs. */
 const OTHER_US = 1_000_000;
 
+/** A real program may have gone, so its last command does not stay for ever, µs. */
+const PROGRAM_STAYS_US = 10_000_000;
+
+/** The last command of all, if a real program has sent it. */
+const lastOfProgram = ({ latest, own }: Requests): Request | null =>
+  latest?.program !== undefined && latest.at >= (own?.at ?? 0) ? latest : null;
+
+/** Whether the middle is empty, in a pause and in play. */
+export function haveProgramsLeft(all: Requests, now: number): boolean {
+  const last = lastOfProgram(all);
+  return last !== null && now - endOf(last) > PROGRAM_STAYS_US;
+}
+
 function stuckIn(simulation: Run, { ring }: Survey): Request | null {
   const blocking = new Set(ring.flatMap(({ blocker }) => blocker?.node ?? []));
   const stuck = blocking.size > 0 && simulation.read(({ run }) => stuckRequest(run, blocking));
@@ -62,6 +75,6 @@ export function pausedRequest(all: Requests, simulation: Run, survey: Survey): R
   const chosen =
     stuckIn(simulation, survey) ??
     [isTold ? notable : null, latest].find((each) => each && isTypical(each, survey, now));
-  const bare = latest ?? all.own;
+  const bare = haveProgramsLeft(all, now) ? null : (latest ?? lastOfProgram(all) ?? all.own);
   return chosen ?? (bare && { ...bare, hops: [] });
 }

@@ -274,3 +274,21 @@ test('a command whose answer no longer held in a pause gives way as soon as the 
   onFlight(traffic, flight('w1', 'n2', request(2, ['GET', 'b'])));
   expect(traffic.exchanges.shown?.argv).toEqual(['GET', 'b']);
 });
+
+test('the last command of a program is in a playing and a paused picture alike, and leaves both', () => {
+  const run = create({ rate: 0 }, 1);
+  const traffic = { ...createTraffic(() => names), jumping: false };
+  onFlight(traffic, flight('c1', 'n1', request(1, ['GET', 'typed'], 9)));
+  onFlight(traffic, flight('n1', 'c1', reply(1, 'OK'), 200));
+  ageTraffic(traffic, 50_000);
+  const aside = { exchange: 1, cause: 0, program: 'mail' };
+  onFlight(traffic, flight('w1', 'n1', { ...request(1, ['GET', 'sent']), aside }, 50_000_000));
+  onFlight(traffic, flight('n1', 'w1', reply(1, 'OK'), 50_000_200));
+  const shownAt = (seconds: number) => {
+    run.runUntil((seconds * 1e6) as never);
+    const printed = (exact: boolean) => printTraffic({ ...traffic }, run, { survey: run.survey(), exact });
+    return [false, true].map((exact) => printed(exact).exchanges[0]?.key);
+  };
+  expect(shownAt(55)).toEqual(['sent', 'sent']);
+  expect(shownAt(70)).toEqual([undefined, undefined]);
+});

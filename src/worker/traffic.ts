@@ -6,7 +6,7 @@ import type { Exchanges } from './exchanges';
 import { createFlights, isPassing, printFlights, refill, showExactly, takeFlight, takeLost } from './flights';
 import type { Finder, Flights } from './flights';
 import { withoutOvertaken } from './overtaken';
-import { pausedRequest } from './pausedRequest';
+import { haveProgramsLeft, pausedRequest } from './pausedRequest';
 import type { Frame } from './protocol';
 import { copyRequests, createRequests, followFlight, followNote } from './requests';
 import type { Request, Requests } from './requests';
@@ -71,6 +71,7 @@ export function ageTraffic({ flights, exchanges }: Traffic, elapsedMs: number): 
 
 /** The sample as far as it still holds. If nothing of it does, the next request takes its place. */
 function presentSample({ exchanges, requests }: Traffic, survey: Survey, now: number): Request | null {
+  if (haveProgramsLeft(requests, now)) exchanges.shown = null;
   const sample = playingRequest(exchanges, now);
   const present = sample && withoutOvertaken(sample, requests, survey);
   if (present?.hops.length === 0 && (present !== sample || present.done)) exchanges.age = Infinity;

@@ -93,6 +93,11 @@ test('a live run shows the latest sample, read or not', () => {
   expect(choose(showcase, next, 20).shown?.number).toBe(2);
 });
 
+test('the command of a program leaves the middle when the worker drops it', () => {
+  const { showcase } = watch(latest(asks('clients', 1, hop('n1', 'ok'))), 600);
+  expect(choose(showcase, latest(null), 20).shown).toBe(null);
+});
+
 test('a live run takes its steps by its own clock, however few frames it has', () => {
   const staging = createStaging({ width: 1092, height: 768 }, roughly);
   const input = { ...latest(asks('w1', 1, hop('n1', 'ok'))), isLive: true };

@@ -1,6 +1,6 @@
 // The client's request in the middle, step by step: asked, answered, asked again elsewhere; each step long enough to be read.
 // Boundary: pure; the worker chooses the request, and the caller keeps the value and hands in wall milliseconds.
-import { isTrafficName } from '../../engine/names';
+import { CLIENTS, isTrafficName } from '../../engine/names';
 import { isOutdated } from '../../worker/exchanges';
 import { ARRIVING_US } from '../../worker/requests';
 import type { Exchange, Hop, StageInput } from './stage';
@@ -104,6 +104,7 @@ export function choose(showcase: Showcase, input: StageInput, elapsed: number): 
   const whole = settings.reducedMotion;
   const { latest: before, shown } = showcase;
   if (!before || !shown || generation !== showcase.generation) return begin(next, generation, whole);
+  if (!next && (input.isLive || before.client === CLIENTS)) return begin(null, generation, whole);
   const isSame = next !== null && idOf(next) === idOf(before);
   if (next && (isOvertaken(shown, next) || isOvertaken(before, next)))
     return begin(next, generation, whole || isSame);
