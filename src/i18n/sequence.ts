@@ -62,6 +62,8 @@ export interface SequenceTexts {
     readonly election: (length: string, node: string) => string;
   };
   readonly lanes: {
+    /** All clients together, where there is no room for a lane each. */
+    readonly allClients: string;
     readonly client: string;
     readonly workload: string;
     /** The connections of real programs. */

@@ -14,7 +14,7 @@ import { checkSequence } from './checkSequence';
 /** The stage of a window of 1366×768. */
 const laptop = { width: 980, height: 488, fontSize: 13, measure: roughly };
 
-function drawn(lines: string, { key = null as string | null, tracer = createTracer() } = {}) {
+function drawn(lines: string, { key = null as string | null, tracer = createTracer(), room = laptop } = {}) {
   const run = runOf(lines.replaceAll('; ', '\n'));
   while (run.step(Infinity));
   const { config, seed, now: end } = run.simulation;
@@ -26,7 +26,7 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
     key,
     ...wantedFor(chapters),
   });
-  const layout = layOut(sequenceOf(trace, chapters, english), laptop, english);
+  const layout = layOut(sequenceOf(trace, chapters, english), room, english);
   return { layout, text: layout.rows.map(({ sentence }) => sentence).join('\n') };
 }
 
@@ -58,6 +58,16 @@ describe.each(Object.entries(stories))('%s', (name, lines) => {
     expect(layout.height).toBeLessThanOrEqual(laptop.height);
     expect(layout.width).toBe(laptop.width);
   });
+});
+
+test('on a phone, the clients share a lane so that the servers fit', () => {
+  const lines = `${cluster}; client c1 SET b 1; socket 1 open n1; run until=1s; node n4 CLUSTER FAILOVER; run until=3s; socket 1 say SET b 2; run until=4s`;
+  const [wide, narrow] = [drawn(lines), drawn(lines, { room: { ...laptop, width: 390 } })];
+  expect(wide.layout.lanes.filter(({ lane }) => lane.kind === 'client')).toHaveLength(3);
+  expect(narrow.layout.width).toBe(390);
+  expect(narrow.text).toBe(wide.text);
+  const places = narrow.layout.lanes.map(({ x }) => x);
+  for (const { row, x } of narrow.layout.rows) if (row.type === 'arrow') expect(places).toContain(x);
 });
 
 test('a message behind a cut ends short, and reaches down to its arrival after the healing', () => {

@@ -85,6 +85,7 @@ export const sequence: SequenceTexts = {
     election: (length, node) => `${node} waits ${length}`,
   },
   lanes: {
+    allClients: 'clients',
     client: 'client',
     workload: 'clients',
     programs: 'programs',

@@ -86,6 +86,7 @@ export const sequence: SequenceTexts = {
     election: (length, node) => `${josa(node, '이/가')} ${length} 대기`,
   },
   lanes: {
+    allClients: '클라이언트',
     client: '클라이언트',
     workload: '워크로드',
     programs: '프로그램',

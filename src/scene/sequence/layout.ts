@@ -83,7 +83,7 @@ function unitsOf(row: Row, above: Row | undefined, lanes: readonly Lane[]): numb
   return repeats(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
 }
 
-function columnsOf({ lanes }: Sequence, { width, fontSize, measure, corner = 0 }: Room, gutter: number) {
+function columnsOf(lanes: readonly Lane[], { width, fontSize, measure, corner = 0 }: Room, gutter: number) {
   const heads = lanes.map(({ label }) => Math.max(2.5 * fontSize, measure(label, 'strong', fontSize) + 14));
   const margin = Math.min(0.14 * width, 9 * fontSize);
   const [left, right] = [
@@ -98,6 +98,16 @@ function columnsOf({ lanes }: Sequence, { width, fontSize, measure, corner = 0 }
   let x = left + Math.max(0, width - left - right - span) / 2;
   const xs = heads.map((_, i) => (x += pitches[i - 1] ?? 0));
   return { xs, heads, width: Math.max(width, Math.ceil(left + span + right)) };
+}
+
+/** On a narrow stage the clients share the first one's lane, before servers are pushed out of sight. */
+function lanesIn(room: Room, { lanes }: Sequence, gutter: number, words: Catalogue): readonly Lane[] {
+  const clients = lanes.filter(({ kind }) => kind === 'client');
+  const [first, second] = clients;
+  if (!first || !second || room.width >= 560 || columnsOf(lanes, room, gutter).width <= room.width)
+    return lanes;
+  const members = clients.flatMap((lane) => lane.members);
+  return [{ ...first, label: words.sequence.lanes.allClients, members }, ...lanes.slice(clients.length)];
 }
 
 const laneOf = (row: Row): string | null =>
@@ -186,13 +196,14 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
 }
 
 export function layOut(sequence: Sequence, given: Room, words: Catalogue): SequenceLayout {
-  const { rows, lanes } = sequence;
+  const { rows } = sequence;
   const { fontSize, measure } = given;
   const gutter =
     measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (given.width < 560 ? 10 : 32);
-  const { xs, heads, width } = columnsOf(sequence, given, gutter);
+  const lanes = lanesIn(given, sequence, gutter, words);
+  const { xs, heads, width } = columnsOf(lanes, given, gutter);
   const headHeight = Math.round(2.5 * fontSize + 6);
-  const units = rows.map((row, i) => unitsOf(row, rows[i - 1], lanes));
+  const units = rows.map((row, i) => unitsOf(row, rows[i - 1], sequence.lanes));
   const total = units.reduce((sum, each) => sum + each, 0.6);
   const rowHeight = Math.max(
     1.38 * fontSize,
@@ -204,7 +215,7 @@ export function layOut(sequence: Sequence, given: Room, words: Catalogue): Seque
     return top - (row.type === 'arrow' ? SLOPE - 2 : ((units[i] ?? 0) * rowHeight) / 2 - SLOPE);
   });
   const [ends, bottom] = [endsOf(rows, ys, rowHeight), Math.floor(total * rowHeight)];
-  const xOf = (lane: string): number => xs[lanes.findIndex(({ id }) => id === lane)] ?? 0;
+  const xOf = (lane: string): number => xs[lanes.findIndex(({ id }) => id === lane)] ?? xs[0] ?? 0;
   const placing = { room: { ...given, width }, gutter, xOf, words };
   let shownTime = '';
   return {
@@ -230,7 +241,14 @@ export function layOut(sequence: Sequence, given: Room, words: Catalogue): Seque
       shownTime = now;
       const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);
       const sentence = sentenceOf(row, sequence, words);
-      return { row, y, endY, time, sentence, ...across(row, repeats(row, rows[i - 1], lanes), placing) };
+      return {
+        row,
+        y,
+        endY,
+        time,
+        sentence,
+        ...across(row, repeats(row, rows[i - 1], sequence.lanes), placing),
+      };
     }),
   };
 }
