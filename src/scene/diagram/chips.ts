@@ -10,15 +10,13 @@ import type { Drawn } from './pill';
 import type { ChipShape, NodeLabel, NodeShape, Scene } from './shapes';
 import type { Chip, StageKey } from './stage';
 import { REPLY_LINE, cornerBox, freeCorner } from './corner';
-import { wallBoxes } from './wallBoxes';
+import { NARROW, borderBoxes, wallBoxes } from './wallBoxes';
 
 type Size = { readonly width: number; readonly height: number };
 type Parts = Pick<Scene, 'nodes' | 'tags' | 'walls' | 'links' | 'data'>;
 
 /** More chips would hide the picture. Those that differ come first. */
 const MOST_CHIPS = 12;
-/** On a stage up to this width, px, the field for keys is not in its corner. */
-const NARROW = 560;
 /** A chip that does not name its server is so many times further from any other. */
 const CLEARLY = 1.6;
 const GAP = 3;
@@ -68,11 +66,18 @@ function around({ x, y, r }: NodeShape, size: Size, away: number, { layout }: Dr
 
 interface Room {
   readonly taken: Box[];
+  readonly borders: readonly Box[];
   /** Outside the track and beside the arrows; then anywhere but on nodes and the client. */
   readonly areas: readonly [Surroundings, Surroundings];
 }
 
-function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn) {
+function place(
+  chip: Chip,
+  node: NodeShape,
+  { taken, borders, areas }: Room,
+  drawn: Drawn,
+  isSource: boolean,
+) {
   const { type, measure, layout } = drawn;
   const sizeOf = (text: string): Size => ({
     width: measure(text, 'mono', type.mono) + type.mono * 1.1,
@@ -84,14 +89,21 @@ function place(chip: Chip, node: NodeShape, { taken, areas }: Room, drawn: Drawn
     );
   const near = (size: Size) => [7, 16, 26].flatMap((away) => around(node, size, away, drawn));
   const far = (size: Size) => [8, 24, 44, 70, 100].flatMap((away) => around(node, size, away, drawn));
-  const named = chip.wordings.slice(1).map((text) => `${shownName(node.name)} ${text}`);
+  const withName = (text: string): string => `${shownName(node.name)} ${text}`;
   const [outside, anywhere] = areas;
+  const offBorders = (area: Surroundings) => ({ ...area, reserved: [...area.reserved, ...borders] });
+  const offRing = offBorders({ ...anywhere, disc: { ...outside.disc, r: layout.geometry.ring } });
+  // On a phone, a chip gives up words or moves away before it lies on the ring or on a border. The master's keeps its TTL.
+  const onPhone = layout.width > NARROW ? [] : chip.wordings.slice(2, isSource ? 3 : undefined);
   const tries = [
-    [chip.wordings.slice(0, 1), (size: Size) => atLabel(node, size, drawn), outside],
-    [chip.wordings.slice(0, 2), (size: Size) => atLabel(node, size, drawn), anywhere],
-    [chip.wordings.slice(0, 3), near, outside],
+    [chip.wordings.slice(0, 1), (size: Size) => atLabel(node, size, drawn), offBorders(outside)],
+    [chip.wordings.slice(0, 2), (size: Size) => atLabel(node, size, drawn), offBorders(anywhere)],
+    [chip.wordings.slice(0, 3), near, offBorders(outside)],
+    [onPhone, near, offRing],
+    [onPhone.map(withName), far, offRing],
+    [borders.length > 0 ? chip.wordings.slice(2) : [], near, offBorders(anywhere)],
     [chip.wordings.slice(2), near, anywhere],
-    [named, far, anywhere],
+    [chip.wordings.slice(1).map(withName), far, anywhere],
   ] as const;
   for (const [wordings, places, area] of tries)
     for (const text of wordings) {
@@ -132,7 +144,11 @@ function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room 
   ];
   const circles = outside.circles.filter(({ r }) => r !== ARROW_DOT);
   const client = { ...layout.geometry, r: layout.geometry.client + GAP };
-  return { taken, areas: [outside, { ...outside, circles, disc: client }] };
+  return {
+    taken,
+    borders: borderBoxes(walls, drawn),
+    areas: [outside, { ...outside, circles, disc: client }],
+  };
 }
 
 function chipShapes({ chips, master }: StageKey, parts: Parts, drawn: Drawn): ChipShape[] {
@@ -145,7 +161,7 @@ function chipShapes({ chips, master }: StageKey, parts: Parts, drawn: Drawn): Ch
     .flatMap((chip) => {
       const { node, differs, isEmpty } = chip;
       const shape = parts.nodes.find(({ name }) => name === node);
-      const placed = shape && place(chip, shape, room, drawn);
+      const placed = shape && place(chip, shape, room, drawn, node === master);
       if (!placed) return [];
       room.taken.push(grown(placed.box, 1));
       return [{ node, differs, isEmpty, isSource: node === master, ...placed }];

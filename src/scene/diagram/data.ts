@@ -9,7 +9,7 @@ import type { Drawn } from './pill';
 import type { NodeShape, Scene } from './shapes';
 import type { NodeView, StageInput } from './stage';
 import { storeShapes, storeText, storesIn } from './stores';
-import { wallBoxes } from './wallBoxes';
+import { borderBoxes, wallBoxes } from './wallBoxes';
 
 /** The place that is kept for a label does not change with its words. */
 function takenBy(nodes: readonly NodeShape[], drawn: Drawn): Box[] {
@@ -31,7 +31,13 @@ export function dataShapes(
   return {
     histogram: histogramShape(input, drawn),
     hot: hotShape(input, drawn),
-    piles: pileShapes(data, nodes, [...labels, ...stores.map(({ box }) => box)], drawn),
+    piles: pileShapes(
+      data,
+      nodes,
+      [...labels, ...stores.map(({ box }) => box)],
+      drawn,
+      borderBoxes(walls, drawn),
+    ),
     stores,
   };
 }

@@ -1,5 +1,5 @@
 // On a phone, too, a pile stands by its own shard and says what it counts.
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
 import { gapTo } from './geometry';
@@ -37,8 +37,7 @@ test.for([
   }
 });
 
-// Beside n3 there is no room, so its pile stands on the track.
-test.for([1, 2])('on a phone, the lost writes of n%i stand beside the ring and its track', (i) => {
+test.for([1, 2, 3])('on a phone, the lost writes of n%i stand beside it, and off the ring', (i) => {
   const lost = inputAfter(
     'cluster masters=3 replicas=1 rate=100 reads=0% cluster-node-timeout=2000 seed=7',
     'run until=1s',
@@ -47,8 +46,13 @@ test.for([1, 2])('on a phone, the lost writes of n%i stand beside the ring and i
     `kill n${i}`,
     'run for=6s',
   );
-  const { layout, data } = sceneOn({ ...lost, texts: en }, { width: 390, height: 325 });
-  const { x, y, road, lane } = layout.geometry;
-  const pile = data?.piles.find(({ kind }) => kind === 'lost');
-  expect(pile && gapTo(pile.box, { x, y, r: road + lane })).toBeGreaterThan(0);
+  for (const texts of [en, ko])
+    for (const height of [295, 310, 325]) {
+      const { layout, data, nodes } = sceneOn({ ...lost, texts }, { width: 390, height });
+      const { x, y, ring } = layout.geometry;
+      const box = data?.piles.find(({ kind }) => kind === 'lost')?.box;
+      assert(box);
+      expect(gapTo(box, { x, y, r: ring })).toBeGreaterThan(0);
+      expect(nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe(`n${i}`);
+    }
 });

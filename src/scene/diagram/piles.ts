@@ -15,6 +15,7 @@ import type { Drawn } from './pill';
 import { roomNear } from './room';
 import type { NodeShape } from './shapes';
 import type { StageTexts } from './stage';
+import { NARROW } from './wallBoxes';
 
 export interface Pile extends Pick<PileShape, 'kind' | 'name'> {
   readonly writes: number;
@@ -115,8 +116,11 @@ function byShard(piles: readonly Pile[], { layout: { seats }, texts }: Drawn): P
   });
 }
 
-/** `near`: no server of another shard is nearer than its own shard. `low`: the same, in the fewest lines. */
-type Fit = 'near' | 'low' | 'anywhere';
+/**
+ * `own`: its server is the nearest one. `near`: no server of another shard is nearer than its own shard. `low`: the same, in the
+ * fewest lines.
+ */
+type Fit = 'own' | 'near' | 'low' | 'anywhere';
 
 const hasName = (lines: readonly string[], name: string): boolean =>
   lines.some((line) => line.includes(shownName(name)));
@@ -148,7 +152,7 @@ function shapeOf(
   const { geometry, seats } = layout;
   const others = nodes.filter((node) => node.name !== name && !pile.sharers?.includes(node.name));
   const rivals = others.filter(({ crowned }) => crowned);
-  const [seat, foot] = [seats.get(name), footOf(name, rivals, layout)];
+  const [seat, foot] = [seats.get(name), fit === 'own' ? seats.get(name) : footOf(name, rivals, layout)];
   if (!seat || !foot) return null;
   const outside = surroundingsOn(layout);
   const onTrack = { ...outside, disc: { ...outside.disc, r: geometry.ring } };
@@ -158,7 +162,8 @@ function shapeOf(
     height: Math.max(1.3, lines.length) * type.line,
   }));
   const sheets = Math.min(MOST_SHEETS, 3 + Math.floor(Math.log(writes + keys) / Math.log(5)));
-  const isOwn = (box: Box): boolean => rivals.every((rival) => gapTo(box, rival) > gapTo(box, seat));
+  const isOwn = (box: Box): boolean =>
+    (fit === 'own' ? others : rivals).every((rival) => gapTo(box, rival) > gapTo(box, seat));
   // The border of a cut may run between a server and its pile.
   const isWalled = nodes.some((node) => node.name === name && node.cutOff);
   const isClear = (box: Box): boolean =>
@@ -166,13 +171,14 @@ function shapeOf(
   const isHome = (box: Box): boolean => isOwn(box) && isAtShard(box, seat.shard, layout);
   // The pile of a whole shard needs no names while it stands there.
   const isOfShard = pile.sharers !== undefined && fit === 'low' && !isWalled;
+  const slides = fit === 'own' && kind === 'lost'; // else it would take the place of the server's chip
   for (const places of pile.avoidsTrack ? [[outside], [onTrack]] : [[outside, onTrack]])
     for (const search of searches(geometry.masterRadius + 60, fit === 'anywhere' ? isOwn : isHome, fit))
       for (const [wording, size] of sizes.entries())
         for (const around of places) {
           const rule =
             isOfShard || hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
-          const box = roomNear(foot, size, { taken, around, ...rule });
+          const box = roomNear(foot, size, { taken, around, slides, ...rule });
           if (box) return { kind, name, sheets, box, lines: wordings[wording] ?? [] };
         }
   return null;
@@ -184,15 +190,16 @@ export function pileShapes(
   nodes: readonly NodeShape[],
   labels: readonly Box[],
   drawn: Drawn,
+  borders: readonly Box[],
 ): PileShape[] {
-  const placed = (piles: readonly Pile[], fit: Fit): PileShape[] | null => {
+  const placed = (piles: readonly Pile[], fit: Fit, taken = labels): PileShape[] | null => {
     const shapes: PileShape[] = [];
     for (const pile of piles) {
       const avoidsTrack = piles.length === 1 && pile.kind === 'lost';
       const shape = shapeOf(
         { ...pile, avoidsTrack },
         nodes,
-        [...labels, ...shapes.map(({ box }) => box)],
+        [...taken, ...shapes.map(({ box }) => box)],
         drawn,
         fit,
       );
@@ -203,7 +210,10 @@ export function pileShapes(
   };
   const each = pilesIn(data, drawn.texts).slice(0, MOST_PILES);
   const fewer = byShard(each, drawn);
+  const offBorders = [...labels, ...borders];
   return (
+    (drawn.layout.width <= NARROW ? placed(each, 'own', offBorders) : null) ??
+    (borders.length > 0 ? placed(each, 'near', offBorders) : null) ??
     placed(each, 'near') ??
     (fewer.length < each.length ? placed(fewer, 'near') : null) ??
     placed(fewer, 'low') ??

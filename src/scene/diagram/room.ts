@@ -25,6 +25,8 @@ interface Search {
   readonly taken: readonly Box[];
   readonly around: Surroundings;
   readonly reach: number;
+  /** It is pushed back at the top and the bottom, too. */
+  readonly slides?: boolean;
   readonly suits?: (box: Box) => boolean;
 }
 
@@ -32,15 +34,17 @@ interface Search {
 export function roomNear(
   point: Point,
   size: Size,
-  { taken, around, reach, suits = () => true }: Search,
+  { taken, around, reach, slides, suits = () => true }: Search,
 ): Box | null {
   const least = size.width / 2 + MARGIN_PX;
+  const highest = slides ? size.height / 2 + MARGIN_PX : -Infinity;
   for (let away = STEP_PX; away <= reach; away += STEP_PX)
     for (let step = 0; step < DIRECTIONS; step++) {
       const { x, y } = polar({ x: 0, y: 0 }, TURN * (0.25 + step / DIRECTIONS), 1);
       const edge = Math.min(size.width / 2 / Math.abs(x), size.height / 2 / Math.abs(y));
       const middle = Math.min(Math.max(point.x + x * (edge + away), least), around.width - least);
-      const box = boxAt({ x: middle, y: point.y + y * (edge + away) }, size);
+      const level = Math.min(Math.max(point.y + y * (edge + away), highest), around.height - highest);
+      const box = boxAt({ x: middle, y: level }, size);
       if (isFree(grown(box, 3), taken, around) && suits(box)) return box;
     }
   return null;

@@ -143,6 +143,7 @@ export interface WallShape {
   /** Its line, with gaps for labels, and the closed shape within a border. */
   readonly path: string;
   readonly area?: string;
+  readonly outline?: readonly Point[];
   /** It has so many turns that it needs a thin line. */
   readonly fine: boolean;
   /** The angles at which it crosses the track. */

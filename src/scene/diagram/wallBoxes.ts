@@ -18,3 +18,12 @@ export function wallBoxes(
     ];
   });
 }
+
+/** On a stage up to this width, px, chips and piles crowd around a cut. */
+export const NARROW = 560;
+
+/** The lines of the borders on a narrow stage. Where there is room, chips and piles keep off them. */
+export const borderBoxes = (walls: readonly WallShape[], { layout }: Pick<Drawn, 'layout'>): Box[] =>
+  layout.width > NARROW
+    ? []
+    : walls.flatMap(({ outline = [] }) => outline.map((point) => boxAround({ ...point, r: 1 })));

@@ -57,6 +57,7 @@ function borderShapes(
       names: border.inside,
       path: pathWithGaps([...outline, ...outline.slice(0, 1)], gaps),
       area: `${pathThrough(outline)}Z`,
+      outline,
       fine: rows.length > mostLobes,
       crossings: rows.flatMap(({ from, to }) => [from, to]),
       signs: letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [],

@@ -38,7 +38,7 @@ test.for([
       'cut n1 | n2 n3 s1 s2 s3',
       'run for=9s',
     );
-    const piles = [320, 350, 390, 430, 640].flatMap((width) => {
+    const piles = [280, 300, 320, 350, 390, 430, 570, 640].flatMap((width) => {
       const { svg, scene } = createStill({ width, height: 340 })({ ...input, texts }, '');
       return (scene.data?.piles ?? []).map(({ lines }) => ({ svg, lines }));
     });

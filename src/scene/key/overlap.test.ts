@@ -145,3 +145,51 @@ test.for(onPhone)(
     expect(scene.chips.filter((chip) => overlaps(box, chip.box))).toEqual([]);
   },
 );
+
+const cutReplicas = [1, 2, 3].flatMap((i) =>
+  [en, ko].map((words) => ({ i, words, what: `n${i + 3}, ${words === en ? 'en' : 'ko'}` })),
+);
+
+test.for(cutReplicas)(
+  'on a phone, chips and piles keep off the ring and the cut of $what',
+  ({ i, words }) => {
+    const [master, key] = [`n${i}`, ['lock:job', 'c', 'a'][i - 1] ?? ''];
+    const simulation = create({ rate: 100, reads: 0, parameters: { 'cluster-node-timeout': '2000' } }, 7);
+    const set = (value: string): Action => ({
+      type: 'command',
+      id: 'c1',
+      argv: ['SET', key, value, 'EX', '30'],
+    });
+    const steps: readonly Action[] = [
+      set('ada'),
+      { type: 'cut', from: [`n${i + 3}`], to: ['*'], oneWay: false },
+      set('grace'),
+      { type: 'kill', id: master },
+    ];
+    const faults = steps.flatMap((action) => {
+      simulation.act(action);
+      simulation.runUntil((simulation.now + 3e6) as Instant);
+      const view = keyViewOf(key, simulation, simulation.survey(), new Map());
+      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, null, words) };
+      const { chips, data, walls, nodes, layout } = sceneOn(input, { width: 390, height: 310 });
+      expect(chips).toHaveLength(view.copies.length);
+      const border = walls
+        .flatMap(({ area = '' }) => [...area.matchAll(/([\d.]+),([\d.]+)/g)])
+        .map(([, x, y]) => ({ x: Number(x), y: Number(y), r: 1 }));
+      const { ring, ...middle } = layout.geometry;
+      return [
+        ...chips.map(({ node, box, text }) => ({ name: node, box, text })),
+        ...(data?.piles ?? []).map(({ name, box, lines }) => ({ name, box, text: lines.join(' ') })),
+      ].flatMap(({ name, box, text }) => {
+        const isMasterChip = name === master && text.startsWith('"'); // it stays near and keeps its TTL
+        const [nearest] = nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b));
+        return [
+          border.some((point) => touchesCircle(box, point)) && 'on the border',
+          touchesCircle(box, { ...middle, r: ring }) && !isMasterChip && 'on the ring',
+          nearest?.name !== name && !text.includes(name) && `beside ${nearest?.name}`,
+        ].flatMap((fault) => (fault ? `after ${action.type}, ${text} of ${name} is ${fault}` : []));
+      });
+    });
+    expect(faults).toEqual([]);
+  },
+);
