@@ -186,3 +186,16 @@ test('a server shows only what it was sent or has answered, in letters, and its 
   await expect.soft(said).not.toBeInViewport();
   expect((await value.boundingBox())?.width).toBeGreaterThan(250);
 });
+
+test('Details opens at its top, wherever the story has scrolled to', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 580 });
+  await openPage(page, '?scenario=partition&t=25s&autoplay=no');
+  const scrolled = () => page.locator('#panel').evaluate(({ scrollTop }) => scrollTop);
+  for (let round = 0; round < 2; round++) {
+    await expect.poll(scrolled).toBeGreaterThan(0); // the second time, Details is loaded and has its height at once
+    await page.getByRole('tab', { name: 'Details' }).click();
+    await expect(page.locator('[data-table-node="n1"]')).toBeVisible();
+    expect(await scrolled()).toBe(0);
+    await page.getByRole('tab', { name: 'Story' }).click();
+  }
+});

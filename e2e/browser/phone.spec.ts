@@ -1,6 +1,6 @@
 // A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
 import type { Page } from '@playwright/test';
-import { expect, node, openPage, test } from './fixtures';
+import { expect, node, openPage, openTool, test } from './fixtures';
 
 test.use({ viewport: { width: 390, height: 720 } });
 
@@ -156,4 +156,49 @@ test('the list of lessons raises the drawer, and a task starts at the server of 
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
   await openPage(page, '?lesson=lock&step=task');
   await expect(page.getByLabel('Send to')).toHaveValue('n4');
+});
+
+/** The buttons of the drawer that show only in part, under its tabs, its counters or its lower edge. */
+const cutButtons = (page: Page): Promise<string[]> =>
+  page.locator('#panel button').evaluateAll((buttons) => {
+    const counters = document.querySelector('.counters');
+    const isAbove = counters && getComputedStyle(counters).position === 'sticky';
+    const edge = isAbove ? counters.getBoundingClientRect().top : innerHeight;
+    const edges = [document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0, edge];
+    const isCut = ({ top, bottom }: DOMRect) => edges.some((y) => top < y - 1 && bottom > y + 1);
+    return buttons
+      .filter(
+        (each) => each.checkVisibility({ opacityProperty: true }) && isCut(each.getBoundingClientRect()),
+      )
+      .map(({ textContent }) => textContent);
+  });
+
+test('the low drawer cuts no button of a served run, and a tool gets room', async ({ page }) => {
+  const text = [
+    '# Hashslot, rules 4: hash 0123456789abcdef at 15000ms',
+    'cluster cluster-node-timeout=2000 rate=0 seed=7',
+    'at 1s socket 1 open n2',
+    'at 2s cut n4 | *',
+    'at 5s kill n1',
+    'run until=15s',
+  ].join('\n');
+  await openPage(page, '?autoplay=no');
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await expect(page.locator('.notice')).toContainText('hash');
+  await page.locator('.notice').getByRole('button', { name: 'Close' }).click(); // the hash is made up
+  await expect(page.locator('.next-acts button').nth(1)).toContainText('may lose data');
+  await expect.poll(() => cutButtons(page)).toEqual([]);
+  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
+  await page.locator('.panels').evaluate((drawer) => drawer.scrollTo(0, drawer.scrollHeight));
+  await expect.poll(() => cutButtons(page)).toEqual([]);
+  for (const tool of ['Writes', 'Network']) {
+    await openTool(page, tool);
+    await expect(page.locator('#panel button').first(), tool).toBeInViewport({ ratio: 1 });
+    await page.locator('.tool-head').getByRole('button', { name: 'Close' }).click();
+    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
+  }
 });

@@ -16,7 +16,7 @@ test('a loss is said once, has a reason for each write, and is saved as a file',
   await expect(tool.getByLabel('Lost only')).toBeChecked();
   await expect(tool.locator('tbody tr').first()).toBeInViewport();
   await expect(tool.getByRole('button', { name: 'Save as CSV' })).toBeInViewport();
-  await expect(tool.locator('tbody tr[data-lost="true"] small').first()).not.toBeEmpty();
+  await expect(tool.locator('tbody .writes-fate').first()).not.toBeEmpty();
   expect(await seriousViolations(page)).toEqual([]);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as CSV' }).click();
@@ -50,9 +50,12 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
   const lines = [
     'cluster cluster-node-timeout=2000 rate=0 seed=7',
     'at 1s socket 1 open n1',
+    'at 1s socket 2 open n1',
+    'at 1500ms socket 2 say CLIENT SETNAME limiter',
     'at 2s cut n1 | n4',
     `at 3s socket 1 say SET {b}lock grace PX 500`,
-    ...Array.from({ length: 123 }, (_, i) => `at 3s socket 1 say SET ${key}${i} 1`),
+    ...Array.from({ length: 100 }, (_, i) => `at 3s socket 1 say SET ${key}${i} 1`),
+    ...Array.from({ length: 23 }, () => 'at 3s socket 2 say INCR {b}rate'),
     'at 5s kill n1',
     'run until=15s',
   ];
@@ -67,7 +70,11 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
   await expect(loss.locator('.why')).toContainText(/killed n1.*held up replication.*cut n1 off from n4/);
 
   await page.getByRole('button', { name: 'writes lost', exact: true }).click();
+  const tally = (name: string) => page.getByRole('table', { name }).getByRole('row');
+  await expect(tally('By key')).toHaveText([/^\{b\}rate\s*23$/, /1$/, /1$/, /^98 others\s*98$/]);
+  await expect(tally('By connection')).toHaveText([/^without a name\s*100$/, /^limiter\s*23$/]);
   const list = page.locator('[data-fold="writes list"]');
+  await expect(list.locator('tr[data-lost]')).toHaveCount(10);
   await expect(list.locator('tbody tr').first()).toContainText('Acknowledged by n1 while cut off from n4');
   for (const shown of [100, 123]) {
     await list.getByRole('button', { name: 'Show more' }).click();

@@ -12,6 +12,11 @@ export interface WritesTexts {
   readonly metrics: Readonly<
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
   >;
+  /** The lost writes, counted by key and by sender. */
+  readonly tally: Readonly<
+    Record<'byKey' | 'byConnection' | 'byClient' | 'firstKey', string> &
+      Record<'others' | 'forgotten', (count: number) => string>
+  >;
   readonly places: string;
   readonly place: Readonly<
     Record<Place | 'lost' | 'durable' | 'outdated' | 'othersOutdated' | 'failed', string>

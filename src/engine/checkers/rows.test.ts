@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '..';
 import { readLedger } from '../insight/ledger';
+import { readLosses } from '../insight/losses';
 import type { Simulation } from '../simulation';
 import { MOST_FAILURES } from './failures';
 import { MOST_ROWS } from './rows';
@@ -168,6 +169,10 @@ describe('[W8] what is remembered of the rows', () => {
     expect(keys(true).slice(0, 2)).toEqual(['early', 'late']);
     expect(keys(true)).toHaveLength(simulation.ledger().lost);
     expect(keys(false)).toEqual(keys(true));
+    const { byKey, byClient } = simulation.read((seen) => readLosses({ ...seen, notes: [] }));
+    expect(byKey.top.map(({ name }) => name).toSorted()).toEqual([...new Set(keys(true))].toSorted());
+    for (const { top, otherWrites } of [byKey, byClient])
+      expect(top.reduce((sum, { writes }) => sum + writes, otherWrites)).toBe(simulation.ledger().lost);
   });
 });
 

@@ -17,6 +17,8 @@ import type { LedgerPage, LedgerQuestion } from './ledger';
 import { readLinks } from './links';
 import type { Links, LinksQuestion } from './links';
 import type { Looked } from './looked';
+import { readLosses } from './losses';
+import type { Losses, LossesQuestion } from './losses';
 import { readNotes } from './notes';
 import type { AllNotes, NotesQuestion } from './notes';
 import { readReport } from './report';
@@ -53,6 +55,7 @@ export type Question =
   | KeysQuestion
   | LedgerQuestion
   | LinksQuestion
+  | LossesQuestion
   | NotesQuestion
   | ObjectionQuestion
   | ReportQuestion
@@ -76,6 +79,7 @@ export type Answer =
   | KeysPage
   | LedgerPage
   | Links
+  | Losses
   | AllNotes
   | SeenObjection
   | Report
@@ -130,6 +134,8 @@ export function answer(question: Question, looked: Looked): Answer | null {
       return readLedger(question, looked);
     case 'links':
       return readLinks(question, looked);
+    case 'losses':
+      return readLosses(looked);
     case 'notes':
       return readNotes(looked);
     case 'objection':

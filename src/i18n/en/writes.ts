@@ -23,6 +23,15 @@ export const writes: WritesTexts = {
     lost: 'lost',
     redirects: (n) => (n === 1 ? 'redirect' : 'redirects'),
   },
+  tally: {
+    byKey: 'By key',
+    byConnection: 'By connection',
+    byClient: 'By client',
+    others: (n) => count(n, 'other', 'others'),
+    firstKey: 'A write to several keys counts for its first key.',
+    forgotten: (n) =>
+      `These counts and the list leave out ${count(n, 'older lost write', 'older lost writes')}.`,
+  },
   places: 'Where they have been applied',
   place: {
     everywhere: 'On the master and all its running replicas',

@@ -20,6 +20,14 @@ export const writes: WritesTexts = {
     lost: 'OK 받고 유실',
     redirects: () => '리다이렉트',
   },
+  tally: {
+    byKey: '키별',
+    byConnection: '연결별',
+    byClient: '클라이언트별',
+    others: (n) => `그 외 ${number(n)}개`,
+    firstKey: '여러 키를 바꾼 쓰기는 첫 번째 키로 집계합니다.',
+    forgotten: (n) => `유실된 쓰기 중 오래된 ${number(n)}개는 이 집계와 목록에 없습니다.`,
+  },
   places: '쓰기가 반영된 곳',
   place: {
     everywhere: '마스터와 실행 중인 모든 레플리카',

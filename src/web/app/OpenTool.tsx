@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import type { Panel, Piece } from '../store';
 import { Missing } from '../ui/Missing';
+import { useOpenDrawer } from '../ui/openDrawer';
 import { part } from '../ui/part';
 
 export type InPlace = Exclude<Panel, 'story' | 'details'>;
@@ -24,6 +25,7 @@ const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
 };
 
 export function OpenTool({ tool }: { readonly tool: InPlace }) {
+  useOpenDrawer(['slots', 'writes', 'figures'].includes(tool)); // the other tools need the ring
   const Part = tools[tool];
   return <Part />;
 }

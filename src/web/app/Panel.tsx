@@ -1,5 +1,5 @@
 // The one panel beside the scene: the story, the details of the selection, or a tool.
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
 import { controls, front, homeOf, panelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
@@ -92,8 +92,10 @@ export function Panel() {
     if (picked !== null) controls.show('details'); // a selection from the stage is shown nowhere else
   }, [picked]);
   const aside = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (shown === 'details') aside.current?.scrollTo(0, 0); // on a phone, the story has scrolled it
+  useLayoutEffect(() => {
+    if (shown === 'story' || shown === 'lesson') return; // they choose their own place
+    // On a phone the whole drawer scrolls.
+    for (const part of [aside.current, aside.current?.querySelector('.panel')]) part?.scrollTo(0, 0);
   }, [shown]);
   const isTool = shown !== 'story' && shown !== 'details';
   return (

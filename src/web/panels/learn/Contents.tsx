@@ -1,14 +1,12 @@
 // The table of contents: what each lesson is about, how long it takes, and how far one has got.
-import { useEffect } from 'react';
 import type { MouseEvent } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, plainText } from '../../../lessons/markdown';
 import { stepsDone, storedStep } from '../../../lessons/places';
 import type { Done } from '../../../lessons/places';
 import { parseQuery } from '../../../runs/share/query';
-import { panelOf, useStore } from '../../store';
-import { setDrawer, useDrawer } from '../../store/drawer';
 import { useDialogs } from '../../ui/dialogs';
+import { useOpenDrawer } from '../../ui/openDrawer';
 import { goTo, placeNow } from './moves';
 import { firstOf } from './Next';
 import { render } from './Prose';
@@ -45,19 +43,8 @@ function Entry({ id, lesson, progress }: EntryProps) {
   );
 }
 
-/** On a phone the list needs the open drawer. A lesson or the story gets it back as it was. */
-function useRoom(): void {
-  useEffect(() => {
-    const wasOpen = useDrawer.getState();
-    setDrawer(true);
-    return () => {
-      if (['lesson', 'story'].includes(panelOf(useStore.getState().settings))) setDrawer(wasOpen);
-    };
-  }, []);
-}
-
 export function Contents() {
-  useRoom();
+  useOpenDrawer();
   const texts = useWords().learn;
   const lessons = builtInLessons(useWords().language);
   const progress = useProgress();

@@ -5,12 +5,11 @@ import type { Catalogue } from '../../../i18n';
 import { toWholeMs } from '../../../scene/story/facts';
 import { controls } from '../../store';
 import type { Live, Totals } from '../../store';
-import { setDrawer } from '../../store/drawer';
 import { LiveText } from '../../ui/live';
+import { markCut } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useHasPrograms } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { markCut } from './markCut';
 
 export type Metric =
   | 'requests'
@@ -74,17 +73,12 @@ function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['o
   return (isOne && labels.counters.one[of]) || labels.counters[of];
 }
 
-function showWrites(): void {
-  controls.show('writes');
-  setDrawer(true);
-}
-
 /** Opens the list of all acknowledged writes, with what became of each. */
 function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
   return (
     <Counter of={fate} isBad={hasLost && fate === 'lost'}>
-      <button type="button" onClick={showWrites}>
+      <button type="button" onClick={() => controls.show('writes')}>
         <Counted of={fate} />
       </button>
     </Counter>

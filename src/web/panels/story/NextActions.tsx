@@ -5,6 +5,7 @@ import { scriptOf } from '../../../scene/offers/guide';
 import { nextOffers } from '../../../scene/offers/next';
 import { isUndoing } from '../../../scene/offers/scaling';
 import { useOfferContext } from '../act/useOfferContext';
+import { markCutChildren } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useIsOver } from '../../ui/served';
 import { useWords } from '../../ui/words';
@@ -78,7 +79,7 @@ export function NextActions({
   const read = view && replicaRead(view, context);
   const move = view && keyMove(view, context);
   return (
-    <div className="next-acts">
+    <div ref={markCutChildren} className="next-acts">
       {read && <ReadButton of={view.key} read={read} />}
       {unset !== null && (
         <button

@@ -62,12 +62,13 @@ function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): nu
   return tops.find((top) => top > hidden - 1) ?? hidden; // boxes have fractions of a pixel
 }
 
-/** How many px of the latest chapter are above the edge, with no button below it that would be worth that. */
+/** How many px of the first button are above the edge; without a button, of the latest chapter. */
 function overshootOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST);
-  if (!latest || story.querySelector('.next-acts > button')) return 0;
-  const above = Math.max(0, ceilingOf(story, scroller) - latest.getBoundingClientRect().top);
-  return above + whyHiddenOf(story, scroller) > 0 ? 0 : above;
+  const button = story.querySelector('.next-acts > button');
+  if (!latest) return 0;
+  const above = Math.max(0, ceilingOf(story, scroller) - (button ?? latest).getBoundingClientRect().top);
+  return !button && above + whyHiddenOf(story, scroller) > 0 ? 0 : above;
 }
 
 /** A drawer that is pulled up would fill with what comes after the story. This is the way back to its earlier chapters, px. */

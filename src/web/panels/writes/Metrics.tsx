@@ -5,6 +5,7 @@ import type { WritesTexts } from '../../../i18n';
 import type { LedgerPage, Live, Latest, Totals } from '../../store';
 import { memoryIn } from '../details/metrics';
 import { LiveText, LatestText } from '../../ui/live';
+import { markCut } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
@@ -20,7 +21,7 @@ function Metric({ of, children }: MetricProps) {
   const { number } = useWords();
   const read = useCallback(({ totals }: Live) => number(totals[of]), [of, number]);
   return (
-    <div data-figure={of}>
+    <div ref={markCut} data-figure={of}>
       <dt>{children}</dt>
       <dd>
         <LiveText read={read} />
@@ -37,7 +38,7 @@ function Memory() {
   );
   const read = useCallback((latest: Latest) => `${number(memoryIn(latest) / MB)} MB`, [number]);
   return (
-    <div data-figure="memory">
+    <div ref={markCut} data-figure="memory">
       <dt>{slotless.labels.memoryOf(copies)}</dt>
       <dd>
         <LatestText read={read} />
@@ -59,13 +60,13 @@ export function Metrics({
   const redirects = useRunLive(({ totals }) => metrics.redirects(totals.redirects));
   return (
     <dl className="writes-figures">
-      <div data-figure="writesAcknowledged">
+      <div ref={markCut} data-figure="writesAcknowledged">
         <dt>
           <TermButton id="acknowledged">{metrics.acknowledged}</TermButton>
         </dt>
         <dd>{number(page.totals.acknowledged)}</dd>
       </div>
-      <div data-figure="writesLost">
+      <div ref={markCut} data-figure="writesLost">
         <dt>{metrics.lost}</dt>
         <dd>{number(page.totals.lost)}</dd>
       </div>

@@ -1,4 +1,5 @@
 // Single writes, the latest first. A wider panel has more columns.
+import { Fragment } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
@@ -13,23 +14,49 @@ const wide = ['client', 'by', 'sentAt', 'durable'] as const;
 
 type Row = LedgerPage['rows'][number];
 
+interface Fate {
+  readonly server: string | null;
+  readonly end: string | null;
+}
+
+const isSame = (a: Fate, b: Fate | undefined): boolean => a.server === b?.server && a.end === b.end;
+
 interface Props {
   readonly rows: readonly Row[];
   readonly texts: WritesTexts;
 }
 
-/** The key, the command, and what became of a write that failed, was lost, or whose value is no longer there. */
-function About({ row, texts }: { readonly row: Row; readonly texts: WritesTexts }) {
-  const { reading, served } = useWords();
-  const { why } = reading.ledger;
-  const notes = useRunState((state) => (row.lost === null ? null : state.notes));
-  const { key, db, client, command, by, failed, lost, since, isReplaced } = row;
-  const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
-  const fate =
-    failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated;
-  const origin = notes && originOf(row, notes);
+/** Who has acknowledged a write that the master lacks, and what became of one that failed, was lost, or whose value is gone. */
+function useFateOf(texts: WritesTexts, hasLost: boolean): (row: Row) => Fate {
+  const { why } = useWords().reading.ledger;
+  const notes = useRunState((state) => (hasLost ? state.notes : null));
+  return (row) => {
+    const { by, failed, lost, since, isReplaced } = row;
+    const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
+    const origin = lost !== null && notes && originOf(row, notes);
+    const server = origin
+      ? texts.acknowledgedWhile[origin.was](by, origin.successor)
+      : texts.acknowledgedBy(by);
+    return {
+      server: lost !== null || isReplaced ? server : null,
+      end: failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated,
+    };
+  };
+}
+
+function FateLines({ server, end }: Fate) {
   return (
-    <th scope="row">
+    <>
+      {server && <small>{server}</small>}
+      {end && <small className="writes-fate">{end}</small>}
+    </>
+  );
+}
+
+function About({ row: { key, db, client, command } }: { readonly row: Row }) {
+  const { served } = useWords();
+  return (
+    <>
       {commandText([key])}
       {db !== null && db > 0 && <span className="muted"> db {db}</span>}
       {command !== undefined && (
@@ -37,26 +64,56 @@ function About({ row, texts }: { readonly row: Row; readonly texts: WritesTexts 
           {client === CLIENTS ? served.programs.unnamed : client}: {readable(echoedLine(command))}
         </small>
       )}
-      {(lost !== null || isReplaced) && (
-        <small>
-          {origin ? texts.acknowledgedWhile[origin.was](by, origin.successor) : texts.acknowledgedBy(by)}
-        </small>
-      )}
-      {fate && <small className="writes-fate">{fate}</small>}
-    </th>
+    </>
   );
 }
 
+const namesOf = (who: readonly string[], texts: WritesTexts) =>
+  who.length > 0 ? who.join(' ') : texts.nobody;
+
+const wideCells = (row: Row, texts: WritesTexts): Readonly<Record<(typeof wide)[number], string>> => ({
+  client: row.client,
+  by: row.by || texts.nobody,
+  sentAt: row.sentAt === null ? '–' : stamp(row.sentAt),
+  durable: namesOf(row.durableOn, texts),
+});
+
+/** If all are lost, a fate is said once, above the rows that share it. */
+function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
+  const fateOf = useFateOf(
+    texts,
+    rows.some(({ lost }) => lost !== null),
+  );
+  const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));
+  return lines.map(({ row, fate }, at) => (
+    <Fragment key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}>
+      {!hasCopies && !isSame(fate, lines[at - 1]?.fate) && (
+        <tr className="writes-shared">
+          <td colSpan={2}>
+            <FateLines {...fate} />
+          </td>
+        </tr>
+      )}
+      <tr data-lost={row.lost !== null}>
+        <td>{stamp(row.at)}</td>
+        <th scope="row">
+          <About row={row} />
+          {hasCopies && <FateLines {...fate} />}
+        </th>
+        {hasCopies && <td>{row.lost === null ? namesOf(row.on, texts) : '–'}</td>}
+        {wide.map((column) => (
+          <td key={column} className="writes-wide">
+            {wideCells(row, texts)[column]}
+          </td>
+        ))}
+      </tr>
+    </Fragment>
+  ));
+}
+
 export function Rows({ rows, texts }: Props) {
-  const names = (who: readonly string[]) => (who.length > 0 ? who.join(' ') : texts.nobody);
   const hasCopies = rows.some(({ lost }) => lost === null);
   const always = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
-  const cells = (row: Row): Readonly<Record<(typeof wide)[number], string>> => ({
-    client: row.client,
-    by: row.by || texts.nobody,
-    sentAt: row.sentAt === null ? '–' : stamp(row.sentAt),
-    durable: names(row.durableOn),
-  });
   return (
     <table className="writes-rows" aria-label={texts.list}>
       <thead>
@@ -74,21 +131,7 @@ export function Rows({ rows, texts }: Props) {
         </tr>
       </thead>
       <tbody>
-        {rows.toReversed().map((row) => (
-          <tr
-            key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}
-            data-lost={row.lost !== null}
-          >
-            <td>{stamp(row.at)}</td>
-            <About row={row} texts={texts} />
-            {hasCopies && <td>{row.lost === null ? names(row.on) : '–'}</td>}
-            {wide.map((column) => (
-              <td key={column} className="writes-wide">
-                {cells(row)[column]}
-              </td>
-            ))}
-          </tr>
-        ))}
+        <Body rows={rows} texts={texts} hasCopies={hasCopies} />
       </tbody>
     </table>
   );

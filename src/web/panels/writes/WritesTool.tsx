@@ -1,24 +1,24 @@
 // What became of all writes: in a sentence, in figures, by place, one by one, and as a file.
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';
-import { useDrawer } from '../../store/drawer';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
 import { saveFile } from '../../ui/saveFile';
 import { useHasPrograms } from '../../ui/served';
 import { useWords } from '../../ui/words';
+import { Losses } from './Losses';
 import { Metrics } from './Metrics';
 import { Rows } from './Rows';
 import { othersIn, placesIn, verdictOf } from './summary';
 
 const SHOWN = 100;
 /** Lost writes stand above the figures, so they begin with only a few. */
-const FIRST_LOST = 3;
+const FIRST_LOST = 10;
 const LOOK_EVERY_MS = 500;
 const ALL = 1_000_000;
 
@@ -91,13 +91,8 @@ function List({ page, texts, only, first, children }: ListProps) {
   const known = last?.rows ?? [];
   const rows = known.slice(-count);
   const all = only ? totals[only] : totals.acknowledged + totals.failed;
-  const place = useRef<HTMLDivElement>(null);
-  const isWanted = useDrawer() && only === 'lost' && rows.length > 0;
-  useEffect(() => {
-    if (isWanted) place.current?.querySelector('tbody tr')?.scrollIntoView({ block: 'nearest' }); // a phone has little room
-  }, [isWanted]);
   return (
-    <div ref={place}>
+    <div>
       <div className="writes-list">
         <span className="muted">{last && texts.shown(number(rows.length), number(all))}</span>
         {children}
@@ -106,7 +101,7 @@ function List({ page, texts, only, first, children }: ListProps) {
       {rows.length < known.length && (
         <button
           type="button"
-          className="quiet"
+          className="writes-more"
           onClick={() => setCount(count < SHOWN ? SHOWN : count + SHOWN)}
         >
           {texts.more}
@@ -169,6 +164,7 @@ export function WritesTool() {
   return (
     <div className="column">
       <Verdict page={page} texts={texts} />
+      {lost > 0 && <Losses />}
       {lost > 0 && <OneByOne page={page} texts={texts} />}
       <Metrics page={page} texts={texts} />
       <Counts title={texts.places} counts={placesIn(page)} />

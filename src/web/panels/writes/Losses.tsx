@@ -1,0 +1,64 @@
+// The lost writes at a glance: which keys and which clients have the most.
+import type { ReactNode } from 'react';
+import { CLIENTS } from '../../../engine/names';
+import { commandText } from '../../../i18n/wire';
+import type { AnswerTo } from '../../store';
+import { useLook } from '../../ui/look';
+import { useHasPrograms } from '../../ui/served';
+import { useWords } from '../../ui/words';
+
+/** There may be 120,000 rows to count. */
+const LOOK_EVERY_MS = 1000;
+
+interface Props {
+  readonly title: string;
+  readonly tally: AnswerTo<{ kind: 'losses' }>['byKey'];
+  readonly nameOf: (name: string) => ReactNode;
+}
+
+function Shares({ title, tally: { top, others, otherWrites }, nameOf }: Props) {
+  const { number, writes } = useWords();
+  return (
+    <table>
+      <caption>{title}</caption>
+      <tbody>
+        {top.map(({ name, db, writes: count }) => (
+          <tr key={`${db} ${name}`}>
+            <th scope="row">
+              {nameOf(name)}
+              {db > 0 && <span className="muted"> db {db}</span>}
+            </th>
+            <td>{number(count)}</td>
+          </tr>
+        ))}
+        {others > 0 && (
+          <tr className="muted">
+            <th scope="row">{writes.tally.others(others)}</th>
+            <td>{number(otherWrites)}</td>
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}
+
+export function Losses() {
+  const { writes, served } = useWords();
+  const hasPrograms = useHasPrograms();
+  const losses = useLook({ kind: 'losses' }, LOOK_EVERY_MS);
+  if (!losses) return null;
+  const { byKey, byClient, hasFurtherKeys, forgotten } = losses;
+  const texts = writes.tally;
+  return (
+    <div className="writes-tally">
+      <Shares title={texts.byKey} tally={byKey} nameOf={(key) => commandText([key])} />
+      <Shares
+        title={hasPrograms ? texts.byConnection : texts.byClient}
+        tally={byClient}
+        nameOf={(name) => (name === CLIENTS ? served.programs.unnamed : name)}
+      />
+      {hasFurtherKeys && <p className="muted">{texts.firstKey}</p>}
+      {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
+    </div>
+  );
+}
