@@ -1,58 +1,9 @@
 // Watching one's own program: the built `hashslot serve`, ioredis, and the page that the control serves.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
-import { root } from '../../scripts/install.mjs';
-import { expect, firstFrame, node, openPage, openTool, seriousViolations, test as base } from './fixtures';
-
-interface Serving {
-  readonly address: string;
-  readonly ports: readonly number[];
-  act(action: object): Promise<unknown>;
-  /** What `GET /state` says of n1's process. */
-  first(): Promise<string | undefined>;
-  /** Presses Ctrl-C, and returns the summary. */
-  end(): Promise<string>;
-}
-
-const test = base.extend<{ serve: (...options: string[]) => Promise<Serving> }>({
-  async serve({ complaints }, use) {
-    const ends: (() => void)[] = [];
-    await use(async (...options) => {
-      const words = [join(root, 'dist/package/cli.mjs'), 'serve', '--port', '0', '--seed', '7', ...options];
-      const child = spawn(process.execPath, words);
-      const said = { out: '', error: '' };
-      child.stdout.on('data', (bytes) => (said.out += String(bytes)));
-      child.stderr.on('data', (bytes) => (said.error += String(bytes)));
-      await expect.poll(() => said.error).toMatch(/^hashslot: watch it at \S+\n$/);
-      const address = /http\S+/.exec(said.error)?.[0] ?? '';
-      const { origin } = new URL(address);
-      ends.push(() => {
-        child.kill();
-        complaints.push(...complaints.splice(0).filter((line) => !line.startsWith(`asked for ${origin}/`)));
-      });
-      const state = async () =>
-        ((await (await fetch(`${origin}/state`)).json()) as { nodes: { address: string; process: string }[] })
-          .nodes;
-      const headers = { 'content-type': 'application/json' };
-      return {
-        address,
-        ports: (await state()).map((each) => Number(each.address.split(':')[1])),
-        act: (action) => fetch(`${origin}/act`, { method: 'POST', headers, body: JSON.stringify(action) }),
-        first: async () => (await state())[0]?.process,
-        async end() {
-          child.kill('SIGINT');
-          await once(child, 'close');
-          return said.error.split('\n').at(-2) ?? '';
-        },
-      };
-    });
-    for (const end of ends) end();
-  },
-});
+import { expect, firstFrame, node, openPage, openTool, seriousViolations } from './fixtures';
+import { test } from './serving';
 
 const mark = (page: Page) => page.locator('.live-mark');
 const counter = (page: Page, of: string) => page.locator(`[data-figure="${of}"] dd`);
@@ -143,7 +94,7 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await page.setViewportSize({ width: 390, height: 720 });
   await expect(counter(page, 'lost')).toBeInViewport({ ratio: 1 });
   await page.locator('[data-figure="lost"] button').click();
-  await expect(page.locator('tr[data-lost="true"]').first()).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole('row', { name: `shop ${missing}` })).toBeInViewport({ ratio: 1 });
 });
 
 test('a copy that is a transcript opens at its end, too', async ({ page }) => {
@@ -381,6 +332,30 @@ test('a page of another origin can neither read, act nor frame', async ({
   await page.evaluate((address) => location.assign(new URL('/', address)), served.address); // as a link does
   await firstFrame(page);
   await expect(mark(page)).toHaveText('Live');
+});
+
+test('a click on a busy arrow opens the link, and the page stays live', async ({ page, serve }) => {
+  const served = await serve('--deployment', 'replication');
+  const client = new Redis(served.ports[0] ?? 0);
+  const writing = setInterval(() => void client.incr('n').catch(String), 20).unref();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await watch(page, served.address);
+  await expect(page.locator('.hs-client')).toContainText('incr');
+  // The pointer tells when a message passes the middle of the arrow.
+  await page.waitForFunction(() => {
+    const way = document.querySelector<SVGPathElement>('.hs-link .hs-near');
+    if (!way) return false;
+    const middle = DOMPoint.fromPoint(way.getPointAtLength(way.getTotalLength() / 2));
+    const { x: clientX, y: clientY } = middle.matrixTransform(way.getScreenCTM() ?? {});
+    const send = (type: string) =>
+      way.dispatchEvent(new PointerEvent(type, { clientX, clientY, bubbles: true }));
+    send('pointermove');
+    return way.ownerSVGElement?.style.cursor === 'pointer' && send('click');
+  });
+  await expect(page.locator('.hs-link').first()).toHaveAttribute('aria-pressed', 'true');
+  await expect(mark(page)).toHaveText('Live');
+  clearInterval(writing);
+  client.disconnect();
 });
 
 test('the middle of the ring chooses the program for a cut', async ({ page, serve }) => {

@@ -159,7 +159,9 @@ function onStageClick(running: Running, event: MouseEvent): void {
   const target = event.target as Element;
   if (isNode(target)) return options.onSelect(nameOf(target));
   const [x, y] = pointer(event, surface.picture);
-  const message = options.onMessage && messageAt(running, event);
+  // A message would pause a live page, and a busy arrow is never free of them.
+  const isLinkFirst = running.input?.isLive === true && target.closest('.hs-link') !== null;
+  const message = !isLinkFirst && messageAt(running, event);
   if (message) return options.onMessage?.(message);
   options.onSelect(
     pressed(running, target) ?? (scene?.layout.detail === 'bands' ? nodeAt({ x, y }, scene.layout) : null),
