@@ -118,7 +118,7 @@ export function circumstancesOf(world: Observed, gone: Gone): Circumstances | nu
 
 /** W4. */
 export function whyLost(
-  { apart }: Past,
+  { apart, departures }: Past,
   histories: Histories,
   { gone, at, source, hadCompany, others, servers }: Circumstances,
   write: Write,
@@ -135,6 +135,15 @@ export function whyLost(
   // No copy is left, so a file that has the write is one that no start would read.
   const hasFile = ({ server }: SeenServer): boolean =>
     allFilesOf(server).some((file) => holds(histories, file, write));
+  const hasForgotten = ({ name, index, server }: SeenServer): boolean =>
+    name === write.by
+      ? server.bootedAt > write.at
+      : departures.some(
+          (past) =>
+            past.index === index &&
+            past.way === 'ended' &&
+            past.had.some((extent) => holds(histories, extent, write)),
+        );
   switch (gone.way) {
     case 'deleted':
       return 'deletedOnReplica';
@@ -151,7 +160,7 @@ export function whyLost(
         ? 'memoryOnly'
         : 'unsynced';
     case 'copied':
-      if (source?.name !== write.by || source.server.bootedAt <= write.at) return 'copiedOver';
+      if (!source || !hasForgotten(source)) return 'copiedOver';
       if (hasFile(source)) return 'unreadFile';
       return source.server.persistence.restored === null ? 'emptyMaster' : 'unsynced';
   }

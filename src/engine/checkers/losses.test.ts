@@ -168,6 +168,18 @@ describe('[W3] [W4] a master that comes back before a replica has replaced it', 
       expect(lost?.causes).toContain(run.said(type)[0]?.n);
   });
 
+  test('is the reason, too, for losing what its predecessor had acknowledged', () => {
+    const run = watched(create, {}, 2);
+    run.until(1);
+    set(run, 'user:7');
+    run.act({ type: 'command', id: 'n4', argv: ['CLUSTER', 'FAILOVER'] });
+    run.until(5);
+    run.act({ type: 'kill', id: 'n4' });
+    run.act({ type: 'restart', id: 'n4' });
+    run.until(20);
+    expect(losses(run)).toEqual([{ process: 'n1', by: 'n1', key: 'user:7', why: 'unsynced' }]); // it has its first copy on disk
+  });
+
   test('loses nothing when it dies again before its replica has copied it', () => {
     const run = watched(create, {}, 2);
     run.until(1);

@@ -42,6 +42,9 @@ const happened = (
 const hasEnded = (loss: Loss): boolean =>
   happened(loss, 'killed', 'unplugged', 'exited') || processOf(loss.at, loss.last).status === 'dead';
 
+const copied = ({ at, last, write }: Loss): string =>
+  notesOf(at, 'fullResync').findLast(({ process }) => process === last)?.master ?? write.by;
+
 const claims: Readonly<Record<Why, (loss: Loss) => boolean>> = {
   unreplicated: (loss) => hasEnded(loss) && !loss.servers.some((name) => inMemory(loss, name)),
   minority: ({ at }) =>
@@ -49,7 +52,7 @@ const claims: Readonly<Record<Why, (loss: Loss) => boolean>> = {
   slotGone: ({ at, last }) =>
     processOf(at, last).kind === 'node' && serverOf(at, last).erased.some(({ slots }) => slots !== null),
   unsynced: (loss) =>
-    !onDisk(loss, processOf(loss.at, loss.last).status === 'dead' ? loss.last : loss.write.by),
+    !onDisk(loss, processOf(loss.at, loss.last).status === 'dead' ? loss.last : copied(loss)),
   unreadFile: (loss) => loss.servers.some((name) => inFile(loss, name, 'unread')),
   unreadableFile: (loss) =>
     loss.servers.some(
@@ -58,9 +61,9 @@ const claims: Readonly<Record<Why, (loss: Loss) => boolean>> = {
         !inMemory(loss, name) &&
         onDisk(loss, name),
     ),
-  emptyMaster({ at, write }) {
-    const { bootedAt, persistence } = serverOf(at, write.by);
-    return bootedAt > write.at && persistence.restored === null;
+  emptyMaster(loss) {
+    const { bootedAt, persistence } = serverOf(loss.at, copied(loss));
+    return bootedAt > loss.write.at && persistence.restored === null;
   },
   memoryOnly: (loss) => hasEnded(loss) && !loss.servers.some((name) => onDisk(loss, name)),
   copiedOver: (loss) => serverOf(loss.at, loss.last).master !== null && !inMemory(loss, loss.last),

@@ -217,7 +217,7 @@ export const serverClaims = {
         notesOf(at, 'writeLost').every((note) => note.at !== at.chapter.at || note.process === copier),
       'it has copied that master since the master restarted':
         restarted === null ||
-        (rows.every((row) => row.by === restarted && row.at < serverOf(at, restarted).bootedAt) &&
+        (rows.every((row) => row.at < serverOf(at, restarted).bootedAt) &&
           notesOf(at, 'fullResync').some((note) => note.process === copier && note.master === restarted)),
       'it took them before it became a replica':
         masterUntil === null ||

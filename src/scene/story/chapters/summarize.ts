@@ -204,7 +204,9 @@ const summarizers: Summarizers<NotedType> = {
     const losses = all(chapter, 'writeLost');
     const master = losses[0]?.context?.master ?? null;
     const isDropped =
-      other === undefined && losses.every(({ why, by }) => why === 'unsynced' && by === master);
+      other === undefined &&
+      master !== null &&
+      losses.every(({ why, context }) => why === 'unsynced' && context?.master === master);
     // One resync drops the writes from before a cut together with those taken during it.
     const resyncs = new Set(losses.flatMap(({ why, at }) => (why === 'copiedOver' ? at : [])));
     const isCopied =
