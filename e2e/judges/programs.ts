@@ -4,6 +4,7 @@ import { create, promises } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
 import type { Action } from '../../src/engine/record';
 import type { Reply } from '../../src/engine/server/reply';
+import { totalsOf } from '../../src/node/bridge/totals';
 import { summaryOf } from '../../src/node/cli/serveReport';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';
@@ -200,7 +201,7 @@ export function programsIn(seed: number) {
   const stage = stageOf(seed);
   const { simulation, book } = stage;
   play(stage);
-  const summary = summaryOf({ ...simulation, now: () => simulation.now });
+  const summary = summaryOf(totalsOf(simulation, simulation.survey()));
   const { totals, clients } = simulation.survey();
   const programs = clients.flatMap((each) => each.programs ?? []);
   const keys = keysOfMasters(stage);

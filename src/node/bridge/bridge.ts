@@ -328,10 +328,7 @@ function stateOf(simulation: Simulation): ReturnType<Bridge['state']> {
       const { name: id, address, process, role } = view;
       return { id, address, process, role, view };
     }),
-    totals: {
-      ...totalsOf(survey, simulation.service(), simulation.now),
-      writesReplaced: simulation.ledger().superseded,
-    },
+    totals: totalsOf(simulation, survey),
     checkers: { ok: violations.length === 0, violations },
   };
 }

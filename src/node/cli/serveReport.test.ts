@@ -68,6 +68,16 @@ test('writes that only a frozen, replaced master has are at risk, in the summary
   });
 });
 
+test('writes that a failover has dropped, but that are not lost, are in the summary', async () => {
+  const { bridge, summary, program } = await watched();
+  bridge.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
+  program.say('SET user:7 Ada NX\r\nDEL user:7\r\n');
+  await program.until(':1');
+  bridge.act({ type: 'kill', id: 'n1' });
+  await bridge.skip(30_000_000);
+  expect(summary()).toMatch(/, 0 lost writes \(2 more replaced or expired\)$/);
+});
+
 test("a script's own error counts under its first word, as in INFO errorstats", async () => {
   const { summary, program } = await watched();
   program.say(`EVAL "return redis.error_reply('rate limited')" 0\r\nINFO errorstats\r\n`);

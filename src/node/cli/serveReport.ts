@@ -3,7 +3,6 @@
 import type { Note } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
 import type { Bridge } from '../bridge';
-import { totalsOf } from '../bridge/totals';
 
 type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
 
@@ -27,30 +26,29 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
     hear(note.reply);
     if (note.reply.type === 'array') note.reply.items?.forEach(hear); // of EXEC
   });
-  return () => summaryOf(bridge);
+  return () => summaryOf(bridge.state().totals);
 }
 
-type Run = Pick<Bridge, 'survey' | 'service' | 'now'>;
-
-export function summaryOf(run: Run): string {
-  const totals = totalsOf(run.survey(), run.service(), run.now());
-  const atRisk = totals.writesAtRisk > 0 ? ` (${totals.writesAtRisk} more at risk)` : '';
-  return [pauseIn(totals), errorsIn(totals), count(totals.writesLost, 'lost write') + atRisk].join(', ');
+export function summaryOf(totals: ClientTotals): string {
+  const { writesLost, writesAtRisk, writesReplaced } = totals;
+  const more = [
+    ...(writesAtRisk > 0 ? [`${writesAtRisk} more at risk`] : []),
+    ...(writesReplaced > 0 ? [`${writesReplaced} more replaced or expired`] : []),
+  ];
+  const lost = count(writesLost, 'lost write') + (more.length > 0 ? ` (${more.join(', ')})` : '');
+  return [pauseIn(totals), errorsIn(totals), lost].join(', ');
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-function pauseIn({
-  longestPause: longest,
-  currentPause,
-}: Pick<ClientTotals, 'longestPause' | 'currentPause'>): string {
+function pauseIn({ longestPause: longest, currentPause }: ClientTotals): string {
   if (longest === 0) return 'no pause';
   const length =
     longest < 1_000_000 ? `${Math.ceil(longest / 1000)} ms` : `${(longest / 1_000_000).toFixed(1)} s`;
   return `longest pause ${length}${longest === currentPause ? ' (not over)' : ''}`;
 }
 
-function errorsIn({ errors }: Pick<ClientTotals, 'errors'>): string {
+function errorsIn({ errors }: ClientTotals): string {
   const kinds = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
   const all = count(
     kinds.reduce((sum, [, number]) => sum + number, 0),
