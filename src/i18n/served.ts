@@ -24,6 +24,7 @@ export interface ServedTexts {
     readonly more: (count: number) => string;
     /** Below the headline: they have sent commands to servers that cannot answer. */
     readonly stalled: (connections: number, servers: readonly string[]) => string;
+    readonly refused: (connections: number, replicas: readonly string[]) => string;
     /** The counter: a program's timeouts and refused connections are not known. */
     readonly errorReplies: string;
     readonly errorReply: string;

@@ -14,7 +14,7 @@ export interface WritesTexts {
   >;
   /** The lost writes, counted by key and by sender. */
   readonly tally: Readonly<
-    Record<'byKey' | 'byConnection' | 'byClient' | 'firstKey', string> &
+    Record<'byKey' | 'byConnection' | 'byClient' | 'oneKey', string> &
       Record<'others' | 'forgotten', (count: number) => string>
   >;
   readonly places: string;

@@ -43,6 +43,16 @@ describe('the line below the headline', () => {
     expect(said(`${healed}; run for=60s`).line).not.toContain('still waits');
   });
 
+  test('tells of a connection that stays with a replica, while that refuses its writes', () => {
+    const replaced = 'node n2 REPLICAOF NO ONE; repoint n2; node n1 REPLICAOF 127.0.0.1 7001; run for=8s';
+    const reading = `replication rate=0 seed=7; run until=2s; ${opened}; ${replaced}; socket 1 say GET b; run for=1s`;
+    const refused = `${reading}; socket 1 say SET b 2; socket 1 say GET b; run for=1s`;
+    expect(said(refused).line).toContain('One connection still uses n1, which refuses its writes.');
+    expect(said(refused, ko).line).toContain('연결 1개가 쓰기를 거부하는 n1에 아직 연결돼 있습니다.');
+    for (const lines of [reading, `${refused}; socket 1 close`, `${refused}; node n1 REPLICAOF NO ONE`])
+      expect(said(`${lines}; run for=1s`).line).not.toContain('still uses');
+  });
+
   test('counts those that wait for a frozen one', () => {
     const both = 'socket 2 open n1; run for=1s; freeze n1; socket 1 say GET b; socket 2 say GET b';
     expect(said(`${cluster}; ${opened}; ${both}; run for=8s`).line).toContain(

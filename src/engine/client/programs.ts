@@ -17,6 +17,8 @@ export interface Caller extends Counts {
   hasTransactions: boolean;
   /** Its errors when its last transaction began. */
   errorsAtMulti: number;
+  /** It has got READONLY, and no write has been acknowledged since. */
+  isRefused: boolean;
 }
 
 export const noCounts = (): Counts => ({ requests: 0, redirects: 0, errors: 0 });
@@ -26,6 +28,7 @@ export const newCaller = (): Caller => ({
   library: '',
   hasTransactions: false,
   errorsAtMulti: 0,
+  isRefused: false,
 });
 export const nameOf = ({ name, library }: Caller): string => name || library;
 

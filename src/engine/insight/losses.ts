@@ -26,7 +26,7 @@ interface Tally {
 
 export interface Losses {
   readonly kind: 'losses';
-  /** As in its row, a write to several keys counts for the first one. */
+  /** As in its row, a write to several keys counts for one of them. */
   readonly byKey: Tally;
   readonly hasFurtherKeys: boolean;
   readonly byClient: Tally;

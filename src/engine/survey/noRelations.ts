@@ -10,6 +10,7 @@ export const noRelations: Relations = {
   slowTo: [],
   resendsTo: [],
   stalledConnections: 0,
+  refusedConnections: 0,
   operated: false,
   scripted: false,
   lacksAuthPass: false,

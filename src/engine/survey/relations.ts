@@ -70,6 +70,12 @@ function stalledIn({ processes, paths, connections }: RunState): Map<string, num
   return stalled;
 }
 
+function refusedAt({ processes }: RunState, name: string): number {
+  const state = processes.find(({ kind }) => kind === 'sockets')?.state as SocketsState | undefined;
+  return [...(state?.sockets.values() ?? [])].filter(({ to, caller }) => to === name && caller.isRefused)
+    .length;
+}
+
 function isLocked(process: ProcessRecord): boolean {
   const server = serverOf(process);
   const bus = process.kind === 'node' ? busConnections((process.state as NodeState).cluster.table) : 0;
@@ -242,6 +248,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       lacksAuthPass: shutOut.has(view.index),
       dark: run.paths.dark.has(view.index),
       locked: isLocked(process),
+      refusedConnections: serverOf(process).master === null ? 0 : refusedAt(run, view.name),
       hasPassword: serverOf(process).parameters.requirepass !== '',
       wrongPassword: password !== null,
       masterPassword: password ?? '',

@@ -20,6 +20,8 @@ export interface Relations {
   readonly resendsTo: readonly string[];
   /** How many connections of real programs wait for its answer, while it is frozen or cut off from them, or TCP has yet to resend. */
   readonly stalledConnections: number;
+  /** Of a replica: open connections of real programs whose last write it has answered with READONLY. */
+  readonly refusedConnections: number;
   /** redis-cli --cluster is at work on its cluster. */
   readonly operated: boolean;
   /** A shell has yet to run a command that stops, starts or promotes some server. */

@@ -39,6 +39,8 @@ export const served: ServedTexts = {
     more: (n) => `and ${count(n, 'more name', 'more names')}`,
     stalled: (n, servers) =>
       `${n === 1 ? 'One connection still waits' : `${number(n)} connections still wait`} for ${servers.length > 1 ? `${servers.length} servers` : servers.join('')}.`,
+    refused: (n, replicas) =>
+      `${n === 1 ? 'One connection still uses' : `${number(n)} connections still use`} ${replicas.length > 1 ? `${replicas.length} replicas, which refuse` : `${replicas.join('')}, which refuses`} ${n === 1 ? 'its' : 'their'} writes.`,
     errorReplies: 'error replies',
     errorReply: 'error reply',
   },

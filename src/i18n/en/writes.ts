@@ -28,7 +28,7 @@ export const writes: WritesTexts = {
     byConnection: 'By connection',
     byClient: 'By client',
     others: (n) => count(n, 'other', 'others'),
-    firstKey: 'A write to several keys counts for its first key.',
+    oneKey: 'A write to several keys counts for one of them.',
     forgotten: (n) =>
       `These counts and the list leave out ${count(n, 'older lost write', 'older lost writes')}.`,
   },

@@ -38,6 +38,8 @@ export const served: ServedTexts = {
     more: (n) => `외 ${number(n)}개`,
     stalled: (n, servers) =>
       `연결 ${number(n)}개가 아직 ${servers.length > 1 ? `서버 ${servers.length}대` : servers.join('')}의 응답을 기다립니다.`,
+    refused: (n, replicas) =>
+      `연결 ${number(n)}개가 쓰기를 거부하는 ${replicas.length > 1 ? `레플리카 ${replicas.length}대` : replicas.join('')}에 아직 연결돼 있습니다.`,
     errorReplies: '오류 응답',
     errorReply: '오류 응답',
   },

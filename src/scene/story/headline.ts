@@ -25,12 +25,18 @@ export const isCalm = (known: Known): boolean =>
 
 export function headlineOf(known: Known, words: Catalogue): Headline {
   const said = newsOf(withoutIdleHeals(known), words);
-  const awaited = [...known.nodes, ...known.sentinels].filter((one) => one.relations.stalledConnections > 0);
-  if (awaited.length === 0) return said;
-  const connections = awaited.reduce((sum, { relations }) => sum + relations.stalledConnections, 0);
-  const names = awaited.map(({ name }) => name);
-  const stalled = words.served.programs.stalled(connections, names);
-  return { ...said, line: `${said.line} ${stalled}`.trim(), essential: `${said.headline}. ${stalled}` };
+  const stuck = stuckLine(known, words, 'stalled') ?? stuckLine(known, words, 'refused');
+  if (stuck === null) return said;
+  return { ...said, line: `${said.line} ${stuck}`.trim(), essential: `${said.headline}. ${stuck}` };
+}
+
+/** Connections of real programs that get no service, whatever the servers could give. */
+function stuckLine(known: Known, words: Catalogue, how: 'stalled' | 'refused'): string | null {
+  const field = `${how}Connections` as const;
+  const servers = [...known.nodes, ...known.sentinels].filter(({ relations }) => relations[field] > 0);
+  const connections = servers.reduce((sum, { relations }) => sum + relations[field], 0);
+  const names = servers.map(({ name }) => name);
+  return connections > 0 ? words.served.programs[how](connections, names) : null;
 }
 
 const withoutIdleHeals = (known: Known): Known =>

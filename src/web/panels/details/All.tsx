@@ -1,4 +1,5 @@
 // Shown when nothing is selected: all nodes and clients, each as a button, and the actions for the whole world.
+import { isClientName, isWorkloadName } from '../../../engine/names';
 import { controls } from '../../store';
 import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';
@@ -13,7 +14,11 @@ import { WirePart } from './WireSection';
 
 function Clients() {
   const { details: texts, number, labels } = useWords();
-  const clients = useRunLive((live) => live.clients).filter(({ programs }) => !programs);
+  const hasPrograms = useHasPrograms();
+  // Beside real programs, the page's own connections would look like theirs.
+  const clients = useRunLive((live) => live.clients).filter(
+    ({ name }) => !hasPrograms || isClientName(name) || isWorkloadName(name),
+  );
   if (clients.length === 0) return null;
   return (
     <table aria-label={texts.clients}>

@@ -6,7 +6,6 @@ import { cutOf } from '../../../scene/story/details';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Changing } from './changed';
 import { WirePart } from './WireSection';
 
 type Ends = readonly [string, string];
@@ -142,7 +141,7 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
     <ul className="details-list">
       {connections.map(({ from, to, what, state }, at) => (
         <li key={`${at} ${what} ${from}`}>
-          <Changing value={`${texts.what[what]} · ${from} → ${to} · ${texts.state[state]}`} />
+          {`${texts.what[what]} · ${from} → ${to} · ${texts.state[state]}`}
         </li>
       ))}
     </ul>
