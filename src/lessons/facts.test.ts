@@ -12,6 +12,7 @@ import { parseFact } from './facts';
 const WORLD = `cluster masters=3 replicas=1 rate=100 reads=50% seed=7
 run until=6s
 client c1 SET user:7 Ada
+client c1 SET {user:7}이름 민수
 run for=100ms
 cut n1 -> n4
 run for=2s
@@ -47,6 +48,10 @@ describe('a fact', () => {
     ['n1 suspected', 'n3 suspected'],
     ['n1 failed', 'n2 failed'],
     ['n4 has user:7', 'n2 has user:7'],
+    ['n4 has user:7 = Ada', 'n4 has user:7 = Grace'],
+    ['n4 has user:7 != Grace', 'n2 has user:7 != Grace'],
+    ['master has {user:7}이름 = 민수', 'master has {user:7}이름 != 민수'],
+    ['n4 has {user:7}이름', 'n4 has {user:7}성'],
     ['n4 owns 5460', 'n2 owns 5460'],
     ['n4 owns user:7', 'n3 owns user:7'],
     ['lost > 0', 'lost = 0'],
@@ -101,6 +106,8 @@ describe('a fact', () => {
     ['n1 king', 4, 'expected dead, frozen'],
     ['n1 dead now', 9, 'expected nothing after n1 dead, not now'],
     ['n1 has', 1, 'expected what n1 has: a key, or a slot'],
+    ['n1 has a =', 10, 'expected a value after ='],
+    ['n1 has a = b c', 14, 'expected nothing after n1 has, not c'],
     ['n1 replica of Ada', 15, 'expected a server such as n1, not Ada'],
     ['n9 master of n1', 14, 'expected nothing after n9 master, not n1'],
     ['loss > 0', 1, 'expected a process, a type of note, or lost'],

@@ -2,6 +2,7 @@
 import { ANY_MASTER, quantities, quantitiesOfServers, states } from '../engine/survey/facts';
 import type { Comparison, Fact, State } from '../engine';
 import { isNoteType, parseInteger, parseTime } from '../runs/transcript';
+import { toBytes } from '../runs/transcript/bytes';
 import { Wrong } from '../runs/transcript/script';
 import type { Token } from '../runs/transcript/script';
 import { versions } from '../engine/versions';
@@ -62,8 +63,11 @@ export function parseFact(text: string): Fact {
 const isState = (word: string): word is State => (states as readonly string[]).includes(word);
 
 function stateOf(name: string, state: State, rest: readonly Token[]): Fact {
-  const [object, surplus] = rest[0]?.text === 'of' ? rest.slice(1) : rest;
+  const [object, next, text, last] = rest[0]?.text === 'of' ? rest.slice(1) : rest;
+  const hasValue = state === 'has' && (next?.text === '=' || next?.text === '!=');
+  if (hasValue && !text) throw new Wrong(next.column, `expected a value after ${next.text}`);
   const form = objects[state];
+  const surplus = hasValue ? last : next;
   const extra = form ? surplus : object;
   if (extra) throw new Wrong(extra.column, `expected nothing after ${name} ${state}, not ${extra.text}`);
   if (state === 'runs' && !form?.test(object?.text ?? ''))
@@ -72,7 +76,10 @@ function stateOf(name: string, state: State, rest: readonly Token[]): Fact {
     throw new Wrong(1, `expected what ${name} ${state}: a key, or a slot`);
   if (object && !form?.test(object.text))
     throw new Wrong(object.column, `expected a server such as n1, not ${object.text}`);
-  return { kind: 'state', name, state, of: object?.text ?? null };
+  const fact = { kind: 'state', name, state, of: object ? toBytes(object.text) : null } as const;
+  return hasValue && text
+    ? { ...fact, value: { text: toBytes(text.text), isEqual: next.text === '=' } }
+    : fact;
 }
 
 function countOf(name: string | null, [what, comparison, number, surplus]: readonly Token[]): Fact {

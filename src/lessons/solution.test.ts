@@ -65,7 +65,7 @@ test('ids, addresses, quotes and waits are written for the shell', () => {
   const lines = [
     'node n1 CLUSTER SETSLOT 2780 NODE <n4>',
     'run for=1500ms',
-    `client c1 SET "it's me" 김`,
+    `client c1 SET "it's me" "김'$"`,
     'operator reshard n1 --cluster-to n4 answers=yes',
     'kill n1',
     'run for=1s',
@@ -81,7 +81,7 @@ test('ids, addresses, quotes and waits are written for the shell', () => {
       lines: [
         `redis-cli -p 7000 CLUSTER SETSLOT 2780 NODE ${id}`,
         'sleep 2',
-        String.raw`redis-cli -c -p 7000 SET 'it'\''s me' 김`,
+        String.raw`redis-cli -c -p 7000 SET "it's me" '김'\''$'`,
         `redis-cli --cluster reshard 127.0.0.1:7000 --cluster-to ${id}`,
         'yes',
       ],

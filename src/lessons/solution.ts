@@ -55,7 +55,9 @@ export const withIds = (line: string, servers: readonly Server[]): string =>
 
 function shellWord(bytes: string): string {
   const text = toText(bytes) ?? quoteArgument(bytes);
-  return /^[\p{L}\p{N}_{}:./@=+%-]+$/u.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+  if (/^[\p{L}\p{N}_{}:./@=+%-]+$/u.test(text)) return text;
+  if (text.includes("'") && !/["$`\\!]/.test(text)) return `"${text}"`;
+  return `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 function linesOf(action: Action, servers: readonly Server[]): readonly string[] {

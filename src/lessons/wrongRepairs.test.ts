@@ -9,11 +9,15 @@ import { lengthOf, scriptOf } from './script';
 
 const LOOK = 'run for=250ms';
 
+/** Short enough for a look between a write and its reply. */
+const MOMENT = Array.from({ length: 100 }, () => 'run for=20us');
+
 /** A number stands for so many seconds, in which the goal is looked at again and again. */
 const linesOf = (repair: string): readonly string[] =>
   repair
     .split('; ')
-    .flatMap((line) => (/^\d+$/.test(line) ? Array.from({ length: 4 * Number(line) }, () => LOOK) : line));
+    .flatMap((line) => (/^\d+$/.test(line) ? Array.from({ length: 4 * Number(line) }, () => LOOK) : line))
+    .flatMap((line) => (line.endsWith('wait=no') ? [line, ...MOMENT] : line));
 
 function isEverReached(name: string, repair: string): boolean {
   const whole = builtInLessons('en').get(name)?.parts.at(-1);
@@ -141,6 +145,8 @@ test.each([
     `${['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET <n4>`).join('; ')}; ${FINISH}; 5`,
   ],
   ['lock', 'node n4 DEL lock:export; 1'],
+  ['lock', `node n4 SET lock:job Ada; node n4 EVAL "redis.call('DEL', KEYS[1])" 1 lock:export wait=no`],
+  ['lock', `node n4 EVAL "redis.call('SET', 'lock:job', 'Ada') redis.call('DEL', KEYS[1])" 1 lock:export`],
   ['lock', `node n4 EVAL "return redis.call('GET', KEYS[1])" 1 lock:job; node n4 DEL lock:export; 1`],
   ['lock', 'node n4 DEL lock:job; node n4 SET lock:job Ada; node n4 DEL lock:export; 1'],
 ])('%s is never solved by %s', (name, repair) => {

@@ -50,7 +50,7 @@ const namesIn = ({ name }: Extract<Fact, { kind: 'state' }>, { nodes }: Survey):
   name === ANY_MASTER ? nodes.filter(({ role }) => role === 'master').map((node) => node.name) : [name];
 
 function isSo(
-  { name, state, of }: Extract<Fact, { kind: 'state' }>,
+  { name, state, of, value }: Extract<Fact, { kind: 'state' }>,
   { nodes, sentinels }: Survey,
   { run }: Looked,
 ): boolean {
@@ -71,9 +71,8 @@ function isSo(
       return isServer(view) && runs(view) && view.role === 'replica' && (of === null || view.master === of);
     case 'has': {
       const server = serverNamed(run, name)?.server;
-      return (
-        view.process !== 'dead' && !!server && findEntry(databaseAt(server.dataset, 0), of ?? '') !== null
-      );
+      const entry = server && view.process !== 'dead' && findEntry(databaseAt(server.dataset, 0), of ?? '');
+      return !!entry && (!value || (entry.value === value.text) === value.isEqual);
     }
     case 'runs':
       return view.process === 'up' && view.version === of;

@@ -61,7 +61,15 @@ export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];
 
 export type Fact =
-  | { readonly kind: 'state'; readonly name: string; readonly state: State; readonly of: string | null }
+  /** Keys and values are byte strings. */
+  | {
+      readonly kind: 'state';
+      readonly name: string;
+      readonly state: State;
+      readonly of: string | null;
+      /** With `has`: the key has this string as its value, or has another value. */
+      readonly value?: { readonly text: string; readonly isEqual: boolean };
+    }
   /** Times are microseconds. Without `than` it only asks for the number. */
   | {
       readonly kind: 'count';

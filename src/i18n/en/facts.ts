@@ -1,6 +1,7 @@
 // English: facts about a run, such as the goals of lessons.
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
 import { ANY_MASTER } from '../../engine/survey/facts';
+import { printable } from '../../runs/rediscli/printable';
 import { length, number } from './format';
 import { isVersion, versionName } from '../../engine/versions';
 
@@ -94,7 +95,11 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
 const isThing = (count: string): count is keyof typeof things => Object.hasOwn(things, count);
 
 export function fact(one: Fact): string {
-  if (one.kind === 'state') return states[one.state](one.name, one.of);
+  if (one.kind === 'state') {
+    const said = states[one.state](one.name, one.of && printable(one.of));
+    if (!one.value) return said;
+    return `${said} with ${one.value.isEqual ? 'the value' : 'a value other than'} ${printable(one.value.text)}`;
+  }
   const { name, count } = one;
   const than = one.than ?? { comparison: '>=', number: 0 };
   if (name !== null) return ofServers[count as QuantityOfServer](name, than);

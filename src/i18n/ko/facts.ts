@@ -2,6 +2,7 @@
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
 import { ANY_MASTER } from '../../engine/survey/facts';
 import { josa } from '../josa';
+import { printable } from '../../runs/rediscli/printable';
 import { length, number } from './format';
 import { isVersion, versionName } from '../../engine/versions';
 
@@ -95,7 +96,11 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
 const isThing = (count: string): count is keyof typeof things => Object.hasOwn(things, count);
 
 export function fact(one: Fact): string {
-  if (one.kind === 'state') return states[one.state](one.name, one.of);
+  if (one.kind === 'state') {
+    const said = states[one.state](one.name, one.of && printable(one.of));
+    if (!one.value) return said;
+    return `${said} (값: ${printable(one.value.text)}${one.value.isEqual ? '' : ' 아님'})`;
+  }
   const { name, count } = one;
   const than = one.than ?? { comparison: '>=', number: 0 };
   if (name !== null) return ofServers[count as QuantityOfServer](name, than);
