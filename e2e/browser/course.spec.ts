@@ -51,13 +51,13 @@ test.describe('on a phone', () => {
 
   test('the reason for a failed try stays in sight while the terminal fills', async ({ page }) => {
     await openPage(page, '?lesson=lock&step=task');
-    const lines = ['GET lock:export', 'GET lock:job', 'DEL lock:job', 'SET lock:job Ada', 'DEL lock:export'];
+    const lines = ['SET lock:job Ada', 'GET lock:export', 'GET lock:job', 'DEL lock:export'];
     for (const [at, line] of lines.entries()) {
       await send(page, 'n4', line);
       await expect(page.getByText(/^(?:"\w+"|OK|\(integer\) 1)$/)).toHaveCount(at + 1);
+      await expect(page.getByRole('alert')).toBeInViewport({ ratio: 1 });
+      await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
     }
-    await expect(page.getByRole('alert')).toBeInViewport({ ratio: 1 });
-    await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('alert')).toContainText('the lock of Grace');
     await expect(page.getByRole('alert')).not.toContainText('The goal was');
   });

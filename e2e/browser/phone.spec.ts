@@ -202,3 +202,9 @@ test('the low drawer cuts no button of a served run, and a tool gets room', asyn
     await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
   }
 });
+
+test('a link that is chosen shows its button', async ({ page }) => {
+  await openPage(page, '?autoplay=no&t=3s');
+  await page.locator('svg [data-link]').first().press('Enter');
+  await expect(page.getByRole('button', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });
+});

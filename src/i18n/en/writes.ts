@@ -47,7 +47,7 @@ export const writes: WritesTexts = {
     failed: 'Never acknowledged',
   },
   superseded:
-    'The master lacks these writes. They do not count as lost, because their key was later overwritten or deleted, or has expired. They may still matter: a lock can have had two holders.',
+    'Replaced or expired writes are not on the master. They do not count as lost, because their key was later overwritten or deleted, or has expired. They may still matter: a lock can have had two holders.',
   supersededList: 'Replaced or expired, one by one',
   others: 'Other counts',
   forgotten: (n) =>

@@ -27,10 +27,10 @@ const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
 };
 
 const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
-  unreplicated: '레플리카에 복제하기 전',
+  unreplicated: '레플리카에 복제되지 않았음',
   minority: '다른 노드와 단절된 마스터에 저장됨',
   slotGone: '키 없이 슬롯만 다른 마스터로 이동',
-  unsynced: '디스크에 쓰기 전',
+  unsynced: '디스크에 기록되지 않았음',
   unreadableFile: '새 마스터가 읽지 못하는 스냅샷에 있었음',
   unreadFile: '재시작할 때 읽지 않는 파일에 있었음',
   emptyMaster: '마스터가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함',

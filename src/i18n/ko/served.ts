@@ -3,7 +3,7 @@ import type { ServedTexts } from '../served';
 import { number } from './format';
 
 export const served: ServedTexts = {
-  mark: { live: '실시간', behind: '지연 중', goLive: '실시간으로', ended: '종료됨', tooLong: '중단됨' },
+  mark: { live: '실시간', behind: '지연 중', goLive: '실시간으로', ended: '실행 끝', tooLong: '중단됨' },
   catchingUp: {
     headline: '서버를 따라잡는 중',
     ofCopy: '공유된 시점까지 계산하는 중',

@@ -5,6 +5,7 @@ import { linkName } from '../../../scene/diagram/picked';
 import { cutOf } from '../../../scene/story/details';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
+import { useOpenDrawer } from '../../ui/openDrawer';
 import { useWords } from '../../ui/words';
 import { WirePart } from './WireSection';
 
@@ -151,6 +152,7 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
 export function OneLink({ ends }: { readonly ends: Ends }) {
   const { says, link: texts, sections } = useWords().details;
   const link = useLook({ kind: 'links', of: ends })?.links[0];
+  useOpenDrawer();
   if (!link) return <h2>{ends.join(' ↔ ')}</h2>;
   return (
     <>

@@ -8,7 +8,7 @@ import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { inSight } from './inSight';
+import { inSightWithPrompt } from './inSight';
 import { useIsInterrupted } from './interrupted';
 import type { LocatedStep } from './lessons';
 import { done, goTo } from './moves';
@@ -47,7 +47,7 @@ function Failure({
   const deadEnd = deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds));
   if (!missed && !deadEnd && !isAstray) return null;
   return (
-    <div className="failure" role="alert" key={`${missed?.text} ${deadEnd?.text}`} ref={inSight}>
+    <div className="failure" role="alert" key={`${missed?.text} ${deadEnd?.text}`} ref={inSightWithPrompt}>
       {isAstray && <p>{texts.astray}</p>}
       {missed && <p>{texts.failed(deadEnd ? null : texts.fact(missed.fact))}</p>}
       {deadEnd && <Prose text={[deadEnd.text]} />}
