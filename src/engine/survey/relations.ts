@@ -70,6 +70,18 @@ function stalledIn({ processes, paths, connections }: RunState): Map<string, num
   return stalled;
 }
 
+function refusalsOf(run: RunState, process: ProcessRecord) {
+  const { master, parameters } = serverOf(process);
+  const password = missingPassword(run, process);
+  return {
+    locked: isLocked(process),
+    refusedConnections: master === null ? 0 : refusedAt(run, process.name),
+    hasPassword: parameters.requirepass !== '',
+    wrongPassword: password !== null,
+    masterPassword: password ?? '',
+  };
+}
+
 function refusedAt({ processes }: RunState, name: string): number {
   const state = processes.find(({ kind }) => kind === 'sockets')?.state as SocketsState | undefined;
   return [...(state?.sockets.values() ?? [])].filter(({ to, caller }) => to === name && caller.isRefused)
@@ -234,7 +246,6 @@ export function withRelations(run: RunState, survey: Survey): Survey {
     const process = processAtIndex(run, view.index);
     const first = firstAddresses.get(view.name);
     const movedFrom = first && !isSame(first, process.addresses.client) ? first : null;
-    const password = missingPassword(run, process);
     const relations: Relations = {
       ...noRelations,
       replaced: replaced.has(view.name),
@@ -247,11 +258,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       scripted,
       lacksAuthPass: shutOut.has(view.index),
       dark: run.paths.dark.has(view.index),
-      locked: isLocked(process),
-      refusedConnections: serverOf(process).master === null ? 0 : refusedAt(run, view.name),
-      hasPassword: serverOf(process).parameters.requirepass !== '',
-      wrongPassword: password !== null,
-      masterPassword: password ?? '',
+      ...refusalsOf(run, process),
       refusedCopy: serverOf(process).master?.hasLostOffset === true,
       neededVersion: neededVersion(run, process, view, survey, isMixed),
       barredVersions: barredVersions(process),
