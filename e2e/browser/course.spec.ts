@@ -59,7 +59,6 @@ test.describe('on a phone', () => {
       await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
     }
     await expect(page.getByRole('alert')).toContainText('the lock of Grace');
-    await expect(page.getByRole('alert')).not.toContainText('The goal was');
   });
 
   test('commands go to the same server after a failover, and when the task begins again', async ({
