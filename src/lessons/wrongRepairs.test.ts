@@ -51,6 +51,7 @@ const FINISH = 'node n4 CLUSTER SETSLOT 2780 NODE <n4>';
 const FINISH_ALL = ['n4', 'n1', 'n2', 'n3'].map((name) => FINISH.replace('n4', name)).join('; ');
 const PROMOTE = 'node n2 REPLICAOF NO ONE; repoint n2';
 const ISOLATE = 'cut n1 | n2 n3 n4 n5 n6';
+const RELEASE = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
 const MOVE_SPARE = 'node n7 CLUSTER REPLICATE <n2>';
 
 test.each([
@@ -145,8 +146,10 @@ test.each([
     `${['n1', 'n2', 'n3'].map((name) => `node ${name} CLUSTER FORGET <n4>`).join('; ')}; ${FINISH}; 5`,
   ],
   ['lock', 'node n4 DEL lock:export; 1'],
-  ['lock', `node n4 SET lock:job Ada; node n4 EVAL "redis.call('DEL', KEYS[1])" 1 lock:export wait=no`],
-  ['lock', `node n4 EVAL "redis.call('SET', 'lock:job', 'Ada') redis.call('DEL', KEYS[1])" 1 lock:export`],
+  ['lock', `node n4 GET lock:export; node n4 EVAL "return redis.call('DEL', KEYS[1])" 1 lock:export; 1`],
+  ['lock', `node n4 EVAL "redis.call('SET', KEYS[1], 'Grace')" 1 lock:job; node n4 DEL lock:export; 1`],
+  ['lock', `node n4 SET lock:job Ada; node n4 EVAL "${RELEASE}" 1 lock:export Ada wait=no`],
+  ['lock', `node n4 EVAL "${RELEASE} redis.call('SET', 'lock:job', 'Ada')" 1 lock:export Ada`],
   ['lock', `node n4 EVAL "return redis.call('GET', KEYS[1])" 1 lock:job; node n4 DEL lock:export; 1`],
   ['lock', 'node n4 DEL lock:job; node n4 SET lock:job Ada; node n4 DEL lock:export; 1'],
 ])('%s is never solved by %s', (name, repair) => {

@@ -122,7 +122,7 @@ function numberOfServer(
     case 'epoch':
       return server.configEpoch;
     case 'scripted':
-      return serverNamed(run, server.name)?.server.statistics.writingScripts ?? null;
+      return serverNamed(run, server.name)?.server.statistics.checkingScripts ?? null;
     case 'synced':
       return countSynced(run, server, nodes);
     default:

@@ -88,7 +88,8 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
       : `${name} is ${amounts[than.comparison]} ${number(than.number)} bytes behind`,
   knows: (name, than) => `${name} knows ${counted(['node', 'nodes'], than)}, itself included`,
   epoch: (name, than) => `the config epoch of ${name} is ${amounts[than.comparison]} ${than.number}`,
-  scripted: (name, than) => `${name} has run ${counted(['script that writes', 'scripts that write'], than)}`,
+  scripted: (name, than) =>
+    `${name} has run ${counted(['script that reads and then writes', 'scripts that read and then write'], than)}`,
   memory: (name, than) => `${name} uses ${amounts[than.comparison]} ${number(than.number)} bytes`,
 };
 

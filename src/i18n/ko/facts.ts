@@ -89,7 +89,7 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
       : `${name}의 복제 지연 ${bounds[than.comparison](`${number(than.number)}바이트`)}`,
   knows: (name, than) => `${name}의 노드 목록에 자신을 포함해 ${counted(['노드', '대'], than)}`,
   epoch: (name, than) => `${name}의 config epoch ${bounds[than.comparison](String(than.number))}`,
-  scripted: (name, than) => `${name}에서 ${counted(['스크립트로 한 쓰기', '회'], than)}`,
+  scripted: (name, than) => `${name}에서 ${counted(['값을 읽고 나서 쓴 스크립트 실행', '회'], than)}`,
   memory: (name, than) => `${name}의 메모리 ${bounds[than.comparison](`${number(than.number)}바이트`)}`,
 };
 

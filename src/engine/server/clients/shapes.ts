@@ -165,8 +165,8 @@ export interface Statistics {
   /** All errors, and how many there were before the present call. Source: stat_total_error_replies, prev_err_count. */
   errorReplies: number;
   errorsBefore: number;
-  /** Runs of scripts that have called a write command. For the goals of lessons; no report has it. */
-  writingScripts: number;
+  /** Runs of scripts that have read and then written. For the goals of lessons; no report has it. */
+  checkingScripts: number;
   /** Connections beyond maxclients. */
   turnedAway: number;
   wrongPasswords: number;
@@ -196,7 +196,7 @@ export const createStatistics = (): Statistics => ({
   errors: new Map(),
   errorReplies: 0,
   errorsBefore: 0,
-  writingScripts: 0,
+  checkingScripts: 0,
   turnedAway: 0,
   wrongPasswords: 0,
   expiredByCron: 0,

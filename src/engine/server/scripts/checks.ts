@@ -60,6 +60,7 @@ export function refuseInScript<P extends ServerProcess>(asked: Asked<P>): Reply 
     return error('ERR Write commands are not allowed from read-only scripts.');
   const refused = running.hasWritten ? null : refuseFirstWrite(asked);
   if (refused) return refused;
+  running.hasReadFirst ||= !running.hasWritten && hasFlag(found, 'readonly');
   running.hasWritten ||= hasFlag(found, 'write');
   return call.process.server.parameters['cluster-enabled'] ? refuseKeys(asked) : null;
 }

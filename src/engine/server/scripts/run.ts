@@ -42,6 +42,7 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
     keys,
     isReadOnly,
     hasWritten: false,
+    hasReadFirst: false,
     toFile: true,
     toReplicas: true,
   };
@@ -50,7 +51,7 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
     const answer = new Answer(lua, client.protocol);
     return { reply: answer.of(value), failures: answer.failures };
   });
-  if (running.hasWritten) server.statistics.writingScripts += 1;
+  if (running.hasReadFirst && running.hasWritten) server.statistics.checkingScripts += 1;
   call.time += Math.floor(outcome.steps / stepsPerMicrosecond);
   const { reply, failures } = outcome.type === 'returned' ? outcome.result : alone(endOf(outcome, script));
   for (const failure of failures)

@@ -14,6 +14,8 @@ export interface Running {
   readonly isReadOnly: boolean;
   /** It has passed the checks for a write, so nothing stops it halfway. */
   hasWritten: boolean;
+  /** It has called a read command before any write. */
+  hasReadFirst: boolean;
   /** Where its changes go: redis.set_repl. */
   toFile: boolean;
   toReplicas: boolean;
