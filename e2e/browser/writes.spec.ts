@@ -70,6 +70,7 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
   await expect(loss.locator('.why')).toContainText(/killed n1.*held up replication.*cut n1 off from n4/);
 
   await page.getByRole('button', { name: 'writes lost', exact: true }).click();
+  await expect(page.locator('.writes-verdict')).toContainText('1 more is not on the master');
   const tally = (name: string) => page.getByRole('table', { name }).getByRole('row');
   await expect(tally('By key')).toHaveText([/^\{b\}rate\s*23$/, /1$/, /1$/, /^98 others\s*98$/]);
   await expect(tally('By connection')).toHaveText([/^without a name\s*100$/, /^limiter\s*23$/]);
@@ -81,9 +82,9 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
     await expect(list).toContainText(`The last ${shown} of 123`);
   }
   await expect(list.getByRole('button', { name: 'Show more' })).toHaveCount(0);
-  await expect(list.getByRole('columnheader', { name: 'applied by' })).toHaveCount(0);
+  await expect(list.getByRole('columnheader', { name: 'now on' })).toHaveCount(0);
   await list.getByLabel('Lost only').uncheck();
-  await expect(list.getByRole('columnheader', { name: 'applied by' })).toHaveCSS('overflow-wrap', 'normal');
+  await expect(list.getByRole('columnheader', { name: 'now on' })).toHaveCSS('overflow-wrap', 'normal');
   await page.getByRole('button', { name: 'Replaced or expired, one by one' }).click();
   await expect(page.locator('[data-fold="writes replaced"] tbody tr')).toHaveText([/SET \{b\}lock grace/]);
   await page.getByPlaceholder('Try a key').fill('{b}lock');

@@ -9,6 +9,8 @@ export interface WritesTexts {
   readonly safe: (writes: number) => string;
   readonly lost: (writes: number) => string;
   readonly atRisk: (writes: number) => string;
+  /** It follows one of those. `isMore`: that one has counted other writes that the master lacks. */
+  readonly replaced: (writes: number, isMore: boolean) => string;
   readonly metrics: Readonly<
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
   >;

@@ -14,6 +14,8 @@ export const writes: WritesTexts = {
     n === 1
       ? 'The one acknowledged write has not been lost.'
       : `None of the ${number(n)} acknowledged writes has been lost.`,
+  replaced: (n, isMore) =>
+    `${isMore ? `${number(n)} more` : `But ${number(n)}`} ${n === 1 ? 'is' : 'are'} not on the master, and ${n === 1 ? 'was' : 'were'} replaced or ${n === 1 ? 'has' : 'have'} expired.`,
   lost: (n) => `${count(n, 'acknowledged write is', 'acknowledged writes are')} lost.`,
   atRisk: (n) =>
     `${count(n, 'acknowledged write is', 'acknowledged writes are')} at risk: as things stand, the master will not have ${n === 1 ? 'it' : 'them'} in the end.`,
@@ -65,7 +67,7 @@ export const writes: WritesTexts = {
   columns: {
     time: 'time',
     key: 'key',
-    on: 'applied by',
+    on: 'now on',
     client: 'client',
     by: 'answered by',
     sentAt: 'sent at',

@@ -12,6 +12,8 @@ const failures: ReadonlyMap<string, string> = new Map([
 export const writes: WritesTexts = {
   none: '아직 OK를 받은 쓰기가 없습니다.',
   safe: (n) => `OK를 받은 쓰기 ${number(n)}개 중 유실된 것은 없습니다.`,
+  replaced: (n, isMore) =>
+    `${isMore ? '그 밖에' : '다만'} ${number(n)}개는 마스터에 없는 채로 대체되거나 만료됐습니다.`,
   lost: (n) => `OK를 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
   atRisk: (n) => `OK를 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
   metrics: {
@@ -61,7 +63,7 @@ export const writes: WritesTexts = {
   columns: {
     time: '시각',
     key: '키',
-    on: '반영한 노드',
+    on: '지금 있는 노드',
     client: '클라이언트',
     by: '응답한 노드',
     sentAt: '보낸 시각',
