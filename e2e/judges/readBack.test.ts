@@ -202,3 +202,41 @@ test.each<[Partial<Config>, string[]]>([
   const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
   expect(wrong, transcript).toEqual([]);
 });
+
+const refilled = [...push('a', 'b'), 'node n1 SAVE', ...pops(2)];
+
+test.each<[string, Partial<Config>, string[]]>([
+  [
+    'a drained queue is used again',
+    alone,
+    [...refilled, ...push('c'), ...pops(1), ...push('d'), ...wait(3), ...crash],
+  ],
+  ['the same, just before the crash', alone, [...refilled, ...push('c'), ...crash]],
+  ['the same, a moment later', alone, [...refilled, ...wait(1), ...push('c'), ...crash]],
+  ['the same, two moments later', alone, [...refilled, ...wait(2), ...push('c'), ...crash]],
+  [
+    'a newer snapshot',
+    alone,
+    [...refilled, ...push('c', 'd'), 'node n1 SAVE', ...pops(2), ...push('e'), ...wait(3), ...crash],
+  ],
+  [
+    'a master that restarts with its snapshot',
+    { ...alone, ...plain },
+    [...refilled, ...push('c'), ...wait(3), ...crash],
+  ],
+  [
+    'a queue stays behind, and its namesake is drained',
+    {},
+    [
+      ...push('a', 'b'),
+      'node n2 CLUSTER SETSLOT 3300 NODE <n2>',
+      'node n2 CLUSTER BUMPEPOCH',
+      ...wait(3),
+      ...push('c'),
+      ...pops(1),
+    ],
+  ],
+])('[W5] [W11] each job that is missing or comes back is counted: %s', (_name, config, lines) => {
+  const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
+  expect(wrong, transcript).toEqual([]);
+});

@@ -7,6 +7,8 @@ import type { ServerState } from '../server/state';
 import { readsFormat } from '../versions';
 import { holds, includes, learnHistory, reaches } from './histories';
 import type { Histories, Written } from './histories';
+import { serversOf } from './world';
+import type { Observed } from './world';
 
 /** A server as it was last seen: enough to notice that copies are gone, and to say which. */
 interface Seen extends Extent {
@@ -194,3 +196,10 @@ function wayOf(before: Seen, server: ServerState): Way {
   if (server.erased.at(-1)?.deleted) return 'deleted';
   return server.erased.at(-1)?.slots === null ? 'reset' : 'slots';
 }
+
+/** The copies of all servers, and the files that are being written. */
+export const storesToComeIn = (world: Observed): readonly Store[] =>
+  serversOf(world).flatMap(({ server }) => {
+    const saving = server.persistence.child?.file;
+    return [...storesOf(server), ...(saving ? [{ extent: saving.aside, dataset: saving.dataset }] : [])];
+  });

@@ -3,10 +3,12 @@
 import type { Dataset } from '../server/keyspace/dataset';
 import type { Circumstances } from './causes';
 import { storesOf } from './copies';
+import { writesBefore } from './drained';
 import { wasEvicted } from './evicted';
 import { areRelated, wasGoneFromSlot } from './histories';
 import type { Ledger } from './ledger';
 import { hasKey, undoneIn, unixMsIn } from './undone';
+import type { IsUndone } from './undone';
 import { ownersIn, serversOf } from './world';
 import type { Observed } from './world';
 import { isDeletion, placeOf, rankOf } from './write';
@@ -36,8 +38,10 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
   const nowMs = unixMsIn(world);
   const isUndone = undoing(ledger, world, given.isKept);
   return (write) => {
+    if (writesBefore(ledger, write)) return !isUndone(write);
     // An older value is lost only if another server might have shown it.
-    if (!circumstances.hadCompany && (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write)) return true;
+    if (!circumstances.hadCompany && (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write))
+      return !isUndone(write, 'drained');
     if (isDeletion(write) || wasEvicted(ledger, write)) return !isUndone(write);
     if (wasEvictedFromSlot(circumstances, write)) return true;
     const wasThere = data.length === 0 || data.some((dataset) => hasKey(dataset, write, nowMs));
@@ -61,7 +65,7 @@ function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Data
 }
 
 /** The older value may be in any memory or on any disk, unless it is a leftover in another shard. */
-function undoing(ledger: Ledger, world: Observed, isKept: Given['isKept']): (write: Write) => boolean {
+function undoing(ledger: Ledger, world: Observed, isKept: Given['isKept']): IsUndone {
   const owners = ownersIn(world);
   const servers = new Map(
     serversOf(world).flatMap((seen) => storesOf(seen.server).map((store) => [store, seen] as const)),

@@ -9,6 +9,8 @@ import type { WriteAside } from '../server/messages';
 import { isLocalMark } from '../server/replication/localWrites';
 import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
+import { rememberDrained } from './drained';
+import type { Drained } from './drained';
 import { addEarlier, allEarlier, createEarlier, dropEarlier, foldEarlier } from './earlier';
 import type { Earlier } from './earlier';
 import type { Evicted } from './evicted';
@@ -57,6 +59,7 @@ export interface Ledger {
   /** By database and key: the last write that every server concerned has. */
   readonly last: Map<string, Write>;
   readonly earlier: Earlier;
+  readonly drained: Map<string, Drained>;
   readonly evicted: Map<string, Evicted>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
   readonly handed: Map<string, Handed>;
@@ -102,6 +105,7 @@ export const createLedger = (): Ledger => ({
   isShaken: false,
   last: new Map(),
   earlier: createEarlier(),
+  drained: new Map(),
   evicted: new Map(),
   handed: new Map(),
   adrift: new Map(),
@@ -130,8 +134,8 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   for (const write of writes) ledger.pending.push(write);
   const excess = ledger.pending.length - MOST_PENDING;
   if (excess === 1)
-    settle(ledger, ledger.pending.shift() as Write); // cheaper than a splice
-  else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, write);
+    settle(ledger, world, ledger.pending.shift() as Write); // cheaper than a splice
+  else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, world, write);
   foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
   return writes;
 }
@@ -241,11 +245,14 @@ const supersedes = (ledger: Ledger, later: Write, write: Write): boolean =>
   (hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later)));
 
 /** W5. Every server concerned has the write, so the writes that it supersedes no longer matter. */
-function settle(ledger: Ledger, write: Write): void {
+function settle(ledger: Ledger, world: Observed, write: Write): void {
   const { last, deletions, earlier } = ledger;
   const place = placeOf(write);
   const settled = settledAt(ledger, place);
-  const preceding = write.empties && settled?.leaves === undefined && supersededBy(ledger, write);
+  if (write.empties) {
+    const before = settledOf(ledger, place).filter((each) => supersedes(ledger, write, each));
+    rememberDrained(ledger, world, { immutable: true, last: write, before });
+  }
   if (!write.adds) dropEarlier(earlier, place, (each) => supersedes(ledger, write, each));
   if (settled) {
     const [older, newer] = settled.number > write.number ? [write, settled] : [settled, write];
@@ -254,18 +261,15 @@ function settle(ledger: Ledger, write: Write): void {
   }
   if (write.leaves === undefined) last.set(place, write);
   else last.delete(place);
-  if (isDeletion(write)) deletions.set(place, preceding ? { ...write, preceding } : write);
+  if (isDeletion(write)) deletions.set(place, write);
   else deletions.delete(place);
 }
-
-const supersededBy = (ledger: Ledger, write: Write): readonly Write[] =>
-  settledOf(ledger, placeOf(write)).filter((each) => supersedes(ledger, write, each));
 
 export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
   [ledger.earlier.writes.get(place) ?? [], settledAt(ledger, place) ?? []].flat();
 
 const overwrites = (later: Write, write: Write): boolean =>
-  later.number > rankOf(write) && !later.adds && !later.creates;
+  later.number > rankOf(write) && !later.adds && !later.creates && !later.empties;
 
 /** W11. Whether a known write supersedes it, or would have left the same value with or without it. Of unsettled ones only those that `count`. */
 export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Write) => boolean) => boolean {
@@ -346,7 +350,7 @@ export function forgetSafe(ledger: Ledger, world: Observed): void {
   const isOverwritten = overwriting(ledger, world);
   ledger.pending = ledger.pending.filter((write) => {
     if (!isSafe(write)) return !isOverwritten(write);
-    settle(ledger, write);
+    settle(ledger, world, write);
     return false;
   });
 }

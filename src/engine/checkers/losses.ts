@@ -4,6 +4,7 @@ import type { Extent } from '../server/persistence/shapes';
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
 import type { Circumstances, Gone } from './causes';
 import { extentsOf, memoryOf, storesOf } from './copies';
+import { writesBefore } from './drained';
 import { forgetEvictionsIn } from './evicted';
 import { holds, includes } from './histories';
 import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
@@ -17,7 +18,7 @@ import { underWay } from './underWay';
 import { hasKey, unixMsIn } from './undone';
 import { serverAt, serverNamed, serversOf } from './world';
 import type { Say, Observed } from './world';
-import { withPreceding } from './write';
+import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
 
 /** W3. Copies are gone. Their writes are lost if no other copy exists, unless they were deleted or may still arrive. */
@@ -35,7 +36,10 @@ export function judgeDepartures(
     countLostKeys(ledger, { world, memories, isWritten: (key) => isWritten(ledger, key) }, gone);
   const took = ({ had }: Gone, write: Write): boolean => had.some((extent) => isAmong(ledger, extent, write));
   const isKept = keeping(ledger, world);
-  const missing = watchedIn(ledger).filter(
+  const emptying = [...ledger.drained]
+    .filter(([place, { last }]) => ledger.deletions.get(place)?.number !== last.number)
+    .map(([, { last }]) => last);
+  const missing = [...emptying, ...watchedIn(ledger)].filter(
     (write) => gone.some((each) => took(each, write)) && !isKept(write),
   );
   if (missing.length === 0) return;
@@ -50,10 +54,11 @@ export function judgeDepartures(
     for (const write of taken) {
       if (isDeleted(write) || hasOtherKey(write)) deleted.push(write);
       else
-        for (const lost of withPreceding(write))
+        for (const lost of [...(writesBefore(ledger, write) ?? []), write])
           if (lost === write || !isKept(lost)) losses.push(lossOf(ledger, circumstances, lost));
     }
   }
+  for (const write of missing) if (writesBefore(ledger, write)) ledger.drained.delete(placeOf(write));
   dismiss(ledger, deleted);
   settle(ledger, world, losses, say);
 }

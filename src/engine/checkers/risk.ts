@@ -97,9 +97,10 @@ function eachAtRisk(
 ): void {
   const { pending, last, deletions, earlier, rows } = ledger;
   const numbers = new Set<number>();
-  const undone = [...deletions.values()].filter((write) => write.preceding?.length && isAtRisk(write));
-  const preceding = undone.flatMap((write) => write.preceding ?? []);
-  for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier), preceding])
+  const drained = [...ledger.drained.values()].flatMap((each) =>
+    isAtRisk(each.last) ? [...each.before, each.last] : [],
+  );
+  for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier), drained])
     for (const write of writes) {
       if (!isAtRisk(write)) continue;
       const count =

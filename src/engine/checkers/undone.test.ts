@@ -86,6 +86,16 @@ test.each([
   }
 });
 
+test('[W5] a drained backlog still counts after a waiting worker has taken another job', () => {
+  const run = begin('standalone');
+  say(run, 'n1', 'RPUSH q a b c', 'SAVE', 'LPOP q', 'LPOP q', 'LPOP q');
+  run.act({ type: 'command', id: 'c2', argv: ['BLPOP', 'q', '0'] });
+  run.forAnother(0.1);
+  say(run, 'n1', 'RPUSH q d', 'RPUSH q e', 'PING');
+  run.act({ type: 'kill', id: 'n1' });
+  expect(run.checkers.ledger).toMatchObject({ acknowledged: 7, lost: 4 });
+});
+
 test('[W3] an unlock is not lost once somebody has taken the lock on the new master', () => {
   const run = begin('replication');
   say(run, 'n1', 'SET l A');

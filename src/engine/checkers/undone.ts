@@ -3,8 +3,9 @@
 import { databaseAt, findEntry, keysIn } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import { isLocalMark } from '../server/replication/localWrites';
-import { storesOf } from './copies';
+import { storesToComeIn } from './copies';
 import type { Store } from './copies';
+import { isInOlderCopy } from './drained';
 import { areRelated, holds } from './histories';
 import type { Histories } from './histories';
 import { settledOf } from './ledger';
@@ -40,11 +41,13 @@ interface Remaining {
 }
 
 /** W3. For a write that they lack, and whose key has been deleted, emptied, evicted or has expired: whether that is undone. */
-export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): (write: Write) => boolean {
+export type IsUndone = (write: Write, only?: 'drained') => boolean;
+
+export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): IsUndone {
   const { histories } = ledger;
   let pending: ReadonlyMap<string, readonly Write[]> | undefined;
   const known = new Map<string, Turns>();
-  return (write) => {
+  return (write, only) => {
     const place = placeOf(write);
     pending ??= byPlace(ledger.pending);
     const turns =
@@ -53,7 +56,8 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): (
     return remaining.stores.some((store) =>
       turns.draining.has(write)
         ? areRelated(histories, store.extent, write)
-        : write.number > turns.replacedBy &&
+        : !only &&
+          write.number > turns.replacedBy &&
           hasRemoved(histories, store, write, nowMs) &&
           remaining.isRead(store, write),
     );
@@ -97,17 +101,16 @@ const FEW_DELETIONS = 1000;
 
 /** W5. Forgets the deletions that no older copy can undo. It looks again when their number has doubled. */
 export function forgetFinal(ledger: Ledger, world: Observed): void {
-  const { deletions, histories } = ledger;
-  if (deletions.size <= Math.max(FEW_DELETIONS, 2 * ledger.deletionsLeft)) return;
+  const { deletions, drained, histories } = ledger;
+  if (deletions.size + drained.size <= Math.max(FEW_DELETIONS, 2 * ledger.deletionsLeft)) return;
   const nowMs = unixMsIn(world);
-  const stores = serversOf(world).flatMap(({ server }) => {
-    const saving = server.persistence.child?.file;
-    return [...storesOf(server), ...(saving ? [{ extent: saving.aside, dataset: saving.dataset }] : [])];
-  });
+  const stores = storesToComeIn(world);
+  const isInCopy = isInOlderCopy(histories, world);
+  for (const [place, each] of drained) if (!isInCopy(each)) drained.delete(place);
   for (const [place, write] of deletions) {
     const couldUndo = (store: Store): boolean =>
       !holds(histories, store.extent, write) && hasRemoved(histories, store, write, nowMs);
     if (!stores.some(couldUndo)) deletions.delete(place);
   }
-  ledger.deletionsLeft = deletions.size;
+  ledger.deletionsLeft = deletions.size + drained.size;
 }

@@ -31,8 +31,6 @@ export interface Write extends Mark {
   readonly creates?: true;
   /** W5. It has taken the last element of a collection. */
   readonly empties?: true;
-  /** W5. Of such a write, once it is settled: the earlier writes of the collection, which count if it is undone. */
-  readonly preceding?: readonly Write[];
   /** This is not the first key of its write. */
   readonly isFurther?: true;
   /** W5. How many older writes of its key share its fate, and are only counted. */
@@ -59,8 +57,6 @@ export const rankOf = ({ number, movedBy }: Write): number => movedBy ?? number;
 
 export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>
   leaves === 'nothing' || leaves === 'noKeys';
-
-export const withPreceding = (write: Write): readonly Write[] => [...(write.preceding ?? []), write];
 
 /** The note to make for a write whose last copy is gone. */
 export interface LostWrite {
