@@ -40,7 +40,10 @@ interface Remaining {
   isRead(store: Store, write: Write): boolean;
 }
 
-/** W3. For a write that they lack, and whose key has been deleted, emptied, evicted or has expired: whether that is undone. */
+/**
+ * W3. For a write that they lack, and whose key has been deleted, emptied, evicted or has expired: whether that is undone.
+ * With `drained`, only for one of those that have emptied a collection.
+ */
 export type IsUndone = (write: Write, only?: 'drained') => boolean;
 
 export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): IsUndone {
