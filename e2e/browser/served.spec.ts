@@ -224,6 +224,7 @@ test('a tab that is behind says so, and Share waits for the present', async ({ p
   });
   await watch(page, served.address);
   await page.evaluate(() => (document.body.dataset['isSlow'] = ''));
+  await expect(mark(page)).toHaveText('Behind'); // the headline may still be that of the first catching up
   await expect(page.locator('.headline')).toHaveText('Catching up with the servers');
   await expect(page.locator('.sentence')).toContainText(/0:\d\d of 0:\d\d/);
   await choose(page, 'n1', 'Kill n1');
