@@ -52,13 +52,14 @@ export interface Ledger {
   pending: Write[];
   /** By database and key: settled deletions, which an older copy may still undo. */
   readonly deletions: Map<string, Write>;
-  /** How many of them were left when that was last looked at. */
+  /** How many of them and of `drained` were left at the last look. */
   deletionsLeft: number;
   /** W11. Since the last search, something has happened that may have left writes where no client looks for them. */
   isShaken: boolean;
   /** By database and key: the last write that every server concerned has. */
   readonly last: Map<string, Write>;
   readonly earlier: Earlier;
+  /** By database and key: emptied collections that an older copy still has. */
   readonly drained: Map<string, Drained>;
   readonly evicted: Map<string, Evicted>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
