@@ -4,7 +4,7 @@ import { create } from '../../src/engine';
 import type { Config, Instant, Note } from '../../src/engine';
 import { actionOf } from './randomRun';
 import { wrongFigures, wrongSum } from './readBack';
-import { linesOf, pushesOf, worldOf } from './readBackRun';
+import { linesOf, pushesOf, queuesOf, worldOf } from './readBackRun';
 import { wrongValues } from './readBackValues';
 
 const plain = { deployment: 'replication', replicas: 2 } as const;
@@ -204,6 +204,8 @@ test.each<[Partial<Config>, string[]]>([
 });
 
 const refilled = [...push('a', 'b'), 'node n1 SAVE', ...pops(2)];
+const pair = { ...alone, ...plain, replicas: 1 };
+const outage = [...wait(3), 'kill n1', 'kill n2'];
 
 test.each<[string, Partial<Config>, string[]]>([
   [
@@ -225,6 +227,48 @@ test.each<[string, Partial<Config>, string[]]>([
     [...refilled, ...push('c'), ...wait(3), ...crash],
   ],
   [
+    'a replica has a newer snapshot than its master',
+    pair,
+    [...refilled.toSpliced(4, 0, 'node n2 SAVE'), ...outage, 'restart n1', 'restart n2'],
+  ],
+  [
+    'the queue is drained again before that snapshot is overwritten',
+    pair,
+    [...refilled, 'node n2 SAVE', ...outage, 'restart n1', ...pops(2), ...wait(3), 'restart n2'],
+  ],
+  [
+    'it comes back twice',
+    pair,
+    [...refilled, 'node n2 SAVE', ...outage, 'restart n1', ...pops(2), ...wait(3), ...crash, 'restart n2'],
+  ],
+  [
+    'two snapshots have two backlogs',
+    pair,
+    [
+      ...refilled,
+      ...push('c', 'd'),
+      'node n2 SAVE',
+      ...pops(2),
+      ...push('e'),
+      ...outage,
+      'restart n2',
+      ...promotion,
+    ],
+  ],
+  [
+    'a master gives up a queue with its slot, and starts it again',
+    {},
+    [
+      ...push('a'),
+      'node n2 CLUSTER BUMPEPOCH',
+      'node n2 CLUSTER SETSLOT 3300 NODE <n2>',
+      ...wait(3),
+      'node n1 CLUSTER SETSLOT 3300 IMPORTING <n2>',
+      'node n2 CLUSTER SETSLOT 3300 MIGRATING <n1>',
+      ...push('b'),
+    ],
+  ],
+  [
     'a queue stays behind, and its namesake is drained',
     {},
     [
@@ -240,3 +284,11 @@ test.each<[string, Partial<Config>, string[]]>([
   const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
   expect(wrong, transcript).toEqual([]);
 });
+
+test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
+  '[W5] no job that is missing or runs twice goes uncounted, seed %i',
+  (seed) => {
+    const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => queuesOf(seed, run), 'atLeast');
+    expect(wrong, transcript).toEqual([]);
+  },
+);

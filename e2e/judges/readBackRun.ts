@@ -94,3 +94,12 @@ export function* pushesOf(seed: number, simulation: Simulation): Generator<strin
     else for (const key of [KEYS[0], oneOf(chance, KEYS)]) yield `client c1 RPUSH ${key} e${++element}`;
   }
 }
+
+/** The same run with a worker: after a push, it may pop from one of the queues. */
+export function* queuesOf(seed: number, simulation: Simulation): Generator<string> {
+  const chance = chanceFrom(-seed);
+  for (const line of pushesOf(seed, simulation)) {
+    yield line;
+    if (chance(5) < 3) yield `client c1 LPOP ${KEYS[chance(3) % 2]}`;
+  }
+}

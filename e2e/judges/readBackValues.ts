@@ -120,11 +120,15 @@ function expectPopped({ lists, popped }: Elements, [name, key = '']: readonly st
   lists.set(key, lists.get(key)?.filter((element) => element !== reply.value) ?? []);
 }
 
+/** The figures count commands. So a job that is pushed to a queue and popped again can count, though nobody misses it. */
+type Count = 'exactly' | 'atLeast';
+
 /** One write is lost or at risk for each element that is missing, was popped twice or has come back, and each renaming that has not lasted. */
 function wrongElements(
   simulation: Simulation,
   { lists, renamings, popped }: Elements,
   repairs: readonly Action[],
+  count: Count,
 ): string[] {
   const { fork, notes } = atRest(simulation, repairs);
   const { writesLost, writesAtRisk } = fork.survey().totals;
@@ -145,9 +149,11 @@ function wrongElements(
   let missing = renamings.filter(([, to]) => !isFound(to, '')).length;
   for (const [key, elements] of lists)
     missing += elements.filter((element) => !isFound(key, `"${element}"`)).length;
-  missing += popped.filter(([key, element]) => isFound(key, `"${element}"`)).length;
-  missing += popped.length - new Set(popped.map(String)).size;
-  if (missing === writesLost + writesAtRisk) return [];
+  const jobs = [...new Map(popped.map((job) => [String(job), job])).values()];
+  missing += jobs.filter(([key, element]) => isFound(key, `"${element}"`)).length;
+  missing += popped.length - jobs.length;
+  const excess = writesLost + writesAtRisk - missing;
+  if (excess === 0 || (excess > 0 && count === 'atLeast')) return [];
   return [`${writesLost} lost and ${writesAtRisk} at risk, but ${missing} writes are missing`];
 }
 
@@ -170,6 +176,7 @@ export function wrongValues(
   world: Partial<Config>,
   seed: number,
   lines: (simulation: Simulation) => Iterable<string>,
+  count: Count = 'exactly',
 ): { readonly wrong: string[]; readonly transcript: string } {
   const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
   const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
@@ -196,7 +203,9 @@ export function wrongValues(
   const dead = simulation.state.processes.filter(({ status }) => status === 'dead');
   const repairs = ['heal', ...dead.map(({ name }) => `restart ${name}`)].map(actionOf);
   const wrong = [[], repairs].flatMap((each) =>
-    elements.lists.size > 0 ? wrongElements(simulation, elements, each) : wrongAtRest(simulation, keys, each),
+    elements.lists.size > 0
+      ? wrongElements(simulation, elements, each, count)
+      : wrongAtRest(simulation, keys, each),
   );
   const transcript = copyRun(
     { config: simulation.config, seed, timeline, end: simulation.now },

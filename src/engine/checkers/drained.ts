@@ -2,7 +2,8 @@
 // also if the key has been used again since. Source: SPEC W5. Boundary: remembers the writes; undone.ts says whether they are undone.
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import { storesToComeIn } from './copies';
-import { holds } from './histories';
+import type { Store } from './copies';
+import { holds, reaches } from './histories';
 import type { Histories } from './histories';
 import type { Observed } from './world';
 import { placeOf } from './write';
@@ -17,31 +18,49 @@ export interface Drained {
 }
 
 interface Remembering {
-  /** By database and key. */
-  readonly drained: Map<string, Drained>;
+  /** By database and key, oldest first. Each copy may have another collection under one key. */
+  readonly drained: Map<string, readonly Drained[]>;
   readonly histories: Histories;
 }
 
-/** Whether some copy has the collection with elements that were taken later. */
-export function isInOlderCopy(histories: Histories, world: Observed): (drained: Drained) => boolean {
-  const stores = storesToComeIn(world);
-  return ({ last, before: [first] }) =>
-    stores.some(
-      ({ extent, dataset }) =>
-        findEntry(databaseAt(dataset, last.db), last.key) !== null &&
-        !holds(histories, extent, last) &&
-        (!first || first.adds === true || holds(histories, extent, first)),
-    );
+export const allDrained = ({ drained }: Remembering): Drained[] => [...drained.values()].flat();
+
+function store({ drained }: Remembering, place: string, all: readonly Drained[]): void {
+  if (all.length > 0) drained.set(place, all);
+  else drained.delete(place);
 }
 
-export function rememberDrained({ drained, histories }: Remembering, world: Observed, next: Drained): void {
-  const [place, isInCopy] = [placeOf(next.last), isInOlderCopy(histories, world)];
-  const known = drained.get(place);
-  if (!(known && isInCopy(known)) && isInCopy(next)) drained.set(place, next);
+/** Those that some copy has, or has gone on with. Of several in one history, a copy can have only the oldest. */
+function inOlderCopies(histories: Histories, stores: readonly Store[], all: readonly Drained[]): Drained[] {
+  const mayHave = ({ extent, dataset }: Store, { last, before: [first] }: Drained): boolean =>
+    !holds(histories, extent, last) &&
+    (first && !first.adds
+      ? holds(histories, extent, first)
+      : findEntry(databaseAt(dataset, last.db), last.key) !== null);
+  const has = (copy: Store, each: Drained): boolean =>
+    each === all.find((other) => reaches(histories, each.last, other.last) && mayHave(copy, other));
+  return all.filter((each) => stores.some((copy) => has(copy, each)));
+}
+
+export function rememberDrained(ledger: Remembering, world: Observed, next: Drained): void {
+  const place = placeOf(next.last);
+  const all = [...(ledger.drained.get(place) ?? []), next];
+  store(ledger, place, inOlderCopies(ledger.histories, storesToComeIn(world), all));
+}
+
+/** Forgets those that no older copy can bring back. */
+export function pruneDrained(ledger: Remembering, stores: readonly Store[]): void {
+  for (const [place, all] of ledger.drained)
+    store(ledger, place, inOlderCopies(ledger.histories, stores, all));
+}
+
+export function forgetDrained(ledger: Remembering, last: Write): void {
+  const place = placeOf(last);
+  store(ledger, place, ledger.drained.get(place)?.filter((each) => each.last.number !== last.number) ?? []);
 }
 
 /** The writes that count together with this one, if it is undone. Null unless it has emptied a collection that is remembered. */
 export function writesBefore({ drained }: Remembering, write: Write): readonly Write[] | null {
-  const found = write.empties && drained.get(placeOf(write));
-  return found && found.last.number === write.number ? found.before : null;
+  const all = write.empties && drained.get(placeOf(write));
+  return all?.find(({ last }) => last.number === write.number)?.before ?? null;
 }

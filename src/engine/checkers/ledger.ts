@@ -19,7 +19,7 @@ import type { Failures } from './failures';
 import { createHistories, holds, includes, reaches } from './histories';
 import type { Histories } from './histories';
 import type { Past } from './causes';
-import { moveKey, noPreloaded } from './preloaded';
+import { noPreloaded } from './preloaded';
 import type { Preloaded } from './preloaded';
 import { followRenamings, movesValue } from './renamed';
 import { addRow, createRows } from './rows';
@@ -28,7 +28,7 @@ import type { Rows } from './rows';
 import { senderOf } from './sender';
 import { byPlace, isDeletion, placeOf, rankOf, versionOf } from './write';
 import type { LostWrite, Write } from './write';
-import { mastersIn, ownersIn, serverNamed, serversOf } from './world';
+import { mastersIn, ownersIn, serverNamed, serversOf, unixMsIn } from './world';
 import type { Observed, SeenServer } from './world';
 
 export interface Ledger {
@@ -60,7 +60,7 @@ export interface Ledger {
   readonly last: Map<string, Write>;
   readonly earlier: Earlier;
   /** By database and key: emptied collections that an older copy still has. */
-  readonly drained: Map<string, Drained>;
+  readonly drained: Map<string, readonly Drained[]>;
   readonly evicted: Map<string, Evicted>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
   readonly handed: Map<string, Handed>;
@@ -68,7 +68,7 @@ export interface Ledger {
   readonly adrift: Map<number, LostWrite>;
 }
 
-type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
+export type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
 
 /** W5. If there are more, the oldest are settled unseen. */
 const MOST_PENDING = 10_000;
@@ -152,11 +152,13 @@ function hadBefore(ledger: Ledger, world: Observed, write: Write): (other: Write
   };
 }
 
+const previousOf = ({ pending, last }: Ledger, place: string): Write | undefined =>
+  pending.findLast((each) => placeOf(each) === place) ?? last.get(place);
+
 /** A person may clear away a key that was last written by hand. */
 function deletesData(ledger: Ledger, write: Write): boolean {
   if (write.leaves !== 'nothing') return isDeletion(write);
-  const place = placeOf(write);
-  const before = ledger.pending.findLast((each) => placeOf(each) === place) ?? ledger.last.get(place);
+  const before = previousOf(ledger, placeOf(write));
   return before === undefined || isWorkloadName(before.client);
 }
 
@@ -209,10 +211,21 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
   if (leaves !== 'value') return change.empties ? { ...write, leaves, empties: true } : { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
   const isGone = !entry && (!master || isInMemory(ledger, master, write));
-  return withAdds(isGone ? { ...write, leaves: 'gone' } : write, change);
+  const adds = change.adds ?? (change.creates && master && hasGivenUp(ledger, world, master, write));
+  return withAdds(isGone ? { ...write, leaves: 'gone' } : write, adds ? { adds } : change);
 }
 
-function withAdds(write: Write, { adds, creates }: Change): Write {
+/** W5. The server has dropped the key with its slot, and its replicas have not. For them a write that creates it only adds. */
+function hasGivenUp(ledger: Ledger, world: Observed, master: SeenServer, write: Write): boolean {
+  const { server } = master;
+  if (!server.erased.some(({ slots, told, deleted }) => !told && !deleted && slots?.includes(write.slot)))
+    return false;
+  const before = previousOf(ledger, placeOf(write));
+  if (!before || before.leaves || (before.expiresAt ?? Infinity) <= unixMsIn(world)) return false;
+  return includes(ledger.histories, server, before) && !isInMemory(ledger, master, before);
+}
+
+function withAdds(write: Write, { adds, creates }: Pick<Change, 'adds' | 'creates'>): Write {
   if (adds) return { ...write, adds };
   return creates ? { ...write, creates } : write;
 }
@@ -320,28 +333,11 @@ export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
   }
 }
 
-/** W6. The target of a MIGRATE has the key. Remembers its place there, while the owner's copy still counts. */
-export function handOver({ handed }: Ledger, to: Handed): void {
-  handed.set(placeOf(to), to);
-}
-
-/** W6. The key has moved, so only its place in the target's history counts. */
-export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): void {
-  const { by, offset, replid, unheard } = to;
-  const place = placeOf(to);
-  // The key takes along only the writes that its old owner had: not a deletion, if the key has come back.
-  const isTaken = (write: Write): boolean =>
-    isInMemory(ledger, from, write) || (!isDeletion(write) && includes(ledger.histories, from.server, write));
-  const moved = (write: Write): Write => (isTaken(write) ? { ...write, by, offset, replid, unheard } : write);
-  const earlier = ledger.earlier.writes.get(place);
-  if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));
-  ledger.handed.delete(place);
-  moveKey(ledger, to);
-  ledger.pending = ledger.pending.map((write) => (placeOf(write) === place ? moved(write) : write));
-  for (const settled of [ledger.last, ledger.deletions]) {
-    const write = settled.get(place);
-    if (write) settled.set(place, moved(write));
-  }
+/** W5. Watches the writes of a collection again that has come back, unless later ones have replaced it. */
+export function watchAgain(ledger: Ledger, place: string, writes: readonly Write[]): void {
+  const whole = settledOf(ledger, place).filter(({ adds }) => !adds);
+  for (const write of writes)
+    if (!whole.some((later) => supersedes(ledger, later, write))) addEarlier(ledger.earlier, write);
 }
 
 /** W5. Settles pending writes that every server concerned has. */

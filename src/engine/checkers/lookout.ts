@@ -9,7 +9,7 @@ import type { Gone } from './causes';
 import { sight } from './copies';
 import type { Departure } from './copies';
 import type { Memories } from './deleted';
-import { handOver } from './ledger';
+import { handOver } from './moves';
 import type { Ledger } from './ledger';
 import { judgeAdrift, judgeDepartures } from './losses';
 import { preloadedIn } from './preloaded';

@@ -4,10 +4,10 @@ import type { Extent } from '../server/persistence/shapes';
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
 import type { Circumstances, Gone } from './causes';
 import { extentsOf, memoryOf, storesOf } from './copies';
-import { writesBefore } from './drained';
+import { allDrained, forgetDrained, writesBefore } from './drained';
 import { forgetEvictionsIn } from './evicted';
 import { holds, includes } from './histories';
-import { dismiss, isAmong, isInMemory, watchedIn } from './ledger';
+import { dismiss, isAmong, isInMemory, watchAgain, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { countLostKeys } from './preloaded';
 import { twinsIn } from './renamed';
@@ -15,8 +15,8 @@ import { loseFolded, markLost } from './rows';
 import { wasDeleted } from './deleted';
 import type { Memories } from './deleted';
 import { underWay } from './underWay';
-import { hasKey, unixMsIn } from './undone';
-import { serverAt, serverNamed, serversOf } from './world';
+import { hasKey } from './undone';
+import { serverAt, serverNamed, serversOf, unixMsIn } from './world';
 import type { Say, Observed } from './world';
 import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
@@ -36,9 +36,9 @@ export function judgeDepartures(
     countLostKeys(ledger, { world, memories, isWritten: (key) => isWritten(ledger, key) }, gone);
   const took = ({ had }: Gone, write: Write): boolean => had.some((extent) => isAmong(ledger, extent, write));
   const isKept = keeping(ledger, world);
-  const emptying = [...ledger.drained]
-    .filter(([place, { last }]) => ledger.deletions.get(place)?.number !== last.number)
-    .map(([, { last }]) => last);
+  const emptying = allDrained(ledger)
+    .map(({ last }) => last)
+    .filter((last) => ledger.deletions.get(placeOf(last))?.number !== last.number);
   const missing = [...emptying, ...watchedIn(ledger)].filter(
     (write) => gone.some((each) => took(each, write)) && !isKept(write),
   );
@@ -58,9 +58,14 @@ export function judgeDepartures(
           if (lost === write || !isKept(lost)) losses.push(lossOf(ledger, circumstances, lost));
     }
   }
-  for (const write of missing) if (writesBefore(ledger, write)) ledger.drained.delete(placeOf(write));
   dismiss(ledger, deleted);
   settle(ledger, world, losses, say);
+  for (const write of missing) {
+    const before = writesBefore(ledger, write);
+    if (!before) continue;
+    forgetDrained(ledger, write);
+    watchAgain(ledger, placeOf(write), before.filter(isKept));
+  }
 }
 
 const isWritten = ({ last, deletions, pending }: Ledger, key: string): boolean =>

@@ -5,6 +5,7 @@ import type { RunState } from '../kernel/state';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { contains, storesOf } from './copies';
 import type { Store } from './copies';
+import { allDrained } from './drained';
 import { allEarlier } from './earlier';
 import { lasting } from './fates';
 import { wasEvicted } from './evicted';
@@ -14,8 +15,8 @@ import { stopsIn } from './readers';
 import { twinsIn } from './renamed';
 import { survivors } from './survivors';
 import type { Choices } from './survivors';
-import { hasKey, hasRemoved, undoneIn, unixMsIn } from './undone';
-import { serversOf } from './world';
+import { hasKey, hasRemoved, undoneIn } from './undone';
+import { serversOf, unixMsIn } from './world';
 import type { SeenServer, Observed } from './world';
 import { isDeletion } from './write';
 import type { Write } from './write';
@@ -97,7 +98,7 @@ function eachAtRisk(
 ): void {
   const { pending, last, deletions, earlier, rows } = ledger;
   const numbers = new Set<number>();
-  const drained = [...ledger.drained.values()].flatMap((each) =>
+  const drained = allDrained(ledger).flatMap((each) =>
     isAtRisk(each.last) ? [...each.before, each.last] : [],
   );
   for (const writes of [pending, last.values(), deletions.values(), allEarlier(earlier), drained])

@@ -96,6 +96,14 @@ test('[W5] a drained backlog still counts after a waiting worker has taken anoth
   expect(run.checkers.ledger).toMatchObject({ acknowledged: 7, lost: 4 });
 });
 
+test('[W5] of a queue that is drained again and again, only what a snapshot has is remembered', () => {
+  const run = begin('standalone');
+  const cycles = Array.from({ length: 20 }, () => ['RPUSH q b', 'LPOP q']).flat();
+  say(run, 'n1', 'RPUSH q a', 'SAVE', 'LPOP q', ...cycles);
+  run.forAnother(2);
+  expect(run.checkers.ledger.drained.get('q')?.map(({ last }) => last.number)).toEqual([2]);
+});
+
 test('[W3] an unlock is not lost once somebody has taken the lock on the new master', () => {
   const run = begin('replication');
   say(run, 'n1', 'SET l A');

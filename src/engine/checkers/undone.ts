@@ -5,19 +5,16 @@ import type { Dataset } from '../server/keyspace/dataset';
 import { isLocalMark } from '../server/replication/localWrites';
 import { storesToComeIn } from './copies';
 import type { Store } from './copies';
-import { isInOlderCopy } from './drained';
+import { pruneDrained } from './drained';
+import type { Drained } from './drained';
 import { areRelated, holds } from './histories';
 import type { Histories } from './histories';
 import { settledOf } from './ledger';
 import type { Ledger } from './ledger';
-import { serversOf } from './world';
+import { unixMsIn } from './world';
 import type { Observed } from './world';
 import { byPlace, placeOf } from './write';
 import type { Write } from './write';
-
-/** The servers' clock, as Unix time in milliseconds. */
-export const unixMsIn = (world: Observed): number =>
-  (serversOf(world)[0]?.server.startTimeMs ?? 0) + Math.floor(world.now / 1000);
 
 /** The key of the write exists there, and has not expired. */
 export function hasKey(dataset: Dataset, { db, key }: Write, nowMs: number): boolean {
@@ -54,7 +51,16 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): I
     const place = placeOf(write);
     pending ??= byPlace(ledger.pending);
     const turns =
-      known.get(place) ?? turnsOf(settledOf(ledger, place), pending.get(place) ?? [], remaining, nowMs);
+      known.get(place) ??
+      turnsOf(
+        {
+          settled: settledOf(ledger, place),
+          pending: pending.get(place),
+          drained: ledger.drained.get(place),
+        },
+        remaining,
+        nowMs,
+      );
     known.set(place, turns);
     return remaining.stores.some((store) =>
       turns.draining.has(write)
@@ -82,20 +88,24 @@ const isWhole = ({ adds, folded }: Write): boolean => !adds || folded !== undefi
 const byExecution = (a: Write, b: Write): number =>
   a.offset - b.offset || a.unheard - b.unheard || Number(a.empties ?? false) - Number(b.empties ?? false);
 
-function turnsOf(
-  settled: readonly Write[],
-  pending: readonly Write[],
-  remaining: Remaining,
-  nowMs: number,
-): Turns {
+interface OfKey {
+  readonly settled: readonly Write[];
+  readonly pending: readonly Write[] | undefined;
+  readonly drained: readonly Drained[] | undefined;
+}
+
+function turnsOf({ settled, pending = [], drained = [] }: OfKey, remaining: Remaining, nowMs: number): Turns {
   const all = [...settled, ...pending];
   const missing = all.filter((write) => !remaining.holds(write)).sort(byExecution);
   const run = missing.slice(0, missing.findIndex(isWhole) + 1);
   const [first, last] = [run[0], run.at(-1)];
   const isDrained = last?.empties && pending.includes(last) && (first?.expiresAt ?? Infinity) > nowMs;
+  const cameBack = ({ before }: Drained): boolean =>
+    before.some((write) => remaining.holds(write)) && (before.at(-1)?.expiresAt ?? Infinity) > nowMs;
+  const older = drained.filter(cameBack).flatMap((each) => [...each.before, each.last]);
   return {
     replacedBy: all.findLast((write) => isWhole(write) && remaining.holds(write))?.number ?? 0,
-    draining: new Set(isDrained ? run : []),
+    draining: new Set([...(isDrained ? run : []), ...older.filter((write) => !remaining.holds(write))]),
   };
 }
 
@@ -108,8 +118,7 @@ export function forgetFinal(ledger: Ledger, world: Observed): void {
   if (deletions.size + drained.size <= Math.max(FEW_DELETIONS, 2 * ledger.deletionsLeft)) return;
   const nowMs = unixMsIn(world);
   const stores = storesToComeIn(world);
-  const isInCopy = isInOlderCopy(histories, world);
-  for (const [place, each] of drained) if (!isInCopy(each)) drained.delete(place);
+  pruneDrained(ledger, stores);
   for (const [place, write] of deletions) {
     const couldUndo = (store: Store): boolean =>
       !holds(histories, store.extent, write) && hasRemoved(histories, store, write, nowMs);

@@ -161,3 +161,7 @@ export function ownersIn(world: Observed, asked: 'running' | 'all' = 'running'):
     },
   };
 }
+
+/** The servers' clock, as Unix time in milliseconds. */
+export const unixMsIn = (world: Observed): number =>
+  (serversOf(world)[0]?.server.startTimeMs ?? 0) + Math.floor(world.now / 1000);
