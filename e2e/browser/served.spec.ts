@@ -171,7 +171,13 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
   await served.act({ type: 'kill', id: 'n1' });
   const suggestions = page.locator('.next-acts .primary');
   await expect(suggestions).toBeVisible();
+  await page.locator('.chapter-time').first().click();
+  await choose(page, 'n1', 'Kill n1');
+  const lookingBack = page.getByText('Nothing was sent: you are looking back');
+  await expect(lookingBack).toBeVisible();
   await served.end();
+  await expect(lookingBack).toHaveCount(0);
+  await mark(page).click();
   await expect(mark(page)).toHaveText('Ended');
   await expect(suggestions).toHaveCount(0);
   await choose(page, 'n1', 'Bring n1 back');
@@ -265,6 +271,11 @@ test('the terminal types at the servers, and another world leaves them alone @lo
   await line.fill('SET name 한글');
   await line.press('Enter');
   await expect.poll(() => client.get('name')).toBe('한글');
+  await button(page, 'Close').last().click();
+  await page.getByRole('tab', { name: 'Details' }).click();
+  await expect(page.locator('.programs:not([data-brief]) li')).toHaveText([/^ioredis/]);
+  await expect(page.getByRole('table', { name: 'Clients' })).toHaveCount(0); // the terminal is no program
+  await openTool(page, 'Terminal');
   client.disconnect();
 
   await page.locator('.world-door').first().click();
