@@ -16,7 +16,7 @@ export interface WritesTexts {
   >;
   /** The lost writes, counted by key and by sender. */
   readonly tally: Readonly<
-    Record<'byKey' | 'byConnection' | 'byClient' | 'oneKey', string> &
+    Record<'byKey' | 'byConnection' | 'byClient' | 'eachKey', string> &
       Record<'others' | 'forgotten', (count: number) => string>
   >;
   readonly places: string;

@@ -1,5 +1,6 @@
 // What the page says of a run with a real program: its waiting connections, its lost writes and their cause.
 import { describe, expect, test } from 'vitest';
+import { readLosses } from '../../../src/engine/insight/losses';
 import { causeOf } from '../../../src/engine/insight/why';
 import type { Cause } from '../../../src/engine/insight/why';
 import { ledgerRows } from '../../../src/engine/survey/observers';
@@ -168,6 +169,33 @@ test("a followed key tells of a program's lost write to it", () => {
     expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it at 3.0 s.');
   expect(line('b', ko)).toContain('유실');
   expect(line('{b}other')).not.toContain('lost');
+});
+
+test('a lost write counts for each key that it changed, as for a followed key, and once among the others', () => {
+  const commands = [
+    'RPUSH {b}todo 1 2 3 4',
+    ...Array.from({ length: 3 }, () => 'LMOVE {b}todo {b}doing LEFT RIGHT'),
+    'MSET {b}x 1 {b}y 1 {b}z 1 "3 {b}" 1',
+    'MSET {b}y 2 "3 {b}" 2',
+    'MSET {b}x 3 "3 {b}" 3',
+  ];
+  const sent = commands.map((command) => `socket 1 say ${command}`).join('; ');
+  const { simulation } = screenAfter(
+    `${cluster}; ${opened}; cut n1 | n4; ${sent}; run for=1s; kill n1; run for=8s`,
+  ).run;
+  const { byKey, byClient } = simulation.read((seen) => readLosses({ ...seen, notes: [] }));
+  expect(byKey).toEqual({
+    top: [
+      { name: '{b}todo', db: 0, writes: 4 },
+      { name: '{b}doing', db: 0, writes: 3 },
+      { name: '3 {b}', db: 0, writes: 3 },
+    ],
+    others: 3,
+    otherWrites: 3,
+  });
+  for (const { name, writes } of byKey.top)
+    expect(keyViewOf(name, simulation, simulation.survey(), new Map()).missingWrites?.lost).toBe(writes);
+  expect(byClient.top).toEqual([{ name: 'mail', db: 0, writes: commands.length }]);
 });
 
 describe('a followed key with several lost writes', () => {

@@ -73,6 +73,12 @@ export const placeOf = ({ db, key }: Pick<Write, 'db' | 'key'>): string =>
   db === 0 && key.charCodeAt(0) > NINE ? key : `${db} ${key}`;
 const NINE = 0x39;
 
+export function keyAt(place: string): Pick<Write, 'db' | 'key'> {
+  if (place.charCodeAt(0) > NINE) return { db: 0, key: place };
+  const space = place.indexOf(' ');
+  return { db: Number(place.slice(0, space)), key: place.slice(space + 1) };
+}
+
 export function byPlace(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const places = new Map<string, Write[]>();
   for (const write of writes) {

@@ -1,6 +1,6 @@
 // The lost writes, counted by key and by client. Source: SPEC W7, W8. Boundary: reads; it counts the rows that the ledger keeps.
 import { rowAt } from '../checkers/rows';
-import { placeOf } from '../checkers/write';
+import { keyAt, placeOf } from '../checkers/write';
 import type { Write } from '../checkers/write';
 import { ledgerOf, totals } from '../survey/observers';
 import type { Looked } from './looked';
@@ -19,14 +19,14 @@ interface Share {
 interface Tally {
   /** The largest first. */
   readonly top: readonly Share[];
-  /** How many more names there are, and their writes together. */
+  /** How many more names there are, and how many writes have one of them. */
   readonly others: number;
   readonly otherWrites: number;
 }
 
 export interface Losses {
   readonly kind: 'losses';
-  /** As in its row, a write to several keys counts for one of them. */
+  /** A program's write to several keys counts for each of them, as for a followed key. */
   readonly byKey: Tally;
   readonly hasFurtherKeys: boolean;
   readonly byClient: Tally;
@@ -37,17 +37,24 @@ export interface Losses {
 /** With the line of the others. */
 const MOST_LINES = 4;
 
-function tally(writes: readonly Write[], shareOf: (write: Write) => Omit<Share, 'writes'>): Tally {
-  const shares = new Map<string, Share>();
-  for (const { name, db } of writes.map(shareOf)) {
-    const id = `${db} ${name}`;
-    shares.set(id, { name, db, writes: (shares.get(id)?.writes ?? 0) + 1 });
-  }
-  const all = [...shares.values()].sort((a, b) => b.writes - a.writes);
-  const top = all.length > MOST_LINES ? all.slice(0, MOST_LINES - 1) : all;
-  const otherWrites = top.reduce((left, share) => left - share.writes, writes.length);
-  return { top, others: all.length - top.length, otherWrites };
+/** `places` has those of each write, named as by `placeOf`. */
+function tally(places: readonly (readonly string[])[]): Tally {
+  const counts = new Map<string, number>();
+  for (const own of places) for (const place of own) counts.set(place, (counts.get(place) ?? 0) + 1);
+  const all = [...counts].sort(([, a], [, b]) => b - a);
+  const top = new Map(all.length > MOST_LINES ? all.slice(0, MOST_LINES - 1) : all);
+  return {
+    top: [...top].map(([place, writes]) => {
+      const { key, db } = keyAt(place);
+      return { name: key, db, writes };
+    }),
+    others: all.length - top.size,
+    otherWrites: places.filter((own) => own.some((place) => !top.has(place))).length,
+  };
 }
+
+const keysOf = (write: Write): readonly string[] => [placeOf(write), ...(write.sender?.further ?? [])];
+const clientOf = ({ sender, client }: Write): string => placeOf({ db: 0, key: sender?.program || client });
 
 export function readLosses({ run }: Looked): Losses {
   const { rows } = ledgerOf(run);
@@ -57,9 +64,9 @@ export function readLosses({ run }: Looked): Losses {
   const lost = [...rows.olderLosses.map(({ write }) => write), ...recent].sort((a, b) => a.number - b.number);
   return {
     kind: 'losses',
-    byKey: tally(lost, ({ key, db }) => ({ name: key, db })),
-    hasFurtherKeys: lost.some((write) => write.sender?.further?.some((place) => place !== placeOf(write))),
-    byClient: tally(lost, ({ sender, client }) => ({ name: sender?.program || client, db: 0 })),
+    byKey: tally(lost.map(keysOf)),
+    hasFurtherKeys: lost.some(({ sender }) => sender?.further !== undefined),
+    byClient: tally(lost.map((write) => [clientOf(write)])),
     forgotten: totals(run).writesLost - lost.length,
   };
 }

@@ -30,7 +30,7 @@ export const writes: WritesTexts = {
     byConnection: 'By connection',
     byClient: 'By client',
     others: (n) => count(n, 'other', 'others'),
-    oneKey: 'A write to several keys counts for one of them.',
+    eachKey: 'A write to several keys counts for each, so the sum can exceed the total.',
     forgotten: (n) =>
       `These counts and the list leave out ${count(n, 'older lost write', 'older lost writes')}.`,
   },

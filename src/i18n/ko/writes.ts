@@ -27,7 +27,7 @@ export const writes: WritesTexts = {
     byConnection: '연결별',
     byClient: '클라이언트별',
     others: (n) => `그 외 ${number(n)}개`,
-    oneKey: '여러 키를 바꾼 쓰기는 그중 한 키로만 집계합니다.',
+    eachKey: '여러 키를 바꾼 쓰기는 키마다 세므로 합계가 전체보다 클 수 있습니다.',
     forgotten: (n) => `유실된 쓰기 중 오래된 ${number(n)}개는 이 집계와 목록에 없습니다.`,
   },
   places: '쓰기가 반영된 곳',

@@ -57,7 +57,7 @@ export function Losses() {
         tally={byClient}
         nameOf={(name) => (name === CLIENTS ? served.programs.unnamed : name)}
       />
-      {hasFurtherKeys && <p className="muted">{texts.oneKey}</p>}
+      {hasFurtherKeys && <p className="muted">{texts.eachKey}</p>}
       {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
     </div>
   );
