@@ -41,18 +41,30 @@ function fitted(
 
 type Asked = Pick<Exchange, 'text' | 'program'>;
 
-/** Real programs have long keys, which mostly differ at their ends. So the middle is left out, rather than the letters made tiny. */
-function withoutMiddle(key: string, y: number, { layout, type, measure }: Drawn): string {
-  const space = chord(layout.geometry.client, Math.abs(y) + type.title * 0.4);
+/** Each way to leave out the middle, the longest first. */
+function withoutMiddle(key: string): string[] {
   const letters = Array.from(key);
-  let shown = key;
-  for (
-    let kept = letters.length - 2;
-    kept > 2 && measure(shown, 'mono', Math.min(11, type.title * 0.8)) > space;
-    kept--
-  )
-    shown = `${letters.slice(0, kept >> 1).join('')}…${letters.slice((kept >> 1) - kept).join('')}`;
-  return shown;
+  const ways = [key];
+  for (let kept = letters.length - 2; kept > 2; kept--)
+    ways.push(`${letters.slice(0, kept >> 1).join('')}…${letters.slice((kept >> 1) - kept).join('')}`);
+  return ways;
+}
+
+/** The same with only the hash tag and the end of the key. */
+function fromTag(key: string, tag: string): string[] {
+  const at = key.indexOf(tag);
+  const [head, rest] = [at > 0 ? `…${tag}` : tag, Array.from(key.slice(at + tag.length))];
+  return [head + rest.join(''), ...rest.slice(2).map((_, cut) => `${head}…${rest.slice(cut + 2).join('')}`)];
+}
+
+/** Real programs have long keys, which mostly differ in their hash tags and at their ends. They are cut, rather than the letters made tiny. */
+function shortKey(key: string, y: number, { layout, type, measure }: Drawn): string {
+  const space = chord(layout.geometry.client, Math.abs(y) + type.title * 0.4);
+  const fits = (text: string): boolean => measure(text, 'mono', Math.min(11, type.title * 0.8)) <= space;
+  const ways = withoutMiddle(key);
+  const shown = ways.find(fits) ?? ways.at(-1) ?? key;
+  const [tag = ''] = /\{[^}]+\}/.exec(key) ?? [];
+  return shown.includes(tag) ? shown : (fromTag(key, tag).find(fits) ?? shown);
 }
 
 /**
@@ -70,13 +82,7 @@ function commandLines({ text, program }: Asked, y: number, drawn: Drawn, isFollo
   const lower = y + gap / (isFollowed ? 4 : 2);
   return [
     fitted('command', verb, lower - gap, type.title, drawn),
-    fitted(
-      'command',
-      program === undefined ? key : withoutMiddle(key, lower, drawn),
-      lower,
-      type.title,
-      drawn,
-    ),
+    fitted('command', program === undefined ? key : shortKey(key, lower, drawn), lower, type.title, drawn),
   ];
 }
 

@@ -66,9 +66,20 @@ test('says in one quiet line what became of a request', () => {
 });
 
 test("a program's long key keeps both its ends, in letters that can be read", () => {
-  const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:{mail}:stalled-check:4711' };
+  const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:mail:stalled-check:4711' };
   const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
   expect(key?.text).toMatch(/^bull.*….*4711$/);
+  expect(key?.size).toBeGreaterThanOrEqual(10);
+});
+
+test.each([
+  ['bull:{mail}:stalled-check:4711', /^…\{mail\}….*4711$/],
+  ['bull:{mail}:wait', /^…\{mail\}:wait$/],
+  ['bull:{a-very-long-name-of-a-queue}:wait', /^bull.*….*wait$/],
+])("a program's long key keeps its hash tag if that fits: %s", (name, shown) => {
+  const long = asked && { ...asked, program: 'mail', text: `evalsha ${name}` };
+  const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
+  expect(key?.text).toMatch(shown);
   expect(key?.size).toBeGreaterThanOrEqual(10);
 });
 
