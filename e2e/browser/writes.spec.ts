@@ -86,7 +86,10 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
   await list.getByLabel('Lost only').uncheck();
   await expect(list.getByRole('columnheader', { name: 'now on' })).toHaveCSS('overflow-wrap', 'normal');
   await page.getByRole('button', { name: 'Replaced or expired, one by one' }).click();
-  await expect(page.locator('[data-fold="writes replaced"] tbody tr')).toHaveText([/SET \{b\}lock grace/]);
+  await expect(page.locator('[data-fold="writes replaced"] tbody tr')).toHaveText([
+    /^Acknowledged by n1 while cut off from n4/,
+    /SET \{b\}lock grace/,
+  ]);
   await page.getByPlaceholder('Try a key').fill('{b}lock');
   await page.keyboard.press('Enter');
   await expect(page.locator('.sentence')).toContainText(/A write to (\{b\}lock|it) is not on the master/);

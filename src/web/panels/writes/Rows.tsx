@@ -21,24 +21,26 @@ interface Fate {
 
 const isSame = (a: Fate, b: Fate | undefined): boolean => a.server === b?.server && a.end === b.end;
 
+const isLacked = ({ lost, isReplaced }: Row): boolean => lost !== null || isReplaced === true;
+
 interface Props {
   readonly rows: readonly Row[];
   readonly texts: WritesTexts;
 }
 
 /** Who has acknowledged a write that the master lacks, and what became of one that failed, was lost, or whose value is gone. */
-function useFateOf(texts: WritesTexts, hasLost: boolean): (row: Row) => Fate {
+function useFateOf(texts: WritesTexts, hasLacked: boolean): (row: Row) => Fate {
   const { why } = useWords().reading.ledger;
-  const notes = useRunState((state) => (hasLost ? state.notes : null));
+  const notes = useRunState((state) => (hasLacked ? state.notes : null));
   return (row) => {
     const { by, failed, lost, since, isReplaced } = row;
     const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
-    const origin = lost !== null && notes && originOf(row, notes);
+    const origin = notes && originOf(row, notes);
     const server = origin
       ? texts.acknowledgedWhile[origin.was](by, origin.successor)
       : texts.acknowledgedBy(by);
     return {
-      server: lost !== null || isReplaced ? server : null,
+      server: isLacked(row) ? server : null,
       end: failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated,
     };
   };
@@ -78,17 +80,14 @@ const wideCells = (row: Row, texts: WritesTexts): Readonly<Record<(typeof wide)[
   durable: namesOf(row.durableOn, texts),
 });
 
-/** If all are lost, a fate is said once, above the rows that share it. */
+/** If all are gone, a fate is said once, above the rows that share it. */
 function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
-  const fateOf = useFateOf(
-    texts,
-    rows.some(({ lost }) => lost !== null),
-  );
+  const fateOf = useFateOf(texts, rows.some(isLacked));
   const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));
   return lines.map(({ row, fate }, at) => (
     <Fragment key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}>
       {!hasCopies && !isSame(fate, lines[at - 1]?.fate) && (
-        <tr className="writes-shared">
+        <tr className="writes-shared" data-bad={row.lost !== null}>
           <td colSpan={2}>
             <FateLines {...fate} />
           </td>
@@ -112,7 +111,7 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
 }
 
 export function Rows({ rows, texts }: Props) {
-  const hasCopies = rows.some(({ lost }) => lost === null);
+  const hasCopies = rows.some(({ lost, isReplaced, on }) => (isReplaced ? on.length > 0 : lost === null));
   const always = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
   return (
     <table className="writes-rows" aria-label={texts.list}>

@@ -16,7 +16,7 @@ const cut = (from: string, to: string, oneWay = false): Action => ({
 });
 
 /** One action each second, and time for a failover after each null. */
-function originsAfter(steps: readonly (Action | null)[]) {
+function originsAfter(steps: readonly (Action | null)[], lostOnly = true) {
   const [notes, shown] = [[] as Note[], new Map<string, number>()];
   const note = (heard: Note): void => void (isShown(heard, shown) && notes.push(heard));
   const config = parseConfig({ deployment: 'cluster', rate: 0, 'cluster-node-timeout': 5000 });
@@ -25,18 +25,28 @@ function originsAfter(steps: readonly (Action | null)[]) {
     run.runUntil((run.now + (action ? 1_000_000 : 15_000_000)) as Instant);
     if (action) run.act(action);
   }
-  const page = run.read((seen) => answer({ kind: 'ledger', count: 9, lostOnly: true }, { ...seen, notes }));
+  const asked = { kind: 'ledger', count: 9, lostOnly, replacedOnly: !lostOnly } as const;
+  const page = run.read((seen) => answer(asked, { ...seen, notes }));
   return (page?.kind === 'ledger' ? page.rows : []).map((row) => [row.key, originOf(row, notes)]);
 }
 
+const alone: Action = { type: 'cut', from: ['n1'], to: ['n2', 'n3', 'n4', 'n5', 'n6'], oneWay: false };
+const takeover: Action = { type: 'command', id: 'n4', argv: ['CLUSTER', 'FAILOVER', 'TAKEOVER'] };
+
 test('a write during a cut, and one after the failover', () => {
-  const alone: Action = { type: 'cut', from: ['n1'], to: ['n2', 'n3', 'n4', 'n5', 'n6'], oneWay: false };
-  const takeover: Action = { type: 'command', id: 'n4', argv: ['CLUSTER', 'FAILOVER', 'TAKEOVER'] };
   expect(
     originsAfter([set('kept'), alone, set('cut'), takeover, set('late'), { type: 'heal' }, null]),
   ).toEqual([
     ['{b}cut', { was: 'cutOff', successor: 'n4' }],
     ['{b}late', { was: 'replaced', successor: 'n4' }],
+  ]);
+});
+
+test('the same is told of replaced writes', () => {
+  const release: Action = { type: 'command', id: 'n1', argv: ['DEL', '{b}lock'] };
+  expect(originsAfter([alone, set('lock'), takeover, release, { type: 'heal' }, null], false)).toEqual([
+    ['{b}lock', { was: 'cutOff', successor: 'n4' }],
+    ['{b}lock', { was: 'replaced', successor: 'n4' }],
   ]);
 });
 

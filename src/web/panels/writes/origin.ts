@@ -1,10 +1,10 @@
-// Why the master's successor did not get a lost write: how the two stood when it was acknowledged.
+// Why the master's successor did not get a lost or replaced write: how the two stood when it was acknowledged.
 // Source: the notes that the page has. Boundary: no texts; what those notes do not show is not said.
 import type { Note } from '../../../engine/record';
 import { isPromotion } from '../../../scene/story/facts';
 import type { LedgerPage } from '../../store';
 
-type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt'>;
+type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt' | 'isReplaced'>;
 
 export interface Origin {
   /** `replaced`: the successor had been promoted already. */
@@ -30,11 +30,14 @@ function wasPromoted(server: string, before: readonly Note[]): boolean {
 }
 
 export function originOf(row: Row, notes: readonly Note[]): Origin | null {
-  if (row.lost !== 'copiedOver' && row.lost !== 'unreplicated' && row.lost !== 'minority') return null;
+  const isLeftBehind = row.lost === 'copiedOver' || row.lost === 'unreplicated' || row.lost === 'minority';
+  if (!isLeftBehind && !row.isReplaced) return null;
   const before = notes.filter(({ at }) => at < row.at);
   const later = notes.filter(({ at }) => at >= row.at);
   const [copied] = later.flatMap((note) =>
-    note.process === row.by && note.at <= (row.lostAt ?? 0) ? (masterIn(note) ?? []) : [],
+    note.process === row.by && note.at <= (row.lostAt ?? Infinity) && !note.context?.isDrained
+      ? (masterIn(note) ?? [])
+      : [],
   );
   if (copied !== undefined && wasPromoted(copied, before)) return { was: 'replaced', successor: copied };
   const successors =
