@@ -21,6 +21,8 @@ import { readLosses } from './losses';
 import type { Losses, LossesQuestion } from './losses';
 import { readNotes } from './notes';
 import type { AllNotes, NotesQuestion } from './notes';
+import { readReplaced } from './replaced';
+import type { Replaced, ReplacedQuestion } from './replaced';
 import { readReport } from './report';
 import type { Report, ReportQuestion } from './report';
 import { readReshard } from './reshard';
@@ -58,6 +60,7 @@ export type Question =
   | LossesQuestion
   | NotesQuestion
   | ObjectionQuestion
+  | ReplacedQuestion
   | ReportQuestion
   | ReshardQuestion
   | SaidQuestion
@@ -82,6 +85,7 @@ export type Answer =
   | Losses
   | AllNotes
   | SeenObjection
+  | Replaced
   | Report
   | ReshardProgress
   | SaidPage
@@ -103,6 +107,7 @@ export type { SeenFacts } from './facts';
 export type { KeysPage, SeenKey } from './keys';
 export type { LedgerPage } from './ledger';
 export type { SeenConnection, SeenEnd, SeenLink, SeenWay } from './links';
+export type { Dropped } from './replaced';
 export type { Report } from './report';
 export type { SaidLine, SaidPage } from './said';
 export type { ScreenPage } from './screen';
@@ -140,6 +145,8 @@ export function answer(question: Question, looked: Looked): Answer | null {
       return readNotes(looked);
     case 'objection':
       return readObjection(question, looked);
+    case 'replaced':
+      return readReplaced(looked);
     case 'report':
       return readReport(question, looked);
     case 'reshard':

@@ -1,5 +1,6 @@
 // The story of the run in chapters, in reading order; steps that are still to come are grey.
 import { useState } from 'react';
+import type { Dropped } from '../../../scene/story/chapters/dropped';
 import type { ChapterTexts } from '../../../i18n/chapters';
 import { useRunState } from '../../ui/runStores';
 import { part } from '../../ui/part';
@@ -8,12 +9,13 @@ import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
 import type { Chapter } from '../../../scene/story/chapters';
 import { hasBegun } from '../../../scene/story/chapters/ahead';
+import type { Coming } from '../../../scene/story/chapters/ahead';
 import { NextActions } from './NextActions';
 import { NoteRow } from './NoteRow';
 import { rowsOf } from '../../../scene/story/rows';
 import { toneOfSummary } from '../../../scene/story/tone';
 import { chapterText } from '../../../scene/story/chapters/text';
-import { useChapters, useComing, useStart } from './useChapters';
+import { useChapters, useComing, useDropped, useStart } from './useChapters';
 import { useFollowing } from './useFollowing';
 import { isKeyChapter, setChapterOf, setText, withFates } from '../../../scene/key/chapters';
 import { FateItem, WhySlot } from './KeyChapters';
@@ -61,9 +63,10 @@ interface ChapterProps {
   readonly isLast: boolean;
   /** The key whose slot it explains. */
   readonly explains: KeyView | null;
+  readonly dropped: readonly Dropped[] | undefined;
 }
 
-function ChapterItem({ chapter, texts, isLast, explains }: ChapterProps) {
+function ChapterItem({ chapter, texts, isLast, explains, dropped }: ChapterProps) {
   const words = useWords();
   const [open, setOpen] = useState(false);
   const { summary, notes, at } = chapter;
@@ -88,10 +91,35 @@ function ChapterItem({ chapter, texts, isLast, explains }: ChapterProps) {
         {texts.at(at)}
       </button>
       {text.line !== '' && <p>{text.line}</p>}
+      {dropped?.map(({ node, note, writes }) => (
+        <p key={`${node} ${note}`} className="chapter-dropped">
+          {words.writes.dropped(node, writes)}
+        </p>
+      ))}
       {explains !== null && <WhySlot of={explains} />}
       <Votes summary={summary} />
       {open && <Notes chapter={chapter} />}
     </li>
+  );
+}
+
+function ToCome({ coming: { ahead, never } }: { readonly coming: Coming }) {
+  const texts = useWords().chapters;
+  const text = never && texts.never[never.why](never);
+  return (
+    <>
+      {ahead.map((step) => (
+        <li key={step} className="chapter" data-ahead={step}>
+          <span className="chapter-title">{texts.ahead[step]}</span>
+        </li>
+      ))}
+      {text && (
+        <li className="chapter hs-tone-failed" data-never={never.why}>
+          <strong className="chapter-title">{text.title}</strong>
+          {text.line !== '' && <p>{text.line}</p>}
+        </li>
+      )}
+    </>
   );
 }
 
@@ -116,14 +144,13 @@ export function Story() {
   const chapters = useChapters();
   const coming = useComing(chapters);
   const start = useStart(chapters, coming);
+  const dropped = useDropped(chapters);
   const story = useFollowing();
   const view = useRunState((state) => state.keyView);
   const [isServed, hasPrograms] = [useIsServed(), useHasPrograms()];
   if (!coming) return <div ref={story} />;
   const entries = withFates(withoutGreeting(chapters), view);
   const explained = view && endOfKeyRequest(chapters, view);
-  const { ahead, never } = coming;
-  const text = never && texts.never[never.why](never);
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
@@ -150,20 +177,11 @@ export function Story() {
               texts={texts}
               isLast={chapter === entries.at(-1)}
               explains={chapter === explained ? view : null}
+              dropped={dropped.get(chapter.key)}
             />
           ),
         )}
-        {ahead.map((step) => (
-          <li key={step} className="chapter" data-ahead={step}>
-            <span className="chapter-title">{texts.ahead[step]}</span>
-          </li>
-        ))}
-        {text && (
-          <li className="chapter hs-tone-failed" data-never={never.why}>
-            <strong className="chapter-title">{text.title}</strong>
-            {text.line !== '' && <p>{text.line}</p>}
-          </li>
-        )}
+        <ToCome coming={coming} />
       </ol>
       <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
         <NextActions chapters={chapters} coming={coming} />

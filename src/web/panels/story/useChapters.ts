@@ -1,10 +1,14 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
+import type { Dropped } from '../../../scene/story/chapters/dropped';
+import { useLook } from '../../ui/look';
+import { useHasPrograms } from '../../ui/served';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../scene/story/chapters';
 import type { Chapter } from '../../../scene/story/chapters';
 import { comingOf } from '../../../scene/story/chapters/ahead';
 import type { Coming, Now } from '../../../scene/story/chapters/ahead';
+import { droppedIn } from '../../../scene/story/chapters/dropped';
 import { startOf, startText } from '../../../scene/story/opening';
 import type { Opening } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
@@ -17,6 +21,15 @@ export function useChapters(): readonly Chapter[] {
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
   const counted = useMemo(() => withLosses(noted, writesLost), [noted, writesLost]);
   return useMemo(() => withConditions(withKeyLosses(counted, nodes), nodes), [counted, nodes]);
+}
+
+/** There may be 20,000 rows to look at. */
+const LOOK_EVERY_MS = 1000;
+
+export function useDropped(chapters: readonly Chapter[]): ReadonlyMap<string, readonly Dropped[]> {
+  const answer = useLook(useHasPrograms() ? { kind: 'replaced' } : null, LOOK_EVERY_MS);
+  const lastNote = useRunState(({ notes }) => notes.at(-1)?.n ?? 0); // after a rewind, the answer is a moment late
+  return droppedIn(chapters, answer?.dropped.filter(({ note }) => note <= lastNote) ?? []);
 }
 
 function useNow(): Now | null {
