@@ -52,6 +52,7 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
     'at 1s socket 1 open n1',
     'at 1s socket 2 open n1',
     'at 1500ms socket 2 say CLIENT SETNAME limiter',
+    'at 1500ms socket 1 say SET {b}kept 1',
     'at 2s cut n1 | n4',
     `at 3s socket 1 say SET {b}lock grace PX 500`,
     ...Array.from({ length: 100 }, (_, i) => `at 3s socket 1 say SET ${key}${i} 1`),

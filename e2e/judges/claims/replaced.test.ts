@@ -42,7 +42,7 @@ test.each([
 
 test.each([
   ['the old master still has', `${watched()}; ${split}`],
-  ['a replica has, before its promotion', `${cluster}; ${locked}; kill n1; run for=1s`],
+  ['a replica has, before its promotion', `${cluster}; ${locked}; run for=2s; kill n1; run for=1s`],
   ['a file has', `${start('standalone rate=0 appendonly=yes')}; ${locked}; run for=2s; kill n1; run for=1s`],
   ['are lost', `${cluster}; cut n1 | n4; socket 1 say SET b 1; run for=1s; kill n1; run for=6s`],
   ['the simulated clients have sent', `${start('standalone rate=50 reads=0% keys=2')}; kill n1; run for=1s`],
