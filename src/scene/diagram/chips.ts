@@ -19,6 +19,8 @@ type Parts = Pick<Scene, 'nodes' | 'tags' | 'walls' | 'links' | 'data'>;
 const MOST_CHIPS = 12;
 /** A chip that does not name its server is so many times further from any other. */
 const CLEARLY = 1.6;
+/** A phone's stage above an open drawer is lower than this, px. */
+const LOW = 250;
 const GAP = 3;
 const DIRECTIONS = 16;
 
@@ -89,18 +91,24 @@ function place(
     );
   const near = (size: Size) => [7, 16, 26].flatMap((away) => around(node, size, away, drawn));
   const far = (size: Size) => [8, 24, 44, 70, 100].flatMap((away) => around(node, size, away, drawn));
+  const across = (size: Size) => [130, 160, 190, 220].flatMap((away) => around(node, size, away, drawn));
   const withName = (text: string): string => `${shownName(node.name)} ${text}`;
   const [outside, anywhere] = areas;
   const offBorders = (area: Surroundings) => ({ ...area, reserved: [...area.reserved, ...borders] });
   const offRing = offBorders({ ...anywhere, disc: { ...outside.disc, r: layout.geometry.ring } });
   // On a phone, a chip gives up words or moves away before it lies on the ring or on a border. The master's keeps its TTL.
   const onPhone = layout.width > NARROW ? [] : chip.wordings.slice(2, isSource ? 3 : undefined);
+  const whenLow = layout.width > NARROW || layout.height >= LOW ? [] : chip.wordings.slice(2);
   const tries = [
     [chip.wordings.slice(0, 1), (size: Size) => atLabel(node, size, drawn), offBorders(outside)],
     [chip.wordings.slice(0, 2), (size: Size) => atLabel(node, size, drawn), offBorders(anywhere)],
     [chip.wordings.slice(0, 3), near, offBorders(outside)],
     [onPhone, near, offRing],
+    [whenLow.slice(0, 1), (size: Size) => atLabel(node, size, drawn), offRing],
     [onPhone.map(withName), far, offRing],
+    [whenLow, near, offRing],
+    [whenLow.map(withName), far, offRing],
+    [whenLow.map(withName), across, offRing],
     [borders.length > 0 ? chip.wordings.slice(2) : [], near, offBorders(anywhere)],
     [chip.wordings.slice(2), near, anywhere],
     [chip.wordings.slice(1).map(withName), far, anywhere],
@@ -109,7 +117,9 @@ function place(
     for (const text of wordings) {
       const isClear = (box: Box): boolean =>
         isFree(grown(box, 1), taken, area) &&
-        (places === near ? isOwn(box) : places === far || !touchesCircle(box, outside.disc));
+        (places === near
+          ? isOwn(box)
+          : places === far || places === across || !touchesCircle(box, outside.disc));
       const box = places(sizeOf(text)).find(isClear);
       if (box) return { text, box };
     }

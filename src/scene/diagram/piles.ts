@@ -23,6 +23,8 @@ export interface Pile extends Pick<PileShape, 'kind' | 'name'> {
   readonly keys: number;
   /** The servers whose writes it adds to its own. */
   readonly sharers?: readonly string[];
+  /** It counts the losses of all servers, so it may stand anywhere without a name. */
+  readonly isTotal?: boolean;
   /** It takes fewer words rather than lie across the track. Only a pile that need not leave room for others does. */
   readonly avoidsTrack?: boolean;
   wordings(writes: number): Wordings;
@@ -93,6 +95,7 @@ const CLEARLY = 2;
 /** The pile's own wordings, and then those that lack the server's name with that name. */
 function wordingsOf(pile: Pile, writes: number, { data }: StageTexts, fit: Fit): Wordings {
   const own = pile.wordings(writes);
+  if (pile.isTotal) return own;
   const named = own
     .filter((lines) => !hasName(lines, pile.name))
     .map((lines) => data.at(lines, serversOf(pile)));
@@ -114,6 +117,20 @@ function byShard(piles: readonly Pile[], { layout: { seats }, texts }: Drawn): P
     const joined = { ...pile, writes, sharers: all.slice(1).map(({ name }) => name) };
     return { ...joined, wordings: (some) => texts.data.atRisk(some, serversOf(joined)) };
   });
+}
+
+/** All losses as one pile. It names no server, and comes first. */
+function withTotal(piles: readonly Pile[], data: DataView, texts: StageTexts): readonly Pile[] {
+  const [first, ...sharers] = data.lost.map(({ name }) => name);
+  if (first === undefined || sharers.length === 0) return piles;
+  const sum = (of: 'writes' | 'keys'): number => data.lost.reduce((all, each) => all + each[of], 0);
+  const [writes, keys] = [sum('writes'), sum('keys')];
+  const wordings = (some: number) =>
+    texts.data.lost(writes && some, keys).map((lines) => texts.data.inAll(lines));
+  return [
+    { kind: 'lost', name: first, writes, keys, sharers, isTotal: true, wordings },
+    ...piles.filter(({ kind }) => kind !== 'lost'),
+  ];
 }
 
 /**
@@ -170,21 +187,24 @@ function shapeOf(
     !isWalled && others.every((other) => gapTo(box, other) > CLEARLY * gapTo(box, seat));
   const isHome = (box: Box): boolean => isOwn(box) && isAtShard(box, seat.shard, layout);
   // The pile of a whole shard needs no names while it stands there.
-  const isOfShard = pile.sharers !== undefined && fit === 'low' && !isWalled;
+  const needsNoName = pile.isTotal || (pile.sharers !== undefined && fit === 'low' && !isWalled);
   const slides = fit === 'own' && kind === 'lost'; // else it would take the place of the server's chip
   for (const places of pile.avoidsTrack ? [[outside], [onTrack]] : [[outside, onTrack]])
     for (const search of searches(geometry.masterRadius + 60, fit === 'anywhere' ? isOwn : isHome, fit))
       for (const [wording, size] of sizes.entries())
         for (const around of places) {
           const rule =
-            isOfShard || hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
+            needsNoName || hasName(wordings[wording] ?? [], name) ? search : { ...search, suits: isClear };
           const box = roomNear(foot, size, { taken, around, slides, ...rule });
           if (box) return { kind, name, sheets, box, lines: wordings[wording] ?? [] };
         }
   return null;
 }
 
-/** Where room is short, a shard's writes at risk become one pile before any pile leaves its shard. A pile without a free place is left out. */
+/**
+ * Where room is short, all losses become one pile, and so do a shard's writes at risk, before any pile leaves its shard. A pile without a
+ * free place is left out, so the losses are shown whole or not at all.
+ */
 export function pileShapes(
   data: DataView,
   nodes: readonly NodeShape[],
@@ -208,8 +228,9 @@ export function pileShapes(
     }
     return shapes;
   };
-  const each = pilesIn(data, drawn.texts).slice(0, MOST_PILES);
-  const fewer = byShard(each, drawn);
+  const all = pilesIn(data, drawn.texts);
+  const each = (data.lost.length > MOST_PILES ? withTotal(all, data, drawn.texts) : all).slice(0, MOST_PILES);
+  const fewer = withTotal(byShard(each, drawn), data, drawn.texts);
   const offBorders = [...labels, ...borders];
   return (
     (drawn.layout.width <= NARROW ? placed(each, 'own', offBorders) : null) ??

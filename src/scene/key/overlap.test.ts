@@ -193,3 +193,36 @@ test.for(cutReplicas)(
     expect(faults).toEqual([]);
   },
 );
+
+test('above an open drawer, long values keep off the ring when both servers of a shard have lost writes', () => {
+  const simulation = create({ rate: 100, reads: 0, parameters: { 'cluster-node-timeout': '2000' } }, 7);
+  const loss = (master: string): Action[] => [
+    { type: 'cut', from: ['n1'], to: ['n4'], oneWay: false },
+    { type: 'kill', id: master },
+    { type: 'heal' },
+    { type: 'restart', id: master },
+  ];
+  const push: Action = {
+    type: 'command',
+    id: 'c1',
+    argv: ['RPUSH', '{b}:doing', 'job:101', 'job:102', 'job:103'],
+  };
+  for (const action of [...loss('n1'), ...loss('n4'), push]) {
+    simulation.act(action);
+    simulation.runUntil((simulation.now + (action.type === 'restart' ? 6e6 : 3e6)) as Instant);
+  }
+  const view = keyViewOf('{b}:doing', simulation, simulation.survey(), new Map());
+  for (const words of [en, ko])
+    for (const height of [170, 187, 200, 215, 230]) {
+      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, null, words) };
+      expect(input.data?.lost).toHaveLength(2);
+      const { chips, layout } = sceneOn(input, { width: 390, height });
+      const ring = { ...layout.geometry, r: layout.geometry.ring };
+      expect
+        .soft(
+          chips.map(({ box }) => touchesCircle(box, ring)),
+          `${height} px`,
+        )
+        .toEqual([false, false]);
+    }
+});
