@@ -142,7 +142,7 @@ test('a closed drawer shows no sentence without its title @long', async ({ page 
     page.locator('.chapter').evaluateAll((chapters) => {
       const edge = document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0;
       return chapters
-        .filter((chapter) => chapter.getBoundingClientRect().top < edge - 1)
+        .filter((chapter) => (chapter.firstElementChild ?? chapter).getBoundingClientRect().top < edge - 1)
         .flatMap((chapter) => Array.from(chapter.children))
         .filter((part) => part.getBoundingClientRect().bottom > edge + 1)
         .map((part) => part.textContent);

@@ -38,7 +38,7 @@ const whyHiddenOf = (story: HTMLElement, scroller: Element): number =>
  * How many px at the end of the story are hidden below the edge. If there is no room for all of the last chapter, its title and
  * above all the first two buttons stay in sight, or else the question about the key's slot.
  */
-function hiddenOf(story: HTMLElement, scroller: Element): number {
+function neededOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST)?.getBoundingClientRect();
   if (!latest) return 0;
   const [acts, first, second] = ['.next-acts', '.next-acts > button', '.next-acts > button + button'].map(
@@ -49,24 +49,44 @@ function hiddenOf(story: HTMLElement, scroller: Element): number {
   const toButtons = first
     ? Math.min((second ?? first).bottom - floor, first.top - ceiling)
     : whyHiddenOf(story, scroller);
-  const hidden = Math.min((acts ?? latest).bottom - floor, Math.max(toTitle, toButtons));
-  return hidden <= 0 ? hidden : toWholeChapter(story, ceiling, hidden);
+  return Math.min((acts ?? latest).bottom - floor, Math.max(toTitle, toButtons));
+}
+
+function hiddenOf(story: HTMLElement, scroller: Element): number {
+  const needed = neededOf(story, scroller);
+  return needed <= 0 ? needed : toWholeChapter(story, ceilingOf(story, scroller), needed);
+}
+
+/** In the low drawer the last title stays in place. The heights at which it stands directly above the question about the slot, and above the buttons. */
+function stopsOfTitle(story: HTMLElement): number[] {
+  const title = story.querySelector('.chapter:last-child > .chapter-title');
+  if (!title || getComputedStyle(title).position !== 'sticky') return [];
+  const why = story.querySelector('.chapter:last-child > .key-why')?.getBoundingClientRect().top ?? [];
+  const end = title.parentElement?.lastElementChild?.getBoundingClientRect().bottom ?? [];
+  return [why, end].flat().map((edge) => edge - title.getBoundingClientRect().height);
 }
 
 /** A little more, so that the first thing in sight is the title of a chapter, or else a button or the line above it. */
 function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): number {
-  const besideWhy = story.querySelector(WHY_SLOT) ? `, ${LATEST} > p, ${WHY_SLOT}` : '';
-  const tops = [...story.querySelectorAll(`.chapter, .next-acts > button${besideWhy}`)].map(
-    (part) => part.getBoundingClientRect().top - ceiling,
-  );
-  return tops.find((top) => top > hidden - 1) ?? hidden; // boxes have fractions of a pixel
+  const stops = stopsOfTitle(story);
+  const besideWhy = story.querySelector(WHY_SLOT) && stops.length === 0 ? `, ${LATEST} > p, ${WHY_SLOT}` : '';
+  const tops = (parts: string) =>
+    [...story.querySelectorAll(parts)].map((part) => part.getBoundingClientRect().top);
+  const first = (places: readonly number[], least: number) => places.find((top) => top - ceiling > least);
+  const top =
+    first(tops(`.chapter${besideWhy}`), hidden - 1) ?? // boxes have fractions of a pixel
+    first(stops, hidden - AIR - 1) ?? // a title is worth more than the air
+    first(tops('.next-acts > button'), hidden - 1);
+  return top === undefined ? hidden : top - ceiling;
 }
 
-/** How many px of the first button are above the edge; without a button, of the latest chapter. */
+/** How many px of the first button are above the edge, with the title that fits above it; without a button, of the latest chapter. */
 function overshootOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST);
   const button = story.querySelector('.next-acts > button');
   if (!latest) return 0;
+  if (button && stopsOfTitle(story).length > 0)
+    return Math.max(0, -toWholeChapter(story, ceilingOf(story, scroller), neededOf(story, scroller)));
   const above = Math.max(0, ceilingOf(story, scroller) - (button ?? latest).getBoundingClientRect().top);
   return !button && above + whyHiddenOf(story, scroller) > 0 ? 0 : above;
 }
