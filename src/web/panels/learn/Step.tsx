@@ -5,7 +5,7 @@ import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
-import { inSight } from './inSight';
+import { useInSight } from './inSight';
 import { hidesStory, usesTerminal } from './lessons';
 import type { LocatedStep } from './lessons';
 import { check, run, toEnd } from './moves';
@@ -36,9 +36,11 @@ function Do({ located, place, after, stepState: { phase, chosen } }: Props & { s
   const isPlaying = phase === 'playing';
   const canSubmit = step.question ? chosen !== null : step.does !== null;
   const canSkip = step.question && wasAnswered && !isPlaying && after?.type === 'step';
+  const box = useRef<HTMLDivElement>(null);
+  useInSight(box, step.question !== null && canSubmit);
   if (!canSubmit && !canSkip) return null;
   return (
-    <div className="lesson-acts" ref={step.question && canSubmit ? inSight : undefined}>
+    <div className="lesson-acts" ref={box}>
       {canSubmit && (
         <button
           type="button"
@@ -77,10 +79,12 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const { activeElement } = document;
-    if (activeElement === document.body || activeElement?.closest('#panel')) answer.current?.focus();
-    inSight(answer.current);
+    if (activeElement === document.body || activeElement?.closest('#panel'))
+      answer.current?.focus({ preventScroll: true });
   }, []);
+  useInSight(answer);
   const chosen = stepState.chosen === null ? undefined : located.step.question?.answers[stepState.chosen];
+  const right = located.step.question?.answers.find(({ isRight }) => isRight);
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
       {stepState.isOther && <p className="refused">{texts.other}</p>}
@@ -88,6 +92,11 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
         <p className="muted">
           {texts.chosen} {quoted(plainText(chosen.text))}{' '}
           <b>{(located.step.does ? texts : texts.knowledge)[chosen.isRight ? 'right' : 'wrong']}</b>
+        </p>
+      )}
+      {chosen && right && chosen !== right && !stepState.isOther && (
+        <p className="happened">
+          ✓ {located.step.does ? texts.marks.right : texts.knowledge.mark}: {quoted(plainText(right.text))}
         </p>
       )}
       {chosen?.why && !stepState.isOther && <Prose text={[chosen.why]} />}
