@@ -46,6 +46,8 @@ export interface LearnTexts {
   /** In its place, if a reload has dropped what was done in the task. */
   readonly reloaded: string;
   readonly hint: string;
+  /** The name of a command's button in a hint. */
+  readonly insert: string;
   readonly showOneWay: string;
   /** The same when the student would lose a try. */
   readonly restartAndShow: string;

@@ -38,6 +38,7 @@ export const learn: LearnTexts = {
   reloaded: 'The page was reloaded, so the task starts again.',
   still: 'Time stands still until you act.',
   hint: 'Give me a hint',
+  insert: 'Put into the terminal',
   showOneWay: 'Show one way',
   restartAndShow: 'Start again and show one way',
   oneWay: 'One way, from the start',

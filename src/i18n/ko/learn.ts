@@ -38,6 +38,7 @@ export const learn: LearnTexts = {
   reloaded: '페이지를 새로 고쳐 과제를 처음부터 다시 시작합니다.',
   still: '조작을 시작하면 시간이 흐릅니다.',
   hint: '힌트 보기',
+  insert: '터미널에 입력',
   showOneWay: '풀이 보기',
   restartAndShow: '처음으로 돌아가 풀이 보기',
   oneWay: '풀이 예시(처음 상태에서 시작)',

@@ -1,11 +1,14 @@
 // A task: its goal, its tools, hints when they are asked for, and one way to get there.
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
+import type { ReactNode } from 'react';
 import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
 import { actionsOf, buttonsOf } from '../../../lessons/solution';
 import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
+import { isCommand } from '../terminal/screens';
+import type { Input } from '../terminal/TerminalScreen';
 import { hasActed } from '../time/acted';
 import { Buttons } from './Buttons';
 import { Goal } from './Goal';
@@ -41,6 +44,35 @@ function Help({ challenge, place, stepState: { hints, isShown } }: Omit<Props, '
   );
 }
 
+/** One line with arguments. The name of a command alone is only mentioned. */
+const isLine = (code: string): boolean =>
+  /^\S+ .+$/.test(code) && (isCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
+
+/** A command in it is a button that fills the terminal's input. */
+function Hint({ text, insert }: { readonly text: string; readonly insert: (line: string) => void }) {
+  const texts = useWords().learn;
+  const asButton = (line: string, code: ReactNode): ReactNode =>
+    isLine(line) ? (
+      <button
+        type="button"
+        className="soft insert"
+        title={texts.insert}
+        aria-label={`${texts.insert}: ${line}`}
+        onClick={() => insert(line)}
+      >
+        {code}
+        <span aria-hidden="true">{'\u00A0↑'}</span>
+      </button>
+    ) : (
+      code
+    );
+  return (
+    <div ref={inSight}>
+      <Prose text={[text]} wrap={asButton} />
+    </div>
+  );
+}
+
 export function Challenge(props: Props) {
   const { located, challenge, stepState } = props;
   const { part } = located;
@@ -58,18 +90,22 @@ export function Challenge(props: Props) {
   const [subject, other] = new Set(
     challenge.goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
   );
+  const input = useRef<Input>(null);
   const pressed = buttons.length > 0 && <Buttons actions={buttons} />;
   return (
     <>
       <Goal {...props} />
       {!isTypedFirst && pressed}
-      <StepTerminal follows={follows} subject={other ? undefined : subject} isSolved={stepState.isReached} />
+      <StepTerminal
+        follows={follows}
+        subject={other ? undefined : subject}
+        isSolved={stepState.isReached}
+        input={input}
+      />
       {isTypedFirst && pressed}
       <div className="hints" aria-live="polite">
         {challenge.hints.slice(0, stepState.hints).map((hint) => (
-          <div key={hint} ref={inSight}>
-            <Prose text={[hint]} />
-          </div>
+          <Hint key={hint} text={hint} insert={(line) => input.current?.fill(line)} />
         ))}
         {stepState.isShown && <Solution {...props} />}
       </div>

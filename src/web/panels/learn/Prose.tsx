@@ -1,5 +1,5 @@
 // The Markdown of a lesson as elements. A word that the glossary has is a button that explains it.
-import { createContext, createElement, use, useMemo } from 'react';
+import { Fragment, createContext, createElement, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n';
 import { parseBlocks } from '../../../lessons/markdown';
@@ -27,7 +27,10 @@ export const withWholeOptions = (code: string): ReactNode =>
     ),
   );
 
-export function render(nodes: readonly Markup[], mark?: (text: string) => Text): ReactNode {
+/** Puts something around a piece of code. */
+type WrapCode = (text: string, code: ReactNode) => ReactNode;
+
+export function render(nodes: readonly Markup[], mark?: (text: string) => Text, wrap?: WrapCode): ReactNode {
   return nodes.map((node, key) => {
     if (typeof node === 'string') return mark ? <Words key={key} text={mark(node)} /> : node;
     const { tag, attributes, children } = node;
@@ -36,12 +39,15 @@ export function render(nodes: readonly Markup[], mark?: (text: string) => Text):
         ? null
         : tag === 'code'
           ? children.map((child) => (typeof child === 'string' ? withWholeOptions(child) : null))
-          : render(children, withoutTerms.has(tag) ? undefined : mark);
-    return createElement(tag, { key, ...attributes, ...(tag === 'a' && newTab) }, content);
+          : render(children, withoutTerms.has(tag) ? undefined : mark, tag === 'a' ? undefined : wrap);
+    const element = createElement(tag, { key, ...attributes, ...(tag === 'a' && newTab) }, content);
+    if (tag !== 'code' || !wrap) return element;
+    const text = children.filter((child) => typeof child === 'string').join('');
+    return <Fragment key={key}>{wrap(text.trim(), element)}</Fragment>;
   });
 }
 
-export function Prose({ text }: { readonly text: readonly string[] }) {
+export function Prose({ text, wrap }: { readonly text: readonly string[]; readonly wrap?: WrapCode }) {
   const glossary = useWords().reading.glossary;
   const definitions = use(Definitions);
   const terms = useMemo(() => termsOf(glossary), [glossary]);
@@ -49,7 +55,7 @@ export function Prose({ text }: { readonly text: readonly string[] }) {
   const known = new Set<TermId>();
   return (
     blocks.length > 0 && (
-      <div className="prose">{render(blocks, (each) => markTerms(each, terms, known))}</div>
+      <div className="prose">{render(blocks, (each) => markTerms(each, terms, known), wrap)}</div>
     )
   );
 }

@@ -1,5 +1,6 @@
 // The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import type { Ref } from 'react';
 import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/solution';
 import { openingLine } from '../../../runs/rediscli';
@@ -9,6 +10,7 @@ import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { isCommand, useScreens } from '../terminal/screens';
 import { TerminalScreen } from '../terminal/TerminalScreen';
+import type { Input } from '../terminal/TerminalScreen';
 import { nextWindow, usualTarget } from '../terminal/windows';
 import { hasActed } from '../time/acted';
 import { inSight } from './inSight';
@@ -101,9 +103,16 @@ interface Props {
   /** It only shows what the lesson types. */
   readonly isReadOnly?: boolean;
   readonly isSolved?: boolean;
+  readonly input?: Ref<Input>;
 }
 
-export function StepTerminal({ follows = false, subject, isReadOnly = false, isSolved = false }: Props) {
+export function StepTerminal({
+  follows = false,
+  subject,
+  isReadOnly = false,
+  isSolved = false,
+  input,
+}: Props) {
   const { labels, learn, terminal } = useWords();
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useScreens(useRunStores());
@@ -142,7 +151,7 @@ export function StepTerminal({ follows = false, subject, isReadOnly = false, isS
         </div>
       )}
       <TerminalScreen
-        {...{ screen, texts, playing, isReadOnly, type, interrupt }}
+        {...{ screen, texts, playing, isReadOnly, type, interrupt, input }}
         name={labels.tools.terminal}
         isNew={false}
         placeholder={learn.example}

@@ -1,6 +1,6 @@
 // One terminal: its lines, and the line that is being typed. Its text can be selected, copied and read aloud.
-import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { ClipboardEvent, KeyboardEvent } from 'react';
+import { memo, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
+import type { ClipboardEvent, KeyboardEvent, Ref } from 'react';
 import { withoutOutput } from '../../../engine/pasting';
 import type { TerminalTexts } from '../../../i18n';
 import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
@@ -34,6 +34,11 @@ const OutputLine = memo(function OutputLine({ prompt, text, texts }: LineProps) 
   );
 });
 
+export interface Input {
+  /** Replaces what is typed, and takes the focus. Nothing is sent. */
+  fill(text: string): void;
+}
+
 interface Props {
   readonly screen: Screen;
   /** The name of the process that it is connected to. */
@@ -44,6 +49,7 @@ interface Props {
   readonly isReadOnly?: boolean;
   /** Stands in the input of an empty terminal. */
   readonly placeholder?: string;
+  readonly input?: Ref<Input> | undefined;
   readonly texts: TerminalTexts;
   readonly playing: boolean;
   /** The lines up to this key were cleared away. */
@@ -150,12 +156,23 @@ const Ghost = ({ text, after }: { readonly text: string; readonly after: string 
 
 type EntryProps = Props & { readonly typeAll: (lines: readonly string[], skipped?: number) => void };
 
-function Entry({ screen, isNew, placeholder, typeAll, interrupt, clear }: EntryProps) {
+function useLine(isNew: boolean, input: Props['input']) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (isNew) field.current?.focus();
   }, [isNew]);
   const [line, setLine] = useState<Line>(emptyLine);
+  useImperativeHandle(input, () => ({
+    fill(text) {
+      setLine(lineOf(text));
+      field.current?.focus();
+    },
+  }));
+  return { field, line, setLine };
+}
+
+function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }: EntryProps) {
+  const { field, line, setLine } = useLine(isNew, input);
   const help = useHelp(screen.prompt);
   const done = (press: () => void) => () => {
     press();
