@@ -1,5 +1,5 @@
 // A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, node, openPage, openTool, test } from './fixtures';
 
 test.use({ viewport: { width: 390, height: 720 } });
@@ -152,7 +152,7 @@ test('the list of lessons raises the drawer, and a task starts at the server of 
   await openPage(page, '?autoplay=no');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
-  await page.getByText('One lock, two holders').click();
+  await page.locator('.lessons a').first().click();
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
   await openPage(page, '?lesson=lock&step=task');
   await expect(page.getByLabel('Send to')).toHaveValue('n4');
@@ -173,13 +173,13 @@ const cutButtons = (page: Page): Promise<string[]> =>
       .map(({ textContent }) => textContent);
   });
 
-test('the low drawer cuts no button of a served run, and a tool gets room', async ({ page }) => {
+/** Opens the copy of a served run with these actions. */
+async function openCopy(page: Page, ...actions: readonly string[]): Promise<void> {
   const text = [
     '# Hashslot, rules 4: hash 0123456789abcdef at 15000ms',
     'cluster cluster-node-timeout=2000 rate=0 seed=7',
     'at 1s socket 1 open n2',
-    'at 2s cut n4 | *',
-    'at 5s kill n1',
+    ...actions,
     'run until=15s',
   ].join('\n');
   await openPage(page, '?autoplay=no');
@@ -190,10 +190,49 @@ test('the low drawer cuts no button of a served run, and a tool gets room', asyn
     .setInputFiles({ name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await expect(page.locator('.notice')).toContainText('hash');
   await page.locator('.notice').getByRole('button', { name: 'Close' }).click(); // the hash is made up
+}
+
+/** It is on the screen, and nothing covers its upper or lower edge. */
+const expectUncovered = (part: Locator): Promise<void> =>
+  expect
+    .poll(() =>
+      part.evaluate((element) => {
+        const { left, right, top, bottom } = element.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) =>
+          element.contains(document.elementFromPoint((left + right) / 2, y)),
+        );
+      }),
+    )
+    .toBe(true);
+
+test('the low drawer has the latest title above its buttons, also with a followed key', async ({ page }) => {
+  await openCopy(page, 'at 2s kill n1', 'at 8s restart n1');
+  const [title, button] = [page.locator('.chapter-title').last(), page.locator('.next-acts button').first()];
+  for (const part of [button, title]) await expectUncovered(part);
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('SET name Ada');
+  await field.press('Enter');
+  await expect(page.locator('.key-why')).toBeAttached();
+  for (const part of [button, title]) await expectUncovered(part);
+});
+
+test('the low drawer cuts no button of a served run, and a tool gets room', async ({ page }) => {
+  await openCopy(page, 'at 2s cut n4 | *', 'at 5s kill n1');
   await expect(page.locator('.next-acts button').nth(1)).toContainText('may lose data');
   await expect.poll(() => cutButtons(page)).toEqual([]);
   await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
+  // The counters now cover half of the second button.
+  await page
+    .locator('.next-acts button')
+    .nth(1)
+    .evaluate((button) => {
+      const { top, height } = button.getBoundingClientRect();
+      const edge = document.querySelector('.counters')?.getBoundingClientRect().top ?? 0;
+      button.closest('.panels')?.scrollBy(0, top + height / 2 - edge);
+    });
+  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '0');
   await page.locator('.panels').evaluate((drawer) => drawer.scrollTo(0, drawer.scrollHeight));
+  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
   await expect.poll(() => cutButtons(page)).toEqual([]);
   for (const tool of ['Writes', 'Network']) {
     await openTool(page, tool);
@@ -207,4 +246,36 @@ test('a link that is chosen shows its button', async ({ page }) => {
   await openPage(page, '?autoplay=no&t=3s');
   await page.locator('svg [data-link]').first().press('Enter');
   await expect(page.getByRole('button', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });
+});
+
+test('a step shows its first answer, and after a wrong one what happened and the way on', async ({
+  page,
+}) => {
+  await openPage(page, '?lesson=lock&speed=100');
+  await expectUncovered(page.locator('.question label').first());
+  await expectUncovered(page.locator('.lesson h2'));
+  await page.getByText('She gets an error').click();
+  await page.getByRole('button', { name: 'Let Grace try' }).click();
+  await expect(page.locator('.answer')).toBeVisible();
+  await expectUncovered(page.getByRole('button', { name: 'Next', exact: true }));
+  await expectUncovered(page.locator('.answer').getByText('Ada keeps the lock'));
+  await expectUncovered(page.getByText('You chose:'));
+  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('a command in a hint goes into the terminal with one tap, and is not sent', async ({ page }) => {
+  await openPage(page, '?lesson=lock&step=task');
+  for (const _ of [1, 2]) await page.getByRole('button', { name: 'Give me a hint' }).click();
+  await expect(page.locator('.hints code')).toHaveCount(3);
+  await page
+    .locator('.hints')
+    .getByRole('button', { name: /^Put into the terminal/ })
+    .click(); // not GET or DEL alone
+  const line = page.getByLabel('Line for Terminal');
+  await expect(line).toHaveValue(/^EVAL "if .* 1 lock:export Ada$/);
+  await expectUncovered(line);
+  await expect(page.getByRole('log')).toBeEmpty();
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('You did it.')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Skip 5 s' })).not.toHaveCSS('padding-left', '0px');
 });
