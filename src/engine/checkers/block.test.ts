@@ -14,6 +14,7 @@ test('[W8] a packed row is unpacked the same, whichever values it lacks', () => 
     by: fc.constantFrom('n1', 'n2'),
     db: fc.nat(15),
     key: fc.string(),
+    further: fc.option(fc.array(fc.string(), { minLength: 1 }), { nil: undefined }),
     expiresAt: fc.option(instant),
     version: fc.option(fc.nat(2 ** 52)),
     replid: fc.constantFrom('a'.repeat(40), 'b'.repeat(40)),
@@ -22,8 +23,9 @@ test('[W8] a packed row is unpacked the same, whichever values it lacks', () => 
   });
   fc.assert(
     fc.property(fc.array(given, { minLength: 1 }), fc.integer({ min: 1, max: 2 ** 40 }), (all, first) => {
-      const writes = all.map((each, i): Write => ({
+      const writes = all.map(({ further, ...each }, i): Write => ({
         ...each,
+        ...(further && { further }),
         immutable: true,
         number: first + i,
         slot: keySlot(each.key),

@@ -16,6 +16,8 @@ export interface Block {
   readonly keys: readonly string[];
   /** Null if no real program has written. */
   readonly senders: readonly (Sender | null)[] | null;
+  /** Null if no write has several keys. */
+  readonly furtherKeys: readonly (readonly string[] | null)[] | null;
   readonly origins: readonly Origin[];
   /** For each row the index of its origin. The other columns hold the row's numbers. */
   readonly originOf: Column;
@@ -50,6 +52,7 @@ export function packBlock(writes: readonly Write[]): Block {
     first: writes[0]?.number ?? 0,
     keys: writes.map(({ key }) => key),
     senders: writes.some(({ sender }) => sender) ? writes.map(({ sender }) => sender ?? null) : null,
+    furtherKeys: writes.some(({ further }) => further) ? writes.map(({ further }) => further ?? null) : null,
     origins,
     originOf: column(originOf),
     at: column(({ at }) => at),
@@ -68,7 +71,7 @@ export function unpackWrite(block: Block, i: number): Write {
   const key = block.keys[i] as string;
   const at = number(block.at);
   const waited = valueIn(block.waited, i);
-  const sender = block.senders?.[i];
+  const [sender, further] = [block.senders?.[i], block.furtherKeys?.[i]];
   const write: Write = {
     immutable: true,
     number: block.first + i,
@@ -85,6 +88,7 @@ export function unpackWrite(block: Block, i: number): Write {
     offset: number(block.offset),
     unheard: number(block.unheard),
     ...(sender && { sender }),
+    ...(further && { further }),
   };
   if (leaves) return { ...write, leaves };
   return adds ? { ...write, adds } : write;

@@ -129,7 +129,8 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   const { changes } = acknowledged.write;
   const { asked } = acknowledged;
   // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
-  addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...row } : row);
+  const whole = writes.length > 1 ? { further: writes.slice(1).map(placeOf), ...row } : row;
+  addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...whole } : whole);
   if (changes?.some(movesValue))
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
   for (const write of writes) ledger.pending.push(write);

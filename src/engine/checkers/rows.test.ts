@@ -169,11 +169,12 @@ describe('[W8] what is remembered of the rows', () => {
     expect(keys(true).slice(0, 2)).toEqual(['early', 'late']);
     expect(keys(true)).toHaveLength(simulation.ledger().lost);
     expect(keys(false)).toEqual(keys(true));
-    for (const key of ['late', 'late', 'early', 'a', 'b']) tell(simulation, 'c1', 'INCR', key);
+    tell(simulation, 'c1', 'MSET', 'b', '1', 'late', '1');
+    for (const key of ['late', 'late', 'early', 'a']) tell(simulation, 'c1', 'INCR', key);
     crash();
     const { byKey, byClient } = simulation.read((seen) => readLosses({ ...seen, notes: [] }));
     const lines = ({ top }: typeof byKey): string[] => top.map(({ name, writes }) => `${name} ${writes}`);
-    expect(lines(byKey)).toEqual(['late 3', 'early 2', 'user:1 1']);
+    expect(lines(byKey)).toEqual(['late 4', 'early 2', 'user:1 1']);
     expect(byKey).toMatchObject({ others: 2, otherWrites: 2 });
     expect(lines(byClient)).toEqual(['c1 6', 'c2 1', 'w1 1']);
   });

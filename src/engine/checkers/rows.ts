@@ -280,8 +280,7 @@ export function rowsOfKey(kept: Kept, world: Observed, key: string): LedgerRow[]
   const { rows } = kept;
   const [look, place] = [lookup(kept, world), placeOf({ db: 0, key })];
   const isWanted = (write: Write): boolean =>
-    write.sender !== undefined &&
-    (placeOf(write) === place || write.sender.further?.includes(place) === true);
+    write.sender !== undefined && (placeOf(write) === place || write.further?.includes(place) === true);
   const older = rows.olderLosses.filter(({ write }) => isWanted(write)).sort(byNumber);
   const recent = rememberedIn(rows).filter(isWanted);
   return [

@@ -1,9 +1,8 @@
 // Which connection of a real program has sent a write, and with which command. Source: SPEC W7.
-// Boundary: a short text and the keys for the row; nothing in a run depends on it.
+// Boundary: a short text for the row; nothing in a run depends on it.
 import type { Asked } from '../client/sockets';
 import { redacted } from '../server/clients/redacted';
 import { cutAtLetter, quoteArgument } from '../server/quoting';
-import { placeOf } from './write';
 import type { Sender, Write } from './write';
 
 const MOST_WORDS = 8;
@@ -20,6 +19,5 @@ export function senderOf({ program, argv }: Asked, writes: readonly Write[]): Se
   const words = indirect.test(name) ? [name, '->', ...writes.map(({ key }) => key)] : redacted(argv);
   const shown = words.slice(0, MOST_WORDS).map((word) => quoteArgument(shortened(word)));
   if (words.length > MOST_WORDS) shown.push('...');
-  const sender: Sender = { immutable: true, program, command: shown.join(' ') };
-  return writes.length > 1 ? { ...sender, further: writes.slice(1).map(placeOf) } : sender;
+  return { immutable: true, program, command: shown.join(' ') };
 }

@@ -41,6 +41,8 @@ export interface Write extends Mark {
   readonly origin?: string;
   /** W7. Only in the row of a real program's write. */
   readonly sender?: Sender;
+  /** W7. Only in a row: the other keys of the write, as `placeOf` names them. */
+  readonly further?: readonly string[];
 }
 
 export interface Sender {
@@ -48,8 +50,6 @@ export interface Sender {
   /** The name of the connection; empty without one. */
   readonly program: string;
   readonly command: string;
-  /** Its other keys, as `placeOf` names them. */
-  readonly further?: readonly string[];
 }
 
 /** W5. Its place in the order of the writes to its key. */

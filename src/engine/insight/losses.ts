@@ -26,7 +26,7 @@ interface Tally {
 
 export interface Losses {
   readonly kind: 'losses';
-  /** A program's write to several keys counts for each of them, as for a followed key. */
+  /** A write to several keys counts for each of them, as for a followed key. */
   readonly byKey: Tally;
   readonly hasFurtherKeys: boolean;
   readonly byClient: Tally;
@@ -53,7 +53,7 @@ function tally(places: readonly (readonly string[])[]): Tally {
   };
 }
 
-const keysOf = (write: Write): readonly string[] => [placeOf(write), ...(write.sender?.further ?? [])];
+const keysOf = (write: Write): readonly string[] => [placeOf(write), ...(write.further ?? [])];
 const clientOf = ({ sender, client }: Write): string => placeOf({ db: 0, key: sender?.program || client });
 
 export function readLosses({ run }: Looked): Losses {
@@ -65,7 +65,7 @@ export function readLosses({ run }: Looked): Losses {
   return {
     kind: 'losses',
     byKey: tally(lost.map(keysOf)),
-    hasFurtherKeys: lost.some(({ sender }) => sender?.further !== undefined),
+    hasFurtherKeys: lost.some(({ further }) => further !== undefined),
     byClient: tally(lost.map((write) => [clientOf(write)])),
     forgotten: totals(run).writesLost - lost.length,
   };
