@@ -123,9 +123,12 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     };
     const read = ({ target }: Event) => {
       if (target instanceof Element && target.closest('.chapter')) follows = false; // an opened chapter stays in its place
-      // Who has scrolled down to a suggestion and taken it wants to see what comes of it.
-      if (target instanceof Element && target.closest('.next-acts > button'))
-        ownPlace = scrollerOf(current)?.scrollTop ?? ownPlace;
+      // Who has scrolled to a suggestion and taken it wants to see what comes of it.
+      const taken = target instanceof Element ? target.closest('.next-acts > button') : null;
+      const scroller = scrollerOf(current);
+      if (!taken || !scroller || taken.getBoundingClientRect().top > floorOf(current, scroller)) return;
+      ownPlace = place = scroller.scrollTop;
+      follows = true;
     };
     const grown = new ResizeObserver(() => {
       const scroller = scrollerOf(current);
