@@ -13,11 +13,13 @@ test('at first everything is news, and nothing of the same survey a second time'
   expect(changesIn(sent, survey)).toEqual({ nodes: [], ring: null, outlook: null, cuts: null });
 });
 
-test('a survey that finds all as it was is no news, though offsets and keys move all the time', () => {
+test('a survey that finds all as it was is no news after the first keys, though offsets and keys move all the time', () => {
   const sent = nothingSent();
   const simulation = world();
   changesIn(sent, simulation.survey());
   simulation.runUntil(500_000 as Instant);
+  expect(changesIn(sent, simulation.survey()).nodes.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3']);
+  simulation.runUntil(900_000 as Instant);
   const later = simulation.survey();
   expect(later.nodes.some(({ offset }) => offset > 14)).toBe(true);
   expect(changesIn(sent, later)).toEqual({ nodes: [], ring: null, outlook: null, cuts: null });

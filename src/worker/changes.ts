@@ -1,5 +1,5 @@
 // The part of a survey that the page does not have yet, so that a thousand nodes are not sent again with every frame.
-// Boundary: compares values. Offsets and key counts change all the time and are sent as figures instead.
+// Boundary: compares values. Offsets and key counts change all the time and are sent as figures instead, except for a master's first keys.
 import type { NodeView, Survey } from '../engine/survey/view';
 import type { Frame } from './protocol';
 
@@ -37,7 +37,11 @@ const ageing: ReadonlySet<string> = new Set(['behind', 'memory']);
 
 function isNews({ nodes }: Sent, node: NodeView, exact: boolean): boolean {
   const before = nodes.get(node.index);
-  if (before && isSame(before, node, exact ? undefined : isUnfed(node) ? ageing : moving)) return false;
+  // They decide which kill is suggested.
+  const hasFirstKeys =
+    node.role === 'master' && before?.role === 'master' && before.keys === 0 && node.keys > 0;
+  if (!hasFirstKeys && isSame(before, node, exact ? undefined : isUnfed(node) ? ageing : moving))
+    return false;
   nodes.set(node.index, node);
   return true;
 }

@@ -11,6 +11,8 @@ import { keyHeadlineOf, keyNewsOf, newsText } from '../../../src/scene/key/news'
 import { keyKill } from '../../../src/scene/key/offers';
 import { showIn } from '../../../src/scene/key/text';
 import { offerContextOf } from '../../../src/scene/offers/context';
+import { nextOffers } from '../../../src/scene/offers/next';
+import { promptIn } from '../../../src/scene/offers/prompt';
 import { chaptersOf } from '../../../src/scene/story/chapters';
 import { gather } from '../../../src/scene/story/chapters/gather';
 import { chapterText } from '../../../src/scene/story/chapters/text';
@@ -26,6 +28,14 @@ const watched = 'sentinel down-after-milliseconds=2000 rate=0 seed=7; run until=
 const cluster = 'cluster cluster-node-timeout=2000 rate=0 seed=7; run until=2s';
 const opened = 'socket 1 open n1; socket 1 say CLIENT SETNAME mail; socket 1 say SET b 1; run for=1s';
 const said = (lines: string, words = en) => headlineOf(screenAfter(lines).look, words);
+
+test("the kill that is suggested is that of a master with the program's keys", () => {
+  const { simulation } = screenAfter(`${cluster}; socket 1 open n3; socket 1 say SET foo 1; run for=1s`).run;
+  const run = { config: simulation.config, processes: simulation.state.processes.map(({ name }) => name) };
+  const context = offerContextOf({ ...simulation.survey(), run });
+  expect(promptIn(context, { notes: [], preset: null })).toMatchObject({ kind: 'kill', who: 'n3' });
+  expect(nextOffers(context, null)).toContainEqual(expect.objectContaining({ kind: 'kill', who: 'n3' }));
+});
 
 describe('the line below the headline', () => {
   const stalled = `${watched}; ${opened}; cut n1 | *; socket 1 say SET b 2; run for=10s`;

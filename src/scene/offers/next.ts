@@ -7,7 +7,17 @@ import { missesOnlyReplicas } from './disputes';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
 import { healings } from './networkRepairs';
-import { actingMaster, isMaster, isReached, isReplica, isUp, obeys, replicasOf, serverNamed } from './offer';
+import {
+  actingMaster,
+  isMaster,
+  isReached,
+  isReplica,
+  isUp,
+  obeys,
+  replicasOf,
+  serverNamed,
+  usedFirst,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
 import { curesIn, mendings, revivals, staleImports } from './repairs';
@@ -130,7 +140,7 @@ export function nextOffers(
   const helpful = harmless.filter((offer) => !isBesideOutage(offer, context));
   const mayKill =
     !isScripted && isServed && !isRisky && !context.servers.some(isUnsettled) && !isScaling(context);
-  const victim = mayKill ? context.nodes.find((node) => isReplaceable(node, context)) : undefined;
+  const victim = mayKill ? usedFirst(context).find((node) => isReplaceable(node, context)) : undefined;
   // A new member helps nothing while writes are at stake.
   const scaling = isServed && repairs.every((offer) => isSafe(offer, context)) ? nextSteps(context) : [];
   const onward = scaling.filter((offer) => !isUndoing(offer, context));

@@ -185,3 +185,7 @@ export const replicasOf = ({ name }: NodeView, { servers }: OfferContext): reado
 /** `other` has acknowledged writes, in memory or on its disk, that `node` lacks. */
 export const lacksWritesOf = (node: ServerView, other: ServerView): boolean =>
   node.relations.lacksWritesOf.includes(other.name);
+
+/** A program may use only one shard. Then the loss of another would show nothing. */
+export const usedFirst = ({ servers, hasPrograms }: OfferContext): readonly ServerView[] =>
+  hasPrograms ? servers.toSorted((a, b) => Number(b.keys > 0) - Number(a.keys > 0)) : servers;

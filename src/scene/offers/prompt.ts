@@ -4,13 +4,15 @@ import { isAction } from '../../engine/actions/notes';
 import type { RunView } from '../run';
 import { guideOf, isWatched, scriptOf } from './guide';
 import { fits } from './next';
+import { usedFirst } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
 
 type Seen = Pick<RunView, 'notes'> & { readonly preset: string | null };
 
 /** A master, if possible one with a replica. */
-function victimIn({ servers }: OfferContext): string | null {
+function victimIn(context: OfferContext): string | null {
+  const servers = usedFirst(context);
   const masters = servers.filter(
     ({ role, process, slots }) => role === 'master' && process === 'up' && slots.length > 0,
   );
