@@ -9,7 +9,7 @@ import { shownName } from './marks';
 import type { Drawn } from './pill';
 import type { ChipShape, NodeLabel, NodeShape, Scene } from './shapes';
 import type { Chip, StageKey } from './stage';
-import { REPLY_LINE, cornerBox, freeCorner } from './corner';
+import { REPLY_LINE, SWITCH_BOX, cornerBox, freeCorner } from './corner';
 import { NARROW, borderBoxes, wallBoxes } from './wallBoxes';
 
 type Size = { readonly width: number; readonly height: number };
@@ -149,7 +149,7 @@ function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room 
       right: Math.max(box.right, box.left + measure(pending, 'plain', type.mono)),
     })),
     ...heads,
-    ...(layout.width > NARROW ? [cornerBox(layout, freeCorner(layout), REPLY_LINE)] : []),
+    ...(layout.width > NARROW ? [cornerBox(layout, freeCorner(layout), REPLY_LINE), SWITCH_BOX] : []),
     ...wallBoxes(walls, drawn),
   ];
   const circles = outside.circles.filter(({ r }) => r !== ARROW_DOT);

@@ -1,4 +1,4 @@
-// The room for the field in the bottom left corner of the stage. Pure.
+// The room for the controls in the left corners of the stage: the key field below, and the switch of views above. Pure.
 import { boxAround, grown, overlaps, touchesCircle } from './geometry';
 import type { Box, Circle, Geometry } from './geometry';
 import type { Label } from './labels';
@@ -21,6 +21,8 @@ const HEIGHT = 58;
 const STEP = 8;
 /** One line of the reply above the field. */
 export const REPLY_LINE = 24;
+
+export const SWITCH_BOX: Box = { left: 0, right: 150, top: 0, bottom: 24 };
 
 export const cornerBox = ({ height }: Size, right: number, reply = 0): Box => ({
   left: 0,

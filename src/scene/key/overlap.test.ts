@@ -75,6 +75,20 @@ function faultsAt(simulation: Simulation, words: Catalogue): string[] {
   });
 }
 
+test('a long chip stays clear of the switch between ring and sequence', () => {
+  const simulation = create({ rate: 0, 'cluster-node-timeout': 1000 }, 7);
+  simulation.runUntil(1e6 as Instant);
+  simulation.act({ type: 'command', id: 'c1', argv: ['SET', '{q}:lock', 'alice', 'EX', '30'] });
+  simulation.runUntil(2e6 as Instant);
+  simulation.act({ type: 'kill', id: 'n3' });
+  simulation.runUntil(6e6 as Instant);
+  const view = keyViewOf('{q}:lock', simulation, simulation.survey(), new Map());
+  const input = { ...inputOf(simulation), key: stageKeyOf(view, null, en) };
+  const { chips } = sceneOn(input, { width: 985, height: 540 });
+  expect(chips.map(({ node }) => node)).toContain('n6');
+  expect(chips.filter(({ box }) => overlaps(box, { left: 12, right: 140, top: 0, bottom: 20 }))).toEqual([]);
+});
+
 test.for(presets)('nothing overlaps in $name', ({ name, config, seed, timeline }) => {
   const preset = presets.findIndex((each) => each.name === name);
   const simulation = create({ ...config, rate: 20, preload: 100, keys: 100 }, seed);
