@@ -266,16 +266,16 @@ test('a step shows its first answer, and after a wrong one what happened and the
 test('a command in a hint goes into the terminal with one tap, and is not sent', async ({ page }) => {
   await openPage(page, '?lesson=lock&step=task');
   for (const _ of [1, 2]) await page.getByRole('button', { name: 'Give me a hint' }).click();
-  await expect(page.locator('.hints code')).toHaveCount(3);
+  await expect(page.locator('.hints code')).toHaveCount(4);
   await page
     .locator('.hints')
     .getByRole('button', { name: /^Put into the terminal/ })
     .click(); // not GET or DEL alone
   const line = page.getByLabel('Line for Terminal');
-  await expect(line).toHaveValue(/^EVAL "if .* 1 lock:export Ada$/);
+  await expect(line).toHaveValue(/^EVAL "if .* 1 lock:job Ada$/);
   await expectUncovered(line);
   await expect(page.getByRole('log')).toBeEmpty();
   await page.keyboard.press('Enter');
-  await expect(page.getByText('You did it.')).toBeVisible();
+  await expect(page.getByRole('log')).toContainText('(integer) 0');
   await expect(page.getByRole('button', { name: 'Skip 5 s' })).not.toHaveCSS('padding-left', '0px');
 });
