@@ -66,7 +66,7 @@ test('all writes can be listed, also the replaced ones, and a loss names the cut
   const file = { name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
   await page.locator('input[type="file"]').setInputFiles(file);
   await expect(page.locator('[data-chapter="action"]')).toContainText(
-    'n1 had the last copy of 1 acknowledged',
+    '1 acknowledged write that only n1 had',
   );
   const loss = page.locator('[data-chapter="lost"]');
   await loss.locator('.chapter-title').click();

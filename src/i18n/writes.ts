@@ -12,7 +12,7 @@ export interface WritesTexts {
   /** It follows one of those. `isMore`: that one has counted other writes that the master lacks. */
   readonly replaced: (writes: number, isMore: boolean) => string;
   /** In the story: a server had the last copy of replaced writes. Null: their number is not known. */
-  readonly dropped: (server: string, writes: number | null) => string;
+  readonly dropped: (server: string, writes: number | null, hasLock: boolean) => string;
   readonly metrics: Readonly<
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
   >;

@@ -19,7 +19,9 @@ function told(lines: string) {
   const chapters = chaptersOn(screen);
   const byChapter = droppedIn(chapters, dropped);
   const said = chapters.flatMap(({ key, summary }) =>
-    (byChapter.get(key) ?? []).map((each) => `${summary.type}: ${en.writes.dropped(each.node, each.writes)}`),
+    (byChapter.get(key) ?? []).map(
+      (each) => `${summary.type}: ${en.writes.dropped(each.node, each.writes, each.hasLock)}`,
+    ),
   );
   return { said, total: simulation.ledger().superseded };
 }
@@ -30,14 +32,27 @@ test.each([
   ['a kill', `${cluster}; ${locked}; cut n1 | n4; ${locked}; kill n1; run for=6s`, 'action', 2],
   [
     'an expiry',
-    `${cluster}; cut n1 | n2 n3 n4 n5 n6; socket 1 say SET b ada PX 7000; run for=9s; heal; run for=9s`,
+    `${cluster}; cut n1 | n2 n3 n4 n5 n6; socket 1 say SET b ada PX 7000 NX; run for=9s; heal; run for=9s`,
     'copied',
     1,
   ],
 ])('they are told with the step that ended them, and add up to the total: %s', (_, lines, type, writes) => {
   const { said, total } = told(lines);
-  expect(said).toEqual([expect.stringContaining(`${type}: n1 had the last copy of ${writes} acknowledged`)]);
+  expect(said).toEqual([
+    expect.stringMatching(`^${type}: ${writes} acknowledged writes? that only n1 had .* two holders`),
+  ]);
   expect(total).toBe(writes);
+});
+
+test.each([
+  ['a job', 'RPUSH b 1', 'LPOP b', false],
+  ['a cached value', 'SET b 1 PX 5000', 'DEL b', false],
+  ['SETNX', 'SETNX b 1', 'DEL b', true],
+  ['a script', `EVAL "redis.call('set', 'b', 1, 'px', 5000)" 1 b`, 'DEL b', true],
+])('locks are mentioned only if a write looks like one: %s', (_, take, release, isLock) => {
+  const sent = `socket 1 say ${take}; run for=100ms; socket 1 say ${release}; run for=1s`;
+  const { said } = told(`${cluster}; cut n1 | n4; ${sent}; kill n1; run for=6s`);
+  expect(said.map((each) => each.includes('lock'))).toEqual([isLock]);
 });
 
 test.each([

@@ -104,6 +104,16 @@ test('[W5] of a queue that is drained again and again, only what a snapshot has 
   expect(run.checkers.ledger.drained.get('q')?.map(({ last }) => last.number)).toEqual([2]);
 });
 
+test.each([
+  ['SET l A', 'SAVE', 'DEL l', 'SET l B'],
+  ['SAVE', 'SET l A', 'DEL l', 'SET l B'],
+])('[W3] on a server without replicas only the last SET is lost: %s, %s, %s, %s', (...lines) => {
+  const run = begin('standalone');
+  say(run, 'n1', ...lines);
+  run.act({ type: 'kill', id: 'n1' });
+  expect(run.checkers.ledger.lost).toBe(1);
+});
+
 test('[W3] an unlock is not lost once somebody has taken the lock on the new master', () => {
   const run = begin('replication');
   say(run, 'n1', 'SET l A');

@@ -18,12 +18,19 @@ export interface Dropped {
   readonly note: number;
   /** Null once the ledger has forgotten rows. */
   readonly writes: number | null;
+  /** One of them looks like the taking of a lock. */
+  readonly hasLock: boolean;
 }
 
 export interface Replaced {
   readonly kind: 'replaced';
   readonly dropped: readonly Dropped[];
 }
+
+/** SET with NX, or a script whose key expires. */
+const isLikeLock = ({ sender, expiresAt }: Write): boolean =>
+  /^(?:setnx |set .* nx\b)/i.test(sender?.command ?? '') ||
+  (expiresAt !== null && /^eval/i.test(sender?.command ?? ''));
 
 export function readReplaced({ run }: Looked): Replaced {
   const ledger = ledgerOf(run);
@@ -37,14 +44,16 @@ export function readReplaced({ run }: Looked): Replaced {
   const ends = rememberedIn(rows)
     .filter((write) => write.sender && !rows.losses.has(write.number))
     .filter((write) => !isIn(kept, write) && !look.isWatched(write))
-    .map((write) => past.departures.findLast(({ had }) => isIn(had, write)));
+    .map((write) => ({ write, end: past.departures.findLast(({ had }) => isIn(had, write)) }));
   const dropped = new Map<string, Dropped>();
   for (const failure of failures) {
-    const writes = ends.filter((end) => end === failure).length;
-    if (writes === 0) continue;
+    const gone = ends.filter(({ end }) => end === failure);
+    if (gone.length === 0) continue;
     const [node, note] = [run.processes[failure.index]?.name ?? '', failure.note];
-    const all = writes + (dropped.get(`${node} ${note}`)?.writes ?? 0); // its memory and its file go one after the other
-    dropped.set(`${node} ${note}`, { node, note, writes: rows.foldedRows > 0 ? null : all });
+    const known = dropped.get(`${node} ${note}`); // its memory and its file go one after the other
+    const writes = rows.foldedRows > 0 ? null : gone.length + (known?.writes ?? 0);
+    const hasLock = known?.hasLock === true || gone.some(({ write }) => isLikeLock(write));
+    dropped.set(`${node} ${note}`, { node, note, writes, hasLock });
   }
   return { kind: 'replaced', dropped: [...dropped.values()] };
 }

@@ -91,9 +91,9 @@ function ChapterItem({ chapter, texts, isLast, explains, dropped }: ChapterProps
         {texts.at(at)}
       </button>
       {text.line !== '' && <p>{text.line}</p>}
-      {dropped?.map(({ node, note, writes }) => (
+      {dropped?.map(({ node, note, writes, hasLock }) => (
         <p key={`${node} ${note}`} className="chapter-dropped">
-          {words.writes.dropped(node, writes)}
+          {words.writes.dropped(node, writes, hasLock)}
         </p>
       ))}
       {explains !== null && <WhySlot of={explains} />}
