@@ -1,12 +1,13 @@
 // The value of the followed key at each server: a chip below its label, or in the nearest free place. Pure; it moves nothing else.
 import { gapTo, grown, slotAngle, touchesCircle } from './geometry';
-import type { Box, Point } from './geometry';
+import type { Box } from './geometry';
 import { isFree } from './labels';
 import type { Surroundings } from './labels';
 import { ARROW_DOT, surroundingsOn } from './layout';
 import { linkPath } from './links';
 import { shownName } from './marks';
 import type { Drawn } from './pill';
+import { boxAt } from './room';
 import type { ChipShape, NodeLabel, NodeShape, Scene } from './shapes';
 import type { Chip, StageKey } from './stage';
 import { REPLY_LINE, SWITCH_BOX, cornerBox, freeCorner } from './corner';
@@ -24,13 +25,6 @@ const LOW = 250;
 const GAP = 3;
 const DIRECTIONS = 16;
 
-const boxAt = ({ x, y }: Point, { width, height }: Size): Box => ({
-  left: x - width / 2,
-  right: x + width / 2,
-  top: y - height / 2,
-  bottom: y + height / 2,
-});
-
 const middleOf = ({ x, anchor }: NodeLabel, width: number): number =>
   x + (anchor === 'start' ? width / 2 : anchor === 'end' ? -width / 2 : 0);
 
@@ -42,12 +36,13 @@ export function labelBox(label: NodeLabel, { type, measure }: Pick<Drawn, 'type'
   return boxAt({ x: middleOf(label, width), y: label.y }, { width, height: widths.length * type.line });
 }
 
-/** Below and above the label. */
-function atLabel({ label }: NodeShape, size: Size, drawn: Drawn): Box[] {
+/** Below and above the label, `indent` px further from the node. */
+function atLabel({ label, x: nodeX }: NodeShape, size: Size, drawn: Drawn, indent = 0): Box[] {
   if (!label) return [];
   const { top, bottom } = labelBox(label, drawn);
   const away = size.height / 2 + GAP;
-  return [bottom + away, top - away].map((y) => boxAt({ x: middleOf(label, size.width), y }, size));
+  const x = middleOf(label, size.width) + Math.sign(label.x - nodeX) * indent;
+  return [bottom + away, top - away].map((y) => boxAt({ x, y }, size));
 }
 
 /** Around the node, `away` px from it; the outer side first. */
@@ -104,7 +99,7 @@ function place(
     [chip.wordings.slice(0, 2), (size: Size) => atLabel(node, size, drawn), offBorders(anywhere)],
     [chip.wordings.slice(0, 3), near, offBorders(outside)],
     [onPhone, near, offRing],
-    [whenLow.slice(0, 1), (size: Size) => atLabel(node, size, drawn), offRing],
+    [whenLow, (size: Size) => [0, 10].flatMap((indent) => atLabel(node, size, drawn, indent)), offRing],
     [onPhone.map(withName), far, offRing],
     [whenLow, near, offRing],
     [whenLow.map(withName), far, offRing],
@@ -165,14 +160,19 @@ function chipShapes({ chips, master }: StageKey, parts: Parts, drawn: Drawn): Ch
   if (chips.length === 0) return [];
   const room = roomOf(parts, drawn);
   const rank = ({ node, differs }: Chip): number => (node === master ? 0 : differs ? 1 : 2);
+  // An equal copy would seem to differ if only it showed a TTL.
+  let isBrief = false;
   return chips
     .toSorted((a, b) => rank(a) - rank(b))
     .slice(0, MOST_CHIPS)
     .flatMap((chip) => {
       const { node, differs, isEmpty } = chip;
       const shape = parts.nodes.find(({ name }) => name === node);
-      const placed = shape && place(chip, shape, room, drawn, node === master);
+      const [, , short, shortest = ''] = chip.wordings;
+      const wordings = isBrief && !differs ? chip.wordings.map(() => shortest) : chip.wordings;
+      const placed = shape && place({ ...chip, wordings }, shape, room, drawn, node === master);
       if (!placed) return [];
+      if (node === master) isBrief = placed.text === shortest && short !== shortest;
       room.taken.push(grown(placed.box, 1));
       return [{ node, differs, isEmpty, isSource: node === master, ...placed }];
     });
