@@ -263,6 +263,25 @@ test('a step shows its first answer, and after a wrong one what happened and the
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
 });
 
+test.describe('with touch', () => {
+  test.use({ hasTouch: true });
+
+  test('a long explanation of a wrong answer gets room', async ({ page }) => {
+    await openPage(page, '?lesson=lock&step=3&speed=100');
+    await page.getByText('nil, because Ada has it').click();
+    await page.locator('.lesson-acts button').first().click();
+    await expectUncovered(page.getByText('You chose:'));
+    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
+    await expectUncovered(page.locator('.answer .prose').first());
+  });
+
+  test("above an open drawer, the master's value stays at its server", async ({ page }) => {
+    await openPage(page, '?lesson=lock');
+    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
+    await expect(page.locator('svg').getByText('"Ada"')).toHaveText(['"Ada"', '"Ada"']); // a distant one names its server
+  });
+});
+
 test('a command in a hint goes into the terminal with one tap, and is not sent', async ({ page }) => {
   await openPage(page, '?lesson=lock&step=task');
   for (const _ of [1, 2]) await page.getByRole('button', { name: 'Give me a hint' }).click();

@@ -1,13 +1,13 @@
 // The prediction: answers to choose from, and afterwards which of them happened.
-import { use, useEffect, useMemo, useRef, useState } from 'react';
+import { use, useMemo, useRef } from 'react';
 import { parseLines } from '../../../lessons/markdown';
 import type { Question as Asked } from '../../../lessons/lesson';
 import { answerOrder } from '../../../lessons/shuffle';
 import type { LessonPlace } from '../../store';
+import { useRoomFor } from './inSight';
 import { Definitions, render } from './Prose';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
-import { useOpenDrawer } from '../../ui/openDrawer';
 import { useWords } from '../../ui/words';
 
 interface Props {
@@ -20,22 +20,6 @@ interface Props {
   readonly onSubmit: () => void;
 }
 
-/** On a phone, a long step would begin with its answers below the edge. The drawer is then up until the scene plays. */
-function useRoomForAnswers(isWanted: boolean) {
-  const box = useRef<HTMLFieldSetElement>(null);
-  const [isHidden, setHidden] = useState(false);
-  useEffect(() => {
-    const frame = requestAnimationFrame(() => {
-      const first = box.current?.querySelector('label')?.getBoundingClientRect();
-      const hasTerminal = box.current?.closest('.page')?.matches('[data-typing="true"]'); // the open drawer would hide the ring
-      setHidden(!hasTerminal && first !== undefined && first.bottom > innerHeight);
-    });
-    return () => cancelAnimationFrame(frame);
-  }, []);
-  useOpenDrawer(isHidden && isWanted);
-  return box;
-}
-
 export function Question({ question, place, isKnowledge, onSubmit, stepState }: Props) {
   const { chosen, phase, isOther } = stepState;
   const texts = useWords().learn;
@@ -46,7 +30,8 @@ export function Question({ question, place, isKnowledge, onSubmit, stepState }: 
     const lines = [question, ...question.answers].map(({ text }) => text);
     return parseLines(lines, { definitions }).map((nodes) => render(nodes));
   }, [question, definitions]);
-  const box = useRoomForAnswers(isKnowledge || phase === 'asked');
+  const box = useRef<HTMLFieldSetElement>(null);
+  useRoomFor(box, 'label', isKnowledge || phase === 'asked');
   return (
     <fieldset ref={box} className="question" disabled={phase !== 'asked'}>
       <legend>{legend}</legend>

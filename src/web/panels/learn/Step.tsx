@@ -5,7 +5,7 @@ import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
-import { useInSight } from './inSight';
+import { useInSight, useRoomFor } from './inSight';
 import { hidesStory, usesTerminal } from './lessons';
 import type { LocatedStep } from './lessons';
 import { check, run, toEnd } from './moves';
@@ -84,6 +84,7 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
   }, []);
   useInSight(answer);
   const chosen = stepState.chosen === null ? undefined : located.step.question?.answers[stepState.chosen];
+  useRoomFor(answer, '.prose', Boolean(chosen?.why));
   const right = located.step.question?.answers.find(({ isRight }) => isRight);
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
