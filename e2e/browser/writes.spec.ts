@@ -19,7 +19,7 @@ test('a loss is said once, has a reason for each write, and is saved as a file',
   await expect(tool.locator('tbody .writes-fate').first()).not.toBeEmpty();
   expect(await seriousViolations(page)).toEqual([]);
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as CSV' }).click();
+  await tool.locator('[data-fold="writes list"]').getByRole('button', { name: 'Save as CSV' }).click();
   const file = await (await download).createReadStream();
   let text = '';
   for await (const bytes of file) text += String(bytes);

@@ -141,13 +141,23 @@ function Superseded({ page, texts }: Props) {
 function OneByOne({ page, texts }: Props) {
   const stores = useRunStores();
   const forgotten = page.totals.firstRow - 1;
+  const isOpen = page.totals.lost > 0;
+  const save = (
+    <button type="button" onClick={() => void saveAll(stores)}>
+      {texts.save}
+    </button>
+  );
+  // Above an open list, the button would look like the end of a phone's drawer.
   return (
     <>
-      <button type="button" onClick={() => void saveAll(stores)}>
-        {texts.save}
-      </button>
-      <Fold id="writes list" name={texts.list} open={page.totals.lost > 0}>
-        {() => <AllOrLost page={page} texts={texts} />}
+      {!isOpen && save}
+      <Fold id="writes list" name={texts.list} open={isOpen}>
+        {() => (
+          <>
+            {isOpen && save}
+            <AllOrLost page={page} texts={texts} />
+          </>
+        )}
       </Fold>
       {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
     </>
