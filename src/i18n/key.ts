@@ -42,6 +42,7 @@ interface Missing extends Acknowledged {
 
 /** The writes of real programs that the key's master lacks. */
 export interface Lacked {
+  readonly client: string | null;
   /** Who has acknowledged them, and when the first and the last one, µs. */
   readonly by: readonly string[];
   readonly firstAt: number;

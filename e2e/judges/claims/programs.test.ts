@@ -176,8 +176,8 @@ test("a followed key tells of a program's lost write to it", () => {
     return news && newsText(news, words).line;
   };
   for (const key of ['b', '{b}new'])
-    expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it at 3.0 s.');
-  expect(line('b', ko)).toContain('유실');
+    expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it to mail at 3.0 s.');
+  expect(line('b', ko)).toMatch(/mail 연결에 .*유실/);
   expect(line('{b}other')).not.toContain('lost');
 });
 
@@ -274,7 +274,9 @@ test("a followed key tells of a program's write that the master lacks, also if i
     const news = keyNewsOf(keyViewOf(key, simulation, simulation.survey(), new Map()), [], showIn(words));
     return news && newsText(news, words).line;
   };
-  expect(line('{b}lock')).toBe('A write to it is not on the master: n1 had acknowledged it at 4.0 s.');
+  expect(line('{b}lock')).toBe(
+    'A write to it is not on the master: n1 had acknowledged it to mail at 4.0 s.',
+  );
   expect(line('{b}lock', ko)).toContain('마스터에 없습니다');
   expect(line('b')).not.toContain('not on the master');
 

@@ -11,10 +11,11 @@ const slotOf = (slot: number | null): string | null => (slot === null ? null : `
 
 function lossOf(lacked: Lacked | undefined, name = 'it'): string | undefined {
   if (!lacked) return undefined;
-  const { by, firstAt, lastAt, count: all, lost, isPartial } = lacked;
+  const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
   const fate = lost === all ? 'lost' : `not on the master${lost > 0 ? `, ${number(lost)} of them lost` : ''}`;
   const when = at(firstAt) === at(lastAt) ? `at ${at(lastAt)}` : `from ${at(firstAt)} to ${at(lastAt)}`;
-  if (all === 1) return `A write to ${name} is ${fate}: ${list(by)} had acknowledged it ${when}.`;
+  if (all === 1)
+    return `A write to ${name} is ${fate}: ${list(by)} had acknowledged it ${client ? `to ${client} ` : ''}${when}.`;
   return `${isPartial ? 'At least ' : ''}${number(all)} writes to ${name} are ${fate}: ${list(by)} had acknowledged them ${when}.`;
 }
 

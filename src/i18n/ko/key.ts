@@ -13,7 +13,7 @@ const slotOf = (slot: number | null): string | null => (slot === null ? null : `
 
 function lossOf(lacked: Lacked | undefined, name = '이'): string | undefined {
   if (!lacked) return undefined;
-  const { by, firstAt, lastAt, count: all, lost, isPartial } = lacked;
+  const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
   const when = at(firstAt) === at(lastAt) ? `${at(lastAt)}에` : `${at(firstAt)}부터 ${at(lastAt)}까지`;
   const writes = all === 1 ? '쓰기가' : `쓰기 ${isPartial ? '최소 ' : ''}${number(all)}건이`;
   const fate =
@@ -22,7 +22,7 @@ function lossOf(lacked: Lacked | undefined, name = '이'): string | undefined {
       : lost > 0
         ? `마스터에 없고, 그중 ${number(lost)}건은 유실됐습니다`
         : '마스터에 없습니다';
-  return `${josa(list(by), '이/가')} ${when} 성공으로 응답한 ${name} 키의 ${writes} ${fate}.`;
+  return `${josa(list(by), '이/가')} ${when} ${client ? `${client} 연결에 ` : ''}성공으로 응답한 ${name} 키의 ${writes} ${fate}.`;
 }
 
 const replicas = (names: readonly string[]): string =>

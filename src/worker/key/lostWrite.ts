@@ -10,6 +10,8 @@ export interface MissingWrites {
   readonly firstAt: number;
   readonly lastAt: number;
   readonly count: number;
+  /** The name of the connection, if there is only one write and the name is short. */
+  readonly client: string | null;
   /** How many count as lost. Another server has the others, or their key was replaced or has expired. */
   readonly lost: number;
   /** When the last one was acknowledged or lost, µs. */
@@ -23,6 +25,7 @@ export type LostWrites = Map<string, { readonly at: number; readonly found: Miss
 
 /** While writes are at risk, their rows are read this often, µs. */
 const AT_RISK_US = 1_000_000;
+const LONGEST_NAME = 24;
 
 function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrites | undefined {
   const [first, last] = [rows[0], rows.at(-1)];
@@ -32,6 +35,8 @@ function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrite
     firstAt: first.at,
     lastAt: last.at,
     count: rows.length,
+    client:
+      first === last && first.client !== CLIENTS && first.client.length <= LONGEST_NAME ? first.client : null,
     lost: rows.filter(({ lost }) => lost !== null).length,
     endedAt: rows.reduce((end, { lostAt }) => Math.max(end, lostAt ?? 0), last.at),
     isPartial,
