@@ -106,7 +106,7 @@ async function playwright(which) {
 
 /** @type {Job} */
 const prettier = {
-  args: () => ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '.'],
+  args: () => ['node_modules/oxfmt/bin/oxfmt', '--check'],
   tally: (_, code) => (code === 0 ? onePassed : oneFailed),
 };
 

@@ -147,7 +147,12 @@ export const urgencyOf = (finding: Finding): Urgency =>
 export type TextsOf<Type extends FindingType> = Pick<FindingTexts['of'], Type>;
 
 export type PlacementFinding =
-  'sameHost' | 'sameZone' | 'hostMajority' | 'zoneMajority' | 'replicasTogether' | 'sentinelsTogether';
+  | 'sameHost'
+  | 'sameZone'
+  | 'hostMajority'
+  | 'zoneMajority'
+  | 'replicasTogether'
+  | 'sentinelsTogether';
 export type SentinelFinding =
   | 'sentinelDown'
   | 'sentinelAbstains'

@@ -193,7 +193,13 @@ type Tagged<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[key
 
 export type SentinelSituation = Tagged<OfSentinels>;
 export type ServerSituation =
-  Tagged<OfServers> | CutLine | Outage | AwaitsCopy | RepeatedCopy | UnreadableCopy | WrongPassword;
+  | Tagged<OfServers>
+  | CutLine
+  | Outage
+  | AwaitsCopy
+  | RepeatedCopy
+  | UnreadableCopy
+  | WrongPassword;
 export type SlotlessSituation = SentinelSituation | ServerSituation;
 
 export type TextsOf<S extends SlotlessSituation> = {

@@ -212,7 +212,15 @@ export interface FollowedHop {
   /** When the answer arrives: in the future while it is on its way, null while there is none. */
   readonly answeredAt: number | null;
   readonly how:
-    'waiting' | 'ok' | 'stale' | 'moved' | 'ask' | 'error' | 'refused' | 'timeout' | 'disconnected';
+    | 'waiting'
+    | 'ok'
+    | 'stale'
+    | 'moved'
+    | 'ask'
+    | 'error'
+    | 'refused'
+    | 'timeout'
+    | 'disconnected';
   /** The answer is the error of a script that has written before. */
   readonly hasWritten?: true;
   /** The beginning of the answer; null when there is none. */

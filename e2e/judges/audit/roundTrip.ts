@@ -16,7 +16,8 @@ import { endingIn, endingsBy, outcomeOf } from './runs';
 import { correctionOf, twinsOf } from './truth';
 
 type TrueLoss = { readonly names: readonly string[]; readonly ending: Ending } & (
-  { readonly of: 'servers' } | { readonly of: 'host' | 'zone'; readonly domain: string }
+  | { readonly of: 'servers' }
+  | { readonly of: 'host' | 'zone'; readonly domain: string }
 );
 
 /** Nothing, a master, any process, a pair, a host and a zone. */

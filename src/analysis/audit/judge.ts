@@ -69,7 +69,13 @@ export type Ruling =
 
 /** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. restarted: never synced, but has data. */
 export type Barrier =
-  'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'restarted' | 'empty';
+  | 'noFailover'
+  | 'priority'
+  | 'unsynced'
+  | 'stuck'
+  | 'neverSynced'
+  | 'restarted'
+  | 'empty';
 
 /** Some keys cannot be written until a person acts, or all data is gone. */
 export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';

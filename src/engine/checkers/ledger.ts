@@ -135,8 +135,7 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
   for (const write of writes) ledger.pending.push(write);
   const excess = ledger.pending.length - MOST_PENDING;
-  if (excess === 1)
-    settle(ledger, world, ledger.pending.shift() as Write); // cheaper than a splice
+  if (excess === 1) settle(ledger, world, ledger.pending.shift() as Write); // cheaper than a splice
   else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, world, write);
   foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
   return writes;

@@ -123,7 +123,13 @@ export interface PublishPacket extends BusPacket {
 }
 
 export type BusMessage =
-  Heartbeat | FailPacket | AuthRequest | AuthAck | UpdatePacket | PublishPacket | MfStart;
+  | Heartbeat
+  | FailPacket
+  | AuthRequest
+  | AuthAck
+  | UpdatePacket
+  | PublishPacket
+  | MfStart;
 
 // Bytes on the wire (struct clusterMsg and its data unions).
 export const HEADER_BYTES = 2256;

@@ -22,7 +22,15 @@ export type ElectionRefusal = 'dataTooOld' | 'noSlots' | 'forbidden';
 
 /** Why a packet of a real server does not reach a node. The last two reasons are about packets that can be read. */
 export type BusRefusal =
-  'frame' | 'version' | 'type' | 'length' | 'id' | 'address' | 'number' | 'sender' | 'flood';
+  | 'frame'
+  | 'version'
+  | 'type'
+  | 'length'
+  | 'id'
+  | 'address'
+  | 'number'
+  | 'sender'
+  | 'flood';
 
 /** The option of CLUSTER FAILOVER. */
 export type ManualHow = 'FAILOVER' | 'FORCE' | 'TAKEOVER';

@@ -95,4 +95,9 @@ export interface NewlineMessage extends Message {
 }
 
 export type ServerMessage =
-  Request | ReplyMessage | PushMessage | StreamMessage | SnapshotMessage | NewlineMessage;
+  | Request
+  | ReplyMessage
+  | PushMessage
+  | StreamMessage
+  | SnapshotMessage
+  | NewlineMessage;

@@ -23,7 +23,8 @@ type Exact =
 /** A released program may give the other options a value of `ServeOptions`, of which it knows no more than this. */
 type Lenient = {
   readonly [Name in keyof WorldOptions]:
-    WorldOptions[Name] | (Name extends Exact ? never : string | number | boolean);
+    | WorldOptions[Name]
+    | (Name extends Exact ? never : string | number | boolean);
 };
 
 /** What serve() takes. A misspelled name does not compile. */

@@ -61,11 +61,10 @@ export function readCommandHelp(
   of: 'server' | 'sentinel' = 'server',
   version: Version = DEFAULT_VERSION,
 ): CommandHelp {
-  const documents = [...readDocuments(traitsOf({ version }).changeLists).values()].filter(
-    ({ group, name }) =>
-      of === 'server'
-        ? group !== 'sentinel'
-        : group === 'sentinel' || (WITH_SENTINELS.has(name.split('|')[0] ?? '') && name !== 'client|capa'),
+  const documents = [...readDocuments(traitsOf({ version }).changeLists).values()].filter(({ group, name }) =>
+    of === 'server'
+      ? group !== 'sentinel'
+      : group === 'sentinel' || (WITH_SENTINELS.has(name.split('|')[0] ?? '') && name !== 'client|capa'),
   );
   const groups = new Set(documents.map(({ group }) => group));
   const named = [...groups].map((group) => ({ name: `@${group}`, words: [], params: '', document: null }));

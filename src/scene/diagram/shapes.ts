@@ -9,7 +9,15 @@ import type { Doubt, NodeView } from './stage';
 
 /** Each tone has one meaning. */
 export type Tone =
-  'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected' | 'frozen' | 'shard';
+  | 'ink'
+  | 'quiet'
+  | 'failed'
+  | 'suspected'
+  | 'asking'
+  | 'agreed'
+  | 'redirected'
+  | 'frozen'
+  | 'shard';
 
 /** Each look stands for one state. */
 export type Look = 'master' | 'replica' | 'dead' | 'left' | 'frozen' | 'candidate' | 'watcher' | 'leader';

@@ -33,8 +33,7 @@ function stepBack(): void {
   if (selection === null) return controls.goHome();
   controls.select(null);
   controls.highlight(null);
-  if (readPicked(selection) && panelOf(settings) === 'details')
-    controls.goHome(); // the details had opened by themselves
+  if (readPicked(selection) && panelOf(settings) === 'details') controls.goHome(); // the details had opened by themselves
   else focusNode(selection);
 }
 

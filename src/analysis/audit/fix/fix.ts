@@ -14,7 +14,14 @@ export interface Fix {
    * blocked (the steps that would help make a server copy a master that it cannot, promote an older one, or lower a master's min-replicas-to-write).
    */
   readonly outcome:
-    'needless' | 'complete' | 'partial' | 'impossible' | 'down' | 'openSlot' | 'managed' | 'blocked';
+    | 'needless'
+    | 'complete'
+    | 'partial'
+    | 'impossible'
+    | 'down'
+    | 'openSlot'
+    | 'managed'
+    | 'blocked';
   /** In order. Each must have taken effect before the next is sent, unless it says otherwise. */
   readonly steps: readonly FixStep[];
   /** Replica migration could undo a step while the news of it spreads, so it should be off until all nodes agree. */

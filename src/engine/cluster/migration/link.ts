@@ -33,7 +33,16 @@ export interface Opening extends Request {
  * paused, ready: the pause is confirmed · go: the target may take the slots · alive.
  */
 export type SyncStep =
-  'accepted' | 'begin' | 'keys' | 'lastKeys' | 'writes' | 'caughtUp' | 'paused' | 'ready' | 'go' | 'alive';
+  | 'accepted'
+  | 'begin'
+  | 'keys'
+  | 'lastKeys'
+  | 'writes'
+  | 'caughtUp'
+  | 'paused'
+  | 'ready'
+  | 'go'
+  | 'alive';
 
 export interface SlotSync extends Message {
   readonly kind: 'slotSync';

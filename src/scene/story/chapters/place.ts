@@ -193,7 +193,8 @@ const choosing = ({ process }: Note): Place => joins('chosen', process);
 
 type Places = {
   readonly [K in Exclude<NoteType, ActionNote['type']> | 'repointed']:
-    ((note: NoteOf<K>, known: Known) => Choice) | null;
+    | ((note: NoteOf<K>, known: Known) => Choice)
+    | null;
 };
 
 const places: Places = {

@@ -10,7 +10,9 @@ import { useWords } from '../../ui/words';
 
 /** Null after the last lesson. */
 export type After =
-  { readonly type: 'step' } | { readonly type: 'lesson'; readonly id: string; readonly title: string } | null;
+  | { readonly type: 'step' }
+  | { readonly type: 'lesson'; readonly id: string; readonly title: string }
+  | null;
 
 /** The first step of a lesson. The seed is that of the student. */
 export const firstOf = (id: string, seed: number | null): LessonPlace => ({
