@@ -131,6 +131,10 @@ test.each([
   expect(planFix(model)).toMatchObject({ outcome, steps: [], missing: [] });
 });
 
+test('a spare server that the plan has used is not counted again', () => {
+  expect(planFix(clusterIn('a2, a c, c2 + b1')).missing).toMatchObject([{ type: 'replica', count: 1 }]);
+});
+
 test('whatever is damaged, a fix leaves alone what is dead or not in sync, adds no fatal loss, and says what is missing', () => {
   const fatalIn = (model: Model): readonly string[] =>
     auditOf(model)
@@ -143,5 +147,5 @@ test('whatever is damaged, a fix leaves alone what is dead or not in sync, adds 
     expect(fatalIn(model)).toEqual(expect.arrayContaining([...fatalIn(after)]));
     expect(missing.length > 0).toBe(fatal.length > 0);
   };
-  fc.assert(fc.property(fc.oneof(damagedClusters, groups), holds), { seed: 2, numRuns: 600 });
+  fc.assert(fc.property(fc.oneof(damagedClusters, groups), holds), { numRuns: 600 });
 });

@@ -74,6 +74,7 @@ export function draftOf(
   // A replica of an unknown or dead master may have the only copy of its data, so it stays.
   const idle = topology.servers
     .filter(({ name, role, slots }) => role === 'master' && slots.length === 0 && nodes.has(name))
+    .filter(({ name }) => !serving.has(name) && !layout.masterOf.has(name)) // a plan may have given it a place
     .flatMap(({ name }) => [...replicasOf(name), ...[nodes.get(name) ?? []].flat()]);
   return { shards, idle: new Set(idle), mostMasters: voters.size - need, risk: riskWith(all.length) };
 }
