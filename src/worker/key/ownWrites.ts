@@ -201,6 +201,7 @@ const isLostWithOtherKey = ({ hasOtherKeys, mark, answered, fate }: OwnWrite, ru
   run.read((seen) => isWriteLost(seen.run, mark, answered.at));
 
 function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: Run): boolean {
+  if (write.evictedBy) return false; // the ledger means that an older value may come back (W15)
   if (!write.places.some(({ by, offset }) => note.by === by && note.offset === offset)) return false;
   const others = copiesOf(run, key).filter(({ name }) => name !== note.process);
   // The note of a flush, or of a DEL of several keys, need not name this one.

@@ -85,3 +85,19 @@ test.each([
 ])('a value that %s does not expire', (_, lines) => {
   expect(chapters(...lines, 'run for=3s')).not.toContain(expired);
 });
+
+test('the story of an evicted key ends there, although a file has an older value', () => {
+  const evict = ['1 maxmemory-policy allkeys-lru', '0'].map(
+    (limit) => `node n1 CONFIG SET maxmemory ${limit}`,
+  );
+  const told = chapters(
+    alone,
+    set('Old'),
+    'node n1 SAVE',
+    set('Ada'),
+    ...evict,
+    'run for=1s\nkill n1\nrun for=1s',
+  );
+  expect(told.join('\n')).toContain('Your key name was evicted');
+  expect(told.join('\n')).not.toContain('is lost');
+});
