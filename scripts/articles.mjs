@@ -1,9 +1,12 @@
-// Prints the lessons as ordinary pages: a JSON object with the text of each file by its path in the site. It is a program of its own, so
-// that it works while the build does. With the site's address in the variable SITE, the pages have what search engines and previews need.
+// Writes the lessons as ordinary pages. That runs every lesson, so it is done in a process of its own, beside the build.
+// With the site's address in the variable SITE, the pages have what search engines and previews need.
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { cachedFolder, fingerprint } from './cache.mjs';
 import { root } from './install.mjs';
 import { bundled } from './run-ts.mjs';
 
@@ -18,29 +21,24 @@ export function siteAddress(given) {
   return new URL(given).href.replace(/[?#].*$/, '').replace(/\/*$/, '/');
 }
 
-/** The pages are kept beside the program that has written them, which is another one after each change of the sources. */
-async function pages() {
-  const address = siteAddress(process.env.SITE);
-  const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
-  const site = { address, icon };
-  const program = await bundled('src/web/articles/write.ts');
-  const key = createHash('sha256').update(JSON.stringify(site)).digest('hex').slice(0, 16);
-  const kept = join(dirname(program), `pages-${key}.json`);
-  if (existsSync(kept)) return readFileSync(kept, 'utf8');
-  /** @type {typeof import('../src/web/articles/write.ts')} */
-  const { writeArticles } = await import(pathToFileURL(program).href);
-  const files = await writeArticles(site);
-  const text = JSON.stringify(Object.fromEntries(files));
-  writeFileSync(`${kept}.${process.pid}`, text);
-  renameSync(`${kept}.${process.pid}`, kept); // another process may be reading it
-  return text;
+/** A folder that has the pages under their paths in the site. */
+export function articlesFolder() {
+  const state = fingerprint(['src', 'scripts', 'index.html']) + siteAddress(process.env.SITE);
+  const key = createHash('sha256').update(state).digest('hex').slice(0, 16);
+  return cachedFolder('articles', key, (folder) =>
+    promisify(execFile)(process.execPath, [fileURLToPath(import.meta.url), folder]),
+  );
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href)
-  await pages().then(
-    (text) => process.stdout.write(text),
-    (error) => {
-      process.stderr.write(`${error.message}\n`);
-      process.exitCode = 1;
-    },
-  );
+/** @param {string} folder */
+async function write(folder) {
+  const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
+  /** @type {typeof import('../src/web/articles/write.ts')} */
+  const { writeArticles } = await import(pathToFileURL(await bundled('src/web/articles/write.ts')).href);
+  for (const [path, text] of await writeArticles({ address: siteAddress(process.env.SITE), icon })) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await write(process.argv[2] ?? '');

@@ -1,8 +1,26 @@
 // `npm run build`: the site in dist/, the self-contained pages in dist/single/, and the npm package in dist/package/.
+// For the tests, `--pages` builds only the playground, and `--if-changed` builds nothing if dist/ is up to date.
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { cache, fingerprint } from './cache.mjs';
 import { ensureInstalled } from './install.mjs';
 import { buildPackage } from './package.mjs';
-import { buildSingleFiles } from './site.mjs';
+import { buildPages, buildSingleFiles, dist } from './site.mjs';
 
 ensureInstalled();
-await buildPackage();
-await buildSingleFiles();
+const scope = process.argv.includes('--pages') ? 'pages' : 'all';
+const [stampFile, page] = [join(cache, 'built'), join(dist, 'index.html')];
+const sources = fingerprint(['src', 'scripts', 'public', 'index.html', 'embed.html', 'vite.config.ts']);
+/** With the page's time, since other commands build into dist/ too. */
+const stamp = () => `${sources} ${process.env.SITE} ${statSync(page).mtimeMs}`;
+
+const isCurrent = () =>
+  [stampFile, page].every(existsSync) &&
+  [`${stamp()} all`, `${stamp()} ${scope}`].includes(readFileSync(stampFile, 'utf8'));
+
+if (!process.argv.includes('--if-changed') || !isCurrent()) {
+  if (scope === 'pages') await buildPages();
+  else await buildPackage().then(buildSingleFiles);
+  mkdirSync(cache, { recursive: true });
+  writeFileSync(stampFile, `${stamp()} ${scope}`);
+}

@@ -5,6 +5,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { root } from './install.mjs';
+import { topLevelVar } from './run-ts.mjs';
 import { buildSite, dist, siteEntries, viteBuild } from './site.mjs';
 
 const folder = join(dist, 'package');
@@ -16,12 +17,6 @@ const plugins = [
   { name: 'remark', source: 'src/export/codeBlock/remark.ts', plugin: 'remarkHashslot' },
   { name: 'markdown-it', source: 'src/export/codeBlock/markdownIt.ts', plugin: 'markdownItHashslot' },
 ];
-
-/**
- * Constants stay constants in programs for Node. As `var`, which Vite makes of them, Node 20 loads and checks them at each use: a
- * thousand simulated nodes took a seventh longer.
- */
-export const topLevelVar = false;
 
 export async function buildPackage() {
   await buildSite();

@@ -1,12 +1,12 @@
-// `npm start`: installs what is missing, builds the site, serves it and prints its address.
+// `npm start`: installs what is missing, builds the playground, serves it and prints its address. The articles follow while it runs.
 import { pathToFileURL } from 'node:url';
 import { ensureInstalled } from './install.mjs';
 import { bundled } from './run-ts.mjs';
-import { buildSingleFiles, buildSite, dist } from './site.mjs';
+import { buildArticles, buildPages, dist } from './site.mjs';
 
 ensureInstalled();
-await buildSite();
-await buildSingleFiles();
+await buildPages();
 /** @type {typeof import('../src/node/cli/open.ts')} */
 const { serveSite } = await import(pathToFileURL(await bundled('src/node/cli/open.ts')).href);
-await serveSite(dist);
+const pending = buildArticles().catch((error) => error.signal ?? console.error(error)); // Ctrl-C is no error
+await serveSite({ folder: dist, pending });

@@ -1,31 +1,26 @@
 // The engine as Node's own modules, for tests that run once. Vitest looks up what a module imports at every use, and so simulations
 // take more than twice as long. Boundary: only the engine, which imports nothing else. Tests and their data stay with Vitest.
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build, normalizePath } from 'vite';
 import type { Plugin } from 'vite';
+import { cachedFolder, fingerprint, isSource } from '../cache.mjs';
 import { root } from '../install.mjs';
-import { topLevelVar } from '../package.mjs';
-import { cached, fingerprint, removeStale } from '../run-ts.mjs';
+import { topLevelVar } from '../run-ts.mjs';
 
 const source = join(root, 'src/engine');
-const isModule = (path: string): boolean =>
-  path.endsWith('.ts') && !/\.(?:test|d)\.ts$|\btestdata\b/.test(path);
+const isModule = (path: string): boolean => /(?<!\.d)\.ts$/.test(path) && isSource(path);
 
-/** One file for each module of the engine, in a folder for the present state of the sources. */
-async function compiled(): Promise<string> {
-  const folder = join(cached, `engine-${fingerprint()}`);
-  if (existsSync(folder)) return folder;
-  mkdirSync(cached, { recursive: true });
-  const draft = mkdtempSync(`${folder}.`);
+/** Writes one file for each module of the engine. */
+function compile(outDir: string) {
   const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(isModule);
-  await build({
+  return build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
     build: {
       ssr: true,
-      outDir: draft,
+      outDir,
       emptyOutDir: true,
       target: 'node20',
       minify: false,
@@ -43,17 +38,10 @@ async function compiled(): Promise<string> {
       },
     },
   });
-  removeStale('engine');
-  try {
-    renameSync(draft, folder);
-  } catch {
-    rmSync(draft, { recursive: true, force: true }); // another process has compiled the same meanwhile
-  }
-  return folder;
 }
 
 export function nativeEngine(): Plugin {
-  const folder = compiled();
+  const folder = cachedFolder('engine', fingerprint(['src/engine', 'scripts/vite']), compile);
   return {
     name: 'hashslot:native-engine',
     enforce: 'pre',

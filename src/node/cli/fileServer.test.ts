@@ -34,6 +34,17 @@ test.each([
   expect(response.headers.get('cache-control')).toBe('no-cache');
 });
 
+test('a request waits for a file that is being built', async () => {
+  let finish = (): void => {};
+  const building = await serveFiles({ folder, pending: new Promise<void>((done) => (finish = done)) });
+  onTestFinished(building.close);
+  const asked = textAt(`${building.url}slow.js`);
+  expect(await textAt(`${building.url}a.js`)).toBe('a.js');
+  writeFileSync(join(folder, 'slow.js'), 'slow');
+  finish();
+  expect([await asked, await textAt(`${building.url}never.js`)]).toEqual(['slow', 'not found']);
+});
+
 test('a file that is built later is served', async () => {
   writeFileSync(join(folder, 'later.js'), 'later');
   expect(await textAt(`${url}later.js`)).toBe('later');
@@ -75,7 +86,7 @@ test.each(hasV6 ? ['127.0.0.1', '::1'] : ['127.0.0.1'])(
     onTestFinished(() => void other.close());
     await once(other, 'listening');
     const taken = (other.address() as AddressInfo).port;
-    const server = await serveOnFreePort(folder, taken);
+    const server = await serveOnFreePort({ folder }, taken);
     onTestFinished(server.close);
     expect(server.port).toBeGreaterThan(taken);
     expect(await textAt(`http://${host === '::1' ? '[::1]' : host}:${server.port}/`)).toBe('index.html');

@@ -2,18 +2,20 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
 import { SERVICE_WORKER } from '../../runs/share/siteFiles';
 
-interface Options {
+export interface Options {
   readonly folder: string;
   /** With 0, the system picks a port, on IPv4 only. */
   readonly port?: number;
   /** The path under which the folder appears. It begins and ends with a slash. */
   readonly base?: string;
+  /** Files are still being written until it settles. A request for a missing file waits for it. */
+  readonly pending?: Promise<unknown>;
 }
 
 interface FileServer {
@@ -26,18 +28,20 @@ const FIRST_PORT = 4173;
 const LAST_PORT = FIRST_PORT + 50;
 
 /** Serves on the first free port from 4173 on, since a browser keeps runs and settings for each port. */
-export async function serveOnFreePort(folder: string, port = FIRST_PORT): Promise<FileServer> {
+export async function serveOnFreePort(options: Options, port = FIRST_PORT): Promise<FileServer> {
   try {
-    return await serveFiles({ folder, port });
+    return await serveFiles({ ...options, port });
   } catch (error) {
     if (!isTaken(error) || port === LAST_PORT) throw error;
-    return serveOnFreePort(folder, port + 1);
+    return serveOnFreePort(options, port + 1);
   }
 }
 
 /** A port that is taken on either loopback address counts as taken, since `localhost` may mean either. */
-export async function serveFiles({ folder, port = 0, base = '/' }: Options): Promise<FileServer> {
-  const listener = respondFrom(folder, base);
+export async function serveFiles({ folder, port = 0, base = '/', pending }: Options): Promise<FileServer> {
+  const respond = respondFrom(folder, base);
+  const listener: RequestListener = (request, response) =>
+    respond(request, response, pending && (() => void pending.finally(() => respond(request, response))));
   const [v4, v6] = [createServer(listener), createServer(listener)];
   const close = (): void => [v4, v6].forEach((server) => server.close().closeAllConnections());
   await once(v4.listen(port, '127.0.0.1'), 'listening');

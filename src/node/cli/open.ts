@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isTaken, serveFiles, serveOnFreePort } from './fileServer';
+import type { Options } from './fileServer';
 import { UsageError, parseCount } from './options';
 import type { Arguments } from './options';
 
@@ -24,19 +25,20 @@ export function builtSite(): string {
 export async function open({ values }: Arguments): Promise<number> {
   const text = values.get('port');
   const port = text === undefined ? undefined : parseCount('port', text, { min: 0, max: 65_535 });
-  await serveSite(builtSite(), port);
+  await serveSite({ folder: builtSite(), port });
   return 0;
 }
 
-function serveOn(folder: string, port: number) {
-  return serveFiles({ folder, port }).catch((error: unknown) => {
-    throw isTaken(error) ? new UsageError(`port ${port} is taken; choose another one with --port`) : error;
+function serveOn(options: Options) {
+  return serveFiles(options).catch((error: unknown) => {
+    if (!isTaken(error)) throw error;
+    throw new UsageError(`port ${options.port} is taken; choose another one with --port`);
   });
 }
 
-export async function serveSite(folder: string, wanted?: number): Promise<void> {
-  const { port, close } = await (wanted === undefined ? serveOnFreePort(folder) : serveOn(folder, wanted));
-  const host = wanted === 0 ? '127.0.0.1' : 'localhost'; // such a port is bound on IPv4 only
+export async function serveSite(options: Options): Promise<void> {
+  const { port, close } = await (options.port === undefined ? serveOnFreePort(options) : serveOn(options));
+  const host = options.port === 0 ? '127.0.0.1' : 'localhost'; // such a port is bound on IPv4 only
   const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   process.stdout.write(`Hashslot runs at http://${host}:${port}/  (Ctrl+C stops it)\n`);
   await stopped;
