@@ -20,7 +20,7 @@ import { describeMistake, isMistake, parseTranscript, runTranscript } from '../.
 import { printScenario } from '../../src/runs/transcript/trial';
 
 const sample = <T>(of: fc.Arbitrary<T>, numRuns: number): readonly T[] =>
-  fc.sample(of, { seed: 3, numRuns, unbiased: true });
+  fc.sample(of, { numRuns, unbiased: true });
 
 test('a small cluster gets a fix whenever there is one, with at most one step too many', () => {
   for (const layout of sample(layouts({ masters: [3, 3], replicas: [0, 2], marks: ['x', '~'] }), 250)) {

@@ -7,8 +7,9 @@ import { hearFate, hearReply } from '../../src/worker/key/ownWrites';
 import type { OwnWrites } from '../../src/worker/key/record';
 import { createHistory, watchKey } from './claims/key/truth';
 import type { History } from './claims/key/truth';
-import { FIRST_CACHE_SEED } from './randomCache';
-import { VERSIONED_SEEDS, actionOf, runForClaims } from './randomRun';
+import { profileOf } from './profiles';
+import type { Profile, ProfileName } from './profiles';
+import { actionOf, runForClaims } from './randomRun';
 import type { RandomRun } from './randomRun';
 import { oneOf } from './randomWorld';
 
@@ -79,6 +80,7 @@ function drawLines(
   { key, simulation, view }: KeyRun,
   chance: (below: number) => number,
   count: number,
+  profile: Profile,
 ): string[] {
   const { master, copies, slot } = view();
   const [owner, value] = [master ?? 'n1', `v${count}`];
@@ -96,8 +98,7 @@ function drawLines(
           `node ${target.name} CLUSTER SETSLOT ${slot} NODE ${target.id}`,
         ]
       : [set];
-  if (simulation.seed % VERSIONED_SEEDS >= FIRST_CACHE_SEED && chance(2) === 0)
-    return drawCacheUse({ key, value, owner, replica }, chance, count);
+  if (profile.cache && chance(2) === 0) return drawCacheUse({ key, value, owner, replica }, chance, count);
   return oneOf(chance, [
     [set],
     [set, `kill ${owner}`, `restart ${owner}`],
@@ -126,9 +127,9 @@ function drawLines(
 }
 
 /** The workload also writes user:1. */
-export function keyRun(seed: number): KeyRun {
+export function keyRun(seed: number, profile: ProfileName = 'plain'): KeyRun {
   const chance = chanceFrom(seed + 0x5eed_0000);
-  const run = following(runForClaims(seed), oneOf(chance, ['name', 'owner', 'user:1']));
+  const run = following(runForClaims(seed, profile), oneOf(chance, ['name', 'owner', 'user:1']));
   const { simulation } = run;
   const planned = [`client c1 SET ${run.key} v0`];
   let [dueAt, count] = [500_000, 0];
@@ -136,7 +137,7 @@ export function keyRun(seed: number): KeyRun {
     ...run,
     step(until) {
       if (simulation.now < dueAt) return run.step(Math.min(until, dueAt));
-      if (planned.length === 0) planned.push(...drawLines(run, chance, ++count));
+      if (planned.length === 0) planned.push(...drawLines(run, chance, ++count, profileOf(profile, seed)));
       const action = actionOf(planned.shift() ?? '');
       simulation.runUntil(simulation.now);
       if (simulation.act(action) === null)

@@ -1,158 +1,112 @@
-// `npm run judge -- claims|migrations|sequence|service|verdicts|read [--seeds N] [--from N] [--only JUDGE] [--show N]`: see CONTRIBUTING.md.
-import { parseArgs } from 'node:util';
-import { catalogue as en } from '../../src/i18n/en';
-import { catalogue as ko } from '../../src/i18n/ko';
-import { parseCount } from '../../src/node/cli/options';
-import { chanceFrom } from '../../src/node/cli/swarm/faults';
-import { checkOpenSlot, checkTwoImporters } from './audit/openSlot';
-import { checkPasting } from './audit/pasting';
-import {
-  checkDeadShard,
-  checkHalfUpgraded,
-  checkMixedShard,
-  checkRecovery,
-  checkReloadedReplicas,
-  checkRestartedReplica,
-} from './audit/recovery';
-import { checkRoundTrip } from './audit/roundTrip';
-import { checkScenarios } from './audit/scenarios';
-import { checkVersions } from './audit/versions';
-import { checkClaims } from './checkClaims';
-import type { Finding } from './checkClaims';
-import { claimJudges } from './claims';
-import { keyJudge } from './claims/key';
-import { keyRun } from './keyRun';
-import { runForClaims, transcriptOf } from './randomRun';
-import { screensOf } from './screens';
-import { checkSequence } from './sequence/checkSequence';
-import { checkService } from './probes';
+// `npm run judge`: runs a judge on many seeds, on all cores, and prints each finding when it occurs.
+import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
+import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { quantile } from '../../src/analysis/study/summary';
-import { judgeMigrations } from './migrations';
+import { argumentsOf, helpOf } from '../../src/node/cli/command';
+import type { Command } from '../../src/node/cli/command';
+import { UsageError, parseCount } from '../../src/node/cli/options';
+import type { Arguments } from '../../src/node/cli/options';
+import { commandFor, judges } from './judges';
+import type { Judge, JudgeName, Outcome, Trial } from './judges';
+import { profileNames } from './profiles';
+import { randomScreen } from './read';
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
+const command: Command = {
+  usage: [`${[...Object.keys(judges), 'read'].join('|')} [options]`],
+  help: 'Checks what the product says in random runs. `read` prints random screens. See e2e/judges/README.md.',
+  files: 1,
   options: {
-    seeds: { type: 'string', default: '100' },
-    from: { type: 'string', default: '1' },
-    only: { type: 'string', multiple: true },
-    show: { type: 'string', default: '1' },
+    profile: { value: 'NAME,…', help: `${profileNames.join(', ')} (all that the judge has)` },
+    seeds: { value: 'N', help: 'number of seeds for each profile (20)' },
+    from: { value: 'N', help: 'first seed (1)' },
+    only: { value: 'PART,…', help: 'only these parts of the judge' },
   },
-});
-const first = parseCount('from', values.from);
-const seeds = Array.from({ length: parseCount('seeds', values.seeds) }, (_, index) => first + index);
+};
 
-function chosenOf<Judge extends { readonly name: string }>(all: readonly Judge[]): readonly Judge[] {
-  const chosen = all.filter(({ name }) => values.only?.includes(name) ?? true);
-  if (values.only && chosen.length < values.only.length)
-    throw new Error(`--only: expected ${all.map(({ name }) => name).join(', ')}`);
-  return chosen;
+function namesIn<Name extends string>({ values }: Arguments, option: string, known: readonly Name[] = []) {
+  const names = values.get(option)?.split(',') as Name[] | undefined;
+  if (names?.some((name) => !known.includes(name)))
+    throw new UsageError(`--${option}: this judge has ${known.join(', ') || 'none'}`);
+  return names;
 }
 
-const print = (text: string): boolean => process.stdout.write(`${text}\n`);
+function trialsOf(args: Arguments, judge: Judge): Trial[] {
+  const profiles = namesIn(args, 'profile', judge.profiles) ?? judge.profiles;
+  const only = namesIn(args, 'only', judge.parts);
+  const first = parseCount('from', args.values.get('from') ?? '1');
+  const length = parseCount('seeds', args.values.get('seeds') ?? '20');
+  return Array.from({ length }, (_, index) =>
+    profiles.map((profile) => ({ seed: first + index, profile, only })),
+  ).flat();
+}
 
-/** Prints the shortest runs of each kind. */
-function report(findings: readonly Finding[]): void {
-  for (const kind of new Set(findings.map((each) => each.kind))) {
-    const runs = findings.filter((each) => each.kind === kind).map(({ transcript }) => transcript);
-    print(`${kind}: ${runs.length} runs`);
-    runs
-      .toSorted((a, b) => a.length - b.length)
-      .slice(0, parseCount('show', values.show))
-      .forEach((run) => print(run));
+/** An error in the engine or the judge is a finding, too. */
+function outcomeOf(judge: Judge, trial: Trial): Outcome {
+  try {
+    return judge.check(trial);
+  } catch (error) {
+    const { stack = '', cause } = error as Error;
+    const transcript = [stack, (cause as Error | undefined)?.stack].filter(Boolean).join('\n');
+    return { findings: [{ kind: 'error', transcript }], reached: new Map() };
   }
-  print(`${seeds.length} seeds, ${findings.length} findings`);
+}
+
+async function runAll(name: JudgeName, trials: readonly Trial[]): Promise<Outcome[]> {
+  const [queue, outcomes] = [trials.values(), [] as Outcome[]];
+  async function work(): Promise<void> {
+    const worker = new Worker(new URL(import.meta.url), { workerData: name });
+    for (const trial of queue) {
+      worker.postMessage(trial);
+      const [outcome] = (await once(worker, 'message')) as [Outcome];
+      for (const { transcript } of outcome.findings)
+        console.log(`${transcript.trim()}\n# ${commandFor(name, trial)}\n`);
+      outcomes.push(outcome);
+    }
+    await worker.terminate();
+  }
+  await Promise.all(Array.from({ length: Math.min(availableParallelism(), trials.length) }, work));
+  return outcomes;
+}
+
+function summarize({ kinds }: Judge, only: Trial['only'], outcomes: readonly Outcome[]): void {
+  const reached = new Map<string, number>();
+  for (const [kind, count] of outcomes.flatMap((outcome) => [...outcome.reached]))
+    reached.set(kind, (reached.get(kind) ?? 0) + count);
+  const wanted = kinds?.filter((kind) => only?.some((part) => kind.startsWith(`${part}/`)) ?? true);
+  if (wanted) console.log(`not reached: ${wanted.filter((kind) => !reached.has(kind)).join(', ') || 'none'}`);
+  else if (reached.size > 0) console.log([...reached].map(([kind, count]) => `${count} ${kind}`).join(', '));
+  const differences = outcomes.flatMap(({ difference }) => difference ?? []).toSorted((a, b) => a - b);
+  if (differences.length > 0) {
+    const [median, high, most] = [0.5, 0.95, 1].map((share) => quantile(differences, share).toFixed(2));
+    console.log(
+      `figure and probes differ by ${median} s (median), ${high} s (95th percentile), ${most} s (most)`,
+    );
+  }
+  const findings = outcomes.flatMap((outcome) => outcome.findings);
+  console.log(`${outcomes.length} runs, ${findings.length} findings`);
   if (findings.length > 0) process.exitCode = 1;
 }
 
-function claims(): void {
-  const judges = chosenOf([...claimJudges, keyJudge]);
-  const reached = new Map<string, number>();
-  const usual = judges.filter((judge) => judge !== keyJudge);
-  const findings = seeds.flatMap((seed) => [
-    ...checkClaims(runForClaims(seed), usual, reached),
-    ...(judges.includes(keyJudge) ? checkClaims(keyRun(seed), [keyJudge], reached) : []),
-  ]);
-  const kinds = judges.flatMap(({ name, kinds: own }) => own.map((kind) => `${name}/${kind}`));
-  print(
-    `${[...reached.values()].reduce((sum, count) => sum + count, 0)} statements of ${reached.size} kinds`,
-  );
-  print(`not reached: ${kinds.filter((kind) => !reached.has(kind)).join(', ') || 'none'}`);
-  report(findings);
+async function main(args: Arguments): Promise<void> {
+  const [name = ''] = args.files;
+  if (name === 'read')
+    return trialsOf(args, judges.claims).forEach((trial) => console.log(randomScreen(trial)));
+  if (!Object.hasOwn(judges, name)) throw new UsageError(`there is no judge ${name}`);
+  const judge: Judge = judges[name as JudgeName];
+  const trials = trialsOf(args, judge);
+  summarize(judge, trials[0]?.only, await runAll(name as JudgeName, trials));
 }
 
-function sequence(): void {
-  const reached = new Map<string, number>();
-  const findings = seeds.flatMap((seed) => checkSequence(runForClaims(seed), reached));
-  print([...reached].map(([kind, count]) => `${count} ${kind}`).join(', '));
-  report(findings);
-}
-
-function service(): void {
-  const runs = seeds.map(checkService);
-  const differences = runs
-    .map(({ computed, observed }) => Math.abs(computed - observed) / 1e6)
-    .toSorted((a, b) => a - b);
-  const [median, high, most] = [0.5, 0.95, 1].map((share) => quantile(differences, share).toFixed(2));
-  print(`figure and probes differ by ${median} s (median), ${high} s (95th percentile), ${most} s (most)`);
-  report(runs.flatMap(({ findings }) => findings));
-}
-
-function verdicts(): void {
-  const judges = chosenOf([
-    { name: 'round-trip', check: checkRoundTrip },
-    { name: 'scenarios', check: checkScenarios },
-    { name: 'recovery', check: checkRecovery },
-    { name: 'half-upgraded', check: checkHalfUpgraded },
-    { name: 'restarted-replica', check: checkRestartedReplica },
-    { name: 'reloaded-replicas', check: checkReloadedReplicas },
-    { name: 'dead-shard', check: checkDeadShard },
-    { name: 'mixed-shard', check: checkMixedShard },
-    { name: 'open-slot', check: checkOpenSlot },
-    { name: 'two-importers', check: checkTwoImporters },
-    { name: 'versions', check: checkVersions },
-    { name: 'pasting', check: checkPasting },
-  ]);
-  const findings = judges.flatMap(({ name, check }) => {
-    const counts = new Map<string, number>();
-    const found = seeds.flatMap((seed) => check(seed, counts));
-    print(`${name}: ${[...counts].map(([what, count]) => `${count} ${what}`).join(', ')}`);
-    return found;
-  });
-  report(findings);
-}
-
-/** One random screen of each seed, in both languages, for a person to read. */
-function read(): void {
-  const judges = chosenOf(claimJudges);
-  for (const seed of seeds) {
-    const chance = chanceFrom(~seed);
-    let [count, chosen] = [0, ''];
-    for (const screen of screensOf(runForClaims(seed))) {
-      if (chance(++count) > 0) continue;
-      const lines = judges
-        .filter(({ deployments }) => deployments.includes(screen.run.simulation.config.deployment))
-        .flatMap((judge) =>
-          [en, ko].map(
-            (words) =>
-              `${judge.name}: ${judge
-                .statements(screen)
-                .map((each) => each.text(words))
-                .join(' ¦ ')}`,
-          ),
-        );
-      chosen = [transcriptOf(screen.run, `seed ${seed}`).trim(), ...lines, ''].join('\n');
-    }
-    print(chosen);
+if (isMainThread)
+  try {
+    await main(argumentsOf(command, process.argv.slice(2)));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    console.error(`${error.message}\n\n${helpOf([['npm run judge --', command]])}`);
+    process.exitCode = 2;
   }
-}
-
-function migrations(): void {
-  const failed = seeds.flatMap((seed) => judgeMigrations(seed) ?? []);
-  report(failed.map((transcript) => ({ kind: /: (.{2,12})/.exec(transcript)?.[1] ?? '', transcript })));
-}
-
-const command = new Map(Object.entries({ claims, migrations, sequence, service, verdicts, read })).get(
-  positionals[0] ?? '',
-);
-if (!command) throw new Error('expected claims, migrations, sequence, service, verdicts or read');
-command();
+else
+  parentPort?.on('message', (trial: Trial) =>
+    parentPort?.postMessage(outcomeOf(judges[workerData as JudgeName], trial)),
+  );

@@ -1,9 +1,7 @@
-// Full caches, streams and bitmaps in random runs. Boundary: pure. Tests name the runs of lower seeds, which have none.
+// Full caches, streams and bitmaps in random runs. Boundary: pure.
 import { drawData } from '../../src/node/cli/swarm/drawData';
 import type { Draw } from './randomActions';
 import { oneOf } from './randomWorld';
-
-export const FIRST_CACHE_SEED = 400_001;
 
 /** Lines for the beginning of a move. */
 export function drawCacheLines({ chance, survey }: Pick<Draw, 'chance' | 'survey'>): string[] {

@@ -2,10 +2,6 @@
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { deploymentOf, oneOf } from './randomWorld';
 
-/** From this seed on, and for 100,000 seeds, runs begin in the lab. */
-const FIRST_LAB_SEED = 200_001;
-export const isLabSeed = (seed: number): boolean => seed >= FIRST_LAB_SEED && seed < FIRST_LAB_SEED + 100_000;
-
 export interface Planned {
   readonly line: string;
   /** µs until the next one. */

@@ -12,12 +12,14 @@ import { brokenMigration, brokenReshard } from './brokenReshard';
 import type { PlannedMove } from './brokenReshard';
 import { keyLoss } from './keyLoss';
 import { drawLines } from './randomActions';
-import { FIRST_CACHE_SEED, drawCacheLines } from './randomCache';
-import { drawSetUp, isLabSeed } from './randomLab';
-import { FIRST_UNEVEN_SEED, drawSettings } from './randomSettings';
-import { FIRST_SOCKET_SEED, withSocketLoad } from './randomSocketLoad';
-import { assignsSlots, drawAssignment } from './randomSlots';
-import { FIRST_PRELOADED_SEED, deploymentOf, drawChain, drawWorld, oneOf } from './randomWorld';
+import { profileOf } from './profiles';
+import type { Profile, ProfileName } from './profiles';
+import { drawCacheLines } from './randomCache';
+import { drawSetUp } from './randomLab';
+import { drawSettings } from './randomSettings';
+import { withSocketLoad } from './randomSocketLoad';
+import { drawAssignment } from './randomSlots';
+import { deploymentOf, drawChain, drawWorld, oneOf } from './randomWorld';
 import { messagesUnderWay } from '../../src/engine/kernel/tamper';
 
 export interface RandomRun {
@@ -32,13 +34,12 @@ export interface RandomRun {
 }
 
 export interface RunOptions {
+  readonly profile?: ProfileName;
   /** Replaces settings of the world. */
   readonly config?: Partial<Config>;
   readonly allows?: (action: Action) => boolean;
   /** A cluster begins with a reshard whose source or target fails halfway. */
   readonly breaksReshard?: boolean;
-  /** Replicas may read full copies straight from the socket. */
-  readonly loadsFromSocket?: boolean;
 }
 
 export function actionOf(line: string): Action {
@@ -70,35 +71,39 @@ const electing: ReadonlySet<Note['type']> = new Set([
   '+promoted-slave',
 ] as const);
 
-function firstMoves(simulation: Simulation, chance: Chance, breaksReshard: boolean): PlannedMove[] {
+function firstMoves(
+  simulation: Simulation,
+  chance: Chance,
+  profile: Profile,
+  breaksReshard: boolean,
+): PlannedMove[] {
   const { seed, config } = simulation;
-  if (isLabSeed(seed)) return drawSetUp(seed, chance);
-  if (seed >= FIRST_PRELOADED_SEED && chance(5) > 0) return keyLoss(simulation.survey(), config, chance);
+  if (profile.lab) return drawSetUp(seed, chance);
+  if (profile.preloaded && chance(5) > 0) return keyLoss(simulation.survey(), config, chance);
   const isAtomic = simulation.survey().nodes.every((node) => migratesAtomically(node, node));
   if (isAtomic && config.deployment === 'cluster' && (breaksReshard || seed % 2 === 0))
     return brokenMigration(simulation.survey(), chance);
   return breaksReshard ? brokenReshard(simulation.survey(), chance) : [];
 }
 
-/** A seed above it is the run of its remainder, with versions: 1000007 is seed 7 on Redis 8.8, on Valkey, or mixed with 7.0. */
-export const VERSIONED_SEEDS = 1_000_000;
-
-function worldOf(given: number, chance: Chance, options: RunOptions): Omit<DrawnVersions, 'newer'> {
-  const seed = given % VERSIONED_SEEDS;
+function worldOf(
+  seed: number,
+  chance: Chance,
+  profile: Profile,
+  given?: Partial<Config>,
+): Omit<DrawnVersions, 'newer'> {
   const config: Partial<Config> = {
-    ...(isLabSeed(seed) ? { lab: true, keys: 100 } : drawWorld(seed, chance)),
-    ...options.config,
+    ...(profile.lab ? { lab: true, keys: 100 } : drawWorld(seed, chance, profile)),
+    ...given,
   };
-  if (given === seed) return { config, withUpgrade: (action) => action };
-  const world = drawVersions(given, config);
-  return options.loadsFromSocket && !isLabSeed(seed)
-    ? { ...world, config: withSocketLoad(given, world.config) }
-    : world;
+  if (!profile.versions) return { config, withUpgrade: (action) => action };
+  const world = drawVersions(seed, config);
+  return profile.lab ? world : { ...world, config: withSocketLoad(seed, world.config) };
 }
 
-export function randomRun(given: number, options: RunOptions = {}): RandomRun {
+export function randomRun(seed: number, options: RunOptions = {}): RandomRun {
   const { allows = () => true, breaksReshard = false } = options;
-  const seed = given % VERSIONED_SEEDS;
+  const profile = profileOf(options.profile ?? 'plain', seed);
   const chance = chanceFrom(seed);
   const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
   let left = 1 + chance(7);
@@ -108,26 +113,26 @@ export function randomRun(given: number, options: RunOptions = {}): RandomRun {
     if (left > 0 && electing.has(heard.type) && chance(8) === 0)
       dueAt = Math.min(dueAt, heard.at + 1 + chance(400));
   };
-  const world = worldOf(given, chance, options);
+  const world = worldOf(seed, chance, profile, options.config);
   const simulation = create(world.config, seed, { listener: { note, withContext: true } });
   const message = (): number | null => messagesUnderWay(simulation.state)[0]?.number ?? null;
   function act(lines: readonly string[]): void {
     for (const action of lines.map((line) => world.withUpgrade(actionOf(line))))
       if (allows(action) && simulation.act(action) === null) timeline.push({ at: simulation.now, action });
   }
-  act(drawChain(seed, simulation.config, chance));
-  if (seed >= FIRST_UNEVEN_SEED && !isLabSeed(seed))
-    act(drawSettings({ chance, config: simulation.config, survey: simulation.survey() }));
-  const planned = firstMoves(simulation, chance, breaksReshard);
+  if (profile.durable) act(drawChain(simulation.config, chance));
+  if (profile.uneven) act(drawSettings({ chance, config: simulation.config, survey: simulation.survey() }));
+  const planned = firstMoves(simulation, chance, profile, breaksReshard);
+  const assignsSlots = (profile.uneven ?? profile.lab) && deploymentOf(seed) === 'cluster' && seed % 3 !== 2;
   function move(): void {
-    if (seed >= FIRST_CACHE_SEED) act(drawCacheLines({ chance, survey: simulation.survey() }));
+    if (profile.cache) act(drawCacheLines({ chance, survey: simulation.survey() }));
     const next = planned.shift();
     if (next) {
       act([next.line]);
       dueAt += next.wait;
       return;
     }
-    if (assignsSlots(seed)) act(drawAssignment({ chance, survey: simulation.survey() }));
+    if (assignsSlots) act(drawAssignment({ chance, survey: simulation.survey() }));
     act(drawLines({ chance, config: simulation.config, survey: simulation.survey(), message }));
     left -= 1;
     dueAt +=
@@ -153,7 +158,7 @@ export function randomRun(given: number, options: RunOptions = {}): RandomRun {
       try {
         return step(until);
       } catch (cause) {
-        throw new Error(transcriptOf(run, `seed ${given}: the engine threw`), { cause });
+        throw new Error(transcriptOf(run, `seed ${seed}: the engine threw`), { cause });
       }
     },
   };
@@ -161,11 +166,8 @@ export function randomRun(given: number, options: RunOptions = {}): RandomRun {
 }
 
 /** The run in which the page's words are judged. About one cluster in four begins with a broken reshard. */
-export const runForClaims = (seed: number): RandomRun =>
-  randomRun(seed, {
-    breaksReshard: deploymentOf(seed) === 'cluster' && (seed % VERSIONED_SEEDS) % 11 < 3,
-    loadsFromSocket: seed >= FIRST_SOCKET_SEED,
-  });
+export const runForClaims = (seed: number, profile?: ProfileName): RandomRun =>
+  randomRun(seed, { profile, breaksReshard: deploymentOf(seed) === 'cluster' && seed % 11 < 3 });
 
 /** The run so far, to drop on the page or to give to `hashslot run`. */
 export const transcriptOf = (

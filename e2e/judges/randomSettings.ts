@@ -2,9 +2,6 @@
 import type { Draw } from './randomActions';
 import { oneOf } from './randomWorld';
 
-/** Tests name the runs of lower seeds, which must stay as they are. */
-export const FIRST_UNEVEN_SEED = 100_001;
-
 type Setting = readonly string[];
 const each = (command: string, ...values: readonly (string | number)[]): Setting[] =>
   values.map((value) => [`${command} ${value}`]);

@@ -1,11 +1,6 @@
 // Slots that are assigned by hand, without the steps of a reshard. Boundary: pure.
 import type { Draw } from './randomActions';
-import { FIRST_UNEVEN_SEED } from './randomSettings';
-import { deploymentOf, oneOf } from './randomWorld';
-
-/** Two of three clusters. The others keep the runs that tests name. */
-export const assignsSlots = (seed: number): boolean =>
-  seed >= FIRST_UNEVEN_SEED && deploymentOf(seed) === 'cluster' && seed % 3 !== 2;
+import { oneOf } from './randomWorld';
 
 export function drawAssignment({ chance, survey }: Pick<Draw, 'chance' | 'survey'>): string[] {
   const masters = survey.nodes.filter(({ role, process }) => role === 'master' && process === 'up');

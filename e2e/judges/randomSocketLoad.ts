@@ -4,9 +4,6 @@ import type { Config } from '../../src/engine';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { oneOf } from './randomWorld';
 
-/** Tests name the runs of lower seeds, which must stay as they are. */
-export const FIRST_SOCKET_SEED = 1_001_001;
-
 const STREAM = 0x50c4_0000;
 const flushing: Readonly<Record<string, string>> = {
   'redis-8.8': 'flushdb',

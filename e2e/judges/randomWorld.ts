@@ -1,6 +1,7 @@
 // A random small world of any deployment, often with parameters that refuse writes. Boundary: pure.
 import type { Config, Duration } from '../../src/engine';
 import type { Chance } from '../../src/node/cli/swarm/faults';
+import type { Profile } from './profiles';
 
 export const oneOf = <const T>(chance: Chance, from: readonly T[]): T => from[chance(from.length)] as T;
 
@@ -65,12 +66,6 @@ const deployments = [
 export const deploymentOf = (seed: number): Config['deployment'] =>
   deployments[seed % deployments.length] ?? 'cluster';
 
-/** From this seed on, worlds have more of what decides where writes survive. Tests name the runs of lower seeds. */
-const FIRST_DURABLE_SEED = 30_000;
-
-/** From this seed on, worlds begin with data, and half of them have no persistence. */
-export const FIRST_PRELOADED_SEED = 300_001;
-
 const ofDurability: readonly Parameters[] = [
   { appendonly: 'yes' },
   { appendonly: 'yes', appendfsync: 'always' },
@@ -78,16 +73,14 @@ const ofDurability: readonly Parameters[] = [
 ];
 
 /** Lines to begin with: in some worlds, n3 copies n2. */
-export const drawChain = (seed: number, { deployment, replicas }: Config, chance: Chance): string[] =>
-  seed >= FIRST_DURABLE_SEED && deployment === 'replication' && replicas > 1 && chance(2) === 0
-    ? ['node n3 REPLICAOF 127.0.0.1 7001']
-    : [];
+export const drawChain = ({ deployment, replicas }: Config, chance: Chance): string[] =>
+  deployment === 'replication' && replicas > 1 && chance(2) === 0 ? ['node n3 REPLICAOF 127.0.0.1 7001'] : [];
 
-export function drawWorld(seed: number, chance: Chance): Partial<Config> {
+export function drawWorld(seed: number, chance: Chance, profile: Profile): Partial<Config> {
   const deployment = deploymentOf(seed);
   const options = deployment === 'cluster' ? [...ofAnyServer, ...ofNodes] : ofAnyServer;
-  const durable = seed >= FIRST_DURABLE_SEED ? ofDurability.filter(() => chance(4) === 0) : [];
-  const inMemory = seed >= FIRST_PRELOADED_SEED && chance(2) === 0 ? [{ save: '', appendonly: 'no' }] : [];
+  const durable = profile.durable ? ofDurability.filter(() => chance(4) === 0) : [];
+  const inMemory = profile.preloaded && chance(2) === 0 ? [{ save: '', appendonly: 'no' }] : [];
   const chosen = [...options.filter(() => chance(7) === 0), ...durable, ...inMemory].flatMap((each) =>
     Object.entries(each),
   );
@@ -98,7 +91,7 @@ export function drawWorld(seed: number, chance: Chance): Partial<Config> {
     rate: oneOf(chance, [20, 20, 20, 5, 0]),
     reads: 0.5,
     keys: 100,
-    ...(seed >= FIRST_PRELOADED_SEED && { preload: oneOf(chance, [100, 100, 40]) }),
+    ...(profile.preloaded && { preload: oneOf(chance, [100, 100, 40]) }),
     latency: oneOf(chance, [200, 200, 2000]) as Duration,
     parameters: { 'enable-debug-command': 'yes', ...Object.fromEntries(chosen) },
   };

@@ -1,12 +1,11 @@
 // "At risk" without a cluster, against what a run really loses when clients and people stop at some instant.
 import { expect, test } from 'vitest';
+import { sweep } from '../../scripts/seeds';
 import type { Instant } from '../../src/engine';
 import { randomRun, transcriptOf } from './randomRun';
 import { deploymentOf } from './randomWorld';
 
-const seeds = Array.from({ length: 400 }, (_, index) => index + 1).filter((seed) =>
-  ['replication', 'sentinel'].includes(deploymentOf(seed)),
-);
+const seeds = sweep(400, 120).filter((seed) => ['replication', 'sentinel'].includes(deploymentOf(seed)));
 
 test.each(seeds)('[W11] no write is lost that was not at risk, seed %i', (seed) => {
   const run = randomRun(seed, { allows: ({ type }) => type !== 'chaos' });

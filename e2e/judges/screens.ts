@@ -21,7 +21,7 @@ export interface Screen {
 /** At least so often, µs; and after each event that the page tells. */
 const EVERY = 500_000;
 
-export function* screensOf(run: RandomRun): Generator<Screen> {
+export function* screensOf(run: RandomRun, { withEnd = false } = {}): Generator<Screen> {
   const { simulation, notes } = run;
   const [counts, strip, shown] = [new Map<string, number>(), createStrip(), [] as Note[]];
   const look = eyes(simulation, strip, shown);
@@ -37,6 +37,7 @@ export function* screensOf(run: RandomRun): Generator<Screen> {
     else if (shown.length === before) continue;
     yield { look: look(), run, wire: wire() };
   }
+  if (withEnd) yield { look: look(), run, wire: wire() };
 }
 
 export interface Fork {

@@ -6,6 +6,7 @@ import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { printWorld } from '../../../src/runs/transcript/world';
 import { actionOf } from '../randomRun';
+import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';
 import { drawWorld } from './drawWorld';
 
@@ -131,9 +132,9 @@ const lasting = {
 
 const SETTLE_MS = 12_000;
 
-export function trueWorld(seed: number): TrueWorld {
+export function trueWorld(seed: number, profile: ProfileName): TrueWorld {
   const chance = chanceFrom(seed);
-  const config = drawWorld(seed, chance);
+  const config = drawWorld(seed, chance, profile);
   const simulation = create(config, seed);
   const world: Draft = { simulation, chance, lines: [printWorld({ config, seed })], stale: new Map() };
   wait(world, 2000);

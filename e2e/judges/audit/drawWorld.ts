@@ -5,6 +5,7 @@ import type { Config } from '../../../src/engine';
 import type { GivenServer } from '../../../src/engine/servers';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
+import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';
 
 const SLOTS = 16_384;
@@ -48,12 +49,8 @@ function ownSettings(chance: Chance, isCluster: boolean): Config['parameters'] {
   };
 }
 
-/** The tests name seeds up to this one for what they found on 7.0. */
-const LAST_WITHOUT_VERSIONS = 200;
-
 /** Half of the worlds are 7.0. A quarter of the others are upgraded half way: their replicas are newer than their masters. */
 function withVersions(servers: readonly GivenServer[], seed: number) {
-  if (seed <= LAST_WITHOUT_VERSIONS) return { servers };
   const chance = chanceFrom(seed + 1_000_003);
   const version = oneOf(chance, [
     'redis-7.0',
@@ -77,7 +74,7 @@ export function halfUpgraded(config: Config, chance: Chance): Config {
   return { ...config, version: DEFAULT_VERSION, servers };
 }
 
-export function drawWorld(seed: number, chance: Chance): Config {
+export function drawWorld(seed: number, chance: Chance, profile: ProfileName): Config {
   const deployment = deployments[seed % deployments.length];
   const isCluster = deployment === 'cluster';
   const sentinels = deployment === 'sentinel' ? oneOf(chance, [3, 3, 3, 1, 2, 4, 5]) : 0;
@@ -95,7 +92,7 @@ export function drawWorld(seed: number, chance: Chance): Config {
   });
   const config = parseConfig({
     deployment,
-    ...withVersions(servers, seed),
+    ...(profile === 'versions' ? withVersions(servers, seed) : { servers }),
     'cluster-node-timeout': oneOf(chance, [1000, 1500]),
     'cluster-require-full-coverage': chance(4) > 0,
     'cluster-replica-validity-factor': oneOf(chance, [10, 10, 10, 0]),

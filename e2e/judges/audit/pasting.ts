@@ -6,6 +6,7 @@ import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { choiceForPaste, readingOf } from '../../../src/web/store/yoursTexts';
 import type { Reading, Refused } from '../../../src/web/store/yoursTexts';
 import type { Finding } from '../checkClaims';
+import type { ProfileName } from '../profiles';
 import { laterWorld, trueWorld } from './damage';
 import type { TrueWorld } from './damage';
 import { ask, outputsOf } from './print';
@@ -133,8 +134,12 @@ function ofTwoInstants(
 }
 
 /** `counts` gets the number of sequences of each kind. */
-export function checkPasting(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const world = trueWorld(seed);
+export function checkPasting(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const world = trueWorld(seed, profile);
   const { chance } = world;
   const faults: (Checked & { readonly kind: string })[] = [];
   const note = (what: string, kind: string | null, texts: readonly string[]): void => {

@@ -13,6 +13,7 @@ import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { printWorld } from '../../../src/runs/transcript/world';
 import type { Finding } from '../checkClaims';
+import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';
 import type { TrueWorld } from './damage';
 import { drawWorld, halfUpgraded } from './drawWorld';
@@ -29,8 +30,8 @@ const disks: readonly Config['parameters'][] = [
 ];
 
 /** Without min-replicas-to-write, which may refuse writes whatever is repaired. */
-function configOf(seed: number, chance: Chance): Config {
-  const config = drawWorld(seed, chance);
+function configOf(seed: number, chance: Chance, profile: ProfileName): Config {
+  const config = drawWorld(seed, chance, profile);
   const free = ({ 'min-replicas-to-write': _, ...others }: Config['parameters']) => others;
   return {
     ...config,
@@ -49,9 +50,16 @@ export const frozen = (scene: Scene, chance: Chance): TrueWorld => ({
 });
 
 /** Half of the writes come after the last snapshot. */
-function worldWithData(seed: number, disk?: Config['parameters'], isMixed = false): TrueWorld {
+function worldWithData(
+  seed: number,
+  profile: ProfileName,
+  disk?: Config['parameters'],
+  isMixed = false,
+): TrueWorld {
   const chance = chanceFrom(seed);
-  const drawn = isMixed ? halfUpgraded(configOf(seed, chance), chance) : configOf(seed, chance);
+  const drawn = isMixed
+    ? halfUpgraded(configOf(seed, chance, profile), chance)
+    : configOf(seed, chance, profile);
   const config = { ...drawn, parameters: { ...drawn.parameters, ...disk } };
   const scene = { simulation: create(config, seed), lines: [printWorld({ config, seed })] };
   act(scene, 'workload rate=30');
@@ -151,12 +159,18 @@ function serves(simulation: Simulation): boolean {
 }
 
 /** `counts` gets the number of recoveries by the place of their advice. */
-export const checkRecovery = (seed: number, counts = new Map<string, number>()): readonly Finding[] =>
-  recover(seed, worldWithData(seed), counts);
+export const checkRecovery = (
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] => recover(seed, worldWithData(seed, profile), counts);
 
 /** The same, half way through an upgrade. */
-export const checkHalfUpgraded = (seed: number, counts = new Map<string, number>()): readonly Finding[] =>
-  recover(seed, worldWithData(seed, undefined, true), counts, true);
+export const checkHalfUpgraded = (
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] => recover(seed, worldWithData(seed, profile, undefined, true), counts, true);
 
 function recover(seed: number, before: TrueWorld, counts: Map<string, number>, isTold = false) {
   const { simulation, chance } = before;
@@ -178,8 +192,12 @@ function recover(seed: number, before: TrueWorld, counts: Map<string, number>, i
  * A cluster loses its majority, and one replica has been restarted: empty, or with old data beside a fresh one. CLUSTER NODES
  * shows neither. The lost masters have all keys in their files, so none may be lost.
  */
-export function checkRestartedReplica(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const before = worldWithData(seed, { save: '', appendonly: 'no' });
+export function checkRestartedReplica(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const before = worldWithData(seed, profile, { save: '', appendonly: 'no' });
   const { simulation, chance, survey } = before;
   const masters = survey.nodes.filter(({ slots }) => slots.length > 0);
   const replicasOf = (name: string) => survey.nodes.filter(({ master }) => master === name);
@@ -210,8 +228,12 @@ export function checkRestartedReplica(seed: number, counts = new Map<string, num
 }
 
 /** A master dies with an old snapshot or none, and all its replicas are restarted with their files, which have every key. */
-export function checkReloadedReplicas(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const before = worldWithData(seed, { save: seed % 2 === 0 ? '3600 1' : '', appendonly: 'no' });
+export function checkReloadedReplicas(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const before = worldWithData(seed, profile, { save: seed % 2 === 0 ? '3600 1' : '', appendonly: 'no' });
   const { simulation, chance, survey } = before;
   const master = survey.nodes.find((one) => one.slots.length > 0)?.name ?? '';
   const replicas = survey.nodes.filter((one) => one.master === master).map(({ name }) => name);
@@ -229,8 +251,12 @@ export function checkReloadedReplicas(seed: number, counts = new Map<string, num
 }
 
 /** A master that saves nothing dies with all its replicas, which have an append-only file. */
-export function checkDeadShard(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const before = worldWithData(seed, { save: '', appendonly: 'yes' });
+export function checkDeadShard(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const before = worldWithData(seed, profile, { save: '', appendonly: 'yes' });
   const { simulation, chance, survey } = before;
   const master = survey.nodes.find((one) => one.slots.length > 0)?.name ?? '';
   const replicas = survey.nodes.filter((one) => one.master === master).map(({ name }) => name);
@@ -248,8 +274,12 @@ export function checkDeadShard(seed: number, counts = new Map<string, number>())
 }
 
 /** Each server of one shard saves in its own way. Replicas fall behind, die or restart, and then the master dies. */
-export function checkMixedShard(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const before = worldWithData(seed, { save: '', appendonly: 'no' });
+export function checkMixedShard(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const before = worldWithData(seed, profile, { save: '', appendonly: 'no' });
   const { simulation, chance, survey } = before;
   const replicasOf = (name: string) =>
     survey.nodes.filter((one) => one.master === name).map((one) => one.name);

@@ -8,6 +8,7 @@ import type { Topology } from '../../../src/analysis/topology';
 import type { PlacedServer } from '../../../src/engine/servers';
 import { printScenario } from '../../../src/runs/transcript/trial';
 import type { Finding } from '../checkClaims';
+import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';
 import { endingOf, trueWorld } from './damage';
 import type { Ending, TrueWorld } from './damage';
@@ -116,8 +117,12 @@ export function topologyOf(text: string): Topology | null {
 }
 
 /** `counts` gets the number of comparisons with each result. */
-export function checkRoundTrip(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const world = trueWorld(seed);
+export function checkRoundTrip(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const world = trueWorld(seed, profile);
   const losses = lossesIn(world);
   const topologies = new Map<string, Topology | null>();
   const read = (text: string): Topology | null => {

@@ -13,6 +13,7 @@ import {
 import type { Model, Ruling, Scenario } from '../../../src/analysis/audit';
 import { printScenario } from '../../../src/runs/transcript/trial';
 import type { Finding } from '../checkClaims';
+import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';
 import { trueWorld } from './damage';
 import type { TrueWorld } from './damage';
@@ -56,8 +57,12 @@ function faultsIn(scenario: Scenario, seed: number, ruling: Ruling | null): read
   return outcomeOf(loaded, seed).writesLost > 0 ? [...faults, 'writes are lost'] : faults;
 }
 
-export function checkScenarios(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const world = trueWorld(seed);
+export function checkScenarios(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const world = trueWorld(seed, profile);
   const model = modelIn(world);
   if (!model) return [];
   const { layout, losses } = auditOf(model);

@@ -5,6 +5,7 @@ import type { Model } from '../../../src/analysis/audit';
 import { findingsOf } from '../../../src/analysis/topology/findings';
 import { yours } from '../../../src/i18n/en/yours';
 import type { Finding } from '../checkClaims';
+import type { ProfileName } from '../profiles';
 import { firstFalse } from '../claims/headlines/truth';
 import { trueWorld } from './damage';
 import type { TrueWorld } from './damage';
@@ -47,8 +48,12 @@ function whyFalse(world: TrueWorld, model: Model, isTold: boolean): string | nul
 }
 
 /** `counts` gets the number of texts by the reason of their guess. */
-export function checkVersions(seed: number, counts = new Map<string, number>()): readonly Finding[] {
-  const world = trueWorld(seed);
+export function checkVersions(
+  seed: number,
+  counts: Map<string, number>,
+  profile: ProfileName,
+): readonly Finding[] {
+  const world = trueWorld(seed, profile);
   const told = askAll(world, 'INFO server');
   return [...textsOf(world)].flatMap(([format, text]) =>
     [false, true].flatMap((isTold) => {

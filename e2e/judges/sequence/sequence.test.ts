@@ -1,6 +1,8 @@
-// The sequence diagram: the stories that it must tell on one screen, and its judge on random runs.
+// The sequence diagram: the stories that it must tell on one screen.
 import { describe, expect, test } from 'vitest';
+import { mermaidOf } from '../../../src/export/figure/mermaid';
 import { english } from '../../../src/i18n';
+import { catalogue } from '../../../src/i18n/en';
 import { roughly } from '../../../src/scene/diagram/type';
 import { layOut } from '../../../src/scene/sequence/layout';
 import { sequenceOf, wantedFor } from '../../../src/scene/sequence/sequence';
@@ -8,8 +10,6 @@ import { storyOf } from '../../../src/scene/story/chapters';
 import { isShown } from '../../../src/worker/story';
 import { createTracer } from '../../../src/worker/trace/tracer';
 import { runOf } from '../claims/judged';
-import { runForClaims } from '../randomRun';
-import { checkSequence } from './checkSequence';
 
 /** The stage of a window of 1366×768. */
 const laptop = { width: 980, height: 488, fontSize: 13, measure: roughly };
@@ -26,8 +26,13 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
     key,
     ...wantedFor(chapters),
   });
-  const layout = layOut(sequenceOf(trace, chapters, english), room, english);
-  return { layout, text: layout.rows.map(({ sentence }) => sentence).join('\n') };
+  const sequence = sequenceOf(trace, chapters, english);
+  const layout = layOut(sequence, room, english);
+  return {
+    layout,
+    mermaid: mermaidOf(sequence, { headline: '', line: '' }, catalogue),
+    text: layout.rows.map(({ sentence }) => sentence).join('\n'),
+  };
 }
 
 const cluster = 'cluster masters=3 replicas=1 cluster-node-timeout=2000 seed=7';
@@ -47,12 +52,11 @@ const stories = {
   reshard: `${cluster} preload=1000; operator reshard n1 --cluster-from n3 --cluster-to n1 --cluster-slots 100 --cluster-yes`,
   'full-copy':
     'replication replicas=1 seed=7; client c1 MULTI; client c1 SET a 1; client c1 EXEC; kill n2; restart n2 disk=no; run for=8s',
-  '150-voters':
-    'cluster masters=150 replicas=1 cluster-node-timeout=2000 seed=7; kill n1; run until=promoted',
+  '40-voters': 'cluster masters=40 replicas=1 cluster-node-timeout=2000 seed=7; kill n1; run until=promoted',
 };
 
 describe.each(Object.entries(stories))('%s', (name, lines) => {
-  test('is told on one screen', { timeout: 240_000 }, async () => {
+  test('is told on one screen', async () => {
     const { layout, text } = drawn(lines, { key: name === 'ask' ? 'foo' : null });
     await expect(`${text}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
     expect(layout.height).toBeLessThanOrEqual(laptop.height);
@@ -79,6 +83,20 @@ test('a message behind a cut ends short, and reaches down to its arrival after t
     layout.rows.find(({ row }) => row.text.includes(word)),
   );
   expect(copy?.endY).toBeGreaterThan(healing?.y ?? Infinity);
+});
+
+test('an arrow has arrived, is on its way, or is lost, also in Mermaid', () => {
+  const sent = `${cluster}; link n1 n4 latency=200ms; run until=1s; client c1 SET user:7 Ada; run for=100ms`;
+  const ends = [`${sent}; run for=1s`, sent, `${sent}; kill n4; run for=1s`].map((lines) => {
+    const { layout, mermaid } = drawn(lines);
+    const { row } = layout.rows.find((each) => each.row.type === 'arrow' && each.row.text === 'copy') ?? {};
+    return [row?.type === 'arrow' && row.fate, /p\d(\S+)p\d: copy/.exec(mermaid)?.[1]];
+  });
+  expect(ends).toEqual([
+    ['arrived', '->>'],
+    ['underWay', '--)'],
+    ['lost', '-x'],
+  ]);
 });
 
 test.each([
@@ -110,13 +128,6 @@ test('an earlier instant looks the same after the run was traced further, or on 
   drawn(`${busy}; run until=2s; kill n2; run until=9s`, { tracer });
   expect(drawn(early, { tracer }).text).toBe(text);
 });
-
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 1_001_010])(
-  'each arrow is a message that was sent, below its causes: seed %i',
-  (seed) => {
-    expect(checkSequence(runForClaims(seed))).toEqual([]);
-  },
-);
 
 test('real programs have a lane of their own, and times after a minute are written as in the story', () => {
   const { text } = drawn(

@@ -34,9 +34,10 @@ import {
 
 function nothingToTell(screen: Screen): Clauses {
   const nodes = allNodes(screen);
+  const up = running(screen); // no packet reaches an unplugged server either, but that is no cut
   return {
     'all nodes run': nodes.every(({ status }) => status === 'up'),
-    'no link is cut': nodes.every((a) => nodes.every((b) => !isApart(screen, a.name, b.name))),
+    'no link is cut': up.every((a) => up.every((b) => !isApart(screen, a.name, b.name))),
   };
 }
 

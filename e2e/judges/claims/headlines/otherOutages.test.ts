@@ -56,7 +56,7 @@ test.each([
     'clients are sent to a replica later',
     `${replicas}; ${promotion}; repoint n2; run for=3s; repoint n3; run for=3s; repoint n2`,
   ],
-])('%s', { timeout: 30_000 }, (_, lines) => {
+])('%s', (_, lines) => {
   const { text, objection } = lastOf(`${lines}; run for=3s`);
   expect(text).toMatch(/^All keys are served again \/ [\d.]+ s without service/);
   expect(objection).toContain('ends or begins later');
@@ -65,7 +65,7 @@ test.each([
 test.each([
   ['another outage lies within it', `${cluster}; kill n1; run for=500ms; ${full('n2', 2)}; run for=3s`],
   ['clients are pointed at the new master late', `${byHand}; run for=3s; repoint n2`],
-])('the time is that of the failover if %s', { timeout: 30_000 }, (_, lines) => {
+])('the time is that of the failover if %s', (_, lines) => {
   const { text, objection } = lastOf(`${lines}; run for=2s`);
   expect(text).toMatch(/is the new master \/ [\d.]+ s without service/);
   expect(objection).toBe(null);

@@ -1,0 +1,126 @@
+// All judges that take a seed. `npm run judge` and the sweeps of the tests run them from this table.
+import { checkOpenSlot, checkTwoImporters } from './audit/openSlot';
+import { checkPasting } from './audit/pasting';
+import {
+  checkDeadShard,
+  checkHalfUpgraded,
+  checkMixedShard,
+  checkRecovery,
+  checkReloadedReplicas,
+  checkRestartedReplica,
+} from './audit/recovery';
+import { checkRoundTrip } from './audit/roundTrip';
+import { checkScenarios } from './audit/scenarios';
+import { checkVersions } from './audit/versions';
+import { checkClaims } from './checkClaims';
+import type { Finding } from './checkClaims';
+import { claimJudges } from './claims';
+import { keyJudge } from './claims/key';
+import { keyRun } from './keyRun';
+import { judgeMigrations } from './migrations';
+import { checkService } from './probes';
+import { profileNames } from './profiles';
+import type { ProfileName } from './profiles';
+import { runForClaims } from './randomRun';
+import { checkSequence } from './sequence/checkSequence';
+
+export interface Trial {
+  readonly seed: number;
+  readonly profile: ProfileName;
+  /** The names of some of the judge's parts. */
+  readonly only?: readonly string[];
+}
+
+export interface Outcome {
+  readonly findings: readonly Finding[];
+  /** What was checked, by kind. */
+  readonly reached: ReadonlyMap<string, number>;
+  /** By how many seconds two measurements differ. */
+  readonly difference?: number;
+}
+
+export interface Judge {
+  readonly profiles: readonly ProfileName[];
+  readonly parts?: readonly string[];
+  /** The kinds that enough seeds should reach. */
+  readonly kinds?: readonly string[];
+  check(trial: Trial): Outcome;
+}
+
+type Check = (seed: number, reached: Map<string, number>, profile: ProfileName) => readonly Finding[];
+
+const verdictChecks: Readonly<Record<string, Check>> = {
+  'round-trip': checkRoundTrip,
+  scenarios: checkScenarios,
+  recovery: checkRecovery,
+  'half-upgraded': checkHalfUpgraded,
+  'restarted-replica': checkRestartedReplica,
+  'reloaded-replicas': checkReloadedReplicas,
+  'dead-shard': checkDeadShard,
+  'mixed-shard': checkMixedShard,
+  'open-slot': checkOpenSlot,
+  'two-importers': checkTwoImporters,
+  versions: checkVersions,
+  pasting: checkPasting,
+};
+
+const ofWords = [...claimJudges, keyJudge];
+
+export const judges = {
+  claims: {
+    profiles: profileNames,
+    parts: ofWords.map(({ name }) => name),
+    kinds: ofWords.flatMap(({ name, kinds }) => kinds.map((kind) => `${name}/${kind}`)),
+    check({ seed, profile, only }) {
+      const reached = new Map<string, number>();
+      const isWanted = ({ name }: { name: string }): boolean => only?.includes(name) ?? true;
+      const findings = [
+        ...checkClaims(runForClaims(seed, profile), claimJudges.filter(isWanted), reached),
+        ...(isWanted(keyJudge) ? checkClaims(keyRun(seed, profile), [keyJudge], reached) : []),
+      ];
+      return { findings, reached };
+    },
+  },
+  sequence: {
+    profiles: profileNames,
+    check({ seed, profile }) {
+      const reached = new Map<string, number>();
+      return { findings: checkSequence(runForClaims(seed, profile), reached), reached };
+    },
+  },
+  service: {
+    profiles: ['plain'],
+    check({ seed }) {
+      const { findings, computed, observed } = checkService(seed);
+      return { findings, reached: new Map(), difference: Math.abs(computed - observed) / 1e6 };
+    },
+  },
+  migrations: {
+    profiles: ['versions'],
+    check({ seed }) {
+      const transcript = judgeMigrations(seed);
+      return { findings: transcript === null ? [] : [{ kind: 'migration', transcript }], reached: new Map() };
+    },
+  },
+  verdicts: {
+    profiles: ['plain', 'versions'],
+    parts: Object.keys(verdictChecks),
+    check({ seed, profile, only }) {
+      const reached = new Map<string, number>();
+      const chosen = Object.entries(verdictChecks).filter(([name]) => only?.includes(name) ?? true);
+      const findings = chosen.flatMap(([name, check]) => {
+        const own = new Map<string, number>();
+        const found = check(seed, own, profile);
+        for (const [kind, count] of own) reached.set(`${name}/${kind}`, count);
+        return found;
+      });
+      return { findings, reached };
+    },
+  },
+} as const satisfies Record<string, Judge>;
+
+export type JudgeName = keyof typeof judges;
+
+/** The command that runs one trial again. */
+export const commandFor = (judge: JudgeName, { profile, seed }: Trial): string =>
+  `npm run judge -- ${judge} --profile ${profile} --from ${seed} --seeds 1`;

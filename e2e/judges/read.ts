@@ -1,0 +1,27 @@
+// `npm run judge -- read`: one random screen of a run, in both languages, for a person to read.
+import { catalogue as en } from '../../src/i18n/en';
+import { catalogue as ko } from '../../src/i18n/ko';
+import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { claimJudges } from './claims';
+import type { Trial } from './judges';
+import { runForClaims, transcriptOf } from './randomRun';
+import { screensOf } from './screens';
+
+export function randomScreen({ seed, profile, only }: Trial): string {
+  const chance = chanceFrom(~seed);
+  let [count, chosen] = [0, ''];
+  for (const screen of screensOf(runForClaims(seed, profile))) {
+    if (chance(++count) > 0) continue;
+    const { deployment } = screen.run.simulation.config;
+    const lines = claimJudges
+      .filter(({ name, deployments }) => deployments.includes(deployment) && (only?.includes(name) ?? true))
+      .flatMap((judge) => {
+        const statements = judge.statements(screen);
+        return [en, ko].map(
+          (words) => `${judge.name}: ${statements.map((each) => each.text(words)).join(' ¦ ')}`,
+        );
+      });
+    chosen = [transcriptOf(screen.run, `profile ${profile}, seed ${seed}`).trim(), ...lines, ''].join('\n');
+  }
+  return chosen;
+}

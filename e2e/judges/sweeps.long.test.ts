@@ -1,0 +1,24 @@
+// Every judge on every profile: a few fixed seeds before a merge, and new ones each night.
+import { describe, expect, test } from 'vitest';
+import { sweep } from '../../scripts/seeds';
+import { commandFor, judges } from './judges';
+import type { Judge, JudgeName } from './judges';
+
+const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
+  claims: sweep(16),
+  sequence: sweep(8),
+  service: sweep(100, 24),
+  migrations: sweep(60, 10),
+  verdicts: sweep(20),
+};
+
+describe.each(Object.keys(judges) as JudgeName[])('the judge of %s', (name) => {
+  const judge: Judge = judges[name];
+  // Each profile goes on with the next seeds, so that together they have every deployment.
+  const trials = judge.profiles.flatMap((profile, index) =>
+    seeds[name].map((seed) => ({ profile, seed: seed + index * seeds[name].length })),
+  );
+  test.for(trials)('finds nothing: profile $profile, seed $seed', (trial) => {
+    expect(judge.check(trial).findings, commandFor(name, trial)).toEqual([]);
+  });
+});
