@@ -4,47 +4,42 @@ on:
   push:
     branches: [main]
   pull_request:
-  workflow_dispatch:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch: # runs the nightly tests, too
 
 permissions:
   contents: read
 
 jobs:
-  # What a newcomer runs, in a folder with a space and Korean letters.
+  # What a newcomer runs, in a folder with a space and Korean letters. `tests` does it on Linux.
   quick:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: ubuntu-latest, node: 22 }
-          - { os: macos-latest, node: 24 }
-          - { os: windows-latest, node: 24 }
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
         with:
           path: 해시 슬롯
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
-      - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk
+          node-version: 24
       - run: npm test
         working-directory: 해시 슬롯
 
-  all:
-    runs-on: ubuntu-24.04 # it has redis-server 7.0
-    timeout-minutes: 60
+  tests:
+    runs-on: ubuntu-24.04 # it has Chrome, Firefox and geckodriver
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 20
           cache: npm
-      - run: sudo apt-get update
-      - run: sudo apt-get install -y --no-install-recommends fonts-noto-cjk redis-server webkit2gtk-driver xvfb
-      - run: sudo systemctl stop redis-server
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk
       - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -53,33 +48,19 @@ jobs:
           path: test-results
           if-no-files-found: ignore
 
-  # The repository's Pages settings must name "GitHub Actions" as their source.
-  pages:
-    needs: [quick, all]
-    if: github.ref == 'refs/heads/main' && github.event.repository.has_pages
-    runs-on: ubuntu-latest
-    permissions:
-      contents: read
-      pages: write
-      id-token: write
-    concurrency: pages
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
+  nightly:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04 # it has redis-server 7.0
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 22
           cache: npm
-      - id: pages
-        uses: actions/configure-pages@v6
-      - run: npm run build
-        env:
-          SITE: ${{ steps.pages.outputs.base_url }}
-      - run: rm -r dist/package
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
-      - id: deployment
-        uses: actions/deploy-pages@v5
+      - uses: mamba-org/setup-micromamba@v2 # for Redis 8.8, Valkey 9.1 and Firefox 115
+      - run: sudo apt-get update
+      - run: sudo apt-get install -y --no-install-recommends fonts-noto-cjk redis-server webkit2gtk-driver xvfb libdbus-glib-1-2
+      - run: sudo systemctl stop redis-server
+      - run: node scripts/setup.mjs --nightly
+      - run: npm run test:nightly
