@@ -1,5 +1,5 @@
 // How the browser tests run: one Chromium, no retries (a test that needs a second try is not a passing test),
-// no server here: the fixtures serve the built site themselves on two origins.
+// no server here: the fixtures serve the built site themselves on two origins. A title may end in @quick or @nightly.
 import { defineConfig } from '@playwright/test';
 import { findChromium } from '../scripts/chromium.mjs';
 
@@ -10,7 +10,7 @@ export default defineConfig({
   testDir: './browser',
   outputDir: '../test-results',
   fullyParallel: true,
-  workers: 2,
+  workers: '100%',
   retries: 0,
   forbidOnly: Boolean(process.env.CI),
   timeout: 60_000, // a failover at its slowest watchable pace, on a machine that has much else to do
@@ -29,6 +29,7 @@ export default defineConfig({
         ...(isRoot ? ['--no-sandbox'] : []), // Chromium's own sandbox refuses to start as root
         '--disable-background-networking',
         '--disable-component-update',
+        '--disable-gpu', // without a graphics card, emulating one takes a fifth of the time
         '--disable-quic',
         '--disable-sync',
         '--no-first-run',

@@ -1,4 +1,4 @@
-// Finds the real servers for the long tests, and installs them for continuous integration.
+// Finds the real servers for the nightly tests, and installs them for continuous integration.
 import { spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,8 @@ import { aptInstall, mayInstall } from './apt.mjs';
 
 export const isLinux = process.platform === 'linux';
 export const NEEDS_LINUX = 'needs Linux, where all of 127.x.y.z is loopback';
-export const NEEDS_REDIS = 'needs redis-server 7.0 on Linux';
+const SETUP = 'or run node scripts/setup.mjs --nightly';
+export const NEEDS_REDIS = `needs redis-server 7.0 on Linux: install it, name it in REDIS_SERVER, ${SETUP}`;
 
 /** The program's name, or null where there is none of the simulated version: a later one answers differently. */
 export function findRedis() {
@@ -30,9 +31,12 @@ const newerServers = {
 
 export const newerVersions = /** @type {const} */ (['redis-8.8', 'valkey-9.1']);
 
-/** @param {keyof typeof newerServers} version */
-export const needsServer = (version) =>
-  `needs ${newerServers[version].program} ${newerServers[version].number} on Linux: name it in ${newerServers[version].variable}, or run node scripts/setup.mjs`;
+/** @param {'redis-7.0' | keyof typeof newerServers} version */
+export function needsServer(version) {
+  if (version === 'redis-7.0') return NEEDS_REDIS;
+  const { program, number, variable } = newerServers[version];
+  return `needs ${program} ${number} on Linux: name it in ${variable}, ${SETUP} (with micromamba)`;
+}
 
 /** @param {string} version */
 const folderOf = (version) => join(homedir(), '.cache', 'hashslot', version);

@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { siteAddress } from './articles.mjs';
+import { isSource } from './cache.mjs';
+import { testsFor } from './changed.mjs';
 import { isCurrent, root } from './install.mjs';
 import {
   closingLine,
@@ -10,10 +12,13 @@ import {
   fromVitest,
   inStep,
   oneFailed,
+  slowest,
   sum,
   summary,
   verdict,
+  withoutSkips,
 } from './tally.mjs';
+import type { VitestTest } from './tally.mjs';
 
 describe('the sum of a test run', () => {
   const passing = { passed: 3, failed: 0, skipped: 1 };
@@ -28,35 +33,51 @@ describe('the sum of a test run', () => {
     expect(verdict(null, 0)).toEqual(oneFailed);
     expect(verdict({ passed: 0, failed: 0, skipped: 0 }, 0)).toEqual(oneFailed);
   });
+  const file = (name: string, status: string, assertionResults: VitestTest[], ms = 1000) => ({
+    name: join(root, name),
+    status,
+    message: 'no module',
+    startTime: 0,
+    endTime: ms,
+    assertionResults,
+  });
+  const journey = (status: string, message?: string) => ({
+    suites: [
+      {
+        title: 'b.spec.ts',
+        specs: [{ title: 'opens', tests: [{ status, results: [{ duration: 5000, error: { message } }] }] }],
+      },
+    ],
+  });
+
   test('counts a test file that cannot be loaded as a failure', () => {
-    const assertionResults = [{ status: 'passed' }, { status: 'pending' }];
-    const loaded = { name: 'a.test.ts', status: 'passed', assertionResults };
-    const broken = { name: 'b.test.ts', status: 'failed', message: 'no module', assertionResults: [] };
-    expect(summary(fromVitest({ testResults: [loaded, broken] }))).toBe(
+    const loaded = file('a.test.ts', 'passed', [{ status: 'passed' }, { status: 'pending' }]);
+    expect(summary(fromVitest({ testResults: [loaded, file('b.test.ts', 'failed', [])] }))).toBe(
       'FAILED b.test.ts › no module\n1 passed, 1 failed, 1 skipped',
     );
   });
   test('counts a browser test that passed at the second try as a failure', () => {
-    const stats = { expected: 2, unexpected: 0, flaky: 1, skipped: 0 };
-    expect(fromPlaywright({ stats })).toEqual({ passed: 2, failed: 1, skipped: 0 });
+    expect(closingLine(fromPlaywright(journey('flaky')))).toBe('0 passed, 1 failed, 0 skipped');
   });
-  test('names each failure before the last line', () => {
+  test('shows a second try against real servers', () => {
+    const retried = file('a.test.ts', 'passed', [{ status: 'passed', failureMessages: ['too late'] }]);
+    expect(closingLine(sum([passing, fromVitest({ testResults: [retried] })]))).toBe(
+      '4 passed (1 at a second try), 0 failed, 1 skipped',
+    );
+  });
+  test('counts a skip as a failure in continuous integration', () => {
+    expect(closingLine(withoutSkips(passing))).toBe('3 passed, 1 failed, 0 skipped');
+  });
+  test('names the slowest files, and each failure before the last line', () => {
     const failed = { status: 'failed', fullName: 'adds', failureMessages: ['expected 2\n at add'] };
-    const unit = fromVitest({
-      testResults: [{ name: 'a.test.ts', status: 'failed', assertionResults: [failed] }],
-    });
-    const tests = [{ status: 'unexpected', results: [{ error: { message: '\u001B[31mTimeout' } }] }];
-    const browser = fromPlaywright({
-      stats: { expected: 0, unexpected: 1, flaky: 0, skipped: 0 },
-      suites: [{ suites: [{ specs: [{ file: 'b.spec.ts', title: 'opens', tests }] }] }],
-    });
-    const steps = [
+    const total = sum([
       inStep('types', passing),
       inStep('lint', oneFailed),
-      inStep('unit', unit),
-      inStep('browser', browser),
-    ];
-    expect(summary(sum(steps)).split('\n')).toEqual([
+      inStep('unit', fromVitest({ testResults: [file('a.test.ts', 'failed', [failed])] })),
+      inStep('browser', fromPlaywright(journey('unexpected', '\u001B[31mTimeout'))),
+    ]);
+    expect(slowest(total)).toMatch(/5.0 s  e2e.browser.b.spec.ts\n +1.0 s  a.test.ts/);
+    expect(summary(total).split('\n')).toEqual([
       'FAILED lint',
       'FAILED unit: a.test.ts › adds › expected 2',
       'FAILED browser: b.spec.ts › opens › Timeout',
@@ -66,6 +87,18 @@ describe('the sum of a test run', () => {
   test('ends in one line', () => {
     expect(closingLine(sum([passing, oneFailed]))).toBe('3 passed, 1 failed, 1 skipped');
   });
+});
+
+test('a change runs the quick tests of its folder, and a changed test runs itself', () => {
+  const all = ['src/a/one.test.ts', 'src/a/two.long.test.ts', 'src/b/one.test.ts', 'e2e/docs/links.test.ts'];
+  expect(testsFor('src/a/testdata/case.txt', all)).toEqual(['src/a/one.test.ts']);
+  expect(testsFor('src/a/two.long.test.ts', all)).toEqual(['src/a/two.long.test.ts']);
+  expect(testsFor('README.md', all)).toEqual(['e2e/docs/links.test.ts']);
+});
+
+test('tests and their data are no reason to build again', () => {
+  const paths = ['src/a.ts', 'src/a.long.test.ts', 'e2e/a.spec.ts', 'src/testdata/a.ts', 'src/en/a.md'];
+  expect(paths.filter(isSource)).toEqual(['src/a.ts', 'src/en/a.md']);
 });
 
 describe('installed packages', () => {

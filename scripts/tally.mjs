@@ -1,13 +1,22 @@
 // Brings the reports of the test runners into one form, so that `npm test` can end with one sum.
-import { basename } from 'node:path';
+import { basename, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { root } from './install.mjs';
 
-/** @typedef {{ passed: number, failed: number, skipped: number, failures?: string[] }} Tally `failures` names what failed */
+/**
+ * @typedef {object} Tally
+ * @property {number} passed
+ * @property {number} failed
+ * @property {number} skipped
+ * @property {number} [retried] passed only at a second try, which tests against real servers may have
+ * @property {string[]} [failures] names what failed
+ * @property {{ name: string, ms: number, hasFailed: boolean }[]} [files]
+ */
 
 /** @typedef {{ status: string, fullName?: string, failureMessages?: string[] }} VitestTest */
-/** @typedef {{ name: string, status: string, message?: string, assertionResults: VitestTest[] }} VitestFile */
-/** @typedef {{ status: string, results: { error?: { message?: string } }[] }} PlaywrightTest */
-/** @typedef {{ specs?: { file: string, title: string, tests: PlaywrightTest[] }[], suites?: PlaywrightSuite[] }} PlaywrightSuite */
+/** @typedef {{ name: string, status: string, message?: string, startTime: number, endTime: number, assertionResults: VitestTest[] }} VitestFile */
+/** @typedef {{ status: string, results: { duration: number, error?: { message?: string } }[] }} PlaywrightTest */
+/** @typedef {{ title?: string, specs?: { title: string, tests: PlaywrightTest[] }[], suites?: PlaywrightSuite[] }} PlaywrightSuite */
 
 /** @type {Tally} */
 export const onePassed = { passed: 1, failed: 0, skipped: 0 };
@@ -21,26 +30,35 @@ export const oneSkipped = { passed: 0, failed: 0, skipped: 1 };
  * @returns {Tally}
  */
 export function sum(tallies) {
-  const counts = tallies.reduce(
-    (a, b) => ({
-      passed: a.passed + b.passed,
-      failed: a.failed + b.failed,
-      skipped: a.skipped + b.skipped,
-    }),
-    { passed: 0, failed: 0, skipped: 0 },
-  );
-  return withFailures(
-    counts,
-    tallies.flatMap(({ failures }) => failures ?? []),
-  );
+  /** @param {'passed' | 'failed' | 'skipped' | 'retried'} key */
+  const total = (key) => tallies.reduce((count, tally) => count + (tally[key] ?? 0), 0);
+  return {
+    passed: total('passed'),
+    failed: total('failed'),
+    skipped: total('skipped'),
+    retried: total('retried'),
+    failures: tallies.flatMap(({ failures }) => failures ?? []),
+    files: tallies.flatMap(({ files }) => files ?? []),
+  };
 }
 
 /**
+ * In continuous integration, a skip is a failure.
  * @param {Tally} tally
- * @param {string[]} failures
  * @returns {Tally}
  */
-const withFailures = (tally, failures) => (failures.length > 0 ? { ...tally, failures } : tally);
+export const withoutSkips = (tally) =>
+  tally.skipped === 0
+    ? tally
+    : sum([
+        { ...tally, skipped: 0 },
+        {
+          passed: 0,
+          failed: tally.skipped,
+          skipped: 0,
+          failures: ['tests were skipped; the output says what to install'],
+        },
+      ]);
 
 /**
  * Puts the step before each failure. A step that names none stands for them itself.
@@ -49,7 +67,16 @@ const withFailures = (tally, failures) => (failures.length > 0 ? { ...tally, fai
  */
 export function inStep(step, tally) {
   const named = (tally.failures ?? []).map((name) => `${step}: ${name}`);
-  return withFailures(tally, named.length === 0 && tally.failed > 0 ? [step] : named);
+  return { ...tally, failures: named.length === 0 && tally.failed > 0 ? [step] : named };
+}
+
+/** @param {Tally} tally */
+export function slowest({ files = [] }) {
+  const lines = files
+    .toSorted((a, b) => b.ms - a.ms)
+    .slice(0, 10)
+    .map(({ name, ms }) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${name}\n`);
+  return lines.length > 0 ? `\nThe slowest files:\n${lines.join('')}` : '';
 }
 
 /**
@@ -76,51 +103,60 @@ const failure = (file, title, message) =>
     .join(' › ');
 
 /** @param {Tally} tally */
-export const closingLine = ({ passed, failed, skipped }) =>
-  `${passed} passed, ${failed} failed, ${skipped} skipped`;
+export const closingLine = ({ passed, failed, skipped, retried }) =>
+  `${passed} passed${retried ? ` (${retried} at a second try)` : ''}, ${failed} failed, ${skipped} skipped`;
 
 /**
  * A test file that could not be loaded has no tests to count and counts as one failure.
- * @param {{ testResults: VitestFile[] }} report
+ * @param {VitestFile} file
  * @returns {Tally}
  */
-export function fromVitest(report) {
-  return sum(
-    report.testResults.map(({ name, status, message, assertionResults }) => {
-      const passed = assertionResults.filter((test) => test.status === 'passed').length;
-      const failures = assertionResults
-        .filter((test) => test.status === 'failed')
-        .map((test) => failure(basename(name), test.fullName, test.failureMessages?.[0]));
-      const failed = failures.length;
-      if (status === 'failed' && failed === 0)
-        return { passed, failed: 1, skipped: 0, failures: [failure(basename(name), undefined, message)] };
-      return { passed, failed, skipped: assertionResults.length - passed - failed, failures };
-    }),
-  );
+function fromVitestFile({ name, status, message, startTime, endTime, assertionResults }) {
+  const passed = assertionResults.filter((test) => test.status === 'passed');
+  const failed = assertionResults.filter((test) => test.status === 'failed');
+  const failures = failed.map((test) => failure(basename(name), test.fullName, test.failureMessages?.[0]));
+  const hasFailed = status === 'failed';
+  if (hasFailed && failed.length === 0) failures.push(failure(basename(name), undefined, message));
+  return {
+    passed: passed.length,
+    failed: failures.length,
+    skipped: hasFailed && failed.length === 0 ? 0 : assertionResults.length - passed.length - failed.length,
+    retried: passed.filter((test) => test.failureMessages?.length).length,
+    failures,
+    files: [{ name: relative(root, name).replaceAll('\\', '/'), ms: endTime - startTime, hasFailed }],
+  };
 }
 
-/**
- * @param {PlaywrightSuite} suite
- * @returns {string[]}
- */
-const failuresOf = ({ specs = [], suites = [] }) => [
-  ...specs.flatMap(({ file, title, tests }) =>
-    tests
-      .filter(({ status }) => status === 'unexpected' || status === 'flaky')
-      .map(({ results }) => failure(file, title, results[0]?.error?.message)),
-  ),
-  ...suites.flatMap(failuresOf),
+/** @param {{ testResults: VitestFile[] }} report */
+export const fromVitest = ({ testResults }) => sum(testResults.map(fromVitestFile));
+
+/** @type {(suite: PlaywrightSuite) => (PlaywrightTest & { title: string })[]} */
+const testsIn = ({ specs = [], suites = [] }) => [
+  ...specs.flatMap(({ title, tests }) => tests.map((test) => ({ ...test, title }))),
+  ...suites.flatMap(testsIn),
 ];
 
 /**
- * A test that passed only when tried again is not a passing test.
- * @param {PlaywrightSuite & { stats: { expected: number, unexpected: number, flaky: number, skipped: number } }} report
+ * A browser test that passed only when tried again has failed.
+ * @param {PlaywrightSuite} file
  * @returns {Tally}
  */
-export function fromPlaywright(report) {
-  const { expected, unexpected, flaky, skipped } = report.stats;
-  return withFailures({ passed: expected, failed: unexpected + flaky, skipped }, failuresOf(report));
+function fromPlaywrightFile(file) {
+  const [name, tests] = [file.title ?? '', testsIn(file)];
+  const failed = tests.filter(({ status }) => status !== 'expected' && status !== 'skipped');
+  const skipped = tests.filter(({ status }) => status === 'skipped').length;
+  const ms = tests.flatMap(({ results }) => results).reduce((total, { duration }) => total + duration, 0);
+  return {
+    passed: tests.length - failed.length - skipped,
+    failed: failed.length,
+    skipped,
+    failures: failed.map(({ title, results }) => failure(name, title, results[0]?.error?.message)),
+    files: [{ name: `e2e/browser/${name}`, ms, hasFailed: failed.length > 0 }],
+  };
 }
+
+/** @param {PlaywrightSuite} report */
+export const fromPlaywright = ({ suites = [] }) => sum(suites.map(fromPlaywrightFile));
 
 /**
  * What a runner's report and exit code say together: a runner that crashed, left no report or ran nothing has

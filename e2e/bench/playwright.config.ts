@@ -2,9 +2,14 @@
 import { defineConfig } from '@playwright/test';
 import journeys from '../playwright.config';
 
+const { launchOptions } = journeys.use ?? {};
+/** Frames are measured as a browser draws them by default. */
+const args = launchOptions?.args?.filter((flag) => flag !== '--disable-gpu');
+
 // oxlint-disable-next-line import/no-default-export -- Playwright reads its configuration so
 export default defineConfig({
   ...journeys,
+  use: { ...journeys.use, launchOptions: { ...launchOptions, args } },
   testDir: '.',
   outputDir: '../../test-results/bench',
   fullyParallel: false,

@@ -169,7 +169,7 @@ test('WAIT says how many replicas have the write; numbers out of range are refus
   );
 });
 
-test('an interrupted reshard leaves a slot open, and the page mends it @long', async ({ page }) => {
+test('an interrupted reshard leaves a slot open, and the page mends it', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&speed=1/4');
   await openDetails(page, 'n3');
   await offer(page, 'processor').getByRole('combobox').selectOption('1 ms');

@@ -23,9 +23,7 @@ async function shareLink(page: Page): Promise<string> {
 /** How far back a person can go from here. */
 const steps = (page: Page): Promise<number> => page.evaluate(() => history.length);
 
-test('Back leaves a link for the world of before, and Forward opens the link again @long', async ({
-  page,
-}) => {
+test('Back leaves a link for the world of before, and Forward opens the link again', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=5&autoplay=no&t=2s');
   const link = await shareLink(page);
   await openPage(page, '?scenario=smallest');
@@ -63,7 +61,7 @@ test('a chosen world has its own address, and another seed changes it without a 
   await expect(nodes(page)).toHaveCount(18);
 });
 
-test('a world without a name has a link as its address @long', async ({ page }) => {
+test('a world without a name has a link as its address', async ({ page }) => {
   await openPage(page, '?scenario=smallest');
   await page.locator('.world-door').first().click();
   await button(page, 'Your own …').click();
@@ -93,7 +91,7 @@ test('a comparison and a slide are in the address while they are on the page', a
   }).toPass();
 });
 
-test('an action leaves the address of the run, and a reload offers both @long', async ({ page }) => {
+test('an action leaves the address of the run, and a reload offers both', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=5&autoplay=no&t=2s');
   const link = await shareLink(page);
   await page.goto(link);

@@ -88,7 +88,7 @@ const places = [
 
 for (const { address, size, kind } of places) {
   const [width, height] = size;
-  test(`in a ${kind} of ${width} x ${height} the ring is whole and still from the first frame to the promotion @long`, async ({
+  test(`in a ${kind} of ${width} x ${height} the ring is whole and still from the first frame to the promotion${[1440, 390, 320].includes(width) ? '' : ' @nightly'}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -189,7 +189,7 @@ for (const [width, height] of [
   [844, 390],
   [390, 844],
 ] as const) {
-  test(`at ${width} x ${height} the next act stands in sight; who has scrolled back is left alone @long`, async ({
+  test(`at ${width} x ${height} the next act stands in sight; who has scrolled back is left alone${width === 390 ? '' : ' @nightly'}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -203,7 +203,7 @@ for (const [width, height] of [
   });
 }
 
-test('the story follows from the first chapter on, also where its opening has just gone @long', async ({
+test('the story follows from the first chapter on, also where its opening has just gone', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 844, height: 390 });

@@ -49,7 +49,7 @@ test('a lesson keeps its version, and the menu and the page say so', async ({ pa
   await expect(page.getByText('A lesson keeps its version. Choose a scenario first')).toBeVisible();
 });
 
-test('a link says that it ignores another version in the address @long', async ({ page }) => {
+test('a link says that it ignores another version in the address', async ({ page }) => {
   const link = await upgradedLink(page);
   await openPage(page, `?version=redis-8.8${link}`);
   await expect(page.getByText('The version in the address (Redis 8.8) is ignored')).toBeVisible();
@@ -57,7 +57,7 @@ test('a link says that it ignores another version in the address @long', async (
   await expect(page.getByText('is ignored')).toHaveCount(0);
 });
 
-test('a scenario says why it has no Redis 7.0, and the next one gets the checked version @long', async ({
+test('a scenario says why it has no Redis 7.0, and the next one gets the checked version', async ({
   page,
 }) => {
   await openPage(page, '?scenario=upgrade&autoplay=no');
@@ -99,7 +99,7 @@ test("on a phone, the offer stays in the closed drawer, and the header's version
   await expect(version(page, 'Valkey 9.1')).toBeChecked();
 });
 
-test('the link to a lesson is not called the same run @long', async ({ page }) => {
+test('the link to a lesson is not called the same run', async ({ page }) => {
   await openPage(page, '?lesson=upgrade&step=2');
   await page.locator('.header-end > .share-door').click();
   await expect(page.getByText('It does not contain this run.')).toBeVisible();

@@ -154,7 +154,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await expect(rowsOf(page).first()).toBeInViewport();
 });
 
-test('a solution stays noted, and a new student inherits nothing @long', async ({ page }) => {
+test('a solution stays noted, and a new student inherits nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, `?${FAST}&step=2&seed=4#${await printLessonLink(LESSON)}`);
   await press(page, /hint/i);

@@ -41,7 +41,7 @@ test('what was done is done in the other world, too: only one of them comes back
   await expect(page.locator('.counters')).toBeVisible();
 });
 
-test('a pair that says much is one click away: a cut-off master takes writes, or refuses them @long', async ({
+test('a pair that says much is one click away: a cut-off master takes writes, or refuses them', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
@@ -93,7 +93,9 @@ test('each world upgrades a server to its own version', async ({ page }) => {
 });
 
 for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'valkey&compare=7.0'])
-  test(`an atomic move takes the slots in both worlds: ${versions} @long`, async ({ page }) => {
+  test(`an atomic move takes the slots in both worlds: ${versions}${versions.endsWith('7.0') ? '' : ' @nightly'}`, async ({
+    page,
+  }) => {
     await openPage(page, `?version=${versions}&t=1s&speed=10`);
     await openTool(page, 'Slots');
     await page.getByRole('checkbox', { name: /Move atomically/ }).check();

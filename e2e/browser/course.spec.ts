@@ -1,25 +1,24 @@
 // Every lesson and case is done to its end, on a phone by touch and on a laptop by keyboard, from what the screen says.
-// The two take turns, to save time; with COURSE=whole in the environment, each does every lesson.
+// Before a merge, each way does one lesson.
 import type { Page } from '@playwright/test';
 import { lessonNames } from '../../src/lessons/order';
 import { expect, openPage, seriousViolations, test } from './fixtures';
 import { byKeyboard, byTouch, takeLesson } from './student';
 
-const isWhole = process.env['COURSE'] === 'whole';
 const phone = { viewport: { width: 390, height: 720 }, hasTouch: true };
 const laptop = { viewport: { width: 1366, height: 768 } };
 
 /** The task of `gossip` must be typed within a simulated minute. */
 const speedOf = (name: string): number => (name === 'gossip' ? 10 : 100);
 
-for (const [way, device, press, query, praise] of [
-  ['by touch', phone, byTouch, 'lang=en', 'You did it.'],
-  ['by keyboard', laptop, byKeyboard, 'lang=ko&seed=12', '목표를 달성했습니다.'],
+for (const [way, device, press, query, praise, sample] of [
+  ['by touch', phone, byTouch, 'lang=en', 'You did it.', 'sentinels'],
+  ['by keyboard', laptop, byKeyboard, 'lang=ko&seed=12', '목표를 달성했습니다.', 'failover'],
 ] as const)
   test.describe(way, () => {
     test.use(device);
-    for (const name of lessonNames.filter((_, i) => isWhole || i % 2 === Number(press === byKeyboard)))
-      test(`${name} @long`, async ({ page }) => {
+    for (const name of lessonNames)
+      test(name === sample ? name : `${name} @nightly`, async ({ page }) => {
         await openPage(page, `?lesson=${name}&speed=${speedOf(name)}&${query}`);
         await takeLesson(page, press, () => expect(page.locator('.sentence .quiet')).toHaveText(''));
         await expect(page.getByText(praise)).toBeInViewport();
@@ -98,7 +97,7 @@ test('a case explains nothing until it is repaired, and the number chooses the s
   await expect(page.locator('.headline')).not.toHaveText('Repair the cluster');
 });
 
-test('the task of the replica is solved only when the clients are pointed at it @long', async ({ page }) => {
+test('the task of the replica is solved only when the clients are pointed at it', async ({ page }) => {
   await openPage(page, '?lesson=replica&step=task');
   await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'dead');
   await send(page, 'n2', 'REPLICAOF NO ONE');

@@ -115,7 +115,9 @@ test('replication: pressing only what is offered ends the errors', async ({ page
   await expect(errors).toHaveText(counted);
 });
 
-test('sentinel: sdown, odown, a leader, a promotion, and the client is led there', async ({ page }) => {
+test('sentinel: sdown, odown, a leader, a promotion, and the client is led there @quick', async ({
+  page,
+}) => {
   await openPage(page, '?scenario=sentinel&speed=10&autoplay=no');
   await expect(node(page, 's1')).toHaveAttribute('data-role', 'sentinel');
   await kill(page, 'n1');
@@ -203,7 +205,7 @@ async function violations(page: Page): Promise<readonly string[]> {
   return found;
 }
 
-test('nothing keeps people out of chooser, form and commands in any theme @long', async ({ page }) => {
+test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 's1').click();
   await button(page, 'More').click();

@@ -163,10 +163,10 @@ test('a server shows only what it was sent or has answered, in letters, and its 
 }) => {
   const lines = [
     'cluster rate=0 seed=7',
-    `at 1s node n1 SET {b}이름 ${'김철수'.repeat(100)}`,
-    'at 2s client c1 GET {b}이름',
-    'at 3s node n2 PING',
-    'run until=4s',
+    `at 0.1s node n1 SET {b}이름 ${'김철수'.repeat(100)}`,
+    'at 0.2s client c1 GET {b}이름',
+    'at 0.3s node n2 PING',
+    'run until=0.4s',
   ];
   await page.setViewportSize({ width: 1280, height: 500 });
   await openPage(page, '');

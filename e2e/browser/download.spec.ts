@@ -43,7 +43,7 @@ test('an engine that takes minutes to arrive is fetched once, and opens what was
   expect(engines).toHaveLength(1);
 });
 
-test('at 400 kbit/s the page starts in a worker, and fetches each file once @long', async ({
+test('at 400 kbit/s the page starts in a worker, and fetches each file once @nightly', async ({
   context,
   site,
 }) => {

@@ -3,7 +3,11 @@ import { expect, firstFrame, node, openPage, test } from './fixtures';
 
 const framed = (site: string, query: string): string => encodeURIComponent(`${site}embed.html${query}`);
 
-test('in a frame of another origin a failover can be made and watched', async ({ page, site, host }) => {
+test('in a frame of another origin a failover can be made and watched @quick', async ({
+  page,
+  site,
+  host,
+}) => {
   await page.goto(`${host}?src=${framed(site, '?scenario=three-masters&seed=7&speed=10')}`);
   const frame = page.frameLocator('iframe');
   await firstFrame(frame);
@@ -119,7 +123,7 @@ test('a figure can be for watching only', async ({ page, site }) => {
   await expect(page.locator('.run-version')).toBeInViewport({ ratio: 1 });
 });
 
-test('a mistake in the allowed actions is shown on the stage @long', async ({ page, site }) => {
+test('a mistake in the allowed actions is shown on the stage', async ({ page, site }) => {
   await page.goto(`${site}embed.html?autoplay=0&actions=kil+n1`);
   const notice = page.locator('.notice', { hasText: /line 1, column 1: .* not kil/ });
   await expect(notice).toBeInViewport({ ratio: 1 });

@@ -68,14 +68,14 @@ test.describe('where no worker can be started', () => {
     await expectLife(page);
   });
 
-  test('because it fails after its start, the engine runs elsewhere @long', async ({ page, complaints }) => {
+  test('because it fails after its start, the engine runs elsewhere', async ({ page, complaints }) => {
     await page.route('**/assets/worker-*.js', (route) => route.abort());
     await openPage(page, FAST);
     await expectLife(page);
     complaints.splice(0); // the browser itself reports the script that did not load
   });
 
-  test('because it is switched off in the address, the engine runs on the page @long', async ({ page }) => {
+  test('because it is switched off in the address, the engine runs on the page', async ({ page }) => {
     await openPage(page, `${FAST}&worker=off`);
     await expectLife(page);
   });

@@ -15,7 +15,7 @@ async function choose(page: Page, id: string, name: string): Promise<void> {
 /** Longest that the director takes to tell a failover, and some for a busy machine. */
 const told = { timeout: 30_000 };
 
-test('kill a master: it is suspected, failed and replaced, the client is redirected, and it comes back as a replica', async ({
+test('kill a master: it is suspected, failed and replaced, the client is redirected, and it comes back as a replica @quick', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=7');
@@ -66,7 +66,7 @@ test('kill two of three masters: nobody can be elected, the cluster is down, and
   await expect(node(page, 'n5')).toHaveAttribute('data-role', 'replica');
 });
 
-test('cut a master off and heal the cut: the majority replaces it, and it learns of it afterwards @long', async ({
+test('cut a master off and heal the cut: the majority replaces it, and it learns of it afterwards @nightly', async ({
   page,
 }) => {
   const sentence = page.locator('.sentence');

@@ -5,7 +5,7 @@ for (const [width, height] of [
   [390, 720],
   [1366, 768],
 ] as const) {
-  test(`at ${width} x ${height} the story follows a key that moves to a new node and back @long`, async ({
+  test(`at ${width} x ${height} the story follows a key that moves to a new node and back @nightly`, async ({
     page,
   }) => {
     test.slow();

@@ -107,7 +107,7 @@ test("keyboard: after the move of a key's slot, the next suggestion is one Tab a
   await expect(first).toBeFocused();
 });
 
-test('a menu keeps its entries while the pointer is on it @long', async ({ page }) => {
+test('a menu keeps its entries while the pointer is on it', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await page.getByRole('button', { name: 'Add a server' }).click();
   await page.getByRole('button', { name: 'Add n7 to the cluster' }).click();
@@ -141,7 +141,7 @@ test.describe('on a phone', () => {
     await progress(page).getByRole('button', { name: 'Commands' }).tap({ timeout: 2000 }); // nothing covers it
 
     await progress(page).getByRole('button', { name: 'Close' }).tap();
-    await page.waitForTimeout(500); // the ring grows again
+    await node(page, 'n5').tap({ trial: true }); // waits until the ring has grown again
     await touch('touchStart', await bodyOf(page, 'n5'));
     await touch('touchMove', await bodyOf(page, 'n3'));
     await expect(words(page)).toContainText('Make n5 a replica of n3');
@@ -169,7 +169,7 @@ test.describe('on a phone', () => {
     await expect(node(page, 'n7')).toHaveAttribute('data-slots', /^13653/);
   });
 
-  test('the red button is at its node, and a typed key leaves its chapter in the drawer', async ({
+  test('the red button is at its node, and a typed key leaves its chapter in the drawer @quick', async ({
     page,
   }) => {
     await openPage(page, '?t=2s&autoplay=no');
@@ -195,7 +195,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the box with the progress is accessible, and a slide has no "+" @long', async ({ page }) => {
+test('the box with the progress is accessible, and a slide has no "+"', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await boundary(page, 'n1 and n2').focus();
   for (const key of ['PageDown', 'Enter']) await page.keyboard.press(key);

@@ -79,7 +79,7 @@ test('the list leads to a lesson and shows how far one got; Back leads to each s
   await expect(entry).toContainText(/1 of \d steps done/);
 });
 
-test('by keyboard alone a student predicts, sees what happens, and reads on where the step changes', async ({
+test('by keyboard alone a student predicts, sees what happens, and reads on where the step changes @quick', async ({
   page,
 }) => {
   await openLesson(page, 2);
@@ -142,7 +142,7 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   await expect(page.getByText('You did it.')).toHaveCount(0);
 });
 
-test('a student tries something else and comes back to the very same task @long', async ({ page }) => {
+test('a student tries something else and comes back to the very same task', async ({ page }) => {
   await openLesson(page, 2);
   await page.getByLabel('Speed').selectOption('1');
   await page.getByRole('radio').first().check();
@@ -232,7 +232,7 @@ test('anybody’s lesson opens when it is dropped; one with a wrong line is refu
   await expect(page.getByText('“promoted” did not happen within 2.0 s')).toBeVisible();
 });
 
-test('a reload starts a task again, and says so @long', async ({ page }) => {
+test('a reload starts a task again, and says so', async ({ page }) => {
   const notice = page.getByText('The page was reloaded, so the task starts again.');
   await openPage(page, '?lesson=alone&step=task');
   await button(page, 'Cut the power to n1').click();
@@ -243,7 +243,7 @@ test('a reload starts a task again, and says so @long', async ({ page }) => {
   await expect(page.getByText('Time stands still until you act.')).toBeVisible();
 });
 
-test('an unknown lesson or step is answered in its place @long', async ({ page }) => {
+test('an unknown lesson or step is answered in its place', async ({ page }) => {
   await openPage(page, '?lesson=lots');
   await expect(page.getByRole('alert')).toHaveText('There is no lesson “lots”. Choose one of these.');
   await page.getByRole('link', { name: 'What does OK promise?' }).click();

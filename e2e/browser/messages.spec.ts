@@ -51,7 +51,7 @@ async function openSlotAt(): Promise<string> {
   return `#${await printLink({ rules: RULES, config, seed: 7, timeline, at: 1_200_000, hash: null, view })}`;
 }
 
-test('while a slot moves, a client follows ASK once, and ASK looks different from MOVED @long', async ({
+test('while a slot moves, a client follows ASK once, and ASK looks different from MOVED', async ({
   page,
 }) => {
   await openPage(page, await openSlotAt());
@@ -65,7 +65,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
   await expect(slots.locator('[data-owner="n3"]')).toContainText('10923–16383');
 });
 
-test('during a vote only the vote speaks, also with reduced motion @long', async ({ page }) => {
+test('during a vote only the vote speaks, also with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();

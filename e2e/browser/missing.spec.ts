@@ -45,7 +45,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
 
-  test('dialogs @long', async ({ page, complaints }) => {
+  test('dialogs', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -65,7 +65,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('the encoder of GIFs @long', async ({ page, complaints }) => {
+  test('the encoder of GIFs', async ({ page, complaints }) => {
     await openPage(page, world);
     await button(page, 'Share').click();
     await page.getByRole('radio', { name: 'Moving' }).check();
@@ -79,7 +79,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('answers and details @long', async ({ page, complaints }) => {
+  test('answers and details', async ({ page, complaints }) => {
     await openPage(page, world);
     await button(page, 'Kill n1').click();
     await jumpTo(page, 'n4 becomes master');
@@ -110,7 +110,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('tools @long', async ({ page, complaints }) => {
+  test('tools', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -135,7 +135,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('lessons @long', async ({ page, complaints }) => {
+  test('lessons', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -147,7 +147,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('a language @long', async ({ page, complaints }) => {
+  test('a language', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -163,7 +163,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
   });
 });
 
-test('the table of a class that did not arrive comes with a reload @long', async ({ page, complaints }) => {
+test('the table of a class that did not arrive comes with a reload', async ({ page, complaints }) => {
   await page.route(/assets\/class-/, (route) => route.fulfill({ status: 404 }));
   await openPage(page, `${world}&class`);
   await expect(missing(page)).toBeVisible();
@@ -173,7 +173,7 @@ test('the table of a class that did not arrive comes with a reload @long', async
   complaints.splice(0);
 });
 
-test('an engine that did not arrive is asked for again @long', async ({ page, complaints }) => {
+test('an engine that did not arrive is asked for again', async ({ page, complaints }) => {
   await page.route(/assets\/onPage-/, (route) => route.fulfill({ status: 404 }));
   await page.goto(`${world}&worker=off`);
   await expect(missing(page)).toBeVisible();
@@ -203,10 +203,7 @@ test('without a network a click says so; with it, the next one opens', async ({
   complaints.splice(0);
 });
 
-test('after a new deployment a reload is offered, and the run is not lost @long', async ({
-  page,
-  complaints,
-}) => {
+test('after a new deployment a reload is offered, and the run is not lost', async ({ page, complaints }) => {
   await openPage(page, `${world}&lang=ko`);
   await expect(button(page, '더 보기')).toBeVisible();
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));

@@ -127,7 +127,7 @@ test('an update is offered and keeps the run, while another tab keeps its whole 
     .toEqual([expect.stringMatching(/release2$/)]);
 });
 
-test('half an update changes nothing, a silent server is not waited for, and npm start removes it all @long', async ({
+test('half an update changes nothing, a silent server is not waited for, and npm start removes it all', async ({
   page,
   server,
 }) => {
@@ -153,7 +153,7 @@ test('half an update changes nothing, a silent server is not waited for, and npm
   local.close();
 });
 
-test('a site in the same folder keeps its pages, files and caches, and a second copy its own @long', async ({
+test('a site in the same folder keeps its pages, files and caches, and a second copy its own', async ({
   page,
   server,
 }) => {
@@ -176,7 +176,7 @@ test('a site in the same folder keeps its pages, files and caches, and a second 
   expect(await workers(page)).toHaveLength(1);
 });
 
-test('a figure registers nothing, and the page replaces no service worker of its host @long', async ({
+test('a figure registers nothing, and the page replaces no service worker of its host', async ({
   page,
   server,
 }) => {
@@ -195,7 +195,7 @@ test('a figure registers nothing, and the page replaces no service worker of its
   expect(await workers(page)).toEqual(['theirs.js']);
 });
 
-test('it can be installed, and its menu offers the single file, which has neither @long', async ({
+test('it can be installed, and its menu offers the single file, which has neither', async ({
   page,
   context,
 }) => {
@@ -240,10 +240,7 @@ test.describe('redeployed without a service worker', () => {
     await expect.poll(() => instant(page)).toBe(at);
   });
 
-  test('the reload keeps both worlds of a comparison, also without storage @long', async ({
-    page,
-    server,
-  }) => {
+  test('the reload keeps both worlds of a comparison, also without storage', async ({ page, server }) => {
     await page.addInitScript(() => {
       Storage.prototype.setItem = () => {
         throw new Error('blocked');

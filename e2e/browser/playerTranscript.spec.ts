@@ -178,7 +178,7 @@ test('a wrong src is reported, and what was asked is rejected', async ({ page, s
 
 test.describe('in motion', () => {
   test.use(moving);
-  test('a figure with loop starts again by itself @long', async ({ page, show }) => {
+  test('a figure with loop starts again by itself', async ({ page, show }) => {
     await show(
       '<hashslot-player loop speed="1" transcript="standalone\nkill n1\nrun for=500ms"></hashslot-player>',
     );

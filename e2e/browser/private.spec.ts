@@ -35,9 +35,9 @@ const wordsOf = (markup: string): string => markup.replaceAll(/<style.*?<\/style
 
 for (const [start, kind] of [
   ['13-pods', ''],
-  ['one-machine', ' @long'],
-  ['ipv6', ' @long'],
-  ['05-dead', ' @long'],
+  ['one-machine', ' @nightly'],
+  ['ipv6', ' @nightly'],
+  ['05-dead', ' @nightly'],
 ] as const)
   test(`no export of ${start} has a name, and its link has a true hash${kind}`, async ({ page }) => {
     const sample = await paste(page, start);

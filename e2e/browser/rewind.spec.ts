@@ -57,7 +57,7 @@ async function otherVersion(page: Page): Promise<void> {
   await expect(button(page, '2 branches')).toBeVisible();
 }
 
-test('the track is dragged back, and what was done otherwise leaves the old future to the bit', async ({
+test('the track is dragged back, and what was done otherwise leaves the old future to the bit @quick', async ({
   page,
 }) => {
   await failedOver(page);
@@ -102,7 +102,7 @@ test('two versions stand side by side in step, with their first difference and w
   await expect(other).toHaveCount(0);
 });
 
-test('two compared branches are still told apart after a reload @long', async ({ page }) => {
+test('two compared branches are still told apart after a reload', async ({ page }) => {
   await failedOver(page);
   await otherVersion(page);
   await button(page, '2 branches').click();
@@ -164,7 +164,7 @@ test('seeing it again, starting over and another seed throw nothing away', async
   await expect(button(page, '2 branches')).toBeVisible();
 });
 
-test('a reload offers the run again with all its versions, and storage that is forbidden hurts nobody @long', async ({
+test('a reload offers the run again with all its versions, and storage that is forbidden hurts nobody', async ({
   page,
 }) => {
   await failedOver(page);

@@ -252,7 +252,7 @@ test('a tab that is behind says so, and Share waits for the present', async ({ p
   expect(live && live.x + live.width).toBeLessThan(clock?.x ?? 0);
 });
 
-test('the terminal types at the servers, and another world leaves them alone @long', async ({
+test('the terminal types at the servers, and another world leaves them alone', async ({
   page,
   serve,
   complaints,
@@ -300,7 +300,7 @@ test('the terminal types at the servers, and another world leaves them alone @lo
   complaints.splice(0); // the request for the stream
 });
 
-test('the file that follows the servers may be missing: the next click loads it @long', async ({
+test('the file that follows the servers may be missing: the next click loads it', async ({
   page,
   serve,
   complaints,

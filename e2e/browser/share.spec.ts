@@ -77,7 +77,7 @@ test('a link to a long run says that it is catching up, until it is there', asyn
   await expect(page.getByText('5:00.0').first()).toBeVisible();
 });
 
-test('a link opened in another browser is the same run to the bit, standing where it stood', async ({
+test('a link opened in another browser is the same run to the bit, standing where it stood @quick', async ({
   page,
   browser,
 }) => {
@@ -106,7 +106,7 @@ test('a link opened in another browser is the same run to the bit, standing wher
   await other.context().close();
 });
 
-test('two worlds that are compared are handed on together, and stand where they stood @long', async ({
+test('two worlds that are compared are handed on together, and stand where they stood', async ({
   page,
   browser,
 }) => {
@@ -149,7 +149,7 @@ test('all of it goes by keyboard, and is told to whoever listens', async ({ page
   await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeFocused();
 });
 
-test('it opens as it was looked at, and plays only if it is to @long', async ({ page }) => {
+test('it opens as it was looked at, and plays only if it is to', async ({ page }) => {
   await page.goto(await addressOf());
   await expect(page.getByRole('tab', { name: 'Details' })).toHaveAttribute('aria-selected', 'true');
   await expect(node(page, 'n4')).toHaveAttribute('aria-pressed', 'true');
@@ -187,7 +187,7 @@ test('a link is refused in words, markup in it stays text, and the page says wha
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('a link that is too long for comfort says so, with its length, and a file is offered @long', async ({
+test('a link that is too long for comfort says so, with its length, and a file is offered', async ({
   page,
 }) => {
   const timeline = Array.from({ length: 400 }, (_, i) => ({

@@ -67,7 +67,7 @@ function differences(page: Page, bytes: Buffer, svg: string): Promise<number> {
   );
 }
 
-test('Share shows the figure first, and saves it with headline, result and time @long', async ({ page }) => {
+test('Share shows the figure first, and saves it with headline, result and time', async ({ page }) => {
   const { headline, line } = await shareOwnRun(page);
   await expect(preview(page)).toHaveAttribute('alt', /n1 is dead\. .*writes were lost\.$/);
   await expect(page.getByText('only works on this computer')).toBeVisible();

@@ -22,7 +22,7 @@ redis-cli -p 7000 \\
   info server | grep tcp_port
 `;
 
-test('[T13] [T14] a tutorial runs as pasted, with its editor and its server', async ({ page }) => {
+test('[T13] [T14] a tutorial runs as pasted, with its editor and its server @quick', async ({ page }) => {
   await page.goto('?scenario=lab'); // no node is drawn yet
   await expect(page.locator('.terminal-entry .terminal-prompt')).toHaveText('$ ');
   await paste(page, TUTORIAL.replaceAll('\n', '\r\n'));

@@ -34,7 +34,9 @@ for (const [scenario, nodes] of [
   ['sentinel', 6],
   ['six-masters-two-replicas', 18],
 ] as const) {
-  test(`the preset ${scenario} lives, and a phone shows every node with its name @long`, async ({ page }) => {
+  test(`the preset ${scenario} lives, and a phone shows every node with its name${scenario === 'sentinel' ? '' : ' @nightly'}`, async ({
+    page,
+  }) => {
     const [width, height] = [390, 844];
     await page.setViewportSize({ width, height });
     await openPage(page, `?scenario=${scenario}&speed=1`);

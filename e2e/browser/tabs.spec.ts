@@ -60,10 +60,7 @@ test('a reload gives each tab its own run back, and a new tab is offered the lat
   await expectBack(third, 'n2');
 });
 
-test('a duplicated tab begins with a copy, and neither overwrites the other @long', async ({
-  page,
-  context,
-}) => {
+test('a duplicated tab begins with a copy, and neither overwrites the other', async ({ page, context }) => {
   await work(page, 5, 'n1');
   const opened = context.waitForEvent('page');
   await page.evaluate(() => void window.open(location.href)); // copies the tab's storage, as Duplicate does
@@ -85,7 +82,7 @@ test('a run that the first release kept opens whole', async ({ page }) => {
   await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
 });
 
-test('where other pages of the site have filled the storage, a reload still finds the run @long', async ({
+test('where other pages of the site have filled the storage, a reload still finds the run', async ({
   page,
 }) => {
   await page.addInitScript(() => {

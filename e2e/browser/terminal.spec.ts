@@ -27,7 +27,9 @@ async function type(page: Page, text: string): Promise<void> {
   await line(page).press('Enter');
 }
 
-test('[T1] lines that are pasted are answered in their order, as redis-cli prints them', async ({ page }) => {
+test('[T1] lines that are pasted are answered in their order, as redis-cli prints them @quick', async ({
+  page,
+}) => {
   const script = parseTranscript(recorded('session.txt'));
   if (isMistake(script)) throw new Error(script.message);
   const typed = script.lines.flatMap(({ statement }) =>
@@ -132,7 +134,7 @@ test.describe('under a finger', () => {
   });
 });
 
-test('a client answers while the run is paused @long', async ({ page }) => {
+test('a client answers while the run is paused', async ({ page }) => {
   await openTerminal(page, '?scenario=three-masters&seed=7&t=3s&autoplay=0');
   await page.locator('.terminal-head select').selectOption('c1');
   await type(page, 'SET foo bar');

@@ -13,7 +13,7 @@ async function runOf(page: Page): Promise<string> {
   return /Hash [0-9a-f]{16}/.exec(text ?? '')?.[0] ?? '';
 }
 
-test('opening a tool changes nothing in the run @long', async ({ page }) => {
+test('opening a tool changes nothing in the run', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
   const before = await runOf(page);
   for (const name of ['Terminal', 'Network', 'Slots', 'Writes', 'Compare']) {

@@ -121,7 +121,7 @@ test('two worlds on a laptop both have labels', async ({ page }) => {
   await expect(page.locator('.hs-label')).toHaveCount(12);
 });
 
-test('a closed drawer shows no half of a counter @long', async ({ page }) => {
+test('a closed drawer shows no half of a counter', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=sentinel&speed=5');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
@@ -133,7 +133,7 @@ test('a closed drawer shows no half of a counter @long', async ({ page }) => {
   await expect(counter).toHaveCSS('opacity', '1');
 });
 
-test('a closed drawer shows no sentence without its title @long', async ({ page }, info) => {
+test('a closed drawer shows no sentence without its title', async ({ page }, info) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?lang=ko&scenario=split-brain&t=20s');
   await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });

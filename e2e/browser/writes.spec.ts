@@ -28,7 +28,7 @@ test('a loss is said once, has a reason for each write, and is saved as a file',
   expect(rows.filter((row) => row.includes(',unreplicated,')).length).toBeGreaterThan(0);
 });
 
-test('writes on the smaller side of a split are at risk until it heals, and lost from then on @long', async ({
+test('writes on the smaller side of a split are at risk until it heals, and lost from then on', async ({
   page,
 }) => {
   await openPage(page, '?scenario=partition&seed=7&speed=10');

@@ -75,7 +75,7 @@ test('the verdict stands still on the stage until one watches the loss, and come
   await expect(page.locator('.prompt')).toContainText('Kill');
 });
 
-test('by keyboard, the red row gives a fix and its script; the report can leave out all names', async ({
+test('by keyboard, the red row gives a fix and its script; the report can leave out all names @quick', async ({
   page,
 }) => {
   await paste(page, nodes);
@@ -122,7 +122,7 @@ test('a guess is named, and an answer or more text changes the verdict', async (
   await expect(page.locator('.headline')).toHaveText('If host rack-7 fails, 5,461 slots stay down');
 });
 
-test('a partition has clients on both sides, and another timeout can be watched beside it @long', async ({
+test('a partition has clients on both sides, and another timeout can be watched beside it', async ({
   page,
 }) => {
   await paste(page, nodes);
@@ -145,7 +145,7 @@ test('a partition has clients on both sides, and another timeout can be watched 
     await expect(page.getByText(`cluster-node-timeout ${time} ms`).first()).toBeVisible();
 });
 
-test('nothing in it keeps people out @long', async ({ page }) => {
+test('nothing in it keeps people out', async ({ page }) => {
   await paste(page, nodes);
   for (const name of ['Find a fix', /^Lose zone b/, /assumptions$/]) await press(page, name);
   await press(page, 'Stop');
@@ -180,7 +180,7 @@ test('in Korean, and what is no output of Redis says so and stays in its field',
   await expect(loss(page, '존 a 장애')).toContainText('중단됩니다');
 });
 
-test('INFO of a cluster asks for CLUSTER NODES @long', async ({ page }) => {
+test('INFO of a cluster asks for CLUSTER NODES', async ({ page }) => {
   await paste(page, 'role:master\nconnected_slaves:0\ncluster_enabled:1');
   await expect(page.getByRole('alert')).toContainText('Add the output of CLUSTER NODES.');
   await page.locator('.yours textarea').fill(nodes);
@@ -188,7 +188,7 @@ test('INFO of a cluster asks for CLUSTER NODES @long', async ({ page }) => {
   await expect(loss(page, 'Lose zone a')).toContainText('Down until servers return');
 });
 
-test('a huge text is answered at once, and a line that cannot be read does not stop the others @long', async ({
+test('a huge text is answered at once, and a line that cannot be read does not stop the others', async ({
   page,
 }) => {
   await openPage(page, '?autoplay=no');

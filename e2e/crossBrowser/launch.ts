@@ -81,13 +81,15 @@ export const browsers = [
   firefox('Firefox', process.env['FIREFOX'] ?? onPath('firefox-esr') ?? onPath('firefox') ?? 'firefox'),
   firefox('Firefox 115', process.env['FIREFOX_115'] ?? join(condaFolder, 'bin/FirefoxApp/firefox')),
   webkit,
-];
+] as const;
 
 /** Why the browser cannot be tested here, or null. */
 export function whyMissing({ programs }: Browser): string | null {
   if (process.platform !== 'linux') return 'these tests start their browsers only on Linux';
   const missing = programs.filter((program) => !existsSync(program) && !onPath(program));
-  return missing.length > 0 ? `not installed: ${missing.join(', ')} (see docs/browsers.md)` : null;
+  return missing.length > 0
+    ? `needs ${missing.join(' and ')}: run node scripts/setup.mjs --nightly, as root and with micromamba`
+    : null;
 }
 
 /** Listens on a free port of loopback, and returns it. */
@@ -111,7 +113,7 @@ function killGroup(pid: number): void {
   }
 }
 
-async function launchOnce(browser: Browser) {
+export async function launch(browser: Browser) {
   const home = mkdtempSync(join(tmpdir(), 'hashslot-browser-'));
   const proxy = createServer((socket) => socket.destroy());
   const groups: number[] = [];
@@ -146,6 +148,3 @@ async function launchOnce(browser: Browser) {
     throw error;
   }
 }
-
-/** Tries twice: on a busy computer, WebKit sometimes hangs while it starts. */
-export const launch = (browser: Browser) => launchOnce(browser).catch(() => launchOnce(browser));

@@ -1,10 +1,13 @@
 // A run whose keys hold the results of scripts, with a stream and eviction, so that its hash shows any difference between
 // JavaScript engines: in digits, in the order of tables, or in where a limit stops a script.
+import { expect } from 'vitest';
 import { create, parseConfig } from '../../src/engine';
 import type { Config, Instant, TimedAction } from '../../src/engine';
 import probes from '../../src/engine/lua/testdata/lua-probes.json';
 import { printLink } from '../../src/runs/share/codec';
 import { RULES } from '../../src/runs/share/rules';
+import { patience } from './webdriver';
+import type { Session } from './webdriver';
 
 const numbers = `local all = {}
   for i = 1, 200 do
@@ -37,7 +40,7 @@ const commands = [
 ];
 
 /** The part of a link after `#`, the hash that Node has at its instant, and the keys that are left then. */
-export async function scriptedRun(): Promise<{ link: string; hash: string; keys: number; scripts: number }> {
+async function scriptedRun(): Promise<{ link: string; hash: string; keys: number; scripts: number }> {
   const config = parseConfig({ deployment: 'replication', masters: 1, replicas: 1, rate: 0 }) as Config;
   const timeline = commands.map((argv, i): TimedAction => ({
     at: (1_000_000 + i * 10_000) as Instant,
@@ -59,4 +62,14 @@ export async function scriptedRun(): Promise<{ link: string; hash: string; keys:
     keys: simulation.survey().nodes[0]?.keys ?? 0,
     scripts: probes.length + 2,
   };
+}
+
+export async function expectScriptedHash(page: Session, site: string): Promise<void> {
+  const run = await scriptedRun();
+  expect(run.keys).toBeGreaterThan(run.scripts);
+  expect(run.keys).toBeLessThan(run.scripts + 60);
+  await page.goto(`${site}#${run.link}`);
+  await page.find('.clock', '0:03');
+  await page.click('button', 'Share');
+  await expect.poll(() => page.text('.share-hash'), patience).toContain(run.hash);
 }

@@ -19,9 +19,12 @@ describe('the references of', () => {
     read: (path: string) => readFileSync(path, 'utf8'),
   };
 
-  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+)\.md$/.test(path)))('%s are valid', (page) => {
-    expect(brokenReferences(page, project)).toEqual([]);
-  });
+  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+|e2e\/.*README)\.md$/.test(path)))(
+    '%s are valid',
+    (page) => {
+      expect(brokenReferences(page, project)).toEqual([]);
+    },
+  );
 });
 
 describe('the check', () => {

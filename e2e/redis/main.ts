@@ -140,10 +140,11 @@ function report(results: readonly Result[], options: Options, beside = 0): numbe
   const failures = results.filter(({ verdict }) => verdict === 'failed').map(({ name }) => name);
   const failed = failures.length + beside;
   const skipped = results.filter(({ verdict }) => verdict === 'awaited').length;
+  const retried = results.filter(({ verdict, doubted }) => verdict === 'passed' && doubted).length;
   if (options.report !== null)
     writeFileSync(
       options.report,
-      JSON.stringify({ passed: results.length - failed - skipped, failed, skipped, failures }),
+      JSON.stringify({ passed: results.length - failed - skipped, failed, skipped, retried, failures }),
     );
   return failed > 0 ? 1 : 0;
 }
@@ -170,7 +171,7 @@ async function carryOutBridged(scenario: Scenario): Promise<Result> {
     ({ statement }) => statement?.type === 'act' && statement.action.type === 'operate',
   );
   if (operates && !hasRedisCli()) {
-    const broken = 'not carried out: there is no redis-cli here';
+    const broken = 'skipped: needs redis-cli (Debian: redis-tools)';
     return { name, replies: 0, differing: [], verdict: 'awaited', broken };
   }
   try {
@@ -246,19 +247,9 @@ async function again(told: readonly Told[], first: readonly Result[], how: How):
     const { scenario, engine } = told[index] as Told;
     const doubted = result.verdict === 'failed' ? (result.unsteady ?? []) : [];
     if (doubted.length === 0) results.push(result);
-    else results.push({ ...exceptUnsteady(scenario, await carryOut(scenario, engine, how)), doubted });
+    else results.push({ ...(await carryOut(scenario, engine, how)), doubted });
   }
   return results;
-}
-
-/** A server that contradicts its own recording twice proves nothing about the engine, which says what was recorded. */
-function exceptUnsteady(scenario: Scenario, result: Result): Result {
-  const unsteady = (result.unsteady ?? []).map(({ line }) => line);
-  const proves =
-    result.differing.length === 0 || result.differing.some(({ line }) => !unsteady.includes(line));
-  if (result.verdict !== 'failed' || proves || judgeRecorded(scenario).verdict !== 'passed') return result;
-  const broken = 'skipped: the server contradicts its own recording, this machine is too busy for it';
-  return { ...result, verdict: 'awaited', broken };
 }
 
 async function carryOut(scenario: Scenario, engine: Story, { program, record }: How): Promise<Result> {

@@ -19,7 +19,7 @@ interface Runner {
 
 type Runners = Readonly<Record<'describe' | 'test', Runner>>;
 
-function needing(isThere: boolean, need: string): Runners {
+export function needing(isThere: boolean, need: string): Runners {
   const skipped = (name: string): void =>
     test(name, ({ skip }) => {
       console.log(`skipped: ${need}`);

@@ -1,4 +1,4 @@
-// Awkward deployments, what a person would paste of each, a loss, and how it ends. verdicts.long.test.ts runs them on real servers.
+// Awkward deployments, what a person would paste of each, a loss, and how it ends. verdicts.nightly.test.ts runs them on real servers.
 // With one replica each, n4 copies n1, n5 copies n2 and n6 copies n3. With two, n4 and n5 copy n1.
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

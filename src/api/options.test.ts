@@ -101,5 +101,5 @@ test('any options are refused with WrongWorld, or make a world that a transcript
       if (!(error instanceof WrongWorld)) throw error;
     }
   };
-  fc.assert(fc.property(options, replays), { seed: 7, numRuns: 3000 });
+  fc.assert(fc.property(options, replays), { numRuns: 3000 });
 });

@@ -1,10 +1,9 @@
 // Whatever is said to anybody, a run goes on: addresses that are one's own or somebody else's, answers of the wrong kind, ends in the middle.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SEED } from '../../scripts/seeds';
 import { create } from '.';
 import type { Action, Instant } from '.';
-
-const SEED = 7;
 
 const worlds = [
   { deployment: 'sentinel', replicas: 1, 'down-after-milliseconds': 500, 'failover-timeout': 1000 },
@@ -84,5 +83,5 @@ test.each(worlds)('[N17] nothing that is said ends a run: $deployment', (config)
       simulation.runUntil((simulation.now + wait * 1000) as Instant);
     }
   });
-  expect(fc.check(goesOn, { seed: SEED, numRuns: 6 })).toMatchObject({ failed: false });
+  expect(fc.check(goesOn, { numRuns: 6 })).toMatchObject({ failed: false });
 });

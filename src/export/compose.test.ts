@@ -1,4 +1,4 @@
-// What compose.yaml says, and that no text from outside can change its shape. e2e/redis/home.long.test.ts starts it with real servers.
+// What compose.yaml says, and that no text from outside can change its shape. e2e/redis/home.nightly.test.ts starts it with real servers.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { create } from '../engine';
@@ -106,7 +106,7 @@ test('a service never has the name of a server', () => {
 
 describe('any text', () => {
   const texts = fc.string({ unit: 'binary' });
-  const seeded = { seed: 7, numRuns: 300 };
+  const runs = { numRuns: 300 };
 
   test('stays one text on one line of YAML', () => {
     fc.assert(
@@ -115,7 +115,7 @@ describe('any text', () => {
         expect(JSON.parse(written)).toBe(text);
         expect(written).not.toMatch(/[\p{Cc}\u2028\u2029\ufeff]/u);
       }),
-      seeded,
+      runs,
     );
   });
 
@@ -129,7 +129,7 @@ describe('any text', () => {
       fc.property(fc.oneof(texts, fc.constantFrom('${HOME}', '"\n  x: &y', "'; ls #")), (text) => {
         if (text !== '') expect(shapeOf(text)).toBe(plain);
       }),
-      seeded,
+      runs,
     );
   });
 });

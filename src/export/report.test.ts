@@ -221,7 +221,7 @@ describe('any text', () => {
       '**',
     ),
   );
-  const seeded = { seed: 7, numRuns: 300 };
+  const runs = { numRuns: 300 };
 
   test('adds no tag and no attribute to the page', () => {
     const tagsOf = (say: (text: string) => string) =>
@@ -233,7 +233,7 @@ describe('any text', () => {
       fc.property(texts, (text) => {
         expect(tagsOf(() => text)).toEqual(usual);
       }),
-      seeded,
+      runs,
     );
   });
 
@@ -253,7 +253,7 @@ describe('any text', () => {
       fc.property(texts, (text) => {
         expect(shapeOf(() => text)).toEqual(usual);
       }),
-      seeded,
+      runs,
     );
   });
 });

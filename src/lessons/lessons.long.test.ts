@@ -2,15 +2,16 @@
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { bundled } from '../../scripts/run-ts.mjs';
+import { sweep } from '../../scripts/seeds';
 import type * as Checks from './check';
 import { builtInLessons } from './known';
 
-const SEEDS = 40;
+const seeds = sweep(40, 6);
 
 /** From a bundle, in which these thousands of runs take two thirds of the time: vitest looks up what is imported at each use. */
 const { href } = pathToFileURL(await bundled('src/lessons/check.ts'));
 const { checkLesson } = (await import(/* @vite-ignore */ href)) as typeof Checks;
 
-test.for([...builtInLessons('en')])(`%s holds under ${SEEDS} seeds`, ([, lesson]) => {
-  for (let seed = 1; seed <= SEEDS; seed++) expect(checkLesson(lesson, seed)).toEqual([]);
+test.for([...builtInLessons('en')])(`%s holds under ${seeds.length} seeds`, ([, lesson]) => {
+  for (const seed of seeds) expect(checkLesson(lesson, seed), `seed ${seed}`).toEqual([]);
 });

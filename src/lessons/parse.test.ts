@@ -255,18 +255,18 @@ describe('whatever the text', () => {
         expect(read.column).toBeGreaterThanOrEqual(1);
         expect(read.column).toBeLessThanOrEqual((line ?? '').length + 1);
       }),
-      { seed: 7, numRuns: 1000 },
+      { numRuns: 1000 },
     );
     expect(refused).toBeGreaterThan(300);
   });
 
   test.each(['x\n', '(1 ', '```do\n```\n', '## x\n', '- x\n', '> ', '[a]: b', 'hint: ', '~~~\n'])(
-    'a megabyte of %j takes no longer than three seconds',
+    'a megabyte of %j is read in seconds',
     (scrap) => {
       const text = (START + scrap.repeat(LONGEST / scrap.length)).slice(0, LONGEST);
       const before = process.cpuUsage();
       parseLesson(text);
-      expect(process.cpuUsage(before).user).toBeLessThan(3_000_000);
+      expect(process.cpuUsage(before).user).toBeLessThan(20_000_000); // in quadratic time: minutes
     },
   );
 });

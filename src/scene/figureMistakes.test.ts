@@ -42,7 +42,7 @@ test('every mistake lies within its value', () => {
         expect(column).toBeLessThanOrEqual((value.split('\n')[line - 1]?.length ?? -1) + 1);
       }
     }),
-    { seed: 7, numRuns: 500 },
+    { numRuns: 500 },
   );
 });
 

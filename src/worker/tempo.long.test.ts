@@ -92,7 +92,7 @@ describe('the tempo', () => {
     expect(noticed, 'time to notice the silence before the first suspicion').toBeGreaterThan(2.5);
   });
 
-  test('is no slower with six masters, two replicas each', { timeout: 60_000 }, () => {
+  test('is no slower with six masters, two replicas each', () => {
     for (const seed of [1, 2, 3, 4, 5]) {
       expect(storyOf({ masters: 6, replicas: 2, rate: 200 }, seed).seconds).toBeLessThanOrEqual(20);
     }
@@ -114,24 +114,20 @@ describe('the tempo', () => {
 });
 
 describe('the tempo of an operator', () => {
-  test(
-    'shows the first keys that move, and moves thousands of slots in 10 to 20 seconds',
-    { timeout: 120_000 },
-    () => {
-      const { tick, operate } = play({ masters: 3, replicas: 1, rate: 100 }, 7, 1_000_000);
-      operate('rebalance', 'n1', '--cluster-weight', 'n3=0');
-      let seconds = 0;
-      let first = 0;
-      for (let done = false; !done && seconds < 60; seconds += 1 / TICKS_PER_SECOND) {
-        const { notes } = tick();
-        if (first === 0 && notes.some(({ type }) => type === 'keyMigrated')) first = seconds;
-        done = notes.some(({ type }) => type === 'operatorDone');
-      }
-      expect(first).toBeLessThan(10);
-      expect(seconds).toBeGreaterThan(10);
-      expect(seconds).toBeLessThan(20);
-    },
-  );
+  test('shows the first keys that move, and moves thousands of slots in 10 to 20 seconds', () => {
+    const { tick, operate } = play({ masters: 3, replicas: 1, rate: 100 }, 7, 1_000_000);
+    operate('rebalance', 'n1', '--cluster-weight', 'n3=0');
+    let seconds = 0;
+    let first = 0;
+    for (let done = false; !done && seconds < 60; seconds += 1 / TICKS_PER_SECOND) {
+      const { notes } = tick();
+      if (first === 0 && notes.some(({ type }) => type === 'keyMigrated')) first = seconds;
+      done = notes.some(({ type }) => type === 'operatorDone');
+    }
+    expect(first).toBeLessThan(10);
+    expect(seconds).toBeGreaterThan(10);
+    expect(seconds).toBeLessThan(20);
+  });
 });
 
 describe('the tempo of sentinels', () => {
@@ -163,7 +159,7 @@ describe('the tempo of sentinels', () => {
     return { first: Math.min(...said.values()), last: Math.max(...said.values()), noticed };
   }
 
-  test('tells a failover within 20 seconds, from the silence to the switch', { timeout: 120_000 }, () => {
+  test('tells a failover within 20 seconds, from the silence to the switch', () => {
     const stories = seeds.slice(0, 10).map(switchOf);
     expect(Math.max(...stories.map(({ last }) => last))).toBeLessThanOrEqual(20);
     expect(Math.min(...stories.map(({ first }) => first))).toBeGreaterThan(12);

@@ -1,4 +1,4 @@
-// The lab against what bash and real servers have given for the same texts. bash.long.test.ts records that.
+// The lab against what bash and real servers have given for the same texts. bash.nightly.test.ts records that.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { here, lines, scriptOf, tutorials } from './cases';

@@ -147,7 +147,7 @@ describe('fatal pairs', () => {
         const found = lossesOf(layout).flatMap(({ of, cases }) => (of === 'pair' ? cases : []));
         expect(found.map((pair) => pair.names.join()).toSorted()).toEqual(expected.toSorted());
       }),
-      { seed: 1, numRuns: 600 },
+      { numRuns: 600 },
     );
   });
 });

@@ -29,7 +29,7 @@ function expectAgreement(model: Model): void {
 test.each(samples)('$file: the findings agree with the verdict', ({ model }) => expectAgreement(model));
 
 test('they agree in random clusters and groups', () => {
-  fc.assert(fc.property(fc.oneof(damagedClusters, groups), expectAgreement), { seed: 1, numRuns: 100 });
+  fc.assert(fc.property(fc.oneof(damagedClusters, groups), expectAgreement), { numRuns: 100 });
 });
 
 test.each([

@@ -1,4 +1,4 @@
-// Each line of cases.txt, against the same line of replies.txt, which e2e/redis/lua.long.test.ts records.
+// Each line of cases.txt, against the same line of replies.txt, which e2e/redis/lua.nightly.test.ts records.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { evaluate } from './testdata/host';

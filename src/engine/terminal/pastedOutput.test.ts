@@ -41,5 +41,5 @@ test('[T13] any block loses only the lines that are counted', () => {
     const { lines, skipped } = withoutOutput([...block, '']);
     expect(lines.length + skipped).toBe(block.length + 1);
   });
-  fc.assert(check, { seed: 1 });
+  fc.assert(check);
 });

@@ -147,7 +147,6 @@ describe('fuzzing', () => {
   test('[T12] any text is parsed, incomplete or refused', () => {
     const parses = (text: string) => void parse(text);
     fc.assert(fc.property(texts(`${signs} for in do done if fi while`, 30), parses), {
-      seed: 1,
       numRuns: 3000,
     });
   });
@@ -162,7 +161,7 @@ describe('fuzzing', () => {
       shell.act(CTRL_C);
       expect(shell.paste('echo ok')).toMatch(/ok$/);
     };
-    fc.assert(fc.property(line, works), { seed: 1, numRuns: 500 });
+    fc.assert(fc.property(line, works), { numRuns: 500 });
   });
 
   test('[T11] regular expressions find what those of JavaScript find, and never hang', () => {
@@ -175,7 +174,7 @@ describe('fuzzing', () => {
     const agrees = (pieces: string[], text: string) =>
       startOf(pieces.join(''), text) === text.search(new RegExp(pieces.join('')));
     const subject = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 6 });
-    fc.assert(fc.property(fc.array(piece, { maxLength: 4 }), subject, agrees), { seed: 1, numRuns: 1000 });
+    fc.assert(fc.property(fc.array(piece, { maxLength: 4 }), subject, agrees), { numRuns: 1000 });
     expect(startOf('(a*)*(a|aa)+b', 'a'.repeat(5000))).toBe(-1);
   });
 });

@@ -84,6 +84,6 @@ test('an info string is read or refused, with a column inside it', () => {
       const read = parseInfo(info);
       return !isMistake(read) || (read.column >= 1 && read.column <= info.length + 1);
     }),
-    { seed: 7, numRuns: 2000 },
+    { numRuns: 2000 },
   );
 });

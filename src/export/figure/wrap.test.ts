@@ -18,5 +18,5 @@ test('any text fits, with all its letters', () => {
     expect(lines.filter((line) => widthOf(line) > width)).toEqual([]);
     expect(lines.join('').replaceAll(' ', '')).toBe(whole.replaceAll(' ', ''));
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  fc.assert(property, { numRuns: 200 });
 });

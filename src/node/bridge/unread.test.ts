@@ -1,4 +1,4 @@
-// [C82] How a kill ends a connection. e2e/redis/killed.long.test.ts holds a real server to the same table.
+// [C82] How a kill ends a connection. e2e/redis/killed.nightly.test.ts holds a real server to the same table.
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';

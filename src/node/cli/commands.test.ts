@@ -74,5 +74,5 @@ test('random arguments are read or refused, and never crash the parser', () => {
       return error instanceof UsageError;
     }
   });
-  expect(fc.check(property, { seed: 1, numRuns: 3000 }).counterexample).toBeNull();
+  expect(fc.check(property, { numRuns: 3000 }).counterexample).toBeNull();
 });

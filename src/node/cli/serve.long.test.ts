@@ -46,38 +46,32 @@ function hashslot(...words: readonly (string | number)[]): Program {
   return { child, said, ended: once(child, 'exit').then(([code]) => code as number | null) };
 }
 
-test(
-  'it says when it is ready, refuses ports that are taken, and ends on Ctrl-C',
-  { timeout: 60_000 },
-  async () => {
-    const port = await freePorts();
-    const control = port + 15;
-    const words = ['--masters', 3, '--port', port, '--control', control, '--seed', 7];
-    const served = hashslot(...words);
-    expect(await served.said).toBe(
-      `ready 127.0.0.1:${port}-${port + 5} control 127.0.0.1:${control} seed 7\n`,
-    );
+test('it says when it is ready, refuses ports that are taken, and ends on Ctrl-C', async () => {
+  const port = await freePorts();
+  const control = port + 15;
+  const words = ['--masters', 3, '--port', port, '--control', control, '--seed', 7];
+  const served = hashslot(...words);
+  expect(await served.said).toBe(`ready 127.0.0.1:${port}-${port + 5} control 127.0.0.1:${control} seed 7\n`);
 
-    const second = hashslot(...words);
-    expect(await second.said).toBe(
-      `hashslot: port ${port} is taken; choose another one for the first server with --port\n`,
-    );
-    expect(await second.ended).toBe(2);
+  const second = hashslot(...words);
+  expect(await second.said).toBe(
+    `hashslot: port ${port} is taken; choose another one for the first server with --port\n`,
+  );
+  expect(await second.ended).toBe(2);
 
-    // An open connection must not keep the program alive.
-    const program = connect(port, '127.0.0.1');
-    const notes = get(`http://127.0.0.1:${control}/notes?from=1`);
-    for (const each of [program, notes]) each.on('error', () => {});
-    await Promise.all([once(program, 'connect'), once(notes, 'response')]);
-    served.child.kill('SIGINT');
-    expect(await served.ended).toBe(AFTER_CTRL_C);
-    const gone = connect(port, '127.0.0.1');
-    const [error] = (await once(gone, 'error')) as [NodeJS.ErrnoException];
-    expect(error.code).toBe('ECONNREFUSED');
-  },
-);
+  // An open connection must not keep the program alive.
+  const program = connect(port, '127.0.0.1');
+  const notes = get(`http://127.0.0.1:${control}/notes?from=1`);
+  for (const each of [program, notes]) each.on('error', () => {});
+  await Promise.all([once(program, 'connect'), once(notes, 'response')]);
+  served.child.kill('SIGINT');
+  expect(await served.ended).toBe(AFTER_CTRL_C);
+  const gone = connect(port, '127.0.0.1');
+  const [error] = (await once(gone, 'error')) as [NodeJS.ErrnoException];
+  expect(error.code).toBe('ECONNREFUSED');
+});
 
-test('--port 0 lists the ports, and Ctrl-C ends with a summary', { timeout: 60_000 }, async () => {
+test('--port 0 lists the ports, and Ctrl-C ends with a summary', async () => {
   const { child, said } = hashslot('--port', 0, '--deployment', 'sentinel', '--seed', 7);
   expect(await said).toMatch(
     /^ready [\d.]+:\d+[-,\d]+ sentinels [\d.]+:(?!26379)[-,\d]+ control [\d.]+:\d{4,5} seed 7\n$/,
@@ -90,22 +84,18 @@ test('--port 0 lists the ports, and Ctrl-C ends with a summary', { timeout: 60_0
     expect(warned.join('').replace(WATCH, '')).toBe('hashslot: no pause, 0 errors, 0 lost writes\n');
 });
 
-test(
-  'the ready line has the lowest and the highest port of listed servers',
-  { timeout: 60_000 },
-  async () => {
-    const file = join(folder, 'servers.txt');
-    writeFileSync(
-      file,
-      'cluster seed=7\nserver z 10.0.0.1:6379 slots=0-16383\nserver m 10.0.0.2:6379 master=z\nserver a 10.0.0.3:6379 master=z\n',
-    );
-    const port = await freePorts();
-    const { child, said, ended } = hashslot('--servers', file, '--port', port, '--control', port + 15);
-    expect(await said).toContain(`ready 127.0.0.1:${port}-${port + 2} `);
-    child.kill('SIGINT');
-    await ended;
-  },
-);
+test('the ready line has the lowest and the highest port of listed servers', async () => {
+  const file = join(folder, 'servers.txt');
+  writeFileSync(
+    file,
+    'cluster seed=7\nserver z 10.0.0.1:6379 slots=0-16383\nserver m 10.0.0.2:6379 master=z\nserver a 10.0.0.3:6379 master=z\n',
+  );
+  const port = await freePorts();
+  const { child, said, ended } = hashslot('--servers', file, '--port', port, '--control', port + 15);
+  expect(await said).toContain(`ready 127.0.0.1:${port}-${port + 2} `);
+  child.kill('SIGINT');
+  await ended;
+});
 
 const hasV6 = Object.values(networkInterfaces()).some((each) =>
   each?.some(({ address }) => address === '::1'),
@@ -113,7 +103,6 @@ const hasV6 = Object.values(networkInterfaces()).some((each) =>
 
 test.each([['0.0.0.0', '0.0.0.0', ' announced as 127.0.0.1'], ...(hasV6 ? [['::1', '[::1]', '']] : [])])(
   '--host %s is where it listens, and the control stays on this machine',
-  { timeout: 60_000 },
   async (host, shown, announced) => {
     const port = await freePorts();
     const { child, said, ended } = hashslot('--host', host, '--replicas', 0, '--port', port, '--seed', 7);

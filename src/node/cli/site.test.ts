@@ -57,13 +57,15 @@ test.each(['embed.html', 'assets', 'hashslot-files.json'])('with a foreign %s, n
   expect([readdirSync(to), readFileSync(join(to, name), 'utf8')]).toEqual([[name], 'mine']);
 });
 
-test.skipIf(process.platform === 'win32')('neither a link nor the list leads out of the folder', () => {
-  const [outside, to] = [folderWith({ 'x.js': '1' }), folderWith()];
-  copySite(one, join(outside, 'site'));
-  const list = join(outside, 'site/hashslot-files.json');
-  writeFileSync(list, readFileSync(list, 'utf8').replace('assets/b-1.js', '../x.js'));
-  copySite(two, join(outside, 'site'));
-  symlinkSync(outside, join(to, 'assets'));
-  expect(() => copySite(one, to)).toThrow('was not written by hashslot site');
-  expect(readdirSync(outside).toSorted()).toEqual(['site', 'x.js']);
-});
+// On Windows, making a link needs special rights.
+if (process.platform !== 'win32')
+  test('neither a link nor the list leads out of the folder', () => {
+    const [outside, to] = [folderWith({ 'x.js': '1' }), folderWith()];
+    copySite(one, join(outside, 'site'));
+    const list = join(outside, 'site/hashslot-files.json');
+    writeFileSync(list, readFileSync(list, 'utf8').replace('assets/b-1.js', '../x.js'));
+    copySite(two, join(outside, 'site'));
+    symlinkSync(outside, join(to, 'assets'));
+    expect(() => copySite(one, to)).toThrow('was not written by hashslot site');
+    expect(readdirSync(outside).toSorted()).toEqual(['site', 'x.js']);
+  });

@@ -138,7 +138,7 @@ test.each([
   expect([isMeant(text), await detectFormat(bytes(text))]).toEqual([true, { report: text }]);
 });
 
-test('a printed transcript may be larger than other files', { timeout: 60_000 }, async () => {
+test('a printed transcript may be larger than other files', async () => {
   const lines = `standalone seed=7\nat 1s socket 1 open n1\nat 2s socket 1 say SET k ${'x'.repeat(limits.fileBytes)}\n`;
   const detected = (head: string) => detectFormat(new TextEncoder().encode(head + lines));
   for (const head of ['# Hashslot, rules 4: hash 0123456789abcdef at 3s\n', '# hash 0123456789abcdef\n'])
@@ -149,7 +149,7 @@ test('a printed transcript may be larger than other files', { timeout: 60_000 },
 test.each([
   ['JSON', '{"a":1}'.repeat(1_500_000)],
   ['Korean', toBytes('가'.repeat(1_000_000))],
-])('a value of megabytes is printed and read again: %s', { timeout: 60_000 }, async (_, value) => {
+])('a value of megabytes is printed and read again: %s', async (_, value) => {
   const word = quoteText(value);
   expect(splitText(word)?.[0] === value).toBe(true);
   const text = `# hash 0123456789abcdef\nstandalone seed=7\nat 1s socket 1 open n1\nat 2s socket 1 say SET k ${word}\n`;

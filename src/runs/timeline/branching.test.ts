@@ -282,7 +282,7 @@ describe('wandering through branches', () => {
   });
 
   test('gives at every instant what the actions alone would give', () => wander(createFake, 200));
-  test('with the real engine too', { timeout: 60_000 }, () => wander(create, 12));
+  test('with the real engine too', () => wander(create, 12));
 });
 
 test('branches are printed without what they share, and come back as they were', () => {

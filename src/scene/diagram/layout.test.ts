@@ -63,7 +63,7 @@ describe('places', () => {
           [],
         );
       }),
-      { numRuns: 60, seed: 7 },
+      { numRuns: 60 },
     );
   });
 
@@ -92,7 +92,7 @@ describe('places', () => {
         });
         expect(collisions(laid(moment({ nodes, ring }), width, height))).toEqual([]);
       }),
-      { numRuns: 60, seed: 11 },
+      { numRuns: 60 },
     );
   });
 

@@ -57,7 +57,7 @@ test('each replica is nearest to its own master, and has its colour', () => {
         expect([nearest?.name, nearest?.shard]).toEqual([servers[at]?.master ?? node.name, node.shard]);
       });
     }),
-    { numRuns: 40, seed: 3 },
+    { numRuns: 40 },
   );
 });
 
@@ -81,7 +81,6 @@ describe('marks', () => {
         expect(new Set(marks).size).toBe(names.length);
         for (const mark of marks) expect(mark).toMatch(/^.{1,4}$/);
       }),
-      { seed: 3 },
     );
   });
 });

@@ -1,6 +1,7 @@
 // The service worker, built as hashslot-sw.js. Assets come from the cache. Pages come from the network, and from the cache if that
 // fails. A new version takes over at once, since the caches of older tabs stay. Boundary: it answers only for Hashslot's files.
 // It is not Workbox's precaching, which deletes the old version under open tabs, and saves whatever a host has at a listed address.
+import { freshOrSaved } from './freshOrSaved';
 import { isAsset, precache, savedAsset } from './precache';
 import type { Build } from './precache';
 import { cacheName, deleteUnused, isHosted, uninstall } from './versions';
@@ -22,9 +23,6 @@ declare const self: {
   addEventListener<Type extends keyof Events>(type: Type, listener: (event: Events[Type]) => void): void;
 };
 declare const HASHSLOT_BUILD: Build;
-
-/** A network that is up but leads nowhere gets this long. */
-const PATIENCE_MS = 3000;
 
 const build = HASHSLOT_BUILD;
 const { registration } = self;
@@ -68,11 +66,5 @@ async function leaveIfGone(): Promise<void> {
 
 async function networkFirst(request: Request, file: string): Promise<Response> {
   const saved = await caches.match(scope + file, { cacheName: cacheName(scope, build.version) });
-  if (!saved) return fetch(request);
-  const fresh = fetch(request, { cache: 'no-cache' }).then(
-    (response) => (response.status >= 500 ? saved : response),
-    () => saved,
-  );
-  if (location.hostname === 'localhost') return fresh; // a dev server may be slow to start
-  return Promise.race([fresh, new Promise<Response>((resolve) => setTimeout(resolve, PATIENCE_MS, saved))]);
+  return saved ? freshOrSaved(request, saved) : fetch(request);
 }

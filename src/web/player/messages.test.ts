@@ -29,7 +29,7 @@ describe.each(Object.entries(sides))('%s', (_, read) => {
           expect(['string', 'number', 'boolean']).toContain(typeof value);
         expect(read(structuredClone(message))).toEqual(message);
       }),
-      { seed: 7, numRuns: 5000 },
+      { numRuns: 5000 },
     );
   });
 });

@@ -321,6 +321,6 @@ describe('what cannot be read', () => {
       const names = 'read' in topology ? topology.servers.map(({ name }) => name) : [];
       return new Set(names).size === names.length && names.every((name) => /^[\w.-]{1,40}$/.test(name));
     };
-    fc.assert(fc.property(texts, isNamed), { seed: 7, numRuns: 300 });
+    fc.assert(fc.property(texts, isNamed), { numRuns: 300 });
   });
 });

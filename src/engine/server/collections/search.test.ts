@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createSpeaker } from '../testdata/dialogue';
 
-const seeded = { seed: 7, numRuns: 60 };
+const runs = { numRuns: 60 };
 const elements = fc.array(fc.nat(150).map(String), { minLength: 500, maxLength: 900 });
 
 test('[K43] LPOS and LREM count matches from either end of a long list', () => {
@@ -20,7 +20,7 @@ test('[K43] LPOS and LREM count matches from either end of a long list', () => {
       expect(say(`LREM l ${count} 7`)).toBe(gone.length);
       expect(say('LRANGE l 0 -1')).toEqual(list.filter((_, i) => !gone.includes(i)));
     }),
-    seeded,
+    runs,
   );
 });
 

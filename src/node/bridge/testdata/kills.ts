@@ -40,13 +40,10 @@ export async function endAfter(victim: Victim, steps: readonly string[]): Promis
   victim.signal('kill');
   let said = '';
   socket.on('data', (bytes) => (said += String(bytes)));
-  const end = await Promise.race([
-    once(socket, 'close').then(
-      () => 'closed',
-      (error: NodeJS.ErrnoException) => String(error.code),
-    ),
-    sleep(1000, 'still open', { ref: false }),
-  ]);
+  const end = await once(socket, 'close').then(
+    () => 'closed',
+    (error: NodeJS.ErrnoException) => String(error.code),
+  );
   socket.destroy();
   return said === '' ? end : `${end} after ${said}`;
 }

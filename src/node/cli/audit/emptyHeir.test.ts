@@ -1,4 +1,4 @@
-// Sentinels promote a replica that has never synced. e2e/redis/verdicts.long.test.ts shows it with real servers.
+// Sentinels promote a replica that has never synced. e2e/redis/verdicts.nightly.test.ts shows it with real servers.
 import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../../../analysis/audit';
 import type { Model } from '../../../analysis/audit';

@@ -191,11 +191,8 @@ const errorPlace = (error: string, known: Known): Choice =>
 const did = (): Place => begins('did');
 const choosing = ({ process }: Note): Place => joins('chosen', process);
 
-type Places = {
-  readonly [K in Exclude<NoteType, ActionNote['type']> | 'repointed']:
-    | ((note: NoteOf<K>, known: Known) => Choice)
-    | null;
-};
+type Placed = Exclude<NoteType, ActionNote['type']> | 'repointed';
+type Places = { readonly [K in Placed]: ((note: NoteOf<K>, known: Known) => Choice) | null };
 
 const places: Places = {
   killed: (note, known) => (note.process === OPERATOR ? did() : action(note, known)),

@@ -20,7 +20,7 @@ afterAll(() => {
 
 const versions = versionsOf('lost');
 
-test('old work keeps its marks, and work of an unknown version gets none', { timeout: 60_000 }, async () => {
+test('old work keeps its marks, and work of an unknown version gets none', async () => {
   const links = readFileSync(new URL('../../../lessons/testdata/class-rules-3.txt', import.meta.url), 'utf8');
   const [ada = '', grace = ''] = links.match(/^(Ada|Grace) .*/gm) ?? [];
   const named = ada.replace('lost.4&said=1.1.0', 'lost.task&said=gone.stays.ok');

@@ -13,7 +13,7 @@ const WORLD = 'cluster cluster-node-timeout=500 preload=300 save=no';
 const WIPE = `${WORLD}\nnode n1 DBSIZE show=reply\nkill n1\nrestart n1\nrun until=9s\nnode n4 DBSIZE\n`;
 write('wipe.txt', WIPE);
 
-describe('initial keys', { timeout: 60_000 }, () => {
+describe('initial keys', () => {
   test('are counted as lost when their shard is wiped, in every form and after a merge', async () => {
     const { out: replies } = await hashslot(['run', 'wipe.txt'], { cwd });
     const [had, left] = replies.match(/(?<=\(integer\) )\d+/g) ?? [];

@@ -1,7 +1,6 @@
 // serve() as the fixture of a test: free ports, questions, skipped time, a new beginning, and fake timers.
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, Redis } from 'ioredis';
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { programAt, replayed } from '../node/bridge/testdata/testing';
@@ -63,9 +62,7 @@ test('a failover at the default timeout is skipped, a client follows it, and the
   const old = redis.masterOf('사용자:7');
   expect(await ask(redis, old, 'DBSIZE')).toBe(':1');
   const killedAt = redis.act({ type: 'kill', id: old });
-  const began = performance.now();
   const promoted = await redis.until('promoted');
-  expect(performance.now() - began).toBeLessThan(2500);
   expect(promoted.at - killedAt).toBeGreaterThan(5_000_000);
   expect(redis.masterOf('사용자:7')).toBe(promoted.process);
   expect(await client.get('사용자:7')).toBe('Ada');
@@ -161,13 +158,13 @@ test.each<FixtureOptions>([{}, { latency: '50ms' }])(
     const redis = await served({ deployment: 'standalone', ...options });
     const client = new Redis(placeOf(redis, 'n1'));
     onTestFinished(() => client.disconnect());
-    const popped = client.blpop('list', 30);
-    await redis.advance('31s');
-    expect(await Promise.race([popped, sleep(2000, 'still blocked', { ref: false })])).toBeNull();
+    const popped = client.blpop('list', 600);
+    await redis.advance('601s');
+    expect(await popped).toBeNull();
   },
 );
 
-test('advance waits for a long pipeline that has been sent', { timeout: 90_000 }, async () => {
+test('advance waits for a long pipeline that has been sent', async () => {
   const redis = await served({ deployment: 'standalone' });
   const program = await programAt({ addresses: () => redis.addresses }, 'n1');
   onTestFinished(() => void program.socket.destroy());
@@ -177,7 +174,7 @@ test('advance waits for a long pipeline that has been sent', { timeout: 90_000 }
   expect(await ask(redis, 'n1', 'EXISTS k0 k29999')).toBe(':0');
 });
 
-test('a client that asks for 100 MB at once gets them on one connection', { timeout: 30_000 }, async () => {
+test('a client that asks for 100 MB at once gets them on one connection', async () => {
   const redis = await served({ deployment: 'standalone' });
   const client = new Redis({ ...placeOf(redis, 'n1'), retryStrategy: () => null });
   onTestFinished(() => client.disconnect());

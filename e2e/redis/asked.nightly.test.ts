@@ -7,7 +7,7 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Report } from '../../src/node/cli/audit/report';
 import { hashslot, tempFolder } from '../../src/node/cli/testdata/program';
-import { withRedis } from './needs';
+import { needing, withRedis } from './needs';
 import { claimPlace } from './place';
 import type { Place } from './place';
 import { createSentinel, createServer, findRedis, kill, start, writeDirectives } from './server';
@@ -54,7 +54,7 @@ async function audit(...words: string[]): Promise<Report> {
 
 const keysOf = ({ assumptions }: Report): readonly string[] => assumptions.map(({ key }) => key);
 
-withRedis.describe('a live server', { timeout: 120_000 }, () => {
+withRedis.describe('a live server', () => {
   beforeAll(async () => {
     place = await claimPlace();
   });
@@ -118,7 +118,7 @@ withRedis.describe('a live server', { timeout: 120_000 }, () => {
     });
   });
 
-  test.runIf(spawnSync('openssl', ['version']).status === 0)(
+  needing(spawnSync('openssl', ['version']).status === 0, 'needs openssl').test(
     'that wants a client certificate gets it',
     async () => {
       for (const name of ['server', 'client']) {

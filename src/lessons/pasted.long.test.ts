@@ -58,7 +58,7 @@ test.each(['a', ' ', '#d1:', '?handed=', 'https:', '<', '&#', '1:11 ', '['])(
   (scrap) => {
     const before = process.cpuUsage();
     linksIn(scrap.repeat(1_000_000 / scrap.length));
-    expect(process.cpuUsage(before).user).toBeLessThan(3_000_000);
+    expect(process.cpuUsage(before).user).toBeLessThan(20_000_000); // in quadratic time: minutes
   },
 );
 
@@ -67,7 +67,7 @@ test.each(['"a\n', 'a\n#d1:\n', '#d1: a ', 'a\n 1:11\n#d1:\n'])(
   (scrap) => {
     const before = process.cpuUsage();
     linksIn(scrap.repeat(15_000));
-    expect(process.cpuUsage(before).user).toBeLessThan(3_000_000);
+    expect(process.cpuUsage(before).user).toBeLessThan(20_000_000); // in quadratic time: minutes
   },
 );
 

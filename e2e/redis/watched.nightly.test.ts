@@ -53,7 +53,7 @@ onLinux.describe('a master that is watched', () => {
   const redisCli = async (...words: string[]): Promise<string> =>
     (await promisify(execFile)('redis-cli', ['-h', place.ip, '-p', '26379', ...words])).stdout;
 
-  test('libraries and redis-cli follow a failover', { timeout: 30_000 }, async () => {
+  test('libraries and redis-cli follow a failover', async () => {
     const io = new Redis({
       sentinels: sentinels(),
       name: 'mymaster',

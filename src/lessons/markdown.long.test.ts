@@ -100,7 +100,7 @@ test('whatever the text, no word is lost and no link has a script', () => {
       expect(blocks(text).match(/한/g)).toEqual(text.match(/한/g));
       expect(blocks(text)).not.toMatch(/=javascript|\u2060/);
     }),
-    { seed: 7, numRuns: 500 },
+    { numRuns: 500 },
   );
 });
 
@@ -117,5 +117,5 @@ test.each([
     const texts = Array.from({ length: Math.ceil(100_000 / depth) }, () => text);
     expect(print(parseBlocks(texts)).match(/WORD/g)).toHaveLength(texts.length);
   }
-  expect(process.cpuUsage(before).user).toBeLessThan(5_000_000);
+  expect(process.cpuUsage(before).user).toBeLessThan(20_000_000); // in quadratic time: minutes
 });

@@ -9,7 +9,7 @@ import { openBridge } from '../../src/node/bridge';
 import { freePorts } from '../../src/node/bridge/testdata/testing';
 import { hasRedisCli } from './operator';
 import { claimPlace } from './place';
-import { onLinux } from './needs';
+import { needing, onLinux } from './needs';
 
 const others = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
 const hasV6 = others.some(({ address }) => address === '::1');
@@ -62,7 +62,7 @@ onLinux.describe('addresses to listen on', () => {
     });
   });
 
-  test.skipIf(!hasV6)('sentinels at ::1 name a master there', { timeout: 60_000 }, async () => {
+  needing(hasV6, 'needs IPv6 on loopback').test('sentinels at ::1 name a master there', async () => {
     const place = await claimPlace('::1');
     const port = await freePorts();
     const bridge = await openBridge({ deployment: 'sentinel', host: '::1', seed: 7, port }, () => null);

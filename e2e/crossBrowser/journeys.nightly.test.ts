@@ -7,7 +7,7 @@ import { readLink } from '../../src/runs/share/codec';
 import type { HashslotPlayer } from '../../src/web/player/element';
 import * as inPage from './inPage';
 import { browsers, launch, whyMissing } from './launch';
-import { scriptedRun } from './scriptedRun';
+import { expectScriptedHash } from './scriptedRun';
 import { dist, serveSite } from './site';
 import { keys, patience } from './webdriver';
 import type { Session } from './webdriver';
@@ -76,13 +76,14 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
 
   beforeAll(async () => {
     if (missing) return undefined;
-    const { session, close } = await launch(browser);
+    const { session, close } = await launch(browser).catch(() => launch(browser)); // WebKit sometimes hangs while it starts
     page = session;
     return close;
   }, 4 * patience.timeout);
 
   beforeEach(async ({ skip }) => {
-    if (missing) skip(missing);
+    if (missing) console.log(`skipped: ${missing}`);
+    if (missing) skip();
     site = await serveSite();
     return async () => {
       const thrown = await page.evaluate(inPage.thrown).finally(() => site.close());
@@ -108,15 +109,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await expectSameHashInNode(await sharedLink());
   });
 
-  test('scripts, a stream and eviction have the same hash', async () => {
-    const run = await scriptedRun();
-    expect(run.keys).toBeGreaterThan(run.scripts);
-    expect(run.keys).toBeLessThan(run.scripts + 60);
-    await open(`#${run.link}`);
-    await page.find('.clock', '0:03');
-    await page.click('button', 'Share');
-    await soon(() => page.text('.share-hash')).toContain(run.hash);
-  });
+  test('scripts, a stream and eviction have the same hash', () => expectScriptedHash(page, site.url));
 
   test('the single file runs from a disk', async () => {
     await open(`${pathToFileURL(join(dist, 'single/index.html')).href}${paused}&speed=10`);

@@ -55,47 +55,40 @@ async function areMet(count: number): Promise<void> {
   while (strangers().length > 0) await sleep(50);
 }
 
-test(
-  'ioredis and node-redis see nothing that real servers would not have shown them',
-  { timeout: 60_000 },
-  async () => {
-    const real = JSON.parse(readFileSync(join(import.meta.dirname, 'journey.json'), 'utf8')) as Errors;
-    const addresses = Object.values(bridge.addresses()).slice(0, 6);
-    const seen = await travel({
-      host: '127.0.0.1',
-      ports: addresses.map((address) => Number(address.split(':')[1])),
-      async failover() {
-        await until({ type: 'kill', id: 'n1' }, (note) => note.type === 'clusterUp' && note.process === 'n3');
-      },
-      reshard: () =>
-        operate(
-          'reshard',
-          'n2',
-          '--cluster-from',
-          'n2',
-          '--cluster-to',
-          'n3',
-          '--cluster-slots',
-          '1000',
-          '--cluster-yes',
-        ),
-      async scaleOut() {
-        await until(
-          { type: 'restart', id: 'n1' },
-          (note) => note.type === 'demoted' && note.process === 'n1',
-        );
-        await operate('add-node', 'n7', 'n2');
-        await areMet(7);
-        await areMet(7);
-        await operate('rebalance', 'n2', '--cluster-use-empty-masters');
-      },
-    });
-    expect(seen.quiet).toEqual([]);
-    expect(seen.after).toEqual([]);
-    // What begins in one phase may end in the next, on real servers too.
-    const known = new Set([...real.failover, ...real.reshard, ...real.scaleOut]);
-    const shown = [...seen.failover, ...seen.reshard, ...seen.scaleOut];
-    expect(shown.filter((kind) => !known.has(kind))).toEqual([]);
-    expect(bridge.state().checkers).toEqual({ ok: true, violations: [] });
-  },
-);
+test('ioredis and node-redis see nothing that real servers would not have shown them', async () => {
+  const real = JSON.parse(readFileSync(join(import.meta.dirname, 'journey.json'), 'utf8')) as Errors;
+  const addresses = Object.values(bridge.addresses()).slice(0, 6);
+  const seen = await travel({
+    host: '127.0.0.1',
+    ports: addresses.map((address) => Number(address.split(':')[1])),
+    async failover() {
+      await until({ type: 'kill', id: 'n1' }, (note) => note.type === 'clusterUp' && note.process === 'n3');
+    },
+    reshard: () =>
+      operate(
+        'reshard',
+        'n2',
+        '--cluster-from',
+        'n2',
+        '--cluster-to',
+        'n3',
+        '--cluster-slots',
+        '1000',
+        '--cluster-yes',
+      ),
+    async scaleOut() {
+      await until({ type: 'restart', id: 'n1' }, (note) => note.type === 'demoted' && note.process === 'n1');
+      await operate('add-node', 'n7', 'n2');
+      await areMet(7);
+      await areMet(7);
+      await operate('rebalance', 'n2', '--cluster-use-empty-masters');
+    },
+  });
+  expect(seen.quiet).toEqual([]);
+  expect(seen.after).toEqual([]);
+  // What begins in one phase may end in the next, on real servers too.
+  const known = new Set([...real.failover, ...real.reshard, ...real.scaleOut]);
+  const shown = [...seen.failover, ...seen.reshard, ...seen.scaleOut];
+  expect(shown.filter((kind) => !known.has(kind))).toEqual([]);
+  expect(bridge.state().checkers).toEqual({ ok: true, violations: [] });
+});

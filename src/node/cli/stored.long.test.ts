@@ -9,7 +9,7 @@ cpSync(join(import.meta.dirname, 'testdata/released'), cwd, { recursive: true })
 const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
 const call = (line: string, input = '') => hashslot(line.split(' '), { cwd, input });
 
-describe('a stored run', { timeout: 60_000 }, () => {
+describe('a stored run', () => {
   test.each(['run - --json', 'run - --seed 3', 'study - --runs 1'])(
     '%s warns only of another hash',
     async (line) => {
@@ -45,7 +45,7 @@ describe('a stored run', { timeout: 60_000 }, () => {
   });
 });
 
-describe('a study of rules 3', { timeout: 60_000 }, () => {
+describe('a study of rules 3', () => {
   const STUDY = 'study study.txt --vary cluster-node-timeout=1000,2000 --threads 1';
   const MERGE = 'study --merge study-shard-1.jsonl study-shard-2.jsonl';
   const LABEL = 'Computed by hashslot 0.1.0, rules 3.';

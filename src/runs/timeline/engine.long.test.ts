@@ -36,7 +36,7 @@ const play = (seed: number, timeline: readonly TimedAction[]) =>
   createPlayer(create, { config, seed, actions: timeline });
 
 describe('a run of the real engine', () => {
-  test('has one future, by playing, by stepping and by seeking back and forth', { timeout: 60_000 }, () => {
+  test('has one future, by playing, by stepping and by seeking back and forth', () => {
     fc.assert(
       fc.property(fc.nat(1000), timelines, instants, instants, (seed, timeline, first, second) => {
         const straight = play(seed, timeline);
@@ -54,7 +54,7 @@ describe('a run of the real engine', () => {
     );
   });
 
-  test('is the same when people act live and when their actions are replayed', { timeout: 60_000 }, () => {
+  test('is the same when people act live and when their actions are replayed', () => {
     fc.assert(
       fc.property(fc.nat(1000), timelines, (seed, timeline) => {
         const playThrough = play(seed, []);

@@ -223,6 +223,6 @@ test('in random runs, every sentence is true, and no text is empty, broken or wr
   };
   fc.assert(
     fc.property(runs, (run) => isHealthy({ ...run, until: 11 })),
-    { seed: 7, numRuns: 12 },
+    { numRuns: 12 },
   );
 });

@@ -1,14 +1,14 @@
 // The judge of the lab: the same text runs in bash with real servers and in the lab, and ends in the same state.
-// What bash gives is recorded for lab.test.ts: `npx vitest run e2e/redis/lab/bash.long.test.ts -u`.
-import { describe, test } from 'vitest';
-import { findRedis, findServer } from '../server';
+// What bash gives is recorded for lab.test.ts: `npx vitest run e2e/redis/lab/bash.nightly.test.ts -u`.
+import { test } from 'vitest';
+import { needsServer } from '../../../scripts/redis.mjs';
+import { withRedis } from '../needs';
+import { findServer } from '../server';
 import { here, lines, scriptOf, tutorials } from './cases';
 import { claimPorts, lineInBash, scriptInBash } from './inBash';
 import { lineInLab, scriptInLab } from './inLab';
 
-const redis = findRedis();
-
-describe.skipIf(redis === null)('bash and the lab (needs Linux and redis-server 7.0)', () => {
+withRedis.describe('bash and the lab', () => {
   test('[T11] [T12] lines without servers', async ({ expect }) => {
     const inBash = lines.map(lineInBash).join('\n');
     await expect(inBash).toMatchFileSnapshot(here('lines.recorded'));
@@ -20,7 +20,7 @@ describe.skipIf(redis === null)('bash and the lab (needs Linux and redis-server 
     { timeout: 240_000 },
     async ({ name, version }, { expect, skip }) => {
       const needed = scriptOf(name).includes('valkey-') ? [version, 'valkey-9.1' as const] : [version];
-      if (needed.some((each) => findServer(each) === null)) skip(`needs ${needed.join(' and ')}`);
+      for (const each of needed) if (findServer(each) === null) skip(needsServer(each));
       const { prefix, release } = await claimPorts();
       const script = scriptOf(name).replaceAll(/\b700(?=\d\b)/g, prefix);
       const inBash = await scriptInBash(script, version).finally(release);

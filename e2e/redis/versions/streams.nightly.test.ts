@@ -1,5 +1,5 @@
 // Streams between a simulated server and a real one of the same version: payloads in both directions, and a full copy.
-// Boundary: needs Redis 8.8 or Valkey 9.1; copied.long.test.ts has 7.0.
+// Boundary: needs Redis 8.8 or Valkey 9.1; copied.nightly.test.ts has 7.0.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,0 +1,18 @@
+// The same run has the same hash in another JavaScript engine. The nightly tests try more, in more browsers.
+import { onTestFinished } from 'vitest';
+import { needing } from '../redis/needs';
+import { browsers, launch, whyMissing } from './launch';
+import { expectScriptedHash } from './scriptedRun';
+import { serveSite } from './site';
+
+const [firefox] = browsers;
+const missing = whyMissing(firefox);
+
+needing(missing === null, missing ?? '').test(
+  'scripts, a stream and eviction have the same hash in Firefox',
+  async () => {
+    const [site, { session, close }] = [await serveSite(), await launch(firefox)];
+    onTestFinished(() => close().then(() => site.close()));
+    await expectScriptedHash(session, site.url);
+  },
+);

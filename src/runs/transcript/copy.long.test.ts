@@ -1,0 +1,9 @@
+// A run that is copied as a transcript is the same run again.
+import { expect, test } from 'vitest';
+import { copyRun } from '.';
+import { run, stories } from './testdata/transcripts';
+
+test.each(stories)('%s', (_, { text }) => {
+  const first = run(text);
+  expect(run(copyRun(first.triple))).toMatchObject({ triple: first.triple, hash: first.hash });
+});
