@@ -1,6 +1,6 @@
 // Keeps what was built from the sources in node_modules/.cache, so that nothing is built twice. Tests are not sources.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './install.mjs';
 
@@ -39,8 +39,8 @@ export function fingerprint(paths, counts = isSource) {
 export async function cachedFolder(name, key, fill) {
   const folder = join(cache, `${name}-${key}`);
   if (existsSync(folder)) return folder;
-  const draft = `${folder}.${process.pid}`;
-  mkdirSync(draft, { recursive: true });
+  mkdirSync(cache, { recursive: true });
+  const draft = mkdtempSync(`${folder}.`);
   await fill(draft);
   try {
     renameSync(draft, folder);

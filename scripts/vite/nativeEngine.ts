@@ -41,7 +41,7 @@ function compile(outDir: string) {
 }
 
 export function nativeEngine(): Plugin {
-  const folder = cachedFolder('engine', fingerprint(['src/engine', 'scripts/vite']), compile);
+  let folder: Promise<string> | undefined;
   return {
     name: 'hashslot:native-engine',
     enforce: 'pre',
@@ -50,6 +50,7 @@ export function nativeEngine(): Plugin {
       const found = await this.resolve(wanted, importer, { skipSelf: true });
       const inside = relative(source, found?.id ?? '');
       if (inside.startsWith('..') || !isModule(inside)) return null;
+      folder ??= cachedFolder('engine', fingerprint(['src/engine', 'scripts/vite']), compile);
       return normalizePath(join(await folder, inside.replace(/\.ts$/, '.mjs'))); // not transformed: it is in node_modules
     },
   };

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, onTestFinished } from 'vitest';
 import { bundled } from '../../../../scripts/run-ts.mjs';
 
-const program = await bundled('src/node/cli/main.ts');
+let bundling: Promise<string> | undefined;
 
 /** Windows has no signals: there, `kill` ends a process at once, and its handler of Ctrl-C never runs. */
 export const hasSignals = process.platform !== 'win32';
@@ -33,7 +33,11 @@ export interface Options {
 }
 
 /** The program is ended with its test, also when the test has timed out. */
-export function hashslot(argv: readonly string[], { input = '', cwd, onOut }: Options = {}): Promise<Ended> {
+export async function hashslot(
+  argv: readonly string[],
+  { input = '', cwd, onOut }: Options = {},
+): Promise<Ended> {
+  const program = await (bundling ??= bundled('src/node/cli/main.ts'));
   const child = spawn(process.execPath, [program, ...argv], { cwd });
   onTestFinished(() => void child.kill());
   const printed = { out: '', err: '' };
