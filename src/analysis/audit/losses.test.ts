@@ -151,3 +151,10 @@ describe('fatal pairs', () => {
     );
   });
 });
+
+test('a failover stays possible after the loss of one of three sentinels, but not of two', () => {
+  const layout = layoutOf(model(watchedBy(3, 2, 1)));
+  const sentinels = [...layout.voters];
+  expect(judge(layout, sentinels.slice(0, 1))).toMatchObject({ rule: 'served', isGuarded: true });
+  expect(judge(layout, sentinels.slice(0, 2))).toMatchObject({ rule: 'served', isGuarded: false });
+});
