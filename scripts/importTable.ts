@@ -36,7 +36,11 @@ const publicFiles = [
 ];
 
 /** Outside the engine, a folder imports only those before it in this list. */
-const portable = ['analysis', 'runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
+const portable = ['runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
+/** The audit stands on the playground. Of the page, only the panels may import it. */
+const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report'].map(
+  (name) => `audit/${name}`,
+);
 const web = ['player', 'offline', 'store', 'view', 'ui', 'panels', 'app', 'embed', 'articles'].map(
   (name) => `web/${name}`,
 );
@@ -116,7 +120,8 @@ const folders: Readonly<Record<string, readonly string[]>> = {
     'engine/insight',
   ],
   ...inOrder([...portable, ...web]),
-  ...inOrder([...portable, ...node]),
+  ...inOrder([...portable, ...audit, ...node]),
+  'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
   'web/player': ['type:i18n'], // it runs in other people's pages
 };
 
@@ -141,7 +146,7 @@ function folderOf(path: string): string {
   const alone = path.slice('src/'.length, -'.ts'.length);
   if (alone in folders) return alone;
   const [, top = '', second = '', ...rest] = path.split('/');
-  return ['engine', 'web', 'node'].includes(top) && rest.length > 0 && second !== 'testdata'
+  return ['engine', 'audit', 'web', 'node'].includes(top) && rest.length > 0 && second !== 'testdata'
     ? `${top}/${second}`
     : top;
 }

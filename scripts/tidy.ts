@@ -110,7 +110,7 @@ function* nodesOf(value: unknown): Generator<Node> {
 export function forbiddenImports(sources: Source[], { folders, packages, folderOf }: Table): string[] {
   const paths = new Set(sources.map(({ path }) => path));
   const found = sources
-    .filter(({ path }) => !isTest(path))
+    .filter(({ path }) => !isTest(path) && !path.includes('/testdata/'))
     .flatMap((source) => {
       const folder = folderOf(source.path);
       const allowed = folders[folder];
@@ -122,7 +122,6 @@ export function forbiddenImports(sources: Source[], { folders, packages, folderO
             return /\.(css|jsonl?|svg|txt)(\?.*)?$/.test(specifier)
               ? []
               : [`${source.path}: ${specifier} is not there`];
-          if (source.path.includes('/testdata/')) return []; // test code, which may do what tests do
           const name = /^node:/.exec(specifier)?.[0] ?? specifier.split('/')[0] ?? '';
           return packages[name]?.includes(folder)
             ? []

@@ -1,7 +1,7 @@
 // An engineer shares a pasted deployment in every way that there is, and nothing says whose it is unless she ticks the box.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { sampleNamed, secretsIn } from '../../src/analysis/audit/testdata/private';
+import { sampleNamed, secretsIn } from '../../src/audit/testdata/private';
 import { readLink } from '../../src/runs/share/codec';
 import { printFile } from '../../src/runs/share/file';
 import type { SharedRun } from '../../src/runs/share/run';

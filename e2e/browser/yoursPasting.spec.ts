@@ -1,13 +1,6 @@
 // An engineer pastes one output after the other, and nothing of it is lost.
 import type { Page } from '@playwright/test';
-import {
-  nodes,
-  otherNodes,
-  pods,
-  replicaInfo,
-  sentinels,
-  zones,
-} from '../../src/analysis/topology/testdata/later';
+import { nodes, otherNodes, pods, replicaInfo, sentinels, zones } from '../../src/audit/testdata/later';
 import { expect, node, openPage, test } from './fixtures';
 
 const STAYS_DOWN = 'If zone europe-w-a fails, your cluster stays down';

@@ -1,23 +1,23 @@
 // The judges of the fix: brute force, layouts that are known to have a fix, and the simulation, which gets the steps as commands.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { presentOf } from '../../src/analysis/audit';
-import type { Model } from '../../src/analysis/audit';
-import { planFix } from '../../src/analysis/audit/fix';
-import type { Fix, FixStep } from '../../src/analysis/audit/fix';
-import { fewestSteps } from '../../src/analysis/audit/fix/testdata/bruteForce';
+import { presentOf } from '../../src/audit/verdict';
+import type { Model } from '../../src/audit/verdict';
+import { planFix } from '../../src/audit/fix';
+import type { Fix, FixStep } from '../../src/audit/fix';
+import { fewestSteps } from '../../src/audit/fix/testdata/bruteForce';
 import {
   clusterIn,
   groupIn,
   groupLayouts,
   layouts,
   withMinReplicas,
-} from '../../src/analysis/audit/fix/testdata/placements';
-import { modelIn } from '../../src/analysis/topology/testdata/findingsIn';
+} from '../../src/audit/fix/testdata/placements';
+import { modelIn } from '../../src/audit/testdata/findingsIn';
 import { create } from '../../src/engine';
 import type { Simulation } from '../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
-import { printScenario } from '../../src/runs/transcript/trial';
+import { printScenario } from '../../src/audit/trials/printScenario';
 
 const sample = <T>(of: fc.Arbitrary<T>, numRuns: number): readonly T[] =>
   fc.sample(of, { numRuns, unbiased: true });

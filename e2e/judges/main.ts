@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { quantile } from '../../src/analysis/study/summary';
+import { quantile } from '../../src/runs/study/summary';
 import { argumentsOf, helpOf } from '../../src/node/cli/command';
 import type { Command } from '../../src/node/cli/command';
 import { UsageError, parseCount } from '../../src/node/cli/options';

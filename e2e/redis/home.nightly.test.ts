@@ -13,7 +13,7 @@ import { composeOf } from '../../src/export/compose';
 import { sentinelsOf, serversOf } from '../../src/export/places';
 import type { Place } from '../../src/export/places';
 import type { Reply } from '../../src/runs/rediscli';
-import { readTopology } from '../../src/analysis/topology';
+import { readTopology } from '../../src/audit/read';
 import { isMistake, parseTranscript } from '../../src/runs/transcript';
 import { replyOf, until } from './formation';
 import { hasRedisCli } from './operator';

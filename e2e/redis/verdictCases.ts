@@ -2,7 +2,7 @@
 // With one replica each, n4 copies n1, n5 copies n2 and n6 copies n3. With two, n4 and n5 copy n1.
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Ruling } from '../../src/analysis/audit';
+import type { Ruling } from '../../src/audit/verdict';
 import type { Ending } from '../judges/audit/damage';
 import type { Deployment } from './deployment';
 import { until } from './formation';

@@ -2,8 +2,8 @@
 // Boundary: needs redis-server 7.0. The cases are in verdictCases.ts.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, vi } from 'vitest';
-import { crashOf, domainsOf, judge, layoutOf, modelOf } from '../../src/analysis/audit';
-import { printScenario } from '../../src/runs/transcript/trial';
+import { crashOf, domainsOf, judge, layoutOf, modelOf } from '../../src/audit/verdict';
+import { printScenario } from '../../src/audit/trials/printScenario';
 import type { Ending } from '../judges/audit/damage';
 import { topologyOf } from '../judges/audit/roundTrip';
 import { endingIn, outcomeOf } from '../judges/audit/runs';

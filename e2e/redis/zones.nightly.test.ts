@@ -1,9 +1,9 @@
 // A zone of a real cluster is lost, and comes back as the page had said from its CLUSTER NODES. Boundary: needs redis-server 7.0.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { crashOf, judge, layoutOf, modelOf } from '../../src/analysis/audit';
-import { quantile, summarise } from '../../src/analysis/study/summary';
-import { printScenario } from '../../src/runs/transcript/trial';
+import { crashOf, judge, layoutOf, modelOf } from '../../src/audit/verdict';
+import { quantile, summarise } from '../../src/runs/study/summary';
+import { printScenario } from '../../src/audit/trials/printScenario';
 import { topologyOf } from '../judges/audit/roundTrip';
 import { outcomeOf } from '../judges/audit/runs';
 import { withDeployment } from './deployment';

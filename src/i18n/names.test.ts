@@ -5,7 +5,11 @@ import { functionsIn, saidBy, stringsIn, wrongSaid } from './testdata/probe';
 import { wrongParticles } from './testdata/wrong';
 
 const files = import.meta.glob(
-  ['./{en,ko}/**/*.ts', '!./**/{index,part,notes,delays,operations,sentinel,lostWrites}.ts'],
+  [
+    './{en,ko}/**/*.ts',
+    '../audit/texts/{en,ko}/*.ts',
+    '!./**/{index,part,notes,delays,operations,sentinel,lostWrites}.ts',
+  ],
   {
     eager: true,
   },
@@ -14,7 +18,7 @@ const fillings = [1, 3, 4].map((figure) => ({ name: `n${figure}`, figure }));
 /** These take a whole audit, and verdict.test.ts gives them real ones. */
 const ofAudits =
   /\/(?:verdict|rulings|recovery|emptySuccessor|symptoms|losses|assumptions|assumedVersion|unsimulated|twoDeployments)\.ts|yours\.(?:verdict|unsimulated|from|ifLost|remedy|remedyNow|lossesCaveat|lost|lossName|result|restartResult|reason|basis|ignored|noModel|centre)$/;
-/** What is said of a finding or a fix depends on all of it: src/analysis tests it with whole ones. */
+/** What is said of a finding or a fix depends on all of it: src/audit tests it with whole ones. */
 const functions = Object.entries(files)
   .flatMap(([path, exported]) => [...functionsIn(exported, path)])
   .filter(([path]) => !ofAudits.test(path))
@@ -34,7 +38,7 @@ test('texts with names and figures are found', () => {
 
 test.each(['en', 'ko'] as const)('no name and no figure breaks a text, in %s', (language) => {
   const wrong = functions
-    .filter(([path]) => path.startsWith(`./${language}/`))
+    .filter(([path]) => path.includes(`/${language}/`))
     .flatMap(([path, say]) =>
       wrongSaid(saidBy(say, fillings) ?? [], language).map((text) => `${path}: ${text}`),
     );
@@ -43,7 +47,7 @@ test.each(['en', 'ko'] as const)('no name and no figure breaks a text, in %s', (
 
 test('a figure in a fixed Korean text has the particle that it is read with', () => {
   const texts = Object.entries(files)
-    .filter(([path]) => path.startsWith('./ko/'))
+    .filter(([path]) => path.includes('/ko/'))
     .flatMap(([path, exported]) => [...stringsIn(exported, path)]);
   expect(texts.length).toBeGreaterThan(500);
   const wrong = texts.flatMap(([path, text]) => wrongParticles(text).map((one) => `${path}: ${one}`));

@@ -11,7 +11,12 @@ export interface ShareTexts {
   /** Whether the names and addresses of one's own servers are shared. */
   readonly names: string;
   /** About the link of a pasted cluster: with the loss of its verdict, without one, and for the person who opens it. */
-  readonly verdict: { readonly loss: string; readonly servers: string; readonly opened: string };
+  readonly verdict: {
+    readonly report: string;
+    readonly loss: string;
+    readonly servers: string;
+    readonly opened: string;
+  };
   /** The page's address leads nowhere on a reader's computer. */
   readonly local: string;
   /** The preview, and its choices. */

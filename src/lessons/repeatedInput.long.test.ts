@@ -1,8 +1,8 @@
 // No reader of dropped or pasted text freezes the page on a piece that is repeated.
 // The texts are so long that a reader whose time grows with the square of their length runs into the test's timeout.
 import { expect, test } from 'vitest';
-import { readTopology } from '../analysis/topology';
-import { detectFormat } from '../runs/share/detectFormat';
+import { readTopology } from '../audit/read';
+import { detectFormat } from '../web/panels/share/detectFormat';
 import { parseTranscript } from '../runs/transcript';
 import { parseLesson } from './parse';
 import { linksIn } from './pasted';

@@ -1,5 +1,5 @@
 // The page's side of jobs.ts. A job may take long, so it gets an engine of its own, and the run on the page goes on.
-import type { Course, Sample } from '../analysis/study/series';
+import type { Course, Sample } from '../runs/study/series';
 import type { Script } from '../runs/transcript';
 import type { Job } from './jobs';
 import type { CarriedOut, FromWorker } from './protocol';

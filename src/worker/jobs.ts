@@ -1,9 +1,9 @@
 // Jobs compute a run of their own from start to end, and show nothing on the way: a transcript, the samples of a chart, or trials.
-import { sample } from '../analysis/study/series';
-import type { Outcome } from '../analysis/study/outcome';
+import { sample } from '../runs/study/series';
+import type { Outcome } from '../runs/study/outcome';
 import { describeMistake, isMistake, runTranscript } from '../runs/transcript';
 import type { Script } from '../runs/transcript';
-import { runnerOf } from '../runs/transcript/trial';
+import { runnerOf } from '../runs/study/runner';
 import type { CarriedOut, FromWorker, ToWorker } from './protocol';
 
 export type Job = Extract<ToWorker, { type: 'script' | 'study' | 'chart' }>;

@@ -1,5 +1,5 @@
 // Runs trials for the page, divided among a few engines of their own. Boundary: turns.ts says which comes next.
-import type { Outcome } from '../analysis/study/outcome';
+import type { Outcome } from '../runs/study/outcome';
 import type { Remote } from './remote';
 import { startEngine } from './start';
 import type { Turn, Turns } from './turns';

@@ -1,5 +1,5 @@
 // The true world: a random deployment after some damage that has settled, and perhaps some that has only just happened.
-// Boundary: drives the engine, and knows nothing of src/analysis.
+// Boundary: drives the engine, and knows nothing of src/audit.
 import { create } from '../../../src/engine';
 import type { Checkpoint, Instant, ServerView, Simulation, Survey } from '../../../src/engine';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';

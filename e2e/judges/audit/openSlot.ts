@@ -1,12 +1,12 @@
 // The judge of the advice on a half-moved slot. In the order given it keeps every key, and in the order that it warns of it does not.
 // Boundary: reads English and acts on the engine. It knows nothing of the rules that chose the words.
-import { modelOf } from '../../../src/analysis/audit';
-import { findingsOf } from '../../../src/analysis/topology/findings';
+import { modelOf } from '../../../src/audit/verdict';
+import { findingsOf } from '../../../src/audit/findings/findings';
 import { create, keySlot, parseConfig } from '../../../src/engine';
 import type { Config, Note } from '../../../src/engine';
 import { versions } from '../../../src/engine/versions';
-import { findings as words } from '../../../src/i18n/en/findings';
-import { findingText } from '../../../src/i18n/findings';
+import { findings as words } from '../../../src/audit/texts/en/findings';
+import { findingText } from '../../../src/audit/texts/findings';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import { printWorld } from '../../../src/runs/transcript/world';
 import type { Version } from '../../../src/engine/versions';

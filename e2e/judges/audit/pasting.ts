@@ -1,10 +1,10 @@
 // The judge of texts that are pasted one after the other: those of one instant, answers to the page's requests, and those of a later instant.
 // Boundary: goes through the page's own function, and compares with the same texts read at once. It knows nothing of how they are joined.
-import { auditOf } from '../../../src/analysis/audit';
-import type { Model } from '../../../src/analysis/audit';
+import { auditOf } from '../../../src/audit/verdict';
+import type { Model } from '../../../src/audit/verdict';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { choiceForPaste, readingOf } from '../../../src/web/store/yoursTexts';
-import type { Reading, Refused } from '../../../src/web/store/yoursTexts';
+import { choiceForPaste, readingOf } from '../../../src/web/panels/yourCluster/pasting';
+import type { Reading, Refused } from '../../../src/web/panels/yourCluster/pasting';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { laterWorld, trueWorld } from './damage';

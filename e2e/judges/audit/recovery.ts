@@ -1,14 +1,14 @@
 // The judge of recovery advice. A world with data loses masters, and the advice on its text is followed in the order given.
 // Then it must serve, with every key that a running server still had, and no empty replica. Only a warning that fits the damage excuses a loss.
-// Boundary: the damage, the operator and the count of keys share no logic with src/analysis.
-import { auditOf, chosenLoss, modelOf } from '../../../src/analysis/audit';
-import type { Model } from '../../../src/analysis/audit';
-import { findingsOf } from '../../../src/analysis/topology/findings';
+// Boundary: the damage, the operator and the count of keys share no logic with src/audit.
+import { auditOf, chosenLoss, modelOf } from '../../../src/audit/verdict';
+import type { Model } from '../../../src/audit/verdict';
+import { findingsOf } from '../../../src/audit/findings/findings';
 import { create } from '../../../src/engine';
 import type { Config, Simulation } from '../../../src/engine';
-import { findings as words } from '../../../src/i18n/en/findings';
-import { yours } from '../../../src/i18n/en/yours';
-import { findingText } from '../../../src/i18n/findings';
+import { findings as words } from '../../../src/audit/texts/en/findings';
+import { yours } from '../../../src/audit/texts/en/yours';
+import { findingText } from '../../../src/audit/texts/findings';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { printWorld } from '../../../src/runs/transcript/world';

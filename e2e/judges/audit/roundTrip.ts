@@ -1,12 +1,12 @@
 // The judge of verdicts. A damaged world prints a text, and the same loss must end the same way in that world and in the model
 // of the text. If not, a listed assumption must be false, and the true values must remove the difference.
-// Boundary: the true side (damage.ts, print.ts, truth.ts) shares no logic with src/analysis.
-import { auditOf, crashOf, judge, layoutOf, modelOf, stops } from '../../../src/analysis/audit';
-import type { Answers, Model } from '../../../src/analysis/audit';
-import { readTopology } from '../../../src/analysis/topology';
-import type { Topology } from '../../../src/analysis/topology';
+// Boundary: the true side (damage.ts, print.ts, truth.ts) shares no logic with src/audit.
+import { auditOf, crashOf, judge, layoutOf, modelOf, stops } from '../../../src/audit/verdict';
+import type { Answers, Model } from '../../../src/audit/verdict';
+import { readTopology } from '../../../src/audit/read';
+import type { Topology } from '../../../src/audit/read';
 import type { PlacedServer } from '../../../src/engine/servers';
-import { printScenario } from '../../../src/runs/transcript/trial';
+import { printScenario } from '../../../src/audit/trials/printScenario';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';

@@ -1,9 +1,9 @@
 // Runs of a scenario, for the judges of the audit. Boundary: a refused line is thrown.
-import { stops } from '../../../src/analysis/audit';
-import type { Ruling } from '../../../src/analysis/audit';
-import type { Outcome } from '../../../src/analysis/study/outcome';
+import { stops } from '../../../src/audit/verdict';
+import type { Ruling } from '../../../src/audit/verdict';
+import type { Outcome } from '../../../src/runs/study/outcome';
 import { describeMistake, isMistake } from '../../../src/runs/transcript';
-import { runnerOf } from '../../../src/runs/transcript/trial';
+import { runnerOf } from '../../../src/runs/study/runner';
 import type { Ending } from './damage';
 
 export function outcomeOf(transcript: string, seed: number): Outcome {

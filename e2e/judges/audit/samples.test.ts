@@ -1,9 +1,9 @@
-// How long the pasted samples that come back are without service. src/analysis/audit/samples.test.ts has their verdicts.
+// How long the pasted samples that come back are without service. src/audit/verdict/samples.test.ts has their verdicts.
 import { expect, test } from 'vitest';
-import { crashOf } from '../../../src/analysis/audit';
-import { samples } from '../../../src/analysis/audit/testdata/private';
-import { summarise } from '../../../src/analysis/study/summary';
-import { printScenario } from '../../../src/runs/transcript/trial';
+import { crashOf } from '../../../src/audit/verdict';
+import { samples } from '../../../src/audit/testdata/private';
+import { summarise } from '../../../src/runs/study/summary';
+import { printScenario } from '../../../src/audit/trials/printScenario';
 import { outcomeOf } from './runs';
 
 test.each([

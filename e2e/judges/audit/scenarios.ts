@@ -9,9 +9,9 @@ import {
   partitionsOf,
   presentOf,
   rollingRestartOf,
-} from '../../../src/analysis/audit';
-import type { Model, Ruling, Scenario } from '../../../src/analysis/audit';
-import { printScenario } from '../../../src/runs/transcript/trial';
+} from '../../../src/audit/verdict';
+import type { Model, Ruling, Scenario } from '../../../src/audit/verdict';
+import { printScenario } from '../../../src/audit/trials/printScenario';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';

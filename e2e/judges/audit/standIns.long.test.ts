@@ -1,9 +1,9 @@
 // A run of a pasted deployment blames no setting that the text does not have. Addresses are text: nothing connects to them.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { auditOf, crashOf, modelOf, presentOf } from '../../../src/analysis/audit';
-import type { Model, Scenario } from '../../../src/analysis/audit';
-import { readTopology } from '../../../src/analysis/topology';
+import { auditOf, crashOf, modelOf, presentOf } from '../../../src/audit/verdict';
+import type { Model, Scenario } from '../../../src/audit/verdict';
+import { readTopology } from '../../../src/audit/read';
 import {
   file,
   id,
@@ -12,11 +12,11 @@ import {
   replicaInfo,
   watchedMaster,
   watchedReplica,
-} from '../../../src/analysis/topology/testdata/reading';
+} from '../../../src/audit/testdata/reading';
 import { composeOf } from '../../../src/export/compose';
 import { catalogue as en } from '../../../src/i18n/en';
-import { isWaitForLoss } from '../../../src/runs/rows';
-import { printScenario } from '../../../src/runs/transcript/trial';
+import { isWaitForLoss } from '../../../src/audit/trials/rows';
+import { printScenario } from '../../../src/audit/trials/printScenario';
 import { chaptersOf } from '../../../src/scene/story/chapters';
 import { claimJudges } from '../claims';
 import { runOf } from '../claims/judged';
@@ -61,13 +61,11 @@ const damaged: readonly (readonly [what: string, text: string, said: RegExp])[] 
 ];
 
 const samples = ['pasted', 'incidents', 'identity'].flatMap((folder) =>
-  readdirSync(new URL(`../../../src/analysis/topology/testdata/${folder}`, import.meta.url)).flatMap(
-    (name) => {
-      const text = file(`${folder}/${name}`);
-      const topology = readTopology(text);
-      return 'why' in topology || 'why' in modelOf(topology) ? [] : [[name, text, /./] as const];
-    },
-  ),
+  readdirSync(new URL(`../../../src/audit/testdata/${folder}`, import.meta.url)).flatMap((name) => {
+    const text = file(`${folder}/${name}`);
+    const topology = readTopology(text);
+    return 'why' in topology || 'why' in modelOf(topology) ? [] : [[name, text, /./] as const];
+  }),
 );
 
 const modelIn = (text: string): Model => modelOf(read(text)) as Model;

@@ -1,6 +1,6 @@
 // What is true about each assumption of a model, read from the world that printed its text.
 // Boundary: uses the types of the audit, and none of its logic.
-import type { Answers, Assumption, Model } from '../../../src/analysis/audit';
+import type { Answers, Assumption, Model } from '../../../src/audit/verdict';
 import type { Config } from '../../../src/engine';
 import { nodesOf } from '../../../src/engine/checkers/world';
 import type { PlacedServer } from '../../../src/engine/servers';

@@ -1,9 +1,9 @@
 // The judge of what an audit says about versions: its reasons for a guess, the rules of each server, and the client that it names.
 // Boundary: reads English, and the versions of the world that printed the text.
-import { modelOf } from '../../../src/analysis/audit';
-import type { Model } from '../../../src/analysis/audit';
-import { findingsOf } from '../../../src/analysis/topology/findings';
-import { yours } from '../../../src/i18n/en/yours';
+import { modelOf } from '../../../src/audit/verdict';
+import type { Model } from '../../../src/audit/verdict';
+import { findingsOf } from '../../../src/audit/findings/findings';
+import { yours } from '../../../src/audit/texts/en/yours';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { firstFalse } from '../claims/headlines/truth';

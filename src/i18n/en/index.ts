@@ -16,8 +16,6 @@ import { classTexts } from './class';
 import { compare } from './compare';
 import { details } from './details';
 import { charts } from './charts';
-import { findings } from './findings';
-import { report } from './report';
 import { key } from './key';
 import { learn } from './learn';
 import { network } from './network';
@@ -29,7 +27,6 @@ import { terminal } from './terminal';
 import { time } from './time';
 import { why } from './why';
 import { writes } from './writes';
-import { yours } from './yours';
 import { articles } from './articles';
 import { served } from './served';
 import { start } from './start';
@@ -62,8 +59,6 @@ export const catalogue: Catalogue = {
   compare,
   details,
   charts,
-  findings,
-  report,
   key,
   learn,
   network,
@@ -75,7 +70,6 @@ export const catalogue: Catalogue = {
   time,
   why,
   writes,
-  yours,
   articles,
   served,
   start,

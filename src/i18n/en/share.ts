@@ -42,6 +42,7 @@ export const share: ShareTexts = {
   hash: (hash, rules) => `Hash ${hash}, rules ${rules}`,
   names: 'Share the names and addresses of my servers',
   verdict: {
+    report: 'Save the report',
     loss: 'The link plays the loss that stops your cluster. The verdict, the other losses and the fix are only in the report.',
     servers: 'The link has your servers, but not the verdict. That is in the report.',
     opened:

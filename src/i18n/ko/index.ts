@@ -17,8 +17,6 @@ import { classTexts } from './class';
 import { compare } from './compare';
 import { details } from './details';
 import { charts } from './charts';
-import { findings } from './findings';
-import { report } from './report';
 import { key } from './key';
 import { learn } from './learn';
 import { network } from './network';
@@ -30,7 +28,6 @@ import { terminal } from './terminal';
 import { time } from './time';
 import { why } from './why';
 import { writes } from './writes';
-import { yours } from './yours';
 import { articles } from './articles';
 import { served } from './served';
 import { start } from './start';
@@ -56,8 +53,6 @@ export const catalogue: Catalogue = {
   compare,
   details,
   charts,
-  findings,
-  report,
   key,
   learn,
   network,
@@ -69,7 +64,6 @@ export const catalogue: Catalogue = {
   time,
   why,
   writes,
-  yours,
   articles,
   served,
   start,

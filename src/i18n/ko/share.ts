@@ -37,6 +37,7 @@ export const share: ShareTexts = {
   hash: (hash, rules) => `해시 ${hash}, 규칙 ${rules}`,
   names: '내 서버의 이름과 주소도 함께 공유',
   verdict: {
+    report: '보고서 저장',
     loss: '링크를 열면 클러스터를 중단시키는 장애가 재생됩니다. 판정, 다른 장애, 해결 방법은 보고서에만 있습니다.',
     servers: '링크에는 서버 구성만 있고 판정은 없습니다. 판정은 보고서에 있습니다.',
     opened:

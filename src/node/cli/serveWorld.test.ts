@@ -11,8 +11,7 @@ import { tempFolder } from './testdata/program';
 
 const folder = tempFolder();
 const served = (...words: string[]) => servedWorldIn(argumentsOf(commands.serve, ['--servers', ...words]));
-const sample = (name: string): string =>
-  join(import.meta.dirname, '../../analysis/topology/testdata/pasted', name);
+const sample = (name: string): string => join(import.meta.dirname, '../../audit/testdata/pasted', name);
 
 test('a transcript keeps its settings, and its actions are named as left out', () => {
   const file = join(folder, 'servers.txt');

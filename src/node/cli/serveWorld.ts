@@ -1,11 +1,11 @@
 // `serve --servers FILE`: the world of a transcript or of a reported deployment, as options of the bridge, and its damage.
 // Boundary: the servers get addresses on this machine. All their other settings stay.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { auditOf, damageOf } from '../../analysis/audit';
-import { isTopology } from '../../analysis/topology';
+import { auditOf, damageOf } from '../../audit/verdict';
+import { isTopology } from '../../audit/read';
 import type { Config } from '../../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { printScenario } from '../../runs/transcript/trial';
+import { printScenario } from '../../audit/trials/printScenario';
 import { printWorld } from '../../runs/transcript/world';
 import type { Bridge } from '../bridge';
 import { textIn } from './input';

@@ -1,7 +1,7 @@
 // A run without the names, addresses and secrets of somebody's own servers. Config and actions are renamed field by field.
 // Boundary: a world that does not list its servers stays as it is. The result is another run: whoever needs its hash computes it.
-import { aliasesOf, plainSettings } from '../../analysis/audit/aliases';
-import type { Aliases } from '../../analysis/audit/aliases';
+import { aliasesOf, plainSettings } from './aliases';
+import type { Aliases } from './aliases';
 import { rowOf } from '../../engine/actions/fields';
 import type { Field } from '../../engine/actions/fields';
 import type { Config } from '../../engine/config';

@@ -1,8 +1,8 @@
 // Hides names, addresses, ids and passwords in the arguments of commands, so that they mean the same in the renamed run.
 // Boundary: a number is a port or a name only where its place says so. Keys and values stay, unless they name a server.
 // Forty hex digits in a command about keys, channels or scripts are no node id.
-import { numbering } from '../../analysis/audit/aliases';
-import type { Aliases } from '../../analysis/audit/aliases';
+import { numbering } from './aliases';
+import type { Aliases } from './aliases';
 import { firstKey, isPlainDirective, sha1 } from '../../engine';
 import type { Config } from '../../engine/config';
 

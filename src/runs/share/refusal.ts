@@ -1,6 +1,7 @@
 // Why a link or a file is not opened: a value, which the page puts into words in its language.
 // Boundary: types and limits only; of what was refused it contains only what the message names.
 
+import type { Mistake } from '../transcript';
 import type { Hint, LineHint, NotText } from '../transcript';
 
 export type { Hint, LineHint, NotText };
@@ -62,3 +63,14 @@ export type ShareRefusal =
     };
 
 export const isRefusal = (result: object): result is ShareRefusal => 'why' in result;
+
+const LONGEST_SHOWN = 80;
+
+/** `text` is the line as it stands there. */
+export const wrongLine = (text: string, { line, column, message }: Mistake): ShareRefusal => ({
+  why: 'wrongLine',
+  line,
+  column,
+  text: text.trim().slice(0, LONGEST_SHOWN),
+  expected: message,
+});

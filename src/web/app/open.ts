@@ -8,7 +8,7 @@ import type { Query, QueryProblem } from '../../runs/share/query';
 import { atNextTry, controls, sayMissing, useStore, whenMissing } from '../store';
 import { takeHandedOver } from '../store/handOver';
 import { reviveWhenLost } from '../store/reviving';
-import { presentEntry, wasYours } from '../store/yoursKept';
+import { presentEntry, wasYours } from '../store/yoursEntry';
 import { buffered } from '../../worker/remote';
 import { startEngine } from '../../worker/start';
 import { follow as followAddress } from '../panels/share/address';
@@ -80,7 +80,7 @@ export async function openFrom(
 
 /** After a reload. The address has neither the names of a person's own cluster nor its verdict. */
 async function showYours(isInRun: boolean): Promise<void> {
-  const { recall, showVerdict } = await import('../store/yours');
+  const { recall, showVerdict } = await import('../panels/yourCluster/controls');
   if (!recall() || isInRun) return;
   showVerdict();
   controls.show('yours');

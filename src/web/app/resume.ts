@@ -3,7 +3,7 @@ import { hasActed } from '../panels/time/acted';
 import { openingOf, resumed } from '../panels/time/keeping';
 import { useStore } from '../store';
 import type { HandedOver } from '../store/handOver';
-import { presentEntry, yoursEntries } from '../store/yoursKept';
+import { presentEntry, yoursEntries } from '../store/yoursEntry';
 import type { FirstRun } from '../ui/address';
 
 /** `named` is what the address names. False if that counts: the step of a lesson in which nothing was done begins again. */

@@ -1,5 +1,5 @@
 // Opens the transcript that the element has put into the frame's address. Any other hash is a link.
-import { wrongLine } from '../../runs/share/detectFormat';
+import { wrongLine } from '../../runs/share/refusal';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import type { Query } from '../../runs/share/query';
 import { limits } from '../../runs/share/refusal';

@@ -37,7 +37,7 @@ function textOf({ state, frames }: RunStores): string | null {
 
 export function reloadWithRun(): void {
   const { run, opened, verdict, comparing, compared, speed, director } = useStore.getState();
-  const first = verdict === null ? textOf(front) : null; // a verdict comes back by itself: yoursKept.ts
+  const first = verdict === null ? textOf(front) : null; // a verdict comes back by itself: yoursEntry.ts
   const second = comparing ? textOf(beside) : null;
   const isFree = opened?.world.lesson?.isFree;
   const handedOver = { first, second, compared, setUp: run?.setUp, isFree, speed, director };

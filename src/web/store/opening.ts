@@ -18,7 +18,7 @@ import type { State } from './state';
 import { beside, emptyRun, front, useStore } from './stores';
 import { followForLesson, tellFollowed } from './following';
 import { chosenVersion, openingOn } from './version';
-import { yoursEntries } from './yoursKept';
+import { yoursEntries } from './yoursEntry';
 
 export interface Start {
   readonly remote: Remote;

@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { auditOf } from '../../../analysis/audit';
-import type { Answers } from '../../../analysis/audit/assumptions';
-import { damageOf } from '../../../analysis/audit/damage';
-import { planFix } from '../../../analysis/audit/fix';
-import { judge } from '../../../analysis/audit/judge';
-import { findingsOf } from '../../../analysis/topology/findings';
-import { findings as words } from '../../../i18n/en/findings';
-import { yours } from '../../../i18n/en/yours';
-import { findingText } from '../../../i18n/findings';
+import { auditOf } from '../../../audit/verdict';
+import type { Answers } from '../../../audit/verdict/assumptions';
+import { damageOf } from '../../../audit/verdict/damage';
+import { planFix } from '../../../audit/fix';
+import { judge } from '../../../audit/verdict/judge';
+import { findingsOf } from '../../../audit/findings/findings';
+import { findings as words } from '../../../audit/texts/en/findings';
+import { yours } from '../../../audit/texts/en/yours';
+import { findingText } from '../../../audit/texts/findings';
 import { reportedIn } from '../reported/read';
 
 function audit(name: string, answers: Answers = {}) {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { auditOf } from '../../../analysis/audit';
+import { auditOf } from '../../../audit/verdict';
 import { argumentsOf } from '../command';
 import { commands } from '../commands';
 import { answersIn } from '../reported/answers';
@@ -12,7 +12,7 @@ import { gateOf, thresholdIn } from './gate';
 import type { Report } from './report';
 
 const pathOf = (name: string): string =>
-  join(import.meta.dirname, `../../../analysis/topology/testdata/pasted/${name}.txt`);
+  join(import.meta.dirname, `../../../audit/testdata/pasted/${name}.txt`);
 const sample = (name: string): string => readFileSync(pathOf(name), 'utf8');
 
 function gate(text: string, line: string) {

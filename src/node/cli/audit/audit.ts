@@ -1,9 +1,9 @@
 // `hashslot audit`: the verdict on a reported deployment, what each loss would do, the findings and the fix. It only reads.
 // Boundary: puts the other audit files together. The verdict and its sentences are those of the page.
 import { resolve } from 'node:path';
-import { auditOf } from '../../../analysis/audit';
-import { planFix } from '../../../analysis/audit/fix';
-import { fixScript } from '../../../export/fixScript';
+import { auditOf } from '../../../audit/verdict';
+import { planFix } from '../../../audit/fix';
+import { fixScript } from '../../../audit/fix/script/script';
 import { parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
 import { mustBeWritable, printable, save, warn } from '../output';

@@ -1,10 +1,10 @@
 // Sentinels promote a replica that has never synced. e2e/redis/verdicts.nightly.test.ts shows it with real servers.
 import { expect, test } from 'vitest';
-import { auditOf, modelOf } from '../../../analysis/audit';
-import type { Model } from '../../../analysis/audit';
-import { read, watchedMaster, watchedReplica } from '../../../analysis/topology/testdata/reading';
-import { yours } from '../../../i18n/en/yours';
-import { rowsOf, resultOf, usualQuestion } from '../../../runs/rows';
+import { auditOf, modelOf } from '../../../audit/verdict';
+import type { Model } from '../../../audit/verdict';
+import { read, watchedMaster, watchedReplica } from '../../../audit/testdata/reading';
+import { yours } from '../../../audit/texts/en/yours';
+import { rowsOf, resultOf, usualQuestion } from '../../../audit/trials/rows';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';
 

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { auditOf } from '../../../analysis/audit';
-import { readTopology } from '../../../analysis/topology';
-import { findingsOf } from '../../../analysis/topology/findings';
-import { yours } from '../../../i18n/en/yours';
+import { auditOf } from '../../../audit/verdict';
+import { readTopology } from '../../../audit/read';
+import { findingsOf } from '../../../audit/findings/findings';
+import { yours } from '../../../audit/texts/en/yours';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';
 

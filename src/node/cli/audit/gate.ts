@@ -1,10 +1,10 @@
 // The exit code of `hashslot audit`, with its reasons. Source: docs/audit.md.
 // Boundary: whatever could not be judged is named, also if the code is 0.
-import { applies, judge, layoutOf, lossesOf, modelOf, stops } from '../../../analysis/audit';
-import type { Assumption, Audit, Loss } from '../../../analysis/audit';
-import { endOf } from '../../../analysis/study/result';
-import type { LossResult } from '../../../analysis/study/result';
-import { yours } from '../../../i18n/en/yours';
+import { applies, judge, layoutOf, lossesOf, modelOf, stops } from '../../../audit/verdict';
+import type { Assumption, Audit, Loss } from '../../../audit/verdict';
+import { endOf } from '../../../audit/trials/result';
+import type { LossResult } from '../../../audit/trials/result';
+import { yours } from '../../../audit/texts/en/yours';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
 import type { Reported } from '../reported/read';

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { auditOf } from '../../../analysis/audit';
-import { planFix } from '../../../analysis/audit/fix';
-import { findingsOf } from '../../../analysis/topology/findings';
-import { findings as words } from '../../../i18n/en/findings';
-import { yours } from '../../../i18n/en/yours';
-import { findingText } from '../../../i18n/findings';
+import { auditOf } from '../../../audit/verdict';
+import { planFix } from '../../../audit/fix';
+import { findingsOf } from '../../../audit/findings/findings';
+import { findings as words } from '../../../audit/texts/en/findings';
+import { yours } from '../../../audit/texts/en/yours';
+import { findingText } from '../../../audit/texts/findings';
 import { reportedIn } from '../reported/read';
 
 const sample = (name: string): string =>

@@ -1,17 +1,17 @@
 // The result of an audit as plain data: what `--json` prints, and what text.ts lays out. docs/audit.md describes every field.
 // Boundary: programs read this, so each field is named here and none is passed through.
-import { rulesOf, verdictOf } from '../../../analysis/audit';
-import type { Assumption, Audit, Model } from '../../../analysis/audit';
-import type { Fix } from '../../../analysis/audit/fix';
-import { endOf } from '../../../analysis/study/result';
-import type { LossResult } from '../../../analysis/study/result';
-import { findingsOf } from '../../../analysis/topology/findings';
-import type { Finding, Step } from '../../../analysis/topology/findings';
+import { rulesOf, verdictOf } from '../../../audit/verdict';
+import type { Assumption, Audit, Model } from '../../../audit/verdict';
+import type { Fix } from '../../../audit/fix';
+import { endOf } from '../../../audit/trials/result';
+import type { LossResult } from '../../../audit/trials/result';
+import { findingsOf } from '../../../audit/findings/findings';
+import type { Finding, Step } from '../../../audit/findings/findings';
 import { isSentinelName } from '../../../engine/names';
-import { findings as words } from '../../../i18n/en/findings';
-import { yours } from '../../../i18n/en/yours';
-import { findingParts, findingText, urgencyOf } from '../../../i18n/findings';
-import { restsOnGuess } from '../../../i18n/verdict';
+import { findings as words } from '../../../audit/texts/en/findings';
+import { yours } from '../../../audit/texts/en/yours';
+import { findingParts, findingText, urgencyOf } from '../../../audit/texts/findings';
+import { restsOnGuess } from '../../../audit/texts/verdict';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';
 import type { Reported } from '../reported/read';

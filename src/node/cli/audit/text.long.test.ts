@@ -18,7 +18,7 @@ test.each([
   ['half-forgotten', 'The only copy of the keys may be there'],
   ['import-infos', 'Keys that have moved already'],
 ])('the advice for %s is printed once', async (name, advice) => {
-  const file = join(import.meta.dirname, `../../../analysis/topology/testdata/incidents/${name}.txt`);
+  const file = join(import.meta.dirname, `../../../audit/testdata/incidents/${name}.txt`);
   const { out } = await hashslot(['audit', file, '--runs', '0']);
   expect(out.split(advice)).toHaveLength(2);
 });

@@ -1,7 +1,7 @@
 // The result of an audit for a person: the verdict first, then a section for each kind of detail. Boundary: layout only.
-import { findings as words } from '../../../i18n/en/findings';
-import { yours } from '../../../i18n/en/yours';
-import { noFindingsText } from '../../../i18n/findings';
+import { findings as words } from '../../../audit/texts/en/findings';
+import { yours } from '../../../audit/texts/en/yours';
+import { noFindingsText } from '../../../audit/texts/findings';
 import { stepsOf } from '../../../i18n/sentences';
 import { ignoredInShort, printStep } from '../reported/remarks';
 import type { Report } from './report';

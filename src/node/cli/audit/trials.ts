@@ -1,11 +1,11 @@
 // Measures the losses that the rules leave open, as crashes under the first few seeds. Boundary: study/threads.ts runs them.
 import { availableParallelism } from 'node:os';
-import type { Audit, Model } from '../../../analysis/audit';
-import { trialsOf } from '../../../analysis/study/result';
-import type { LossResult } from '../../../analysis/study/result';
-import { summarise } from '../../../analysis/study/summary';
-import { yours } from '../../../i18n/en/yours';
-import { printScenario } from '../../../runs/transcript/trial';
+import type { Audit, Model } from '../../../audit/verdict';
+import { trialsOf } from '../../../audit/trials/result';
+import type { LossResult } from '../../../audit/trials/result';
+import { summarise } from '../../../runs/study/summary';
+import { yours } from '../../../audit/texts/en/yours';
+import { printScenario } from '../../../audit/trials/printScenario';
 import { warn } from '../output';
 import { maker, tasksOf, WHOLE } from '../study/plan';
 import type { Done } from '../study/plan';

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { auditOf } from '../../../analysis/audit';
-import { findingsOf } from '../../../analysis/topology/findings';
-import { findings as words } from '../../../i18n/en/findings';
-import { yours } from '../../../i18n/en/yours';
-import { findingText } from '../../../i18n/findings';
+import { auditOf } from '../../../audit/verdict';
+import { findingsOf } from '../../../audit/findings/findings';
+import { findings as words } from '../../../audit/texts/en/findings';
+import { yours } from '../../../audit/texts/en/yours';
+import { findingText } from '../../../audit/texts/findings';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';
 

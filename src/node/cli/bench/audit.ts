@@ -1,10 +1,10 @@
 // How long "Your cluster" takes from a pasted text to its verdict, and to a first result in every row.
 // Boundary: one thread, as the page has for its trials on two cores. Starting a worker is not included.
-import { auditOf, modelOf } from '../../../analysis/audit';
-import type { Audit } from '../../../analysis/audit';
-import { readTopology } from '../../../analysis/topology';
-import { rowsOf, wantedRuns } from '../../../runs/rows';
-import { runnerOf } from '../../../runs/transcript/trial';
+import { auditOf, modelOf } from '../../../audit/verdict';
+import type { Audit } from '../../../audit/verdict';
+import { readTopology } from '../../../audit/read';
+import { rowsOf, wantedRuns } from '../../../audit/trials/rows';
+import { runnerOf } from '../../../runs/study/runner';
 import { elapsedMs } from './measure';
 import type { Report } from './measure';
 

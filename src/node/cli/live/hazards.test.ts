@@ -1,6 +1,6 @@
 // A live audit is no calmer than the pasted CONFIG GET * of the same servers, and never asks for a secret.
 import { expect, test } from 'vitest';
-import type { Model } from '../../../analysis/audit';
+import type { Model } from '../../../audit/verdict';
 import {
   id,
   masterInfo,
@@ -8,7 +8,7 @@ import {
   replicaInfo,
   watchedMaster,
   watchedReplica,
-} from '../../../analysis/topology/testdata/reading';
+} from '../../../audit/testdata/reading';
 import { reportedIn } from '../reported/read';
 import { bulk, read } from './testdata/server';
 

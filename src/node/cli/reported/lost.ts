@@ -1,6 +1,6 @@
 // `--lose cache-0,zone-b`: which processes of a reported deployment that means. A server answers to its short name, its host name
 // or the first part of it, its address and its node id; an IP address, a host or a zone means all that runs there.
-import type { Model } from '../../../analysis/audit';
+import type { Model } from '../../../audit/verdict';
 import { isSentinelName } from '../../../engine/names';
 import type { PlacedServer } from '../../../engine/servers';
 import { UsageError } from '../options';

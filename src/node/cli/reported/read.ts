@@ -1,11 +1,11 @@
 // A person's own deployment for `audit`, `study --from` and `serve --servers`: from files or a live server to its model.
-// Boundary: analysis/ reads the texts and builds the model; whatever prevents that is a UsageError here.
+// Boundary: audit/ reads the texts and builds the model; whatever prevents that is a UsageError here.
 import { existsSync } from 'node:fs';
-import { modelOf } from '../../../analysis/audit';
-import type { Model } from '../../../analysis/audit';
-import { readTopology } from '../../../analysis/topology';
-import type { NoTopology } from '../../../analysis/topology';
-import { yours } from '../../../i18n/en/yours';
+import { modelOf } from '../../../audit/verdict';
+import type { Model } from '../../../audit/verdict';
+import { readTopology } from '../../../audit/read';
+import type { NoTopology } from '../../../audit/read';
+import { yours } from '../../../audit/texts/en/yours';
 import { textIn } from '../input';
 import type { Input } from '../input';
 import { readLive } from '../live/live';

@@ -1,10 +1,10 @@
 // What a person must know beside any result about their deployment: how it is now, what was guessed, and what was left out.
 // Boundary: lines of text. The sentences are those of the page.
-import { rulesOf, unsimulatedIn } from '../../../analysis/audit';
-import type { Assumption, Audit, Verdict } from '../../../analysis/audit';
-import type { IgnoredFact } from '../../../analysis/topology';
-import type { Step } from '../../../analysis/topology/findingsData';
-import { yours } from '../../../i18n/en/yours';
+import { rulesOf, unsimulatedIn } from '../../../audit/verdict';
+import type { Assumption, Audit, Verdict } from '../../../audit/verdict';
+import type { IgnoredFact } from '../../../audit/read';
+import type { Step } from '../../../audit/findings/types';
+import { yours } from '../../../audit/texts/en/yours';
 import { allowedFor } from './answers';
 import type { Reported } from './read';
 

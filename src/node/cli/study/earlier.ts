@@ -1,7 +1,7 @@
 // Recognises what an earlier release has kept for the same `--from` and `--lose`. It wrote another transcript for them: the servers,
 // `at 3s kill …` for each one that is lost or dead, and `at 3s workload rate=0`.
-import { timeoutOf } from '../../../analysis/audit';
-import type { Model } from '../../../analysis/audit';
+import { timeoutOf } from '../../../audit/verdict';
+import type { Model } from '../../../audit/verdict';
 import type { Config } from '../../../engine';
 import type { PlacedServer } from '../../../engine/servers';
 import { isMistake, parseTranscript } from '../../../runs/transcript';

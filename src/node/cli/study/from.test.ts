@@ -1,8 +1,9 @@
 // `study --from`: what --lose, --assume and --fault mean in a reported deployment, and what is said beside the result.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { auditOf, crashOf } from '../../../analysis/audit';
-import { printScenario, runnerOf } from '../../../runs/transcript/trial';
+import { auditOf, crashOf } from '../../../audit/verdict';
+import { printScenario } from '../../../audit/trials/printScenario';
+import { runnerOf } from '../../../runs/study/runner';
 import { argumentsOf } from '../command';
 import { commands } from '../commands';
 import { answersIn } from '../reported/answers';
@@ -13,7 +14,7 @@ import { maker } from './plan';
 import { printCsv, printTable } from './print';
 
 const sample = (name: string): string =>
-  readFileSync(new URL(`../../../analysis/topology/testdata/pasted/${name}.txt`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../audit/testdata/pasted/${name}.txt`, import.meta.url), 'utf8');
 
 const idOf = (digit: string): string => digit.repeat(40);
 const NODES = `${idOf('a')} 10.0.1.1:6379@16379,cache-0.az-a.example myself,master - 0 0 1 connected 0-8191

@@ -1,12 +1,12 @@
 // `--from nodes.txt --lose cache-0`: the transcripts in which a reported deployment has that loss.
-// Boundary: a model in, blocks out. analysis/audit/scenarios.ts says what happens when, as for the page.
-import { crashOf, faults, partitionOf, partitionsOf, rollingRestartOf } from '../../../analysis/audit';
-import type { Audit, Model, Scenario } from '../../../analysis/audit';
+// Boundary: a model in, blocks out. audit/verdict/scenarios.ts says what happens when, as for the page.
+import { crashOf, faults, partitionOf, partitionsOf, rollingRestartOf } from '../../../audit/verdict';
+import type { Audit, Model, Scenario } from '../../../audit/verdict';
 import type { Config } from '../../../engine/config';
 import { isDefaultDirective, versionsWith } from '../../../engine/directives';
 import { isVersion } from '../../../engine/versions';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
-import { printScenario } from '../../../runs/transcript/trial';
+import { printScenario } from '../../../audit/trials/printScenario';
 import { UsageError } from '../options';
 import { choiceFrom, lostIn } from '../reported/lost';
 import type { Block } from './plan';

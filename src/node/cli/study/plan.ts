@@ -3,7 +3,7 @@
 import type { Comparison } from '../../../engine';
 import { version } from '../../../../package.json';
 import { RULES } from '../../../runs/share/rules';
-import type { Outcome } from '../../../analysis/study/outcome';
+import type { Outcome } from '../../../runs/study/outcome';
 
 export interface Block {
   /** `cluster-node-timeout=2000`, or '' if nothing is compared. */

@@ -1,7 +1,7 @@
 // What a study prints in the end: a table for people, one for a spreadsheet, or a JSON line.
-// Boundary: texts only. analysis/study/summary.ts computes the numbers, file.ts the line of each run.
-import type { Metric, Summary } from '../../../analysis/study/summary';
-import { summarise } from '../../../analysis/study/summary';
+// Boundary: texts only. runs/study/summary.ts computes the numbers, file.ts the line of each run.
+import type { Metric, Summary } from '../../../runs/study/summary';
+import { summarise } from '../../../runs/study/summary';
 import type { Config } from '../../../engine';
 import type { Version } from '../../../engine/versions';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
@@ -25,7 +25,7 @@ function versionsIn(transcript: string): readonly Version[] {
   return isMistake(script) ? [] : versionsOfScript(script);
 }
 
-/** The opposite of what analysis/study/observe.ts waits for. */
+/** The opposite of what runs/study/observe.ts waits for. */
 const disagreements: Readonly<Record<Config['deployment'], string>> = {
   cluster:
     'running nodes named different owners, one had cluster_state:fail, or a slot had no running master',

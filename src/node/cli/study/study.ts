@@ -1,6 +1,6 @@
 // `hashslot study`: a transcript, or a loss in a reported cluster, under many seeds, and its results.
-// Boundary: puts the other study files together. The metrics are those of src/analysis/study, whatever ran where.
-import { auditOf } from '../../../analysis/audit';
+// Boundary: puts the other study files together. The metrics are those of src/runs/study, whatever ran where.
+import { auditOf } from '../../../audit/verdict';
 import type { Instant } from '../../../engine';
 import { copyRun } from '../../../runs/transcript';
 import { textIn } from '../input';

@@ -2,8 +2,8 @@
 import { Worker, parentPort } from 'node:worker_threads';
 import { describeMistake, isMistake } from '../../../runs/transcript';
 import type { Done, Study, Task } from './plan';
-import { runnerOf } from '../../../runs/transcript/trial';
-import type { Runner } from '../../../runs/transcript/trial';
+import { runnerOf } from '../../../runs/study/runner';
+import type { Runner } from '../../../runs/study/runner';
 
 /** Runs that wait at each thread, so that none is idle while this one is busy. */
 const AHEAD = 4;

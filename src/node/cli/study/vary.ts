@@ -3,7 +3,7 @@
 import { refusalText } from '../../../engine/actions/refusals';
 import { canShareCluster } from '../../../engine/versions';
 import { describeMistake, isMistake, linesOf, parseTranscript } from '../../../runs/transcript';
-import { runnerOf } from '../../../runs/transcript/trial';
+import { runnerOf } from '../../../runs/study/runner';
 import { withSetting } from '../../../runs/transcript/world';
 import { UsageError } from '../options';
 import { versionsOfScript } from '../versions';

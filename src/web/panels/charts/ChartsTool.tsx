@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ChartTexts } from '../../../i18n';
 import { controls, useLive, useStore } from '../../store';
-import type { Sample } from '../../../analysis/study/series';
+import type { Sample } from '../../../runs/study/series';
 import { drawLine } from '../../view/lines';
 import { samplesOf } from '../../../worker/background';
 import { useWords } from '../../ui/words';

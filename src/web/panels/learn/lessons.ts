@@ -9,7 +9,7 @@ import type { Rubric } from '../../../lessons/rubric';
 import { actionsOf } from '../../../lessons/solution';
 import { readLessonLink } from '../../../runs/share/codec';
 import { isLessonLink } from '../../../runs/share/query';
-import { wrongLine } from '../../../runs/share/detectFormat';
+import { wrongLine } from '../../../runs/share/refusal';
 import { isRefusal } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';

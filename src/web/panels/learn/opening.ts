@@ -1,6 +1,6 @@
 // Opens the lesson that an address names, or that a text contains. Boundary: a refusal is a value, and changes nothing on the page.
 import { nearestStep } from '../../../lessons/places';
-import { wrongLine } from '../../../runs/share/detectFormat';
+import { wrongLine } from '../../../runs/share/refusal';
 import { printLessonLink } from '../../../runs/share/codec';
 import { isLessonLink } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';

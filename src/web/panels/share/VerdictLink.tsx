@@ -21,7 +21,7 @@ async function linkedRun(
   isNamed: boolean,
 ): Promise<{ run: SharedRun; hasLoss: boolean }> {
   const opening = await (
-    await later(() => import('../../store/yoursStage'), whenMissing('yours'))
+    await later(() => import('../yourCluster/stage'), whenMissing('yours'))
   ).fatalOpening();
   const view = { ...present.view, selection: null, panels: ['yours'] };
   if (!opening) return { run: { ...present, view }, hasLoss: false };
@@ -62,7 +62,7 @@ export function VerdictLink({ run, isNamed, copying }: Props) {
         <p>{linked.hasLoss ? texts.verdict.loss : texts.verdict.servers}</p>
         <div className="actions">
           <button type="button" onClick={() => attempt(save)}>
-            {words.yours.home.html}
+            {texts.verdict.report}
           </button>
         </div>
       </section>

@@ -15,8 +15,8 @@ import { dress, isLink, isOtherAddress, startOf } from '../../ui/address';
 import { lessons } from '../../ui/lessons';
 import { arrive } from './opening';
 import { withoutNames } from '../../store/replay';
-import { presentEntry, yoursEntries } from '../../store/yoursKept';
-import type { YoursEntry } from '../../store/yoursKept';
+import { presentEntry, yoursEntries } from '../../store/yoursEntry';
+import type { YoursEntry } from '../../store/yoursEntry';
 import { ownActions } from '../time/actionText';
 
 type Opened = State['opened'];
@@ -49,7 +49,7 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
 async function followYours(): Promise<boolean> {
   const entry = presentEntry();
   if (!entry) return false;
-  const { returnTo } = await later(() => import('../../store/yours'), whenMissing('yours'));
+  const { returnTo } = await later(() => import('../yourCluster/controls'), whenMissing('yours'));
   if (presentEntry()?.yours !== entry.yours) return true; // the person has gone on meanwhile
   if (!returnTo(entry.yours)) return false;
   controls.show('yours');

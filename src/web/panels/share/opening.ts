@@ -2,17 +2,16 @@
 // plays, if it was shared so. A transcript plays from its beginning, unless it is the copy of a served run.
 // Boundary: a refusal is a value, and changes nothing on the page.
 import { readLink } from '../../../runs/share/codec';
-import { isMeant, detectFormat, wrongLine } from '../../../runs/share/detectFormat';
 import { idleAction } from '../../../runs/share/idle';
 import { isLessonLink, parseKey } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
-import { isRefusal, limits } from '../../../runs/share/refusal';
+import { isRefusal, limits, wrongLine } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { RULES, isSameRun } from '../../../runs/share/rules';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { hashNamedIn } from '../../../runs/share/storedHash';
-import { beside, controls, frames, later, whenMissing, useStore } from '../../store';
+import { beside, controls, frames, later, sayMissing, whenMissing, useStore } from '../../store';
 import type { Instant } from '../../../engine';
 import { copyRun, isMistake, parseTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
@@ -58,6 +57,12 @@ function asWanted(run: SharedRun, { t, autoplay, speed }: Query): SharedRun {
   return { ...run, at, view, hash: at === run.at ? run.hash : null };
 }
 
+const formats = () =>
+  later(
+    () => import('./detectFormat'),
+    () => sayMissing(),
+  );
+
 /** Opens a file that was chosen or dropped. If it is refused, the page keeps its run. */
 export async function openFile(file: File): Promise<void> {
   // One byte more is enough for the refusal.
@@ -71,12 +76,12 @@ export async function openFile(file: File): Promise<void> {
 
 /** Opens a text that was pasted beside all fields, if it is meant for the page. */
 export async function openPasted(text: string): Promise<void> {
-  if (isMeant(text)) await openBytes('', new TextEncoder().encode(text));
+  if ((await formats()).isMeant(text)) await openBytes('', new TextEncoder().encode(text));
 }
 
 /** `name` is that of the file, or empty. */
 async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
-  const detected = await detectFormat(bytes);
+  const detected = await (await formats()).detectFormat(bytes);
   if (isRefusal(detected)) return refuse(name, detected);
   if ('script' in detected) return openScript(name, detected.script);
   if ('report' in detected) return openReport(detected.report);
@@ -94,7 +99,7 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
 
 /** What cannot be read stands in the panel with the reason. */
 async function openReport(text: string): Promise<void> {
-  const { readMore, recall } = await later(() => import('../../store/yours'), whenMissing('yours'));
+  const { readMore, recall } = await later(() => import('../yourCluster/controls'), whenMissing('yours'));
   recall();
   readMore(text);
   controls.show('yours');

@@ -1,7 +1,7 @@
 // Every pasted sample, played with and sent through every export without names. None may say whose servers they are.
 import { describe, expect, test } from 'vitest';
-import { samples, secretsIn } from '../../../analysis/audit/testdata/private';
-import type { Sample } from '../../../analysis/audit/testdata/private';
+import { samples, secretsIn } from '../../../audit/testdata/private';
+import type { Sample } from '../../../audit/testdata/private';
 import { create } from '../../../engine';
 import type { Action, Instant } from '../../../engine/record';
 import { composeOf } from '../../../export/compose';

@@ -15,7 +15,7 @@ import { markdownCode, pageAddress } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
-import { yoursEntries } from '../../store/yoursKept';
+import { yoursEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
 import { saveBlob, saveFile } from '../../ui/saveFile';

@@ -1,17 +1,17 @@
 // One assumption, with the field in which a person gives their own value.
 import { useId } from 'react';
-import { namesIn } from '../../../analysis/audit';
-import type { Assumption } from '../../../analysis/audit';
-import type { ServersKey } from '../../../analysis/audit/assumptions';
-import { answer } from '../../store/yours';
+import { namesIn } from '../../../audit/verdict';
+import type { Assumption } from '../../../audit/verdict';
+import type { ServersKey } from '../../../audit/verdict/assumptions';
+import { answer } from './controls';
 import { typedNumber } from '../../ui/typedNumber';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 import { Ticks } from './Choose';
 import { TypedField } from './TypedField';
 import { VersionSelect } from './YourVersion';
 
 export function Answer({ assumption }: { readonly assumption: Assumption }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const id = useId();
   const { key, value, input, names } = assumption;
   // The field has the value: a setting needs only its name, and yes or no answers a sentence that stays the same.

@@ -1,8 +1,8 @@
 // What the text leaves open. The gaps that decide the verdict stand in sight; all of them, and what was not used, are in a fold.
-import type { Audit } from '../../../analysis/audit';
-import { paste } from '../../store/yours';
+import type { Audit } from '../../../audit/verdict';
+import { paste } from './controls';
 import { Fold } from '../../ui/Fold';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 import { Answer } from './Answer';
 import { Places } from './Places';
 
@@ -14,7 +14,7 @@ const MOST_DECIDING = 2;
 const MOST_UNREAD = 20;
 
 function PasteMore() {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   return (
     <button type="button" className="term" onClick={() => paste('more')}>
       {texts.more}
@@ -23,7 +23,7 @@ function PasteMore() {
 }
 
 export function Deciding({ audit }: Props) {
-  const { yours: texts, findings } = useWords();
+  const { yours: texts, findings } = useAuditWords();
   const shown = audit.deciding.slice(0, MOST_DECIDING);
   // One server, host or zone that stops it is bad enough, wherever the others run.
   const isOpen =
@@ -60,7 +60,7 @@ export function Deciding({ audit }: Props) {
 }
 
 function NotUsed({ audit: { model } }: Props) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const { unread } = model.topology;
   if (unread.length === 0 && model.ignored.length === 0) return null;
   return (
@@ -82,7 +82,7 @@ function NotUsed({ audit: { model } }: Props) {
 }
 
 export function Assumptions({ audit }: Props) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const { assumptions, topology } = audit.model;
   const { length: unread } = topology.unread;
   const name = [texts.assumptions(assumptions.length), ...(unread > 0 ? [texts.unread(unread)] : [])].join(

@@ -1,9 +1,9 @@
 // Servers to lose together, chosen by hand. Their row stands first among the losses.
-import type { Audit } from '../../../analysis/audit';
-import { ask } from '../../store/yours';
-import { useYours } from '../../store/yoursState';
+import type { Audit } from '../../../audit/verdict';
+import { ask } from './controls';
+import { useYours } from './state';
 import { Fold } from '../../ui/Fold';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 
 interface TicksProps {
   readonly names: readonly string[];
@@ -31,7 +31,7 @@ export function Ticks({ names, ticked, onChange }: TicksProps) {
 }
 
 export function Choose({ audit: { model } }: { readonly audit: Audit }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const ticked = useYours(({ question }) => question.chosen);
   const running = model.config.servers.map(({ name }) => name).filter((name) => !model.dead.includes(name));
   return (

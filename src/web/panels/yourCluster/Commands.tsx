@@ -1,8 +1,8 @@
 // Commands, each with the place where it is typed; and a button that copies a text.
 import { useState } from 'react';
-import type { Step } from '../../../analysis/topology/findings';
+import type { Step } from '../../../audit/findings/findings';
 import { copy } from '../../ui/clipboard';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 
 interface Props {
   readonly steps: readonly Step[];
@@ -11,7 +11,7 @@ interface Props {
 }
 
 export function Commands({ steps, notes }: Props) {
-  const { findings } = useWords();
+  const { findings } = useAuditWords();
   if (steps.length === 0) return null;
   return (
     <ol className="yours-commands">
@@ -26,7 +26,7 @@ export function Commands({ steps, notes }: Props) {
 }
 
 export function CopyButton({ name, text }: { readonly name: string; readonly text: () => string }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
     <>

@@ -1,14 +1,14 @@
 // What is wrong with the cluster, the gravest first: what it costs, the rule, and the commands that fix it.
 import { useMemo } from 'react';
-import type { Audit } from '../../../analysis/audit';
-import { findingsOf } from '../../../analysis/topology/findings';
-import { findingParts, noFindingsText, urgencyOf } from '../../../i18n/findings';
-import { useWords } from '../../ui/words';
+import type { Audit } from '../../../audit/verdict';
+import { findingsOf } from '../../../audit/findings/findings';
+import { findingParts, noFindingsText, urgencyOf } from '../../../audit/texts/findings';
+import { useAuditWords } from './words';
 import { Advice } from './Advice';
 import { Commands } from './Commands';
 
 export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: Audit }) {
-  const texts = useWords().findings;
+  const texts = useAuditWords().findings;
   const findings = useMemo(() => findingsOf(model), [model]);
   if (findings.length === 0) return <p>{noFindingsText(texts, isPlaced)}</p>;
   return (

@@ -1,10 +1,10 @@
 // The fix in the red row: one button, and then the commands, the loss before and after them, and what is still missing.
 import { useMemo, useState } from 'react';
-import { auditOf, judge } from '../../../analysis/audit';
-import type { Audit, Loss } from '../../../analysis/audit';
-import { planFix } from '../../../analysis/audit/fix';
-import { fixScript } from '../../../export/fixScript';
-import { useWords } from '../../ui/words';
+import { auditOf, judge } from '../../../audit/verdict';
+import type { Audit, Loss } from '../../../audit/verdict';
+import { planFix } from '../../../audit/fix';
+import { fixScript } from '../../../audit/fix/script/script';
+import { useAuditWords } from './words';
 import { Commands, CopyButton } from './Commands';
 import { save } from './taking';
 
@@ -15,7 +15,7 @@ interface Props {
 }
 
 function Planned({ audit, loss }: Props) {
-  const { yours, findings } = useWords();
+  const { yours, findings } = useAuditWords();
   const texts = findings.fix;
   const fix = useMemo(() => planFix(audit.model), [audit]);
   const after = useMemo(() => (fix.steps.length > 0 ? auditOf(fix.after) : null), [fix]);
@@ -63,7 +63,7 @@ function Planned({ audit, loss }: Props) {
 }
 
 export function FixPlan(props: Props) {
-  const texts = useWords().findings.fix;
+  const texts = useAuditWords().findings.fix;
   const [isOpen, setOpen] = useState(false);
   return (
     <div className="yours-fix">

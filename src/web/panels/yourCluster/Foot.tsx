@@ -1,14 +1,14 @@
 // What stays in sight below the rows: the way from the verdict to its run and back, and the report.
-import type { Audit } from '../../../analysis/audit';
+import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
-import { scenarioOf, showVerdict, shownRunOf, watch } from '../../store/yoursStage';
-import { useYours } from '../../store/yoursState';
+import { scenarioOf, showVerdict, shownRunOf, watch } from './stage';
+import { useYours } from './state';
 import { useAttempts } from '../../ui/Failed';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 import { saveReport } from './taking';
 
 export function Foot({ audit, withReport }: { readonly audit: Audit; readonly withReport: boolean }) {
-  const words = useWords();
+  const words = useAuditWords();
   const texts = words.yours;
   const { attempt, failure } = useAttempts();
   const isJudged = useStore(({ verdict }) => verdict !== null);

@@ -1,13 +1,13 @@
 // The row of a loss: its result, the rule behind it, its runs, and in the first red row the fix.
-import { applies, stops } from '../../../analysis/audit';
-import type { Audit } from '../../../analysis/audit';
-import { endOf } from '../../../analysis/study/result';
-import type { LossResult } from '../../../analysis/study/result';
-import { resultOf } from '../../../runs/rows';
-import type { LossRow } from '../../../runs/rows';
-import { scenarioOf, watch } from '../../store/yoursStage';
-import { useYours } from '../../store/yoursState';
-import { useWords } from '../../ui/words';
+import { applies, stops } from '../../../audit/verdict';
+import type { Audit } from '../../../audit/verdict';
+import { endOf } from '../../../audit/trials/result';
+import type { LossResult } from '../../../audit/trials/result';
+import { resultOf } from '../../../audit/trials/rows';
+import type { LossRow } from '../../../audit/trials/rows';
+import { scenarioOf, watch } from './stage';
+import { useYours } from './state';
+import { useAuditWords } from './words';
 import { FixPlan } from './FixPlan';
 import { OtherResult } from './OtherResult';
 import { RowItem } from './RowItem';
@@ -21,7 +21,7 @@ interface Props {
 const MOST_CASES = 12;
 
 function Details({ audit, row, result }: Props & { readonly result: LossResult }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const { model } = audit;
   const { loss, outside, inside, changed } = row;
   const { summary } = result;
@@ -59,7 +59,7 @@ function Details({ audit, row, result }: Props & { readonly result: LossResult }
 }
 
 export function LossItem({ audit, row, hasFix }: Props & { readonly hasFix: boolean }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const summaries = useYours((state) => state.summaries);
   const result = resultOf(row, summaries);
   const { summary } = result;

@@ -1,9 +1,9 @@
 // The top of the panel for a deployment that is in trouble now: what is wrong, and the commands that end it.
 import { useMemo } from 'react';
-import type { Audit, Verdict } from '../../../analysis/audit';
-import { findingsOf } from '../../../analysis/topology/findings';
-import { findingParts } from '../../../i18n/findings';
-import { useWords } from '../../ui/words';
+import type { Audit, Verdict } from '../../../audit/verdict';
+import { findingsOf } from '../../../audit/findings/findings';
+import { findingParts } from '../../../audit/texts/findings';
+import { useAuditWords } from './words';
 import { Advice } from './Advice';
 import { Commands } from './Commands';
 
@@ -16,7 +16,7 @@ const troubled: readonly Verdict['type'][] = [
 ];
 
 export function NowItem({ audit }: { readonly audit: Audit }) {
-  const words = useWords();
+  const words = useAuditWords();
   const { model, verdict } = audit;
   const isTroubled = troubled.includes(verdict.type);
   const findings = useMemo(

@@ -1,9 +1,9 @@
 // A row's second result: with the timeout or version that is tried.
 import type { ReactNode } from 'react';
-import { rulesOf } from '../../../analysis/audit';
-import type { Audit } from '../../../analysis/audit';
-import type { Trial } from '../../../runs/rows';
-import { useWords } from '../../ui/words';
+import { rulesOf } from '../../../audit/verdict';
+import type { Audit } from '../../../audit/verdict';
+import type { Trial } from '../../../audit/trials/rows';
+import { useAuditWords } from './words';
 
 interface Props {
   readonly audit: Audit;
@@ -12,7 +12,7 @@ interface Props {
 }
 
 export function OtherResult({ audit, trial, children }: Props) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const rules = trial && rulesOf(trial.scenario);
   return (
     <span>

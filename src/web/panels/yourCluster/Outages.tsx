@@ -1,7 +1,7 @@
 // How long the service was missing in each run, as dots. A click on one opens its run; the buttons beside it serve the keyboard.
 import { useEffect, useRef } from 'react';
-import type { YoursTexts } from '../../../i18n';
-import type { Outcome } from '../../../analysis/study/outcome';
+import type { YoursTexts } from '../../../audit/texts/yours';
+import type { Outcome } from '../../../runs/study/outcome';
 import { drawSpread } from '../../view/spread';
 
 interface Props {

@@ -1,11 +1,11 @@
 // The field for the text that one's own servers print, or for more of it. What cannot be read stays there, with the reason.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
-import type { NoModel } from '../../../analysis/audit';
-import type { NoTopology } from '../../../analysis/topology';
-import type { YoursTexts } from '../../../i18n';
-import { add, paste, read } from '../../store/yours';
-import { useYours } from '../../store/yoursState';
+import type { NoModel } from '../../../audit/verdict';
+import type { NoTopology } from '../../../audit/read';
+import type { YoursTexts } from '../../../audit/texts/yours';
+import { add, paste, read } from './controls';
+import { useYours } from './state';
 import { isNotText, readText } from '../../../runs/transcript';
 import { Commands } from './Commands';
 import { example } from './example';

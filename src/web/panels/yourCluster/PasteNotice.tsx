@@ -1,10 +1,10 @@
 // One line that says what the latest text did to the one before, with the other way and the way back.
-import { pasteOtherWay, undoPaste } from '../../store/yours';
-import { useYours } from '../../store/yoursState';
-import { useWords } from '../../ui/words';
+import { pasteOtherWay, undoPaste } from './controls';
+import { useYours } from './state';
+import { useAuditWords } from './words';
 
 export function PasteNotice() {
-  const texts = useWords().yours.pasted;
+  const texts = useAuditWords().yours.pasted;
   const last = useYours(({ lastPaste }) => lastPaste);
   if (!last) return null;
   return (

@@ -1,12 +1,12 @@
 // Where each server runs: zones by a pattern that one sees and edits, and hosts and zones by hand.
-import type { Model } from '../../../analysis/audit';
-import { zonesByPattern } from '../../../analysis/topology/zones';
-import { answer } from '../../store/yours';
-import { useWords } from '../../ui/words';
+import type { Model } from '../../../audit/verdict';
+import { zonesByPattern } from '../../../audit/read/zones';
+import { answer } from './controls';
+import { useAuditWords } from './words';
 import { TypedField } from './TypedField';
 
 export function Places({ model: { config, topology, assumptions } }: { readonly model: Model }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const pattern = assumptions.find(({ key }) => key === 'zones')?.value ?? '';
   return (
     <>

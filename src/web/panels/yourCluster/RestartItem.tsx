@@ -1,16 +1,16 @@
 // The row of a rolling restart.
-import type { Audit } from '../../../analysis/audit';
-import { endOfRestart, losesData } from '../../../analysis/study/result';
-import { restartResultOf } from '../../../runs/rows';
-import type { RestartRow } from '../../../runs/rows';
-import { useYours } from '../../store/yoursState';
-import { useWords } from '../../ui/words';
+import type { Audit } from '../../../audit/verdict';
+import { endOfRestart, losesData } from '../../../audit/trials/result';
+import { restartResultOf } from '../../../audit/trials/rows';
+import type { RestartRow } from '../../../audit/trials/rows';
+import { useYours } from './state';
+import { useAuditWords } from './words';
 import { OtherResult } from './OtherResult';
 import { RowItem } from './RowItem';
 import { Runs } from './Runs';
 
 export function RestartItem({ audit, row }: { readonly audit: Audit; readonly row: RestartRow }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const summaries = useYours((state) => state.summaries);
   const result = restartResultOf(row, summaries);
   const { summary } = result;

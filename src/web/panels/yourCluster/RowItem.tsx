@@ -1,9 +1,9 @@
 // One row: a dot, a name and a result. Pressed, it shows its details, and the stage marks its servers.
 import type { ReactNode } from 'react';
-import type { End } from '../../../analysis/study/result';
-import { openRow } from '../../store/yours';
-import { useYours } from '../../store/yoursState';
-import { useWords } from '../../ui/words';
+import type { End } from '../../../audit/trials/result';
+import { openRow } from './controls';
+import { useYours } from './state';
+import { useAuditWords } from './words';
 
 interface Props {
   readonly id: string;
@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function RowItem({ id, end, name, result, details, children }: Props) {
-  const { endings } = useWords().yours;
+  const { endings } = useAuditWords().yours;
   const isOpen = useYours(({ open }) => open === id);
   return (
     <li data-end={end ?? 'unknown'}>

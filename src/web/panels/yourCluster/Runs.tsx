@@ -1,10 +1,10 @@
 // The runs behind a figure: a dot for each, and buttons to watch them.
 import type { ReactNode } from 'react';
-import type { Summary } from '../../../analysis/study/summary';
-import type { Scenario } from '../../../analysis/audit';
-import { outcomesOf } from '../../store/yours';
-import { watch } from '../../store/yoursStage';
-import { useWords } from '../../ui/words';
+import type { Summary } from '../../../runs/study/summary';
+import type { Scenario } from '../../../audit/verdict';
+import { outcomesOf } from './controls';
+import { watch } from './stage';
+import { useAuditWords } from './words';
 import { Outages } from './Outages';
 
 interface Props {
@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function Runs({ scenario, transcript, summary, children }: Props) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const hasWorst = summary !== null && summary.outage.worst !== summary.outage.median;
   return (
     <>

@@ -1,11 +1,11 @@
 // What one takes along: the cluster as a compose.yaml with real servers, as a transcript, and a report about it.
-import { useYours } from '../../store/yoursState';
+import { useYours } from './state';
 import { useAttempts } from '../../ui/Failed';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 import { saveCompose, saveReport, saveTranscript } from './taking';
 
 export function TakeHome() {
-  const words = useWords();
+  const words = useAuditWords();
   const hasNames = useYours((state) => state.hasNames);
   const { attempt, failure } = useAttempts();
   const { home } = words.yours;

@@ -1,19 +1,19 @@
 // Another node timeout or version, to try beside today's.
-import { rulesOf, timeoutOf } from '../../../analysis/audit';
-import type { Audit } from '../../../analysis/audit';
+import { rulesOf, timeoutOf } from '../../../audit/verdict';
+import type { Audit } from '../../../audit/verdict';
 import { isVersion, versionName, versions } from '../../../engine/versions';
-import { timeoutSetting } from '../../../runs/rows';
-import { ask } from '../../store/yours';
-import { useYours } from '../../store/yoursState';
+import { timeoutSetting } from '../../../audit/trials/rows';
+import { ask } from './controls';
+import { useYours } from './state';
 import { Fold } from '../../ui/Fold';
 import { typedNumber } from '../../ui/typedNumber';
-import { useWords } from '../../ui/words';
+import { useAuditWords } from './words';
 import { TypedField } from './TypedField';
 
 const [LEAST_MS, MOST_MS] = [1, 600_000];
 
 function OtherVersion({ model }: Pick<Audit, 'model'>) {
-  const { labels } = useWords();
+  const { labels } = useAuditWords();
   const tried = useYours(({ question }) => question.version);
   const present = rulesOf(model);
   const others = versions.filter((version) => versionName(version) !== present);
@@ -36,7 +36,7 @@ function OtherVersion({ model }: Pick<Audit, 'model'>) {
 }
 
 export function TryChange({ audit: { model } }: { readonly audit: Audit }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const tried = useYours(({ question }) => question.timeoutMs);
   const usual = timeoutOf(model.config);
   const take = (typed: string): boolean => {

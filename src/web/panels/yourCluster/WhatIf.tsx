@@ -1,9 +1,9 @@
 // Trouble of the present first; then what the verdict assumes, a row for each loss, and the rolling restarts.
-import { faults, stops } from '../../../analysis/audit';
-import type { Audit } from '../../../analysis/audit';
-import { ask, paste, resume, stop } from '../../store/yours';
-import { useYours } from '../../store/yoursState';
-import { useWords } from '../../ui/words';
+import { faults, stops } from '../../../audit/verdict';
+import type { Audit } from '../../../audit/verdict';
+import { ask, paste, resume, stop } from './controls';
+import { useYours } from './state';
+import { useAuditWords } from './words';
 import { Assumptions, Deciding } from './Assumptions';
 import { Choose } from './Choose';
 import { LossItem } from './LossItem';
@@ -18,7 +18,7 @@ interface Props {
 }
 
 function Progress() {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const { done, wanted, isRunning, failure } = useYours();
   if (failure !== null)
     return (
@@ -38,7 +38,7 @@ function Progress() {
 }
 
 function Fault() {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const fault = useYours(({ question }) => question.fault);
   return (
     <div className="yours-fault muted">
@@ -66,7 +66,7 @@ const countRead = ({ config, topology }: Audit['model']): number =>
   Math.min(config.servers.length, config.deployment === 'cluster' ? topology.servers.length : Infinity);
 
 export function WhatIf({ audit }: Props) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const { losses, restarts } = useYours((state) => state.rows);
   const { config, topology } = audit.model;
   const isKept = useYours((state) => state.isKept);

@@ -1,9 +1,9 @@
 // The version of a pasted deployment: a choice where no text gives it, and a notice where it only gets the nearest rules.
 import type { ComponentProps } from 'react';
-import type { Audit } from '../../../analysis/audit';
+import type { Audit } from '../../../audit/verdict';
 import { versionFor, versionName, versions } from '../../../engine/versions';
-import { answer } from '../../store/yours';
-import { useWords } from '../../ui/words';
+import { answer } from './controls';
+import { useAuditWords } from './words';
 
 export function VersionSelect({ about, ...props }: ComponentProps<'select'> & { readonly about: string }) {
   return (
@@ -18,7 +18,7 @@ export function VersionSelect({ about, ...props }: ComponentProps<'select'> & { 
 }
 
 export function YourVersion({ audit: { model } }: { readonly audit: Audit }) {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const open = model.assumptions.find(({ key }) => key === 'version');
   const near = model.assumptions.find(({ key }) => key === 'release');
   return (

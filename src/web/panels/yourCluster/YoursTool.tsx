@@ -2,12 +2,12 @@
 // Boundary: store/yours.ts reads and computes, and the verdict itself stands on the stage.
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
-import type { Audit } from '../../../analysis/audit';
+import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
-import { recall } from '../../store/yours';
-import { tabs, useYours } from '../../store/yoursState';
-import type { Tab } from '../../store/yoursState';
-import { useWords } from '../../ui/words';
+import { recall } from './controls';
+import { tabs, useYours } from './state';
+import type { Tab } from './state';
+import { useAuditWords } from './words';
 import { FindingsList } from './FindingsList';
 import { Foot } from './Foot';
 import { Paste } from './Paste';
@@ -23,7 +23,7 @@ const parts: Readonly<Record<Tab, (props: { readonly audit: Audit }) => ReactNod
 
 /** In the head of the panel, in place of its name. */
 export function YoursTabs() {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const shown = useYours(({ tab, pasting }) => (pasting === null ? tab : null));
   if (shown === null) return null;
   return (
@@ -56,7 +56,7 @@ function Read({ audit }: { readonly audit: Audit }) {
 
 /** The headline of the stage is no live region. */
 function Announced() {
-  const words = useWords();
+  const words = useAuditWords();
   const said = useStore(({ verdict }) => verdict)?.(words);
   return (
     <p className="unseen" role="status">
@@ -66,7 +66,7 @@ function Announced() {
 }
 
 export function YoursTool() {
-  const texts = useWords().yours;
+  const texts = useAuditWords().yours;
   const audit = useYours((state) => state.audit);
   const pasting = useYours((state) => state.pasting);
   const column = useRef<HTMLDivElement>(null);

@@ -1,25 +1,27 @@
 // Saves a cluster as a report, a compose.yaml or a transcript, with or without its names. Boundary: export/ writes the texts.
-import { crashOf, presentOf } from '../../../analysis/audit';
+import { crashOf, presentOf } from '../../../audit/verdict';
 import type { Config } from '../../../engine';
 import { composeOf } from '../../../export/compose';
-import { factsOf } from '../../../export/facts';
-import { guessesOf } from '../../../export/guesses';
-import { reportOf } from '../../../export/report';
-import type { ReportData } from '../../../export/report';
+import { factsOf } from '../../../audit/report/facts';
+import { guessesOf } from '../../../audit/report/guesses';
+import { reportOf } from '../../../audit/report/report';
+import type { ReportData } from '../../../audit/report/report';
+import { withoutNames } from '../../../audit/trials/hiddenRows';
+import { verdictNow } from '../../../audit/trials/rows';
+import type { Judged } from '../../../audit/trials/rows';
 import type { Catalogue } from '../../../i18n';
-import { withoutNames } from '../../../runs/hiddenRows';
-import { verdictNow } from '../../../runs/rows';
-import type { Judged } from '../../../runs/rows';
 import { RULES } from '../../../runs/share/rules';
 import { readView } from '../../../runs/share/sharedView';
-import { printScenario } from '../../../runs/transcript/scenario';
+import { printScenario } from '../../../audit/trials/printScenario';
 import type { StageInput } from '../../../scene/diagram/stage';
 import { createStill } from '../../../scene/draw/still';
 import { startEngine } from '../../../worker/start';
 import { controls, front, useStore } from '../../store';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
-import { useYours } from '../../store/yoursState';
+import { useYours } from './state';
 import { saveBlob } from '../../ui/saveFile';
+import { withAuditTexts } from './words';
+import type { AuditWords } from './words';
 
 export const save = (name: string, type: string, text: string): void =>
   saveBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
@@ -50,7 +52,7 @@ export function saveTranscript(): void {
   save('cluster.txt', 'text/plain', printScenario(scenario));
 }
 
-function stillOf(input: StageInput, words: Catalogue): ReportData['picture'] {
+function stillOf(input: StageInput, words: AuditWords): ReportData['picture'] {
   const draw = createStill({ width: 960, height: 620 }, 'light');
   const paused = { ...input, playing: false, data: null, selection: null, highlight: [] };
   return { svg: draw(paused, words.yours.name).svg, description: input.texts.stage };
@@ -59,7 +61,7 @@ function stillOf(input: StageInput, words: Catalogue): ReportData['picture'] {
 /** The stage shows this cluster as it is only under the verdict. It has the real names, so without them it is computed anew. */
 async function pictureOf(
   { audit, rows, summaries }: Judged,
-  words: Catalogue,
+  words: AuditWords,
   hasNames: boolean,
 ): Promise<ReportData['picture']> {
   const record = await controls.record();
@@ -87,9 +89,10 @@ async function pictureOf(
 
 export async function saveReport(
   form: 'html' | 'markdown',
-  words: Catalogue,
+  catalogue: Catalogue,
   hasNames = useYours.getState().hasNames,
 ): Promise<void> {
+  const words = withAuditTexts(catalogue);
   const date = new Date().toLocaleDateString(words.language, { dateStyle: 'long' });
   const taken = toTake(hasNames);
   const made = reportOf(

@@ -2,7 +2,7 @@
 // moves to the top of the column on every screen.
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
-import { useYours } from '../../store/yoursState';
+import { useYours } from './state';
 import { setDrawer } from '../../store/drawer';
 
 export function useRoom(column: RefObject<HTMLElement | null>): void {

@@ -1,0 +1,44 @@
+// The rule about servers that could not make a full copy: of their master, or of the replica that replaces them.
+// Boundary: audit/copying.ts knows the obstacles. A maxmemory that is too low is a refusal of writes, in masters.ts.
+import { isAboutVersion, obstaclesOf } from '../verdict/copying';
+import type { Obstacle } from '../verdict/copying';
+import type { Finding } from './types';
+import { heirsOf, mastersOf, namesOf } from './rules';
+import type { Facts, Rule } from './rules';
+
+export function obstaclesIn(
+  { model, reported }: Facts,
+  replica: string,
+  master: string,
+): readonly Obstacle[] {
+  const [copy, source] = [reported.get(replica), reported.get(master)];
+  return copy && source ? obstaclesOf(model, copy, source) : [];
+}
+
+export const mayBeOlder = (facts: Facts, replica: string, master: string): boolean =>
+  obstaclesIn(facts, replica, master).some(isAboutVersion);
+
+export const cannotCopy: Rule = (facts) => {
+  const pairs = namesOf(mastersOf(facts)).flatMap((master) =>
+    namesOf(heirsOf(facts, master)).flatMap((replica) => [
+      ...obstaclesIn(facts, replica, master).map((why) => ({ why, server: replica, of: [master] })),
+      ...obstaclesIn(facts, master, replica).map((why) => ({ why, server: master, of: [] })),
+    ]),
+  );
+  return (['version', 'masterauth', 'tls'] as const).flatMap((why) =>
+    [true, false].flatMap((areReplicas): readonly Finding[] => {
+      const found = pairs
+        .filter((one) => one.why === why && one.of.length > 0 === areReplicas)
+        // The finding about its link or its data has the steps that must come before the upgrade.
+        .filter(({ server }) => why !== 'version' || !facts.model.unsynced.includes(server));
+      if (found.length === 0 || (why === 'tls' && !areReplicas)) return [];
+      const servers = [...new Set(found.map(({ server }) => server))];
+      const masters = [...new Set(found.flatMap(({ of }) => of))];
+      // Newer replicas are the usual middle of an upgrade.
+      const severity = why === 'version' && !areReplicas ? 'hint' : 'risk';
+      const argv = ['CONFIG', 'SET', 'masterauth', '<password>'];
+      const mend = why === 'masterauth' ? servers.map((on) => ({ on, argv })) : [];
+      return [{ type: 'cannotCopy', severity, servers, masters, why, mend }];
+    }),
+  );
+};

@@ -1,0 +1,226 @@
+// What is wrong with a deployment, the gravest first, and the commands that fix it.
+// Source: Redis 7.0.15, rule by rule in rules/. Boundary: reads a model, as the verdict does; the words are in src/i18n.
+import { cliOf, stepWithCli } from '../verdict/cli';
+import { isMixed } from '../verdict/copying';
+import { addressOf, sentinelAddress } from '../verdict/members';
+import type { Model } from '../verdict/model';
+import { failoverUnderWay, lastCopyIn, promotionIn } from '../verdict/symptoms';
+import { sentinelsToldIn } from '../verdict/versions';
+import type { Finding, FindingType, Severity } from './types';
+import { cannotCopy } from './copies';
+import { afterEmptySuccessor, emptySuccessors } from './emptySuccessor';
+import { besideLastCopy } from './lastCopy';
+import { lostAddresses } from './lostAddresses';
+import * as masters from './masters';
+import { besideMigrations, slotMigrations } from './migrations';
+import { openSlots } from './moves';
+import { cutOff } from './partition';
+import * as placement from './placement';
+import { withPromotionChecked } from './promotion';
+import * as replicas from './replicas';
+import { factsOf } from './rules';
+import type { Facts, Rule } from './rules';
+import * as sentinels from './sentinels';
+import * as servers from './servers';
+import * as settings from './settings';
+import * as slots from './slots';
+import type { ManagedService } from '../read/topology';
+
+export type * from './types';
+
+/** In the order in which findings of one severity are listed. */
+const rules: readonly Rule[] = [
+  emptySuccessors,
+  replicas.emptyReplicas,
+  masters.failedMasters,
+  lostAddresses,
+  slots.unownedSlots,
+  slots.twoOwners,
+  masters.twoMasters,
+  masters.masterDown,
+  sentinels.unreached,
+  masters.symptom,
+  masters.refusesWrites,
+  masters.outOfMemory,
+  replicas.fewerThanMinReplicas,
+  replicas.noSpareReplica,
+  masters.fewMasters,
+  replicas.noReplica,
+  replicas.noFailover,
+  replicas.unsynced,
+  cannotCopy,
+  replicas.unfitReplicas,
+  openSlots,
+  slotMigrations,
+  sentinels.noSentinels,
+  sentinels.abstaining,
+  sentinels.differing,
+  sentinels.quorum,
+  sentinels.howMany,
+  sentinels.sentinelDown,
+  placement.sentinelsTogether,
+  placement.samePlace,
+  placement.majority,
+  placement.replicasTogether,
+  settings.noPersistence,
+  settings.nodeTimeout,
+  sentinels.downAfter,
+  settings.validityFactor,
+  servers.podsDown,
+  servers.suspected,
+  servers.replicasDown,
+  servers.emptyMasters,
+  servers.leftovers,
+  servers.handshakes,
+  settings.fullCoverage,
+  settings.readsWhenDown,
+  settings.eviction,
+];
+
+const order: readonly Severity[] = ['down', 'risk', 'hint'];
+
+export function findingsOf(model: Model): readonly Finding[] {
+  const facts = factsOf(model);
+  // A failover, or a restart of the old master or of a sentinel, could demote the master that works.
+  if (failoverUnderWay(model.topology) ?? promotionIn(model.topology)) return masters.symptom(facts);
+  // The replicas of the real master would seem to be missing.
+  const isMisled = model.refusing.some(({ cause }) => cause === 'watchedReplica');
+  // While nodes do not reach each other, their flags do not tell who is dead, and a takeover would do harm.
+  const fitting = facts.now.rule === 'cutOff' ? [cutOff, servers.podsDown] : rules;
+  const found = fitting
+    .flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)))
+    .map((one) => withPromotionChecked(one, facts));
+  const { managed } = model.topology;
+  const usual = managed
+    ? ofProvider(found, managed)
+    : loneNodesOnce(explainedOnce(afterRepair(besideMigrations(afterEmptySuccessor(found), facts))));
+  const lastCopy = lastCopyIn(model.topology);
+  const all = lastCopy
+    ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]
+    : usual;
+  const cli = cliOf(model);
+  const differ = isMixed(model);
+  const sentinelsTold = sentinelsToldIn(model.topology);
+  return order
+    .flatMap((severity) => all.filter((one) => one.severity === severity))
+    .map((one) => ({
+      ...one,
+      ...(differ && isAttaching(one) && { isMixed: true as const }),
+      ...(one.type === 'masterDown' && sentinelsTold !== 'none' && { sentinelsTold }),
+      ...(cli !== 'redis-cli' && { cli }),
+      mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
+    }));
+}
+
+const attaching: ReadonlySet<FindingType> = new Set<FindingType>([
+  'twoMasters',
+  'fewMasters',
+  'noReplica',
+  'unfitReplica',
+  'sameHost',
+  'sameZone',
+  'hostMajority',
+  'zoneMajority',
+  'replicasTogether',
+]);
+
+/** The rules have checked the versions for the commands that they give, but cannot for what they leave to a person. */
+const isAttaching = (one: Finding): boolean =>
+  one.type === 'fewerThanMinReplicas' ||
+  one.type === 'noSpareReplica' ||
+  (one.mend.length === 0 &&
+    (attaching.has(one.type) ||
+      (one.type === 'emptyMaster' && one.runs) ||
+      ('symptom' in one && one.symptom.kind === 'loneNode')));
+
+function addressFor({ model, reported }: Facts, name: string | null): { readonly address?: string } {
+  const server = reported.get(name ?? '');
+  if (!server) return sentinelAddress(model.topology, name);
+  const ip = server.ip || server.hostname;
+  const address = ip && server.port !== 0 && addressOf({ ip, port: server.port });
+  return address && address !== name ? { address } : {};
+}
+
+/**
+ * During an outage, these remedies can remove a server or a setting that the repair needs, or add load. And the picture that they
+ * rest on changes with the repair.
+ */
+const deferred: ReadonlySet<FindingType> = new Set<FindingType>([
+  'leftover',
+  'oldId',
+  'emptyMaster',
+  'unfitReplica',
+  'fewMasters',
+  'evenSentinels',
+  'openSlots',
+  'slotMigration',
+  'noPersistence',
+  'nodeTimeout',
+  'downAfter',
+  'validityFactor',
+  'readsWhenDown',
+]);
+
+/** An upgrade restarts a server, which may have a vote or the best copy. */
+const waits = (one: Finding): boolean =>
+  deferred.has(one.type) || (one.type === 'cannotCopy' && one.why === 'version');
+
+function afterRepair(found: readonly Finding[]): readonly Finding[] {
+  if (found.every(({ severity }) => severity !== 'down')) return found;
+  // To start such a master may be the repair, so nothing must say to wait with it.
+  return found
+    .filter((one) => one.type !== 'emptyMaster' || one.runs)
+    .map((one) => (one.severity !== 'down' && waits(one) ? { ...one, mend: [], isDeferred: true } : one));
+}
+
+/** All lost masters share one recovery, so the first one that needs a takeover gives the reason for the others, too. */
+function explainedOnce(found: readonly Finding[]): readonly Finding[] {
+  const needsTakeover = (one: Finding): one is Finding<'failedMaster'> =>
+    one.type === 'failedMaster' && one.why === 'noMajority' && !one.mayBeEmpty;
+  const first = found.find(needsTakeover);
+  return found.map((one) =>
+    needsTakeover(one) && one !== first && one.recovery && first?.recovery
+      ? { ...one, recovery: { ...one.recovery, isExplained: true } }
+      : one,
+  );
+}
+
+/** The finding that the verdict names gets the commands that join such a node. */
+function loneNodesOnce(found: readonly Finding[]): readonly Finding[] {
+  const lone = found.find((one) => one.type === 'unexplained' && one.symptom.kind === 'loneNode');
+  const name = lone?.type === 'unexplained' && lone.symptom.name;
+  const hint = found.find((one) => one.type === 'emptyMaster' && one.master === name);
+  if (!hint) return found;
+  return found.flatMap((one) =>
+    one === hint
+      ? []
+      : one === lone
+        ? { ...one, mend: hint.mend, ...(hint.awaitsUpgrade && { awaitsUpgrade: hint.awaitsUpgrade }) }
+        : one,
+  );
+}
+
+/** These hold whoever replaces the masters. Votes, timeouts, hosts and node ids are the provider's own business. */
+const anywhere: ReadonlySet<FindingType> = new Set<FindingType>([
+  'noReplica',
+  'sameZone',
+  'noSpareReplica',
+  'replicasTogether',
+  'outOfMemory',
+  'refusesWrites',
+  'unexplained',
+  'unsynced',
+  'emptyReplica',
+  'replicaDown',
+  'fullCoverage',
+  'readsWhenDown',
+  'eviction',
+]);
+
+/** A provider refuses CONFIG SET and the commands that change a cluster. */
+const ofProvider = (found: readonly Finding[], provider: ManagedService): readonly Finding[] => [
+  { type: 'managed', severity: 'hint', service: provider, mend: [] },
+  ...found
+    .filter(({ type, severity }) => severity === 'down' || anywhere.has(type))
+    .map((finding) => (finding.type === 'eviction' ? finding : { ...finding, mend: [], provider })),
+];

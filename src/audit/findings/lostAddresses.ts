@@ -1,0 +1,81 @@
+// The rule about a master whose id no process has any more, and how its slots get back to a server with their keys.
+// Source: cluster.c 7.0.15; the repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
+import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../verdict/keyHolders';
+import type { Finding, Step } from './types';
+import { rangesOf } from '../read/ranges';
+import type { Range, Server } from '../read/topology';
+import { deadMasters } from './masters';
+import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';
+import type { Facts, Rule } from './rules';
+
+/** After RESET HARD or the loss of nodes.conf, the process has another id. Redis never declares the old id failed. */
+export const lostAddresses: Rule = (facts) =>
+  deadMasters(facts)
+    .filter(({ name }) => facts.isCluster && isIdGone(facts.model, facts.layout, name))
+    .map(({ name, slots }) => {
+      const replicas = namesOf(heirsOf(facts, name));
+      const isFailed = !facts.model.noAddress.includes(name) || failsOldIds(facts.model) !== undefined;
+      const failed = isFailed && { isFailed };
+      if (replicas.length === 0) return { ...withoutReplica(facts, name, slots), ...failed };
+      if (unelectableOf(facts.model, facts.layout, name).length > 0)
+        return {
+          type: 'lostAddress',
+          severity: 'down',
+          master: name,
+          slots,
+          replicas,
+          isForgotten: true,
+          mend: [],
+          ...failed,
+        };
+      // The old id goes later, as a leftover: forgetting it before the election has ended would stop the election.
+      const mayBeEmpty = facts.model.mayBeEmpty.includes(replicas[0] ?? '');
+      const heirs = canElect(facts) && !mayBeEmpty ? replicas.slice(0, 1) : [];
+      const mend = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
+      const found = { master: name, slots, replicas, mend, ...(mayBeEmpty && { mayBeEmpty }) };
+      return { type: 'lostAddress', severity: 'down', ...found, ...failed };
+    });
+
+function withoutReplica(facts: Facts, master: string, slots: readonly Range[]): Finding<'lostAddress'> {
+  const holders = keyHoldersOf(facts.model.topology, master);
+  const down = namesOf(facts.layout.replicas.get(master) ?? []);
+  const found = {
+    master,
+    slots,
+    replicas: [],
+    holders: namesOf(holders),
+    down,
+    mend: giveBack(facts, master, holders),
+  };
+  return { type: 'lostAddress', severity: 'down', ...found };
+}
+
+const slotsIn = (ranges: readonly Range[]): readonly number[] =>
+  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+
+/** With epoch 0, the holder would lose the slots to the old id as soon as it met a node that still knows that id. */
+function giveBack(facts: Facts, master: string, [holder, ...others]: readonly Server[]): readonly Step[] {
+  const { id, slots = [] } = facts.reported.get(master) ?? {};
+  const join = holder ? meet(facts, holder.name) : [];
+  const isOnly =
+    deadMasters(facts).filter(({ name }) => isIdGone(facts.model, facts.layout, name)).length === 1;
+  if (!holder || others.length > 0 || !id || !isOnly || join.length === 0) return [];
+  const own = new Set(slotsIn(holder.slots));
+  // With the highest epoch, it would take the slots of other masters, and they would delete their keys.
+  if (slotsIn(slots).filter((slot) => own.has(slot)).length < own.size) return [];
+  const epoch = 1 + Math.max(...facts.model.topology.servers.map((one) => one.epoch ?? 0));
+  const missing = rangesOf(slotsIn(slots).filter((slot) => !own.has(slot)))
+    .flat()
+    .map(String);
+  // The call must begin at a node that knows the others.
+  const servers = facts.model.topology.servers.filter(
+    ({ name }) => facts.layout.serving.has(name) && name !== holder.name,
+  );
+  const joined = { ...facts, model: { ...facts.model, topology: { ...facts.model.topology, servers } } };
+  return [
+    ...toCluster(joined, 'call', 'CLUSTER', 'FORGET', id),
+    ...(missing.length > 0 ? [{ on: holder.name, argv: ['CLUSTER', 'ADDSLOTSRANGE', ...missing] }] : []),
+    { on: holder.name, argv: ['CLUSTER', 'SET-CONFIG-EPOCH', String(epoch)] },
+    ...join,
+  ];
+}

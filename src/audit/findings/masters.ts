@@ -1,0 +1,241 @@
+// Rules about masters: each one runs, is the only one for its keys, has memory for writes, and enough of them vote.
+// Source: src/engine/SPEC.md (F, E, Q), and cluster.c 7.0.15.
+import type { PlacedServer } from '../../engine/servers';
+import { verdictOf } from '../verdict/audit';
+import { allowStep } from '../fix/commands';
+import { emptyWinnersAmong } from '../verdict/heirs';
+import { isIdGone } from '../verdict/keyHolders';
+import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../verdict/inferredSlots';
+import { canForceLate, canTakeOver } from '../verdict/layout';
+import { recoveryOf, replicaFilesOf } from '../verdict/recovery';
+import type { Finding, Step, Stuck } from './types';
+import type { Symptom } from '../read/topology';
+import { canElect, heirsOf, measureOf, namesOf } from './rules';
+import type { Facts, Rule } from './rules';
+
+export const deadMasters = ({ layout, runs }: Facts): readonly PlacedServer[] =>
+  [...layout.serving.values()].filter(({ name }) => !runs(name));
+
+function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[]): Stuck {
+  const { config, stuck, neverSynced, topology } = facts.model;
+  if (topology.managed) return 'managed';
+  if (replicas.length === 0) return 'noReplica';
+  if (!canElect(facts)) return 'noMajority';
+  const { state, isPodDown } = facts.reported.get(master) ?? {};
+  if (replicas.some((replica) => canTakeOver(replica, config)))
+    return state === 'fail' || isPodDown ? 'soon' : 'suspected';
+  return replicas.some(({ name }) => stuck.includes(name) || neverSynced.includes(name))
+    ? 'oldData'
+    : 'forbidden';
+}
+
+function filesOf({ layout }: Facts, name: string) {
+  const files = replicaFilesOf(layout).find(({ master }) => master === name);
+  return files && { files };
+}
+
+/** Such a shard is repaired first: once a majority votes again, the replica with less data may win. */
+function areUneven(facts: Facts, master: string): boolean {
+  const replicas = namesOf(heirsOf(facts, master));
+  return new Set(replicas.flatMap((name) => measureOf(facts, replicas)(name) ?? [])).size > 1;
+}
+
+export const failedMasters: Rule = (facts) =>
+  deadMasters(facts)
+    .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
+    // The finding about the empty replica says how to stop that failover.
+    .filter(
+      ({ name }) => !canElect(facts) || emptyWinnersAmong(heirsOf(facts, name), facts.layout).length === 0,
+    )
+    .toSorted((a, b) => Number(areUneven(facts, b.name)) - Number(areUneven(facts, a.name)))
+    .map(({ name, slots }) => {
+      const replicas = heirsOf(facts, name);
+      const why = whyStuck(facts, name, replicas);
+      // FORCE asks for votes. TAKEOVER does not, so it is for clusters that have none to give.
+      const argv = ['CLUSTER', 'FAILOVER', why === 'noMajority' ? 'TAKEOVER' : 'FORCE'];
+      const mend = why === 'suspected' ? [] : replicas.slice(0, 1).map((heir) => ({ on: heir.name, argv }));
+      const known = areSlotsGuessed(facts.model, name) ? [] : slots;
+      const found = { master: name, slots: known, replicas: namesOf(replicas), why, mend };
+      const addresses = possibleAddressesOf(facts.model.topology, name);
+      const mayBeEmpty = mend.some(({ on }) => facts.model.mayBeEmpty.includes(on));
+      return {
+        type: 'failedMaster',
+        severity: 'down',
+        ...found,
+        ...(addresses.length > 0 && { addresses }),
+        recovery: recoveryOf(facts.layout, [], name),
+        ...filesOf(facts, name),
+        ...(mayBeEmpty && { mayBeEmpty, mend: [] }),
+      };
+    });
+
+export const masterDown: Rule = (facts) =>
+  (facts.isCluster ? [] : deadMasters(facts)).map(({ name }) => {
+    const all = heirsOf(facts, name);
+    const neverSynced = namesOf(all).filter((one) => facts.model.mayBeEmpty.includes(one));
+    const replicas = all.filter((one) => !neverSynced.includes(one.name));
+    const found = {
+      master: name,
+      replicas: namesOf(replicas),
+      neverSynced,
+      recovery: recoveryOf(facts.layout),
+      ...filesOf(facts, name),
+    };
+    const handsOver = namesOf(all).find((one) => facts.reported.get(one)?.refusal === 'handover');
+    if (handsOver !== undefined) {
+      const abort = { on: handsOver, argv: ['FAILOVER', 'ABORT'] };
+      return { type: 'masterDown', severity: 'down', ...found, handsOver, mend: [abort] };
+    }
+    const mend = forceFailover(facts, replicas);
+    if (mend.length > 0 && !canForceLate(facts.layout))
+      return { type: 'masterDown', severity: 'down', ...found, cannotForce: true, mend: [] };
+    return { type: 'masterDown', severity: 'down', ...found, mend };
+  });
+
+/** One sentinel needs no vote for this. Without any, a person must first be sure that the master is dead. */
+function forceFailover({ model, layout, runs }: Facts, replicas: readonly PlacedServer[]): readonly Step[] {
+  const { watched } = model.topology;
+  // Sentinels refuse a replica whose data is too old, whatever its priority.
+  const heir = replicas.find(({ name }) => !model.stuck.includes(name));
+  const on = [...layout.voters].find(runs);
+  if (!heir || !watched || on === undefined) return [];
+  const isBarred =
+    !model.overdue &&
+    !replicas.some(({ unlinked, ...replica }) =>
+      canTakeOver(unlinked === 'never' ? replica : { ...replica, unlinked }, model.config),
+    );
+  const { argv } = allowStep(model, heir.name);
+  return [
+    ...(isBarred ? [{ on: heir.name, argv }] : []),
+    { on, argv: ['SENTINEL', 'FAILOVER', watched.name] },
+  ];
+}
+
+/** Running masters that take writes for the same keys. The verdict names them only if nothing else is down. */
+export function rivalsIn({ model }: Facts): readonly string[] {
+  const symptoms = model.topology.symptoms.filter(({ kind }) => kind === 'sameMaster');
+  const serving = { ...model, topology: { ...model.topology, symptoms } };
+  const verdict = verdictOf(serving, { rule: 'served', bare: [], isGuarded: true }, []);
+  return verdict.type === 'twoMasters' ? verdict.masters : [];
+}
+
+export const twoMasters: Rule = (facts) => {
+  const { model, layout, reported, runs } = facts;
+  const masters = facts.isCluster ? [] : rivalsIn(facts);
+  if (masters.length === 0) return [];
+  const keysOf = (name: string): number | undefined => reported.get(name)?.usage?.keys;
+  const counts = masters.flatMap((name) => {
+    const keys = keysOf(name);
+    return keys === undefined ? [] : { name, keys };
+  });
+  const mayHaveMore = (name: string): boolean =>
+    counts.length > 0 &&
+    masters.some((other) => other !== name && (keysOf(name) ?? Infinity) > (keysOf(other) ?? 0));
+  const hasGuessedReplica = masters
+    .flatMap((name) => heirsOf(facts, name))
+    .some(({ name }) => !reported.get(name)?.ip && !reported.get(name)?.hostname);
+  const alone = hasGuessedReplica
+    ? []
+    : masters.filter((name) => heirsOf(facts, name).length === 0 && !mayHaveMore(name));
+  const named = model.topology.watched?.master ?? '';
+  const isWatched = masters.includes(named) && [...layout.voters].some(runs);
+  const demoted = isWatched ? masters.filter((name) => name !== named && keysOf(name) !== 0) : [];
+  const [fullest] = counts
+    .filter(({ name, keys }) => demoted.includes(name) && keys > (keysOf(named) ?? Infinity))
+    .toSorted((a, b) => b.keys - a.keys);
+  const known = {
+    ...(counts.length > 0 && { keyCounts: counts }),
+    ...(demoted.length > 0 && { demoted }),
+    ...(fullest && { fullest: fullest.name }),
+  };
+  return [{ type: 'twoMasters', severity: 'down', masters, alone, ...known, mend: [] }];
+};
+
+/** No other finding says what these do, so they are listed whatever the verdict is. */
+const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
+  'staleImport',
+  'likelyStaleImport',
+  'blockedCommand',
+  'badSetting',
+  'loadingReplica',
+  'error',
+  'noQuorum',
+  'noGoodReplica',
+  'loopback',
+  'log',
+] as const);
+
+const closeImports = ({ kind, sign, name }: Symptom): readonly Step[] =>
+  kind === 'staleImport'
+    ? sign.split(', ').map((slot) => ({ on: name, argv: ['CLUSTER', 'SETSLOT', slot, 'STABLE'] }))
+    : [];
+
+export const symptom: Rule = ({ verdict, model }) => {
+  // The finding about the open slot has the repair of stranded keys.
+  const first = 'symptom' in verdict && verdict.symptom.kind !== 'strandedKeys' ? [verdict.symptom] : [];
+  const all = [...first, ...model.topology.symptoms.filter(({ kind }) => alwaysListed.has(kind))];
+  return all
+    .filter((one, i) => all.findIndex(({ kind, sign }) => kind === one.kind && sign === one.sign) === i)
+    .map((one) =>
+      first.includes(one) && verdict.type === 'reportedDown'
+        ? { type: 'reportedDown', severity: 'down', symptom: one, mend: closeImports(one) }
+        : {
+            type: 'unexplained',
+            severity: one.kind === 'loadingReplica' ? 'hint' : 'risk',
+            symptom: one,
+            mend: [],
+          },
+    );
+};
+
+const causes = [
+  'loop',
+  'watchedReplica',
+  'loading',
+  'handover',
+  'paused',
+  'aofFailed',
+  'saveFailed',
+  'noReplicas',
+  'maxClients',
+  'login',
+  'noPromotion',
+] as const;
+
+/** Full memory has a rule of its own, and so have too few replicas where the model shows that. */
+export const refusesWrites: Rule = ({ model, layout }) =>
+  causes.flatMap((cause) =>
+    [true, false].flatMap((areMasters): readonly Finding[] => {
+      const servers = model.refusing
+        .filter((one) => one.cause === cause && layout.written.has(one.name) === areMasters)
+        .map(({ name }) => name)
+        .filter((name) => cause !== 'noReplicas' || (areMasters && !layout.short.includes(name)));
+      const severity = areMasters ? 'down' : 'risk';
+      return servers.length > 0
+        ? [{ type: 'refusesWrites', severity, servers, cause, areMasters, mend: [] }]
+        : [];
+    }),
+  );
+
+/** A replica ignores its limit until it is promoted. */
+export const outOfMemory: Rule = ({ model, layout, reported }) =>
+  [true, false].flatMap((areMasters): readonly Finding[] => {
+    const servers = model.refusing
+      .filter(({ name, cause }) => cause === 'outOfMemory' && layout.serving.has(name) === areMasters)
+      .map(({ name }) => name);
+    const mend = servers.flatMap((on) => {
+      const limit = reported.get(on)?.settings['maxmemory'] ?? model.topology.settings['maxmemory'] ?? '';
+      const used =
+        (reported.get(on)?.usage ?? reported.get(layout.masterOf.get(on) ?? '')?.usage)?.memory ?? 0;
+      const more = String(Math.ceil(1.25 * Math.max(Number(limit), used)));
+      return /^[1-9]\d{0,14}$/.test(limit) ? [{ on, argv: ['CONFIG', 'SET', 'maxmemory', more] }] : [];
+    });
+    const severity = areMasters ? 'down' : 'risk';
+    return servers.length > 0 ? [{ type: 'outOfMemory', severity, servers, areMasters, mend }] : [];
+  });
+
+/** Without any one of them, the others are no majority. */
+export const fewMasters: Rule = ({ isCluster, model, layout: { voters, need } }) =>
+  isCluster && voters.size > 0 && voters.size - 1 < need && !mayMissMasters(model.topology)
+    ? [{ type: 'fewMasters', severity: 'risk', masters: [...voters], mend: [] }]
+    : [];

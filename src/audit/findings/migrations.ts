@@ -1,0 +1,44 @@
+// The rule about atomic slot migrations, and which remedies wait while one runs.
+// Source: src/engine/SPEC.md (A). Boundary: the words are in src/i18n.
+import { lacksAtomicMigration } from '../verdict/copying';
+import type { Finding } from './types';
+import { underWayIn } from '../read/migration';
+import type { Facts, Rule } from './rules';
+
+const questions = {
+  source: ['CLUSTER', 'GETSLOTMIGRATIONS'],
+  target: ['CLUSTER', 'MIGRATION', 'STATUS', 'ALL'],
+};
+
+export const slotMigrations: Rule = ({ model, runs, reported }) =>
+  (model.topology.migrations ?? []).map((migration) => {
+    const { starter, from, to, state } = migration;
+    const ends = starter === 'source' ? [from, to] : [to, from];
+    const on = ends.find((name) => name !== null && runs(name)) ?? null;
+    const mend = state === 'failed' ? [] : [{ on, argv: questions[starter] }];
+    const source = reported.get(from ?? '');
+    const isHopeless = state === 'retrying' && source !== undefined && lacksAtomicMigration(model, source);
+    const tooOld = isHopeless && ({ isSourceTooOld: true, mend: [] } as const);
+    return { type: 'slotMigration', severity: 'hint', ...migration, mend, ...tooOld };
+  });
+
+/** Their remedies change a role or a slot, or restart a server. That ends a migration, or is refused during one. */
+const disturbs = (one: Finding): boolean =>
+  one.type === 'openSlots' ||
+  one.type === 'fewMasters' ||
+  (one.type === 'emptyMaster' && one.runs && !one.isAlone) ||
+  (one.type === 'unfitReplica' && one.why === 'noSlots') ||
+  (one.type === 'cannotCopy' && one.why === 'version');
+
+/** A master that is being given its first slots has a use, and so have its replicas. */
+export function besideMigrations(found: readonly Finding[], { model }: Facts): readonly Finding[] {
+  const running = underWayIn(model.topology);
+  if (running.length === 0) return found;
+  const isOfTarget = (one: Finding): boolean =>
+    (one.type === 'emptyMaster' || one.type === 'unfitReplica') &&
+    running.some(({ to }) => to === one.master);
+  return found.flatMap((one): readonly Finding[] => {
+    if (one.severity === 'down' || !disturbs(one)) return [one];
+    return isOfTarget(one) ? [] : [{ ...one, mend: [], awaitsMigration: true }];
+  });
+}

@@ -1,0 +1,219 @@
+// Rules about replicas: each master has one that can take its place, and enough of them to accept writes.
+// Source: src/engine/SPEC.md (E, R17), and cluster.c 7.0.15.
+import type { PlacedServer } from '../../engine/servers';
+import { allowStep } from '../fix/commands';
+import { firstChoices } from '../verdict/heirs';
+import { judge } from '../verdict/judge';
+import type { Ruling } from '../verdict/judge';
+import { canTakeOver, minReplicasOf, traitsIn } from '../verdict/layout';
+import { lastCopyIn } from '../verdict/symptoms';
+import type { Finding, Step, Unfit } from './types';
+import type { Server } from '../read/topology';
+import { mayBeOlder, obstaclesIn } from './copies';
+import { rivalsIn } from './masters';
+import { configure, heirsOf, isAssumed, mastersOf, namesOf, stepsOfFix } from './rules';
+import type { Facts, Rule } from './rules';
+
+export const noReplica: Rule = (facts) => {
+  const { layout, isCluster, runs } = facts;
+  const masters = namesOf(mastersOf(facts)).filter((name) => heirsOf(facts, name).length === 0);
+  const isSplit = !isCluster && rivalsIn(facts).length > 0;
+  if (masters.length === 0 || isSplit || isAssumed(facts, 'replicas')) return [];
+  const down = masters.flatMap((name) => namesOf(layout.replicas.get(name) ?? []));
+  let left = masters;
+  const mend = stepsOfFix(facts, ({ replicas, masterOf }) => {
+    left = masters.filter(
+      (name) => !masterOf.has(name) && !replicas.get(name)?.some((one) => runs(one.name)),
+    );
+    return left.length < masters.length;
+  });
+  const replaced = replacedBy(facts, masters);
+  const oldIds = namesOf(
+    facts.model.topology.servers.filter(({ state, slots }) => state === 'noaddr' && slots.length === 0),
+  );
+  const found = {
+    masters,
+    down,
+    left,
+    mend,
+    ...(replaced.length > 0 && { replaced }),
+    ...(oldIds.length > 0 && { oldIds }),
+    ...takingBack(facts, replaced),
+  };
+  return [{ type: 'noReplica', severity: 'risk', ...found }];
+};
+
+export const takingBack = ({ model }: Facts, dead: readonly string[]) =>
+  dead.some((name) => traitsIn(model.config, name).replicatesOpenSlots) && ({ mayTakeBack: true } as const);
+
+/** Dead masters without slots. A successor has a later config epoch than the master that it has replaced. */
+function replacedBy({ model, layout, reported, runs, isCluster }: Facts, masters: readonly string[]) {
+  const latest = Math.max(...masters.map((name) => reported.get(name)?.epoch ?? Infinity));
+  return namesOf(isCluster ? model.config.servers : []).filter((name) => {
+    const { role, state, epoch } = reported.get(name) ?? {};
+    const isIdle = role === 'master' && !layout.serving.has(name) && !layout.masterOf.has(name);
+    return isIdle && !runs(name) && state !== 'noaddr' && (epoch ?? 0) < latest;
+  });
+}
+
+/** The running replicas that `test` holds for, and whether a master, host or zone is then lost for good. */
+function barred(facts: Facts, test: (replica: PlacedServer) => boolean) {
+  const { model, places } = facts;
+  const shards = namesOf(mastersOf(facts)).map((name) => ({ name, heirs: heirsOf(facts, name) }));
+  const replicas = namesOf(shards.flatMap(({ heirs }) => heirs.filter(test)));
+  const masters = namesOf(
+    shards.filter(({ heirs }) => heirs.some(test) && !heirs.some((one) => canTakeOver(one, model.config))),
+  );
+  const decides = (ruling: Ruling): boolean =>
+    ruling.rule === 'emptyHeir'
+      ? ruling.heirs.some((name) => replicas.includes(name))
+      : ruling.rule === 'noReplica' && ruling.barred.some(({ name }) => replicas.includes(name));
+  const isRisk = masters.length > 0 || places.some(({ ruling }) => decides(ruling));
+  return { replicas, masters, severity: isRisk ? 'risk' : 'hint' } as const;
+}
+
+/** The model bars a replica that is not in sync, too, but no setting would help that one. */
+export const noFailover: Rule = (facts) => {
+  const { model, isCluster } = facts;
+  const found = barred(
+    facts,
+    (one) =>
+      !canTakeOver(one, model.config) && !model.unsynced.includes(one.name) && one.unlinked !== 'never',
+  );
+  if (found.replicas.length === 0 || model.config.deployment === 'replication') return [];
+  const mend = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
+  // Such a replica drops its data for a copy that it cannot read, and only this setting keeps it from being promoted then.
+  const older = found.replicas.filter((name) =>
+    mayBeOlder(facts, name, facts.layout.masterOf.get(name) ?? ''),
+  );
+  const waits = older.length > 0 && !lastCopyIn(model.topology) && { mend: [], awaitsUpgrade: older };
+  return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend, ...waits }];
+};
+
+const isEmptyAndStands = ({ model, isCluster }: Facts, replica: PlacedServer): boolean =>
+  isCluster && model.emptyReplicas.includes(replica.name) && canTakeOver(replica, model.config);
+
+export const emptyReplicas: Rule = (facts) =>
+  [...facts.layout.serving.keys()].flatMap((master) =>
+    namesOf(heirsOf(facts, master).filter((one) => isEmptyAndStands(facts, one))).map((replica): Finding => ({
+      type: 'emptyReplica',
+      severity: facts.runs(master) ? 'risk' : 'down',
+      replica,
+      master,
+      isOlder: obstaclesIn(facts, replica, master).includes('version'),
+      mend: [{ on: replica, argv: ['CONFIG', 'SET', 'cluster-replica-no-failover', 'yes'] }],
+    })),
+  );
+
+export const unsynced: Rule = (facts) => [...outOfSync(facts, true), ...outOfSync(facts, false)];
+
+function outOfSync(facts: Facts, areOlder: boolean): readonly Finding[] {
+  const isOlder = ({ name, master }: PlacedServer): boolean =>
+    obstaclesIn(facts, name, master ?? '').includes('version');
+  const found = barred(
+    facts,
+    (one) =>
+      facts.model.unsynced.includes(one.name) && !isEmptyAndStands(facts, one) && isOlder(one) === areOlder,
+  );
+  const chosen = mastersOf(facts).flatMap(({ name }) => firstChoices(heirsOf(facts, name), facts.layout));
+  const isWatched = facts.model.config.deployment === 'sentinel';
+  const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));
+  const promoted = heirs.length > 0 && ({ heirs, severity: 'risk' } as const);
+  const older = areOlder && ({ areOlder, severity: 'risk', isCluster: facts.isCluster } as const);
+  return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, ...promoted, ...older, mend: [] }] : [];
+}
+
+const MIN_REPLICAS = 'min-replicas-to-write';
+
+/** On the servers of these shards that ask for more; on all at once if all do. */
+function lowerMinReplicas(facts: Facts, masters: readonly string[], to: number): readonly Step[] {
+  const { model, layout } = facts;
+  const asking = model.config.servers.filter((one) => minReplicasOf(one, model.config) > to);
+  const members = asking.filter(({ name }) => masters.includes(layout.masterOf.get(name) ?? name));
+  return configure(facts, MIN_REPLICAS, String(to), namesOf(members));
+}
+
+const inSync = (facts: Facts, master: string): readonly PlacedServer[] =>
+  heirsOf(facts, master).filter(({ name }) => !facts.model.unsynced.includes(name));
+
+const isShort = (facts: Facts, master: PlacedServer): boolean =>
+  inSync(facts, master.name).length < minReplicasOf(master, facts.model.config);
+
+export const fewerThanMinReplicas: Rule = (facts) => {
+  const short = mastersOf(facts).filter((master) => isShort(facts, master));
+  if (short.length === 0) return [];
+  const masters = namesOf(short);
+  const needed = Math.max(...short.map((master) => minReplicasOf(master, facts.model.config)));
+  const running = Math.min(...masters.map((name) => inSync(facts, name).length));
+  const mend = lowerMinReplicas(facts, masters, running);
+  return [{ type: 'fewerThanMinReplicas', severity: 'down', masters, needed, running, mend }];
+};
+
+/** Only a hint where a spare replica of another master may move over. */
+export const noSpareReplica: Rule = (facts) => [...tightShards(facts, false), ...tightShards(facts, true)];
+
+/** `isOfHeirs`: a replica asks for more than its master does. */
+function tightShards(facts: Facts, isOfHeirs: boolean): readonly Finding[] {
+  const { model, layout } = facts;
+  const tight = mastersOf(facts).flatMap((master) => {
+    const members = [master, ...inSync(facts, master.name)];
+    const needed = Math.max(...members.map((one) => minReplicasOf(one, model.config)));
+    const spare = members.length - 2;
+    if (needed > minReplicasOf(master, model.config) !== isOfHeirs) return [];
+    return needed > Math.max(spare, 0) && spare >= 0 && !isShort(facts, master)
+      ? [{ name: master.name, members, needed, spare }]
+      : [];
+  });
+  if (tight.length === 0) return [];
+  const masters = namesOf(tight);
+  const stops = tight.some(({ members }) =>
+    members.some(({ name }) => !['open', 'served'].includes(judge(layout, [name]).rule)),
+  );
+  const needed = Math.max(...tight.map((shard) => shard.needed));
+  const mend = lowerMinReplicas(facts, masters, Math.min(...tight.map(({ spare }) => spare)));
+  const heirs = namesOf(
+    tight.flatMap(({ members }) => members).filter((one) => minReplicasOf(one, model.config) === needed),
+  );
+  const found = { masters, needed, mend, ...(isOfHeirs && { heirs }) };
+  return [{ type: 'noSpareReplica', severity: stops ? 'risk' : 'hint', ...found }];
+}
+
+export const unfitReplicas: Rule = (facts) =>
+  facts.model.topology.servers.flatMap((replica): readonly Finding[] => {
+    const { name, role, master, state } = replica;
+    const isRunning = role === 'replica' && state !== 'handshake' && facts.runs(name);
+    const why = facts.isCluster && isRunning ? unfit(facts, replica) : null;
+    if (why === null) return [];
+    const remedy = why === 'noSlots' ? employ(facts, name) : { mend: [] };
+    const severity = why === 'noMaster' ? 'risk' : 'hint';
+    return [{ type: 'unfitReplica', severity, replica: name, master, why, ...remedy }];
+  });
+
+function unfit({ reported, layout }: Facts, replica: Server): Unfit | null {
+  const master = reported.get(replica.master ?? '');
+  if (!master) return 'noMaster';
+  if (master.role === 'replica') return 'ofReplica';
+  return master.slots.length === 0 && !layout.serving.has(master.name) ? 'noSlots' : null;
+}
+
+/** A server without a use goes where the fix wants it, or where the fewest replicas are. Beside one or two masters, it should get slots. */
+export function employ(facts: Facts, name: string): Pick<Finding, 'mend' | 'awaitsUpgrade'> {
+  const { layout, reported, runs, fix } = facts;
+  const masters = namesOf(mastersOf(facts));
+  if (runs(name) && masters.length > 0 && masters.every((one) => mayBeOlder(facts, name, one)))
+    return { mend: [], awaitsUpgrade: [name] };
+  if (!runs(name) || layout.voters.size < 3 || heirsOf(facts, name).length > 0) return { mend: [] };
+  const countOf = (master: string): number =>
+    layout.replicas.get(master)?.filter((one) => runs(one.name)).length ?? 0;
+  const planned = fix().steps.flatMap((step) =>
+    step.type === 'replicate' && step.on === name ? step.master : [],
+  );
+  const [master] = [
+    ...planned.filter((one) => layout.serving.has(one)),
+    ...masters.toSorted((a, b) => countOf(a) - countOf(b)),
+  ].filter((one) => obstaclesIn(facts, name, one).length === 0);
+  if (master === undefined) return { mend: [] };
+  return {
+    mend: [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }],
+  };
+}

@@ -1,0 +1,136 @@
+// What every rule asks of a model: who runs, who can take over, what the fix would change, and how a command reaches all servers.
+// Boundary: whether a loss stops anything is decided in analysis/audit, never here. The rules are in the files beside this one.
+import type { PlacedServer } from '../../engine/servers';
+import { verdictOf } from '../verdict/audit';
+import type { Verdict } from '../verdict/audit';
+import type { AssumptionKey } from '../verdict/assumptions';
+import { planFix } from '../fix';
+import type { Fix } from '../fix';
+import { failureDomains } from '../fix/domains';
+import type { FailureDomain } from '../fix/domains';
+import { judge } from '../verdict/judge';
+import type { Ruling } from '../verdict/judge';
+import { directiveOf, layoutOf } from '../verdict/layout';
+import type { Layout } from '../verdict/layout';
+import type { Model } from '../verdict/model';
+import type { Finding, Step } from './types';
+import type { Server } from '../read/topology';
+
+type Names = readonly string[];
+
+export interface Facts {
+  readonly model: Model;
+  readonly layout: Layout;
+  readonly now: Ruling;
+  /** Without regard to losses. */
+  readonly verdict: Verdict;
+  readonly isCluster: boolean;
+  /** What the texts say about each server, by name. */
+  readonly reported: ReadonlyMap<string, Server>;
+  readonly runs: (name: string) => boolean;
+  /** Each host with several processes and each zone, with what its loss does. Empty unless all keys are served now. */
+  readonly places: readonly (FailureDomain & { readonly of: 'host' | 'zone'; readonly ruling: Ruling })[];
+  /** Planned when it is first asked for. */
+  readonly fix: () => Fix;
+}
+
+export type Rule = (facts: Facts) => readonly Finding[];
+
+export function factsOf(model: Model): Facts {
+  const layout = layoutOf(model);
+  const now = judge(layout);
+  const dead = new Set(model.dead);
+  const domains = now.rule === 'served' ? failureDomains(model).all : [];
+  let fix: Fix | undefined;
+  return {
+    model,
+    layout,
+    now,
+    verdict: verdictOf(model, now, []),
+    isCluster: model.config.deployment === 'cluster',
+    reported: new Map(model.topology.servers.map((server) => [server.name, server])),
+    runs: (name) => !dead.has(name),
+    places: domains.flatMap(({ of, ...domain }) =>
+      of === 'server' ? [] : [{ ...domain, of, ruling: judge(layout, domain.names) }],
+    ),
+    fix: () => (fix ??= planFix(model)),
+  };
+}
+
+export const namesOf = (servers: readonly { readonly name: string }[]): Names =>
+  servers.map(({ name }) => name);
+
+/** A finding says nothing about a value that was only filled in. */
+export const isAssumed = ({ model }: Facts, key: AssumptionKey): boolean =>
+  model.assumptions.some((one) => one.key === key && !one.isAnswered);
+
+/** The running masters to which clients write. */
+export const mastersOf = ({ layout, runs }: Facts): readonly PlacedServer[] =>
+  [...layout.serving.values()].filter(({ name }) => runs(name));
+
+/** An append-only file brings the keys back, but no offset. Beside such a replica, only the numbers of keys compare. */
+export function measureOf({ layout, reported }: Facts, replicas: Names): (name: string) => number | null {
+  const hasLostOffset = (name: string): boolean =>
+    layout.neverSynced.includes(name) &&
+    !layout.mayBeEmpty.includes(name) &&
+    (reported.get(name)?.offset ?? 0) <= 1;
+  return replicas.some(hasLostOffset)
+    ? (name) => reported.get(name)?.usage?.keys ?? null
+    : (name) => reported.get(name)?.offset ?? null;
+}
+
+/** Its running replicas, the one with the most data first. */
+export function heirsOf(facts: Facts, master: string): readonly PlacedServer[] {
+  const { layout, runs } = facts;
+  const running = (layout.replicas.get(master) ?? []).filter(({ name }) => runs(name));
+  const measure = measureOf(facts, namesOf(running));
+  const dataOf = ({ name }: PlacedServer): number =>
+    layout.mayBeEmpty.includes(name) ? -1 : (measure(name) ?? 0);
+  const rankOf = (one: PlacedServer): number =>
+    facts.isCluster
+      ? 0
+      : Number(directiveOf(one, layout.config, 'replica-priority') ?? 100) || Number.MAX_VALUE;
+  return running.toSorted((a, b) => dataOf(b) - dataOf(a) || rankOf(a) - rankOf(b));
+}
+
+/** Whether enough masters or sentinels run to agree on a failover. */
+export const canElect = ({ layout: { voters, need }, runs }: Facts): boolean =>
+  [...voters].filter(runs).length >= need;
+
+/** The steps of the fix, if `isMended` holds after them. */
+export function stepsOfFix({ fix }: Facts, isMended: (after: Layout) => boolean): readonly Step[] {
+  const { steps, after } = fix();
+  return steps.length > 0 && isMended(layoutOf(after)) ? steps.map(({ on, argv }) => ({ on, argv })) : [];
+}
+
+/** `redis-cli --cluster …` asks one server, and finds the others through it. */
+export function toCluster({ model, runs }: Facts, command: string, ...rest: Names): readonly Step[] {
+  const running = model.topology.servers.filter(({ name, state }) => runs(name) && state === 'ok');
+  const door = running.find(({ ip }) => ip !== '') ?? running.find(({ hostname }) => hostname !== null);
+  const address = door ? `${door.ip || door.hostname}:${door.port}` : 'HOST:PORT';
+  return [{ on: null, argv: ['redis-cli', '--cluster', command, address, ...rest] }];
+}
+
+/** The same setting on these servers, or on all. */
+export function configure(facts: Facts, name: string, value: string, servers?: Names): readonly Step[] {
+  const { model, layout, runs, isCluster } = facts;
+  const argv = ['CONFIG', 'SET', name, value];
+  const all = namesOf(model.config.servers).filter(
+    (one) => runs(one) && (isCluster || !layout.voters.has(one)),
+  );
+  const chosen = servers?.filter(runs) ?? all;
+  return isCluster && chosen.length === all.length
+    ? toCluster(facts, 'call', ...argv)
+    : chosen.map((on) => ({ on, argv }));
+}
+
+/** Joins a lone node to a running master. */
+export function meet({ layout, reported, runs }: Facts, on: string): readonly Step[] {
+  const door = [...layout.serving.keys()]
+    .filter((name) => name !== on && runs(name))
+    .map((name) => reported.get(name))
+    .find((one) => one?.ip);
+  if (!door) return [];
+  const ports = [door.port, door.busPort].filter((port) => port !== null).map(String);
+  return [{ on, argv: ['CLUSTER', 'MEET', door.ip, ...ports] }];
+}

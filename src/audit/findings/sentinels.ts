@@ -1,0 +1,111 @@
+// Rules about sentinels: enough of them must run, agree that a master is down, and elect a leader.
+// Source: src/engine/SPEC.md (Q6, Q7): a leader needs a majority of all known sentinels, dead ones included, and the quorum.
+import { majorityOf, mayReset } from '../fix/group';
+import { votesNeeded } from '../verdict/judge';
+import { sentinelAddress, sentinelName } from '../verdict/members';
+import type { Step } from './types';
+import { heirsOf, isAssumed, mastersOf, namesOf } from './rules';
+import type { Facts, Rule } from './rules';
+
+/** Null if no text counts them. */
+const countOf = (facts: Facts): number | null =>
+  facts.model.config.deployment !== 'sentinel' || isAssumed(facts, 'sentinels')
+    ? null
+    : facts.layout.voters.size;
+
+const setting = ({ model: { topology } }: Facts, name: string, value: number): readonly Step[] =>
+  topology.watched
+    ? [{ on: null, argv: ['SENTINEL', 'SET', topology.watched.name, name, String(value)] }]
+    : [];
+
+/** A sentinel that has just begun to watch knows no other one. With a quorum of 1, it would fail over on its own. */
+const toMajority = (facts: Facts): readonly Step[] =>
+  facts.layout.voters.size > 1 ? setting(facts, 'quorum', majorityOf(facts.layout.voters.size)) : [];
+
+export const quorum: Rule = (facts) => {
+  const sentinels = countOf(facts);
+  const { need: quorum, voters } = facts.layout;
+  if (sentinels === null || quorum <= majorityOf(sentinels)) return [];
+  const running = [...voters].filter(facts.runs).length;
+  const never = quorum > running;
+  const mend = toMajority(facts);
+  return [{ type: 'quorum', severity: never ? 'risk' : 'hint', quorum, sentinels, running, mend }];
+};
+
+export const howMany: Rule = (facts) => {
+  const sentinels = countOf(facts);
+  if (sentinels === null) return [];
+  if (sentinels < 3) return [{ type: 'fewSentinels', severity: 'risk', sentinels, mend: [] }];
+  const isEven = sentinels % 2 === 0 && [...facts.layout.voters].every(facts.runs);
+  return isEven ? [{ type: 'evenSentinels', severity: 'hint', sentinels, mend: [] }] : [];
+};
+
+export const noSentinels: Rule = (facts) =>
+  namesOf(facts.model.config.deployment === 'replication' ? mastersOf(facts) : [])
+    .filter((master) => heirsOf(facts, master).length > 0)
+    .map((master) => ({ type: 'noSentinels', severity: 'risk', master, mend: [] }));
+
+const labelOf = ({ model }: Facts, name: string): string =>
+  sentinelAddress(model.topology, name).address ?? name;
+
+export const sentinelDown: Rule = (facts) => {
+  const { model, layout, runs, isCluster, verdict } = facts;
+  const all = isCluster ? [] : [...layout.voters];
+  const dead = all.filter((name) => !runs(name) && !model.abstaining.includes(name));
+  if (dead.length === 0) return [];
+  const { watched } = model.topology;
+  const running = all.filter(runs);
+  const mend =
+    watched && (verdict.type === 'survives' || verdict.type === 'fatal') && mayReset(model, layout)
+      ? running.map((on) => ({ on, argv: ['SENTINEL', 'RESET', watched.name] }))
+      : [];
+  const sentinels = dead.map((name) => labelOf(facts, name));
+  const needed = votesNeeded(layout, new Set(model.dead));
+  return [{ type: 'sentinelDown', severity: 'risk', sentinels, left: running.length, needed, mend }];
+};
+
+export const abstaining: Rule = (facts) => {
+  const { model, layout, runs } = facts;
+  const found = model.topology.sentinels.flatMap(({ abstains: why }, index) =>
+    why && model.abstaining.includes(sentinelName(index)) ? { why, name: sentinelName(index) } : [],
+  );
+  const votes = { left: [...layout.voters].filter(runs).length, needed: layout.need };
+  return [...new Set(found.map(({ why }) => why))].map((why) => {
+    const sentinels = found.filter((one) => one.why === why).map(({ name }) => labelOf(facts, name));
+    return { type: 'sentinelAbstains', severity: 'risk', why, sentinels, ...votes, mend: [] };
+  });
+};
+
+export const unreached: Rule = ({ now }) =>
+  now.rule === 'unreached'
+    ? now.masters.map((master) => ({ type: 'masterUnreached', severity: 'down', master, mend: [] }))
+    : [];
+
+export const differing: Rule = (facts) => {
+  const { topology } = facts.model;
+  const { quorums = [], downAfterMs = [], masters = [] } = topology.watched?.differing ?? {};
+  const own = topology.sentinels.flatMap(({ quorum: value }, index) =>
+    value === undefined ? [] : `${labelOf(facts, sentinelName(index))} = ${value}`,
+  );
+  const isWhole = own.length > 0 && own.length === topology.sentinels.length;
+  const found = [
+    { what: 'master', severity: 'risk', values: masters, mend: [] },
+    {
+      what: 'quorum',
+      severity: 'risk',
+      values: isWhole ? own : quorums.map(String),
+      mend: toMajority(facts),
+    },
+    { what: 'down-after-milliseconds', severity: 'hint', values: downAfterMs.map(String), mend: [] },
+  ] as const;
+  return found.filter(({ values }) => values.length > 1).map((one) => ({ type: 'sentinelsDiffer', ...one }));
+};
+
+const shortestDownAfterMs = 1000; // Sentinels ask once a second, or as often as down-after says.
+
+export const downAfter: Rule = (facts) => {
+  const { deployment, 'down-after-milliseconds': longest } = facts.model.config;
+  const ms = facts.model.topology.watched?.differing?.downAfterMs[0] ?? longest;
+  if (deployment !== 'sentinel' || ms >= shortestDownAfterMs) return [];
+  return [{ type: 'downAfter', severity: 'risk', ms, mend: setting(facts, 'down-after-milliseconds', 5000) }];
+};

@@ -1,0 +1,87 @@
+// Rules about single servers that the others miss, suspect or only half know. No keys are without service because of them.
+// Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
+import type { Finding } from './types';
+import type { Server } from '../read/topology';
+import { employ, takingBack } from './replicas';
+import { heirsOf, meet, namesOf, toCluster } from './rules';
+import type { Facts, Rule } from './rules';
+
+/** Those that the model has left out. */
+const straysOf = ({ model, reported }: Facts): readonly Server[] =>
+  model.ignored.flatMap(({ what, name }) => (what === 'server' && reported.get(name)) || []);
+
+const isSuspect = (server?: Server): boolean => server?.state === 'fail?' || server?.state === 'unreachable';
+
+/** redis-cli --cluster check could not connect to it, and so prints neither its role nor its slots. */
+const isUnconnected = ({ model, reported }: Facts, name: string): boolean =>
+  reported.get(name)?.state === 'unreachable' && model.topology.read.includes('cluster check');
+
+/** One node holds them down. A master that counts as dead has a finding of its own. */
+export const suspected: Rule = (facts) => {
+  const { model, layout, reported, runs, isCluster } = facts;
+  const servers = namesOf(isCluster ? model.config.servers : []).filter(
+    (name) => isSuspect(reported.get(name)) && (runs(name) || !layout.serving.has(name)),
+  );
+  const asked = servers.filter((name) => !reported.get(name)?.isPodDown);
+  return (['suspected', 'unconnected'] as const).flatMap((type): readonly Finding[] => {
+    const some = asked.filter((name) => isUnconnected(facts, name) === (type === 'unconnected'));
+    return some.length === 0 ? [] : [{ type, severity: 'hint', servers: some, mend: [] }];
+  });
+};
+
+export const podsDown: Rule = ({ model }) => {
+  const servers = namesOf(model.topology.servers.filter(({ isPodDown }) => isPodDown));
+  return servers.length === 0 ? [] : [{ type: 'podDown', severity: 'risk', servers, mend: [] }];
+};
+
+/** Only those beside which another replica runs: else their master has no replica, and that is said there. */
+export const replicasDown: Rule = (facts) => {
+  const { layout, reported, runs, isCluster } = facts;
+  const replicas = [...layout.masterOf]
+    .filter(([name, master]) => !runs(name) && heirsOf(facts, master).length > 0)
+    .map(([name]) => name)
+    .filter((name) => !isCluster || !isSuspect(reported.get(name)));
+  return replicas.length === 0 ? [] : [{ type: 'replicaDown', severity: 'hint', replicas, mend: [] }];
+};
+
+export const handshakes: Rule = ({ model }) => {
+  const servers = namesOf(model.topology.servers.filter(({ state }) => state === 'handshake'));
+  return servers.length === 0 ? [] : [{ type: 'handshake', severity: 'hint', servers, mend: [] }];
+};
+
+/** Every node must forget them within a minute, or gossip brings them back. */
+export const leftovers: Rule = (facts) =>
+  (['leftover', 'oldId'] as const).flatMap((type): readonly Finding[] => {
+    const strays = straysOf(facts).filter(
+      ({ name, state }) =>
+        state !== 'handshake' &&
+        !isUnconnected(facts, name) &&
+        (state === 'noaddr') === (type === 'leftover'),
+    );
+    const mend = strays.flatMap(({ id }) =>
+      id === null ? [] : toCluster(facts, 'call', 'CLUSTER', 'FORGET', id),
+    );
+    const servers = strays.map(({ name, ip, port }) => (type === 'oldId' && ip ? `${ip}:${port}` : name));
+    return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], mend }];
+  });
+
+/** Keys may have moved to it already. */
+const isTarget = ({ model }: Facts, { name, importing }: Server): boolean =>
+  importing.length > 0 ||
+  model.topology.servers.some(({ migrating }) => migrating.some(({ other }) => other === name));
+
+export const emptyMasters: Rule = (facts) =>
+  namesOf(facts.isCluster ? facts.model.config.servers : []).flatMap((master): readonly Finding[] => {
+    const server = facts.reported.get(master);
+    if (server?.role !== 'master' || server.slots.length > 0 || facts.layout.serving.has(master)) return [];
+    if (isUnconnected(facts, master) || isTarget(facts, server)) return [];
+    const isAlone = facts.model.topology.symptoms.some(
+      ({ kind, name }) => kind === 'loneNode' && name === master,
+    );
+    const use = employ(facts, master);
+    const mend = [...(isAlone && !use.awaitsUpgrade ? meet(facts, master) : []), ...use.mend];
+    const found = { master, runs: facts.runs(master), ...use, mend, ...(isAlone && { isAlone }) };
+    return [
+      { type: 'emptyMaster', severity: 'hint', ...found, ...takingBack(facts, found.runs ? [] : [master]) },
+    ];
+  });

@@ -1,0 +1,85 @@
+// Rules about redis.conf: settings that turn a small fault into a large one. Only values that were reported or answered are judged.
+// Source: redis.conf and cluster.c of 7.0.15.
+import { configure } from './rules';
+import type { Facts, Rule } from './rules';
+import type { Server } from '../read/topology';
+
+/** Its own value, else the one that no text says whose it is, else a person's answer. */
+function settingOf(
+  { model }: Facts,
+  { settings }: Pick<Server, 'settings'>,
+  name: string,
+): string | undefined {
+  const answered = model.assumptions.find(({ key, isAnswered }) => key === name && isAnswered);
+  return settings[name] ?? model.topology.settings[name] ?? answered?.value;
+}
+
+/** Of all servers. A value that one has is set on all: the others may not have printed theirs. */
+const valuesOf = (facts: Facts, name: string): readonly string[] =>
+  facts.isCluster
+    ? facts.model.topology.servers.flatMap((server) => settingOf(facts, server, name) ?? [])
+    : [];
+
+function leastOf(facts: Facts, name: string): number | null {
+  const numbers = valuesOf(facts, name).filter((text) => /^\d+$/.test(text));
+  return numbers.length > 0 ? Math.min(...numbers.map(Number)) : null;
+}
+
+export const noPersistence: Rule = (facts) => {
+  const { topology, assumptions } = facts.model;
+  const keepsNothing = (server: Pick<Server, 'settings'>): boolean =>
+    settingOf(facts, server, 'appendonly') !== 'yes' && settingOf(facts, server, 'save') === '';
+  const isAnswered = assumptions.some(({ key, value }) => key === 'persistence' && value === 'no');
+  const bare = topology.servers.filter(keepsNothing).map(({ name }) => name);
+  if (!isAnswered && bare.length === 0) return [];
+  const some = bare.length > 0 && bare.length < topology.servers.length && { servers: bare };
+  return [{ type: 'noPersistence', severity: 'risk', ...some, mend: configure(facts, 'appendonly', 'yes') }];
+};
+
+export const eviction: Rule = (facts) => {
+  const { topology, refusing } = facts.model;
+  const policy = topology.servers
+    .filter((server) => (settingOf(facts, server, 'maxmemory') ?? '0') !== '0')
+    .map((server) => settingOf(facts, server, 'maxmemory-policy') ?? 'noeviction')
+    .find((each) => each !== 'noeviction');
+  if (policy === undefined || refusing.some(({ cause }) => cause === 'outOfMemory')) return [];
+  return [{ type: 'eviction', severity: 'hint', policy, mend: [] }];
+};
+
+const shortestTimeoutMs = 1000; // A slow command, a fork or a pause of the machine easily takes that long.
+const defaultTimeoutMs = 15_000;
+
+export const nodeTimeout: Rule = (facts) => {
+  const name = 'cluster-node-timeout';
+  const ms = leastOf(facts, name);
+  if (ms === null || ms >= shortestTimeoutMs) return [];
+  return [
+    { type: 'nodeTimeout', severity: 'risk', ms, mend: configure(facts, name, String(defaultTimeoutMs)) },
+  ];
+};
+
+/**
+ * A replica asks for votes about a node timeout and a half after its master's death, and again four node timeouts later.
+ * Its data must still count as young enough then. One node timeout is not counted.
+ */
+export const validityFactor: Rule = (facts) => {
+  const name = 'cluster-replica-validity-factor';
+  const factor = leastOf(facts, name);
+  if (factor === null) return [];
+  const timeoutMs = facts.model.config['cluster-node-timeout'];
+  const pingMs = 1000 * (leastOf(facts, 'repl-ping-replica-period') ?? 10);
+  const ageMs = factor === 0 ? null : pingMs + (factor + 1) * timeoutMs;
+  if (ageMs !== null && ageMs >= 6 * timeoutMs) return [];
+  const mend = configure(facts, name, '10');
+  return [{ type: 'validityFactor', severity: ageMs === null ? 'hint' : 'risk', factor, ageMs, mend }];
+};
+
+const hintIfYes =
+  (type: 'fullCoverage' | 'readsWhenDown', name: string): Rule =>
+  (facts) =>
+    valuesOf(facts, name).includes('yes')
+      ? [{ type, severity: 'hint', mend: configure(facts, name, 'no') }]
+      : [];
+
+export const fullCoverage = hintIfYes('fullCoverage', 'cluster-require-full-coverage');
+export const readsWhenDown = hintIfYes('readsWhenDown', 'cluster-allow-reads-when-down');

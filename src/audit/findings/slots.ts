@@ -1,0 +1,81 @@
+// Rules about the slots of a cluster: each has one owner that serves it.
+// Source: src/engine/SPEC.md (E, S, M), and redis-cli 7.0.15 --cluster fix, tried on real clusters.
+import { mayHaveOwners } from '../verdict/assumptions';
+import { strandedIn } from '../verdict/keyHolders';
+import type { Finding } from './types';
+import type { Range, Server } from '../read/topology';
+import { rivalsIn } from './masters';
+import { namesOf, toCluster } from './rules';
+import type { Facts, Rule } from './rules';
+
+const slotCount = 16_384;
+
+interface Claim<Master> {
+  readonly master: Master;
+  readonly first: number;
+  readonly last: number;
+}
+
+/** What the masters claim, in the order of slots. */
+const claimsOf = <Master extends Pick<Server, 'slots'>>(
+  masters: readonly Master[],
+): readonly Claim<Master>[] =>
+  masters
+    .flatMap((master) => master.slots.map(([first, last]) => ({ master, first, last })))
+    .toSorted((a, b) => a.first - b.first);
+
+export const unownedSlots: Rule = (facts) => {
+  if (facts.layout.unowned === 0) return [];
+  const slots: Range[] = [];
+  let next = 0;
+  for (const { first, last } of claimsOf([...facts.layout.serving.values()])) {
+    if (first > next) slots.push([next, first - 1]);
+    next = Math.max(next, last + 1);
+  }
+  if (next < slotCount) slots.push([next, slotCount - 1]);
+  const found = byRedisCli(facts);
+  const stranded = strandedIn(facts.model);
+  if (stranded.length > 0)
+    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, stranded, mend: [] }];
+  const mend = mayHaveOwners(facts.model) ? [] : found.mend;
+  const isOpen = ({ migrating, importing }: Server): boolean => migrating.length + importing.length > 0;
+  if (mend.length > 0 && facts.model.topology.servers.some(isOpen))
+    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, hasOpenSlots: true, mend: [] }];
+  return [{ type: 'unownedSlots', severity: 'down', slots, ...found, mend }];
+};
+
+/** redis-cli fixes slots only while it reaches every master, also those without slots. */
+export function byRedisCli(facts: Facts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'mend'> {
+  const { topology } = facts.model;
+  const isAway = ({ name, role, state }: Server): boolean =>
+    role === 'master' &&
+    state !== 'handshake' &&
+    (!facts.runs(name) || state === 'noaddr' || state === 'fail');
+  const unreachable = namesOf(topology.servers.filter(isAway));
+  return { unreachable, mend: unreachable.length === 0 ? toCluster(facts, 'fix') : [] };
+}
+
+/** Masters that hear each other settle this at once, so no command is needed but the link. */
+export const twoOwners: Rule = (facts) => {
+  const pairs = new Map<string, { masters: readonly [Server, Server]; slots: Range[] }>();
+  const claims = claimsOf(rivalsIn(facts).flatMap((name) => facts.reported.get(name) ?? []));
+  for (const [index, { master, last }] of claims.entries()) {
+    for (let at = index + 1; at < claims.length; at++) {
+      const other = claims[at];
+      if (!other || other.first > last) break;
+      if (other.master === master) continue;
+      const [one, two] = master.name < other.master.name ? [master, other.master] : [other.master, master];
+      const pair = pairs.get(`${one.name} ${two.name}`) ?? { masters: [one, two], slots: [] };
+      pair.slots.push([other.first, Math.min(last, other.last)]);
+      pairs.set(`${one.name} ${two.name}`, pair);
+    }
+  }
+  return [...pairs.values()].map(({ masters: [one, two], slots }) => ({
+    type: 'twoOwners',
+    severity: 'down',
+    slots,
+    masters: [one.name, two.name],
+    loser: one.epoch === two.epoch ? null : (one.epoch ?? 0) < (two.epoch ?? 0) ? one.name : two.name,
+    mend: [],
+  }));
+};

@@ -1,0 +1,86 @@
+// The plans for a cluster, and the servers that it lacks if none is enough.
+// Boundary: planFix.ts has each plan judged, and chooses.
+import type { Layout } from '../verdict/layout';
+import type { Model } from '../verdict/model';
+import { clusterSteps } from './clusterSteps';
+import { groupBy, placesIn } from './domains';
+import type { Domains, FailureDomain } from './domains';
+import type { FixStep, Missing } from './fix';
+import { draftOf, shortfall } from './shards';
+import type { Draft } from './shards';
+import { spreadMasters } from './spreadMasters';
+import { spreadReplicas } from './spreadReplicas';
+
+const FEWEST_MASTERS = 3;
+
+/** Moving replicas first often brings one to where a master is needed. The other order spares moves that a failover makes needless. */
+const searches = [
+  [spreadReplicas, spreadMasters, spreadReplicas],
+  [spreadMasters, spreadReplicas],
+];
+
+/** Each tries to survive the loss of any one of `guarded`. */
+export function clusterPlans(
+  model: Model,
+  layout: Layout,
+  domains: Domains,
+  guarded: ReadonlySet<FailureDomain>,
+): readonly (readonly FixStep[])[] {
+  const start = draftOf(model, layout, domains, guarded);
+  const copy = (): Draft => ({
+    ...start,
+    shards: start.shards.map((shard) => ({ ...shard })),
+    idle: new Set(start.idle),
+  });
+  const isCrowded = [...groupBy(start.shards, ({ master }) => master.top).values()].some(
+    ({ length }) => length > start.mostMasters,
+  );
+  return (isCrowded ? searches : [[spreadReplicas]]).flatMap((search) => {
+    const goal = copy();
+    for (const spread of search) spread(goal);
+    const steps = clusterSteps(model, copy(), goal.shards);
+    return steps ? [steps] : [];
+  });
+}
+
+export function missingInCluster(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
+  const draft = draftOf(model, layout, domains, new Set(domains.all));
+  spreadReplicas(draft);
+  const votes = missingVotes(draft);
+  const lacks = draft.shards.flatMap((shard) => {
+    const { master, replicas } = shard;
+    if (draft.risk(master, replicas) === 0) return [];
+    const all = [...new Set([master, ...replicas].flatMap(({ top }) => top ?? []))];
+    const counts = all.map((top) => shortfall(shard, top));
+    const outside = placesIn(all.filter((_, index) => (counts[index] ?? 0) > 0));
+    return [{ master: master.name, count: Math.max(1, ...counts), outside }];
+  });
+  const replicas = [...groupBy(lacks, ({ outside }) => JSON.stringify(outside)).values()].map(
+    (group): Missing => ({
+      type: 'replica',
+      count: group.reduce((sum, { count }) => sum + count, 0),
+      masters: group.map(({ master }) => master),
+      outside: group[0]?.outside ?? [],
+    }),
+  );
+  return [...votes, ...replicas];
+}
+
+/** Counts the places for masters: no domain may hold more than `mostMasters`, or than it has servers. */
+function missingVotes({ shards, idle, mostMasters }: Draft): readonly Missing[] {
+  const masters = Math.max(shards.length, FEWEST_MASTERS);
+  const most = Math.max(mostMasters, 1);
+  const more: readonly Missing[] =
+    masters > shards.length ? [{ type: 'master', count: masters - shards.length }] : [];
+  const nodes = [...idle, ...shards.flatMap(({ master, replicas }) => [master, ...replicas])];
+  const tops = [...groupBy(nodes, ({ top }) => top)].flatMap(([top, { length }]) =>
+    top ? [{ top, length }] : [],
+  );
+  const count = masters - tops.reduce((sum, { length }) => sum + Math.min(length, most), 0);
+  const outside = placesIn(tops.filter(({ length }) => length >= most).map(({ top }) => top));
+  if (count <= 0 || outside.length === 0) return more;
+  const need = Math.ceil(masters / most);
+  if (tops.length >= need) return [...more, { type: 'replica', count, masters: [], outside }];
+  const of = outside.some((domain) => domain.of === 'zone') ? 'zone' : 'host';
+  return [...more, { type: 'domain', of, have: tops.length, need, masters }];
+}

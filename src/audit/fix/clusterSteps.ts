@@ -1,0 +1,111 @@
+// The commands that turn one layout of a cluster into another, in an order that keeps it serving.
+// Source: CLUSTER REPLICATE and CLUSTER FAILOVER of 7.0.15; SPEC R17, S24. Boundary: both layouts are given.
+import type { Model } from '../verdict/model';
+import { allowStep } from './commands';
+import type { FixStep } from './fix';
+import { harmOf, move, promote, WRITES_STOP } from './shards';
+import type { Draft, Node, Shard } from './shards';
+import { mastersByDomain } from './spreadMasters';
+import type { Failover } from './spreadMasters';
+
+interface Move {
+  readonly node: Node;
+  readonly from: Shard | null;
+  readonly to: Shard;
+}
+
+/** `draft` is the cluster as it is, and is changed into `goal`. Null if writes would stop on the way. */
+export function clusterSteps(model: Model, draft: Draft, goal: readonly Shard[]): readonly FixStep[] | null {
+  const ids = new Map(model.topology.servers.map(({ name, id }) => [name, id]));
+  const steps: FixStep[] = goal.flatMap(toAllow).map(({ name }) => allowStep(model, name));
+  const failovers = new Map(
+    draft.shards.flatMap((shard, index) => {
+      const next = goal[index]?.master;
+      return next && next !== shard.master ? [[shard, next]] : [];
+    }),
+  );
+  const moves = movesTo(model, draft, goal);
+  let orphan: Shard | null = null;
+  while (failovers.size + moves.size > 0) {
+    const refill: Move | undefined = orphan ? nextMove(draft, moves, orphan) : undefined;
+    const failover: Failover | undefined = refill
+      ? undefined
+      : nextFailover(draft, failovers, moves.size === 0);
+    const next: Move | undefined = refill ?? (failover ? undefined : nextMove(draft, moves, null));
+    if (next) {
+      const { node, to } = next;
+      const from: Shard | null = next.from;
+      move(draft, node, from, to);
+      moves.delete(next);
+      orphan = from?.replicas.length === 0 ? from : null;
+      const { name: master } = to.master;
+      const argv = ['CLUSTER', 'REPLICATE', ids.get(master) ?? `<id of ${master}>`];
+      const waits = !orphan || !nextMove(draft, moves, orphan);
+      steps.push({ type: 'replicate', on: node.name, master, waits, argv });
+      continue;
+    }
+    const [shard, replica] = failover ?? nextFailover(draft, failovers, true) ?? [];
+    if (!shard || !replica) return null;
+    steps.push({
+      type: 'failover',
+      on: replica.name,
+      master: shard.master.name,
+      argv: ['CLUSTER', 'FAILOVER'],
+    });
+    promote(shard, replica);
+    failovers.delete(shard);
+  }
+  return steps;
+}
+
+/** One replica outside the master's domains must be allowed to take over. */
+function toAllow({ master, replicas }: Shard): readonly Node[] {
+  for (const domain of master.domains.toReversed()) {
+    const outside = replicas.filter(({ domains }) => !domains.includes(domain));
+    if (outside.length > 0) return outside.some(({ canTakeOver }) => canTakeOver) ? [] : outside.slice(0, 1);
+  }
+  return [];
+}
+
+function movesTo({ config }: Model, { shards, idle }: Draft, goal: readonly Shard[]): Set<Move> {
+  const membersOf = ({ master, replicas }: Shard): readonly Node[] => [master, ...replicas];
+  const [now, then] = [shards, goal].map(
+    (all) => new Map(all.flatMap((one, index) => membersOf(one).map(({ name }) => [name, shards[index]]))),
+  );
+  const masterOf = new Map(config.servers.map(({ name, master }) => [name, master]));
+  // Idle replicas are listed before their master. If that one moves, they go along, or they would copy a replica.
+  return new Set(
+    [...idle, ...shards.flatMap(membersOf)].flatMap((node) => {
+      const from = now?.get(node.name) ?? null;
+      const to = then?.get(node.name) ?? then?.get(masterOf.get(node.name) ?? '');
+      return to && to !== from ? [{ node, from, to }] : [];
+    }),
+  );
+}
+
+/** A failover into a domain that is full waits until another one has made room. */
+function nextFailover(
+  draft: Draft,
+  failovers: ReadonlyMap<Shard, Node>,
+  isForced: boolean,
+): Failover | undefined {
+  const ready = [...failovers].filter(([shard, replica]) => shard.replicas.includes(replica));
+  if (ready.length === 0) return undefined;
+  const masters = mastersByDomain(draft);
+  const fits = ready.find(([, { top }]) => !top || (masters.get(top)?.length ?? 0) < draft.mostMasters);
+  return fits ?? (isForced ? ready[0] : undefined);
+}
+
+/** The move that takes the least from a shard, so that a shard gets a replica before it gives one. */
+function nextMove(draft: Draft, moves: ReadonlySet<Move>, to: Shard | null): Move | undefined {
+  const ready = [...moves].filter((one) => one.node !== one.from?.master);
+  const refilled = new Set(ready.map((one) => one.to));
+  let [found, least]: [Move | undefined, number] = [undefined, WRITES_STOP / 2];
+  for (const one of to ? ready.filter((each) => each.to === to) : ready) {
+    const isLeftAlone = one.from?.replicas.length === 1 && !refilled.has(one.from);
+    const harm = harmOf(draft, one.from, one.node) + (isLeftAlone ? WRITES_STOP / 4 : 0);
+    if (harm <= 0) return one;
+    if (harm < least) [found, least] = [one, harm];
+  }
+  return found;
+}

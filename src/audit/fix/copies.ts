@@ -1,0 +1,55 @@
+// Who copies whom anew after each step of a fix, and which of these copies would fail.
+// Boundary: copying.ts knows the obstacles.
+import { isAboutVersion, obstaclesOf } from '../verdict/copying';
+import type { Model } from '../verdict/model';
+import type { FixStep, Missing } from './fix';
+
+export interface Copy {
+  readonly replica: string;
+  readonly master: string;
+  /** Its master before the step; null if it was a master. */
+  readonly before: string | null;
+}
+
+/** For each step. A failover makes the old master and its other running replicas copy the new one. */
+export function copiesOf({ config, dead }: Model, steps: readonly FixStep[]): readonly (readonly Copy[])[] {
+  const masters = new Map(config.servers.map(({ name, master }) => [name, master]));
+  const follow = (replica: string, master: string): Copy => {
+    const before = masters.get(replica) ?? null;
+    masters.set(replica, master);
+    return { replica, master, before };
+  };
+  return steps.map((step) => {
+    if (step.type === 'replicate') return [follow(step.on, step.master)];
+    if (step.type !== 'failover' && step.type !== 'sentinelFailover') return [];
+    const heir = step.type === 'failover' ? step.on : step.to;
+    masters.set(heir, null);
+    return [...masters]
+      .filter(([name, master]) => (name === step.master || master === step.master) && !dead.includes(name))
+      .map(([name]) => follow(name, heir));
+  });
+}
+
+export function failingCopies(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+  const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
+  return copiesOf(model, steps)
+    .flat()
+    .flatMap(({ replica, master }) => {
+      const [copy, source] = [servers.get(replica), servers.get(master)];
+      const obstacles = copy && source ? obstaclesOf(model, copy, source) : [];
+      return obstacles.map((why): Missing => ({ type: 'copy', replica, master, why }));
+    });
+}
+
+/** Replicas that the steps promote, or allow to be promoted, although they may be unable to read their master's snapshots. */
+export function olderHeirs(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+  const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
+  return steps.flatMap((step): readonly Missing[] => {
+    if (step.type !== 'failover' && step.type !== 'sentinelFailover' && step.type !== 'allow') return [];
+    const heir = servers.get(step.type === 'sentinelFailover' ? step.to : step.on);
+    const master = servers.get((step.type === 'allow' ? heir?.master : step.master) ?? '');
+    if (!heir || !master) return [];
+    const why = obstaclesOf(model, heir, master).find(isAboutVersion);
+    return why ? [{ type: 'olderHeir', heir: heir.name, master: master.name, why }] : [];
+  });
+}

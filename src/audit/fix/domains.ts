@@ -1,0 +1,64 @@
+// The failure domains of a deployment, and which of them stop it.
+// Boundary: judge.ts judges each loss.
+import { hostOf } from '../../engine/servers';
+import type { PlacedServer } from '../../engine/servers';
+import { judge, stops } from '../verdict/judge';
+import { layoutOf } from '../verdict/layout';
+import type { Deployment } from '../verdict/model';
+import type { Domain } from './fix';
+
+export interface FailureDomain extends Domain {
+  /** Its place in the list of all. */
+  readonly index: number;
+  /** Its running processes. */
+  readonly names: readonly string[];
+}
+
+export interface Domains {
+  /** Servers, then hosts, then zones. */
+  readonly all: readonly FailureDomain[];
+  /** By the name of a running process, the smallest first. */
+  readonly around: ReadonlyMap<string, readonly FailureDomain[]>;
+}
+
+const nameIn = {
+  server: ({ name }: PlacedServer) => name,
+  host: hostOf,
+  zone: ({ zone }: PlacedServer) => zone,
+};
+
+/** A host with one process is the same loss as that process, so it is left out. */
+export function failureDomains({ config, dead }: Deployment): Domains {
+  const gone = new Set(dead);
+  const running = config.servers.filter(({ name }) => !gone.has(name));
+  const all: FailureDomain[] = [];
+  const around = new Map<string, FailureDomain[]>(running.map(({ name }) => [name, []]));
+  for (const of of ['server', 'host', 'zone'] as const)
+    for (const [name, servers] of groupBy(running, nameIn[of])) {
+      if (name === null || (of === 'host' && servers.length === 1)) continue;
+      const domain = { of, name, index: all.length, names: servers.map((server) => server.name) };
+      all.push(domain);
+      for (const member of domain.names) around.get(member)?.push(domain);
+    }
+  return { all, around };
+}
+
+export function fatalDomains(deployment: Deployment, { all }: Domains): ReadonlySet<FailureDomain> {
+  const layout = layoutOf(deployment);
+  return new Set(all.filter(({ names }) => stops(judge(layout, names))));
+}
+
+/** For a sentence: a single server is no place. */
+export const placesIn = (domains: readonly Domain[]): readonly Domain[] =>
+  domains.filter(({ of }) => of !== 'server').map(({ of, name }) => ({ of, name }));
+
+export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}

@@ -1,0 +1,157 @@
+// The plans for one master with its replicas and sentinels: where the master should be, and who may replace it.
+// Source: SPEC Q6; sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0. Boundary: planFix.ts chooses.
+import type { PlacedServer } from '../../engine/servers';
+import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout';
+import type { Layout } from '../verdict/layout';
+import { sentinelAddress, sentinelName } from '../verdict/members';
+import type { Model } from '../verdict/model';
+import { failoverUnderWay } from '../verdict/symptoms';
+import { allowStep } from './commands';
+import { groupBy, placesIn } from './domains';
+import type { Domains, FailureDomain } from './domains';
+import type { FixStep, Missing } from './fix';
+import { unusableIn } from './shards';
+
+const FEWEST_SENTINELS = 3;
+const USUAL_PRIORITY = 100;
+/** Each is judged several times, and among so many places one will do. */
+const MOST_CANDIDATES = 12;
+
+export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
+
+/** The master first. */
+function usableIn(layout: Layout): readonly PlacedServer[] {
+  const unusable = unusableIn(layout);
+  return [...layout.serving.values()]
+    .flatMap((master) => [master, ...(layout.replicas.get(master.name) ?? [])])
+    .filter(({ name }) => !unusable.has(name));
+}
+
+/** Every master with every choice of lowering the quorum and of allowing a replica. */
+export function groupPlans(
+  model: Model,
+  layout: Layout,
+  { around }: Domains,
+): readonly (readonly FixStep[])[] {
+  const { config, voters, dead } = layout;
+  const need = Math.max(layout.need, ...layout.quorums.values());
+  const servers = usableIn(layout);
+  const [master] = servers;
+  // The sentinel that was asked does not list its own address.
+  const hasAddress = model.topology.sentinels.flatMap(({ ip }, index) => (ip ? sentinelName(index) : []));
+  const sentinel = [...hasAddress, ...voters].find((name) => !dead.includes(name));
+  if (!master || sentinel === undefined) return [];
+  const watched = model.topology.watched?.name ?? '<name>';
+  const quorum = majorityOf(voters.size);
+  const lower: FixStep = {
+    type: 'quorum',
+    on: null,
+    quorum,
+    argv: ['SENTINEL', 'SET', watched, 'quorum', String(quorum)],
+  };
+  const topOf = ({ name }: PlacedServer) => around.get(name)?.at(-1);
+  const [, ...replicas] = servers;
+  const byPlace = groupBy(replicas, (one) => around.get(one.name)?.[1] ?? one);
+  // Of those in one place, one that may take over needs fewer steps.
+  const kinds = [
+    master,
+    ...[...byPlace.values()].flatMap(
+      (same) => same.find((one) => canTakeOver(one, config)) ?? same.slice(0, 1),
+    ),
+  ];
+  // No second failover while one is in progress.
+  const isBusy = model.topology.watched?.isReconfiguring || failoverUnderWay(model.topology);
+  return kinds.slice(0, isBusy ? 1 : MOST_CANDIDATES).flatMap((next) => {
+    const argv = ['SENTINEL', 'FAILOVER', watched];
+    const failover: readonly FixStep[] =
+      next === master
+        ? []
+        : [
+            ...prefer(layout, next),
+            {
+              type: 'sentinelFailover',
+              on: sentinel,
+              ...sentinelAddress(model.topology, sentinel),
+              master: master.name,
+              to: next.name,
+              argv,
+            },
+          ];
+    const barred = servers.filter((one) => one !== next && !canTakeOver(one, config));
+    const heir = barred.find((one) => topOf(one) !== topOf(next)) ?? barred[0];
+    // The heir is allowed after the failover, so that the sentinels do not choose it.
+    return [[], ...(need > quorum && quorum > 1 ? [[lower]] : [])].flatMap((first) =>
+      [[], ...(heir ? [[allowStep(model, heir.name)]] : [])].map((last) => [...first, ...failover, ...last]),
+    );
+  });
+}
+
+/** SENTINEL FAILOVER names no replica, so the priorities must leave one choice. */
+function prefer({ config, replicas, dead }: Layout, next: PlacedServer): readonly FixStep[] {
+  const priorityOf = (server: PlacedServer): number =>
+    Number(directiveOf(server, config, 'replica-priority') ?? USUAL_PRIORITY);
+  const rivals = (replicas.get(next.master ?? '') ?? []).filter(
+    (one) => one !== next && priorityOf(one) > 0 && !dead.includes(one.name),
+  );
+  if (priorityOf(next) > 0 && rivals.every((one) => priorityOf(one) > priorityOf(next))) return [];
+  const set = ({ name }: PlacedServer, priority: number): FixStep => ({
+    type: 'prefer',
+    on: name,
+    to: next.name,
+    argv: ['CONFIG', 'SET', 'replica-priority', String(priority)],
+  });
+  return [
+    ...(priorityOf(next) === 1 ? [] : [set(next, 1)]),
+    ...rivals.filter((one) => priorityOf(one) === 1).map((one) => set(one, 2)),
+  ];
+}
+
+function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[] {
+  const { config, voters, dead } = layout;
+  const servers = usableIn(layout);
+  const [master] = servers;
+  if (!master) return [];
+  const isOutside = (domain: FailureDomain, name: string): boolean => !around.get(name)?.includes(domain);
+  const needed = 1 + Math.max(...servers.map((server) => minReplicasOf(server, config)));
+  const lacks = [...new Set(servers.flatMap(({ name }) => around.get(name)?.at(-1) ?? []))]
+    .map((top) => ({ top, count: needed - servers.filter(({ name }) => isOutside(top, name)).length }))
+    .filter(({ count }) => count > 0);
+  const count = Math.max(0, ...lacks.map((lack) => lack.count));
+  const outside = placesIn(lacks.map(({ top }) => top));
+  const replicas: readonly Missing[] =
+    count > 0 ? [{ type: 'replica', count, masters: [master.name], outside }] : [];
+  const home = around.get(master.name)?.slice(-1) ?? [];
+  const left = [...voters].filter(
+    (name) => !dead.includes(name) && home.every((top) => isOutside(top, name)),
+  );
+  // Each new sentinel votes, and also counts among all: left + n > (all + n) / 2.
+  const forMajority = voters.size === 0 ? FEWEST_SENTINELS : voters.size - 2 * left.length + 1;
+  // No plan lowers a quorum to 1.
+  const more = Math.max(forMajority, voters.size === 1 && layout.need > 1 ? FEWEST_SENTINELS - 1 : 0);
+  return more > 0 ? [...replicas, { type: 'sentinel', count: more, outside: placesIn(home) }] : replicas;
+}
+
+/**
+ * A sentinel that is reset learns the replicas from the master again, so it loses all that the master does not list now. One or two
+ * that miss most others may themselves be cut off, and would then be a majority of their own.
+ */
+export function mayReset({ topology, dead, unsynced, abstaining }: Model, { voters }: Layout): boolean {
+  const running = [...voters].filter((name) => !dead.includes(name)).length;
+  return (
+    topology.servers.every(({ name, state }) => state === 'ok' && !dead.includes(name)) &&
+    unsynced.length + abstaining.length === 0 &&
+    running >= Math.min(majorityOf(voters.size), FEWEST_SENTINELS)
+  );
+}
+
+/** Where enough sentinels run, dead ones that still count are forgotten before any is added. */
+export function missingAfterReset(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
+  const missing = missingInGroup(layout, domains);
+  const names = layout.dead.filter((name) => layout.voters.has(name));
+  const voters = new Set([...layout.voters].filter((name) => !names.includes(name)));
+  const isWorthIt =
+    names.length > 0 && voters.size >= FEWEST_SENTINELS && missing.some(({ type }) => type === 'sentinel');
+  if (!isWorthIt || !mayReset(model, layout)) return missing;
+  const watched = model.topology.watched?.name ?? '<name>';
+  return [{ type: 'reset', names, watched }, ...missingInGroup({ ...layout, voters }, domains)];
+}

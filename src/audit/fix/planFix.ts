@@ -1,0 +1,147 @@
+// Finds few commands after which no single server, host or zone stops a deployment, or says which servers are missing for that.
+// Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
+import { underWayIn } from '../read/migration';
+import { verdictOf } from '../verdict/audit';
+import { emptySuccessorsIn } from '../verdict/emptySuccessors';
+import { judge, stops } from '../verdict/judge';
+import { masterlessIn } from '../verdict/keyHolders';
+import { directiveOf, layoutOf, minReplicasOf } from '../verdict/layout';
+import type { Layout } from '../verdict/layout';
+import { singleLossesOf } from '../verdict/losses';
+import type { Model } from '../verdict/model';
+import { clusterPlans, missingInCluster } from './cluster';
+import { applySteps } from './commands';
+import { failingCopies, olderHeirs } from './copies';
+import { failureDomains, fatalDomains } from './domains';
+import type { Domains, FailureDomain } from './domains';
+import type { Fix, FixStep, Missing } from './fix';
+import { groupPlans, missingAfterReset } from './group';
+import { unusableIn } from './shards';
+
+interface Plan {
+  readonly steps: readonly FixStep[];
+  readonly after: Model;
+  readonly fatal: ReadonlySet<FailureDomain>;
+}
+
+/** Servers times tries: a small cluster tries to save each domain by itself, and a large one only a few. */
+const EFFORT = 2000;
+
+export function planFix(model: Model): Fix {
+  const layout = layoutOf(model);
+  const nothing = { steps: [], pausesMigration: false, after: model, fatal: [], missing: [] };
+  const { type } = verdictOf(model, judge(layout), []);
+  if (model.topology.managed) return { ...nothing, outcome: 'managed' };
+  if (type !== 'survives' && type !== 'fatal') return { ...nothing, outcome: 'down' };
+  // The replica is in its place, and only needs repair.
+  if (model.refusing.some(({ name }) => 'heirs' in judge(layout, [layout.masterOf.get(name) ?? name])))
+    return { ...nothing, outcome: 'down' };
+  // More sentinels would not find each other either.
+  if (model.topology.sentinels.some(({ abstains }) => abstains === 'alone'))
+    return { ...nothing, outcome: 'down' };
+  // A failover forgets the open slots of the old master, and the keys that have moved are then not found. It also ends a migration.
+  const isOpen = model.topology.servers.some(
+    ({ migrating, importing }) => migrating.length + importing.length > 0,
+  );
+  if (isOpen || underWayIn(model.topology).length > 0)
+    return { ...nothing, outcome: 'openSlot', fatal: fatalLosses(layout) };
+  const domains = failureDomains(model);
+  const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
+  if (today.fatal.size === 0) return { ...nothing, outcome: 'needless' };
+  // Any plan would start the stopped server that may have the last copy.
+  if (emptySuccessorsIn(model, layout).length > 0) return { ...nothing, outcome: 'down' };
+  const wanted = bestPlan(today, layout, domains, () => true);
+  const failing = obstaclesTo(model, wanted.steps);
+  const isSafe = (steps: readonly FixStep[]): boolean => obstaclesTo(model, steps).length === 0;
+  const { steps, after, fatal } = failing.length > 0 ? bestPlan(today, layout, domains, isSafe) : wanted;
+  if (fatal.size > wanted.fatal.size)
+    return { ...nothing, outcome: 'blocked', fatal: fatalLosses(layout), missing: failing };
+  const done = { ...nothing, steps, after, pausesMigration: mayMigrate(model, steps) };
+  if (fatal.size === 0) return { ...done, outcome: 'complete' };
+  const left = layoutOf(after);
+  return {
+    ...done,
+    outcome: steps.length > 0 ? 'partial' : 'impossible',
+    fatal: fatalLosses(left),
+    missing: missingIn(after, left, domains),
+  };
+}
+
+/** Copies that would fail, and failovers that would undo an upgrade or drop a master's protection against lost writes. */
+function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+  const needs = new Map(model.config.servers.map((one) => [one.name, minReplicasOf(one, model.config)]));
+  const weakening = steps.flatMap((step): readonly Missing[] => {
+    if (step.type !== 'failover' && step.type !== 'sentinelFailover') return [];
+    const heir = step.type === 'failover' ? step.on : step.to;
+    const [from, to] = [needs.get(step.master) ?? 0, needs.get(heir) ?? 0];
+    return to < from ? [{ type: 'minReplicas', heir, master: step.master, from, to }] : [];
+  });
+  return [...failingCopies(model, steps), ...olderHeirs(model, steps), ...weakening];
+}
+
+const fatalLosses = (layout: Layout): Fix['fatal'] =>
+  singleLossesOf(layout).filter(({ ruling }) => stops(ruling));
+
+/** A plan counts only if every loss that is survived today is survived after it. */
+function bestPlan(
+  today: Plan,
+  layout: Layout,
+  domains: Domains,
+  isAllowed: (steps: readonly FixStep[]) => boolean,
+): Plan {
+  const model = today.after;
+  let best = today;
+  const consider = (steps: readonly FixStep[]): ReadonlySet<FailureDomain> => {
+    const after = applySteps(model, steps);
+    const fatal = steps.length > 0 ? fatalDomains(after, domains) : today.fatal;
+    const isBetter = (fatal.size - best.fatal.size || steps.length - best.steps.length) < 0;
+    if (isBetter && isAllowed(steps) && [...fatal].every((domain) => today.fatal.has(domain)))
+      best = { steps, after, fatal };
+    return fatal;
+  };
+  if (model.config.deployment !== 'cluster') {
+    groupPlans(model, layout, domains).forEach(consider);
+    return best;
+  }
+  const tried = new Set<string>();
+  const giveUp = (lost: readonly FailureDomain[]): readonly FailureDomain[] => {
+    const key = lost.map(({ index }) => index).join();
+    if (best.fatal.size === 0 || tried.has(key)) return lost;
+    tried.add(key);
+    const guarded = new Set(domains.all);
+    for (const domain of lost) guarded.delete(domain);
+    const [left = today.fatal] = clusterPlans(model, layout, domains, guarded).map(consider);
+    return [...left].filter((domain) => today.fatal.has(domain));
+  };
+  // Without the domains that cannot be saved, no step is spent on them.
+  giveUp(giveUp([]));
+  giveUp([...today.fatal].filter(({ of }) => of === 'zone'));
+  giveUp([...today.fatal].filter(({ of }) => of !== 'server'));
+  for (const saved of [...best.fatal].slice(0, EFFORT / model.config.servers.length))
+    giveUp([...best.fatal].filter((domain) => domain !== saved));
+  giveUp([...best.fatal]);
+  return best;
+}
+
+/** S24. A node that has heard of one move, and not yet of the next, may see a master without replicas. */
+const mayMigrate = ({ config }: Model, steps: readonly FixStep[]): boolean =>
+  steps.some(({ type }) => type === 'replicate') &&
+  config.servers.some((server) => directiveOf(server, config, 'cluster-allow-replica-migration') !== 'no');
+
+function missingIn(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
+  const missing =
+    model.config.deployment === 'cluster'
+      ? missingInCluster(model, layout, domains)
+      : missingAfterReset(model, layout, domains);
+  const lacksSentinels = missing.some(({ type }) => type === 'sentinel');
+  const lacksServers = missing.some(({ type }) => type !== 'sentinel');
+  const masterless = lacksServers ? masterlessIn(model.topology) : [];
+  const unattached = [false, true].flatMap((areDown): readonly Missing[] => {
+    const some = masterless.filter((name) => model.dead.includes(name) === areDown);
+    return some.length > 0 ? [{ type: 'masterless', names: some, areDown }] : [];
+  });
+  const names = [...unusableIn(layout)]
+    .filter((name) => !masterless.includes(name))
+    .filter((name) => (layout.voters.has(name) ? lacksSentinels : lacksServers));
+  return [...unattached, ...(names.length > 0 ? [{ type: 'repair', names } as const] : []), ...missing];
+}

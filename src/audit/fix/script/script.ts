@@ -1,0 +1,237 @@
+// A fix as a script for a POSIX shell. It checks that the deployment is still as pasted, sends the steps, and waits for each.
+// Boundary: names and addresses are untrusted text, so they appear only in single quotes. fixFunctions.ts has the fixed parts.
+import type { Model } from '../../verdict';
+import { cliOf } from '../../verdict/cli';
+import { copiesOf } from '..';
+import type { Fix, FixStep } from '..';
+import { directiveOf } from '../../verdict/layout';
+import { isSentinelName } from '../../../engine/names';
+import type { PlacedServer } from '../../../engine/servers';
+import { CHECKS } from './checks';
+import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL, chooseCli } from './functions';
+
+/** Control characters could drive the terminal that shows the script. */
+const quote = (text: string): string => `'${text.replace(/\p{C}/gu, '?').replaceAll("'", String.raw`'\''`)}'`;
+
+interface Script {
+  readonly model: Model;
+  /** The running processes that the script talks to. */
+  readonly running: readonly PlacedServer[];
+  readonly numbers: ReadonlyMap<string, number>;
+}
+
+const at = ({ numbers }: Script, name: string): string => `"$NODE_${numbers.get(name)}"`;
+const idOf = ({ numbers }: Script, name: string): string => `"$id_${numbers.get(name)}"`;
+
+export function fixScript(model: Model, fix: Fix): string {
+  if (fix.steps.length === 0) return `#!/bin/sh\necho 'This fix has no commands.'\n`;
+  const running = processesOf(model, fix);
+  const script = { model, running, numbers: new Map(running.map(({ name }, index) => [name, index + 1])) };
+  const isCluster = model.config.deployment === 'cluster';
+  const sets = fix.steps.some(({ argv }) => argv[0] === 'CONFIG');
+  const copies = copiesOf(model, fix.steps);
+  const checks = preflight(script, fix);
+  const blocks = [
+    [HEAD],
+    [chooseCli(cliOf(model))],
+    running.map(({ name }) => addressLine(script, name)),
+    [isCluster ? allNodes(script) : masterName(model)],
+    [
+      COMMON,
+      isCluster ? CLUSTER : SENTINEL,
+      ...(fix.pausesMigration ? [MIGRATION] : []),
+      ...(checks.length > 0 ? [CHECKS] : []),
+    ],
+    ["echo 'Checking that the deployment is still as pasted'", ...identify(script), ...check(script, model)],
+    checks.length > 0 ? ["echo 'Checking that the servers can take their new roles'", ...checks] : [],
+    fix.pausesMigration ? ['pause_migration'] : [],
+    ...fix.steps.map((step, index) => [
+      `step ${quote(`Step ${index + 1} of ${fix.steps.length}: ${step.on ?? 'sentinels'}: ${step.argv.join(' ')}`)} ${undoOf(script, step, copies[index]?.[0]?.before ?? null)}`,
+      ...stepLines(script, fix, index),
+    ]),
+    [
+      "echo 'Checking the result'",
+      ...(isCluster ? ["wait_for 'all nodes to agree' nodes_agree"] : []),
+      ...check(script, fix.after),
+      ...(fix.pausesMigration ? ['resume_migration'] : []),
+      `echo 'Done.${sets ? ' CONFIG SET lasts until a restart: change redis.conf too, or send CONFIG REWRITE.' : ''}'`,
+    ],
+  ];
+  return `${blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
+}
+
+/** Sentinels only where a step needs them, and a server without a known address only if it takes part. */
+function processesOf(model: Model, { steps }: Fix): readonly PlacedServer[] {
+  const named = new Set(
+    steps.flatMap((step) => [step.on, 'master' in step && step.master, 'to' in step && step.to]),
+  );
+  const isToAll = steps.some(({ on }) => on === null);
+  return model.config.servers.filter(({ name }) => {
+    if (model.dead.includes(name)) return false;
+    if (isSentinelName(name)) return isToAll || named.has(name);
+    return named.has(name) || model.config.deployment === 'cluster' || addressOf(model, name) !== null;
+  });
+}
+
+/** From the texts: the model makes up the addresses that they do not have. */
+function addressOf({ topology }: Model, name: string): string | null {
+  const server = topology.servers.find((one) => one.name === name);
+  const sentinel = isSentinelName(name) ? topology.sentinels[Number(name.slice(1)) - 1] : undefined;
+  const { ip = '', port = 0 } = server ?? sentinel ?? {};
+  const host = ip || (server?.hostname ?? '');
+  return /^\w[\w.:%-]*$|^::[\da-f.:]*$/i.test(host) && port > 0 ? `${host}:${port}` : null;
+}
+
+function addressLine(script: Script, name: string): string {
+  const variable = `NODE_${script.numbers.get(name)}`;
+  const address = addressOf(script.model, name);
+  const otherwise = address
+    ? `${variable}=${quote(address)} # ${quote(name)}`
+    : `{ echo ${quote(`Set ${variable} to the HOST:PORT of ${name}: the pasted text does not have it.`)} >&2; exit 1; }`;
+  return `[ -n "\${${variable}:-}" ] || ${otherwise}`;
+}
+
+const allNodes = ({ running }: Script): string =>
+  `nodes="${running.map((_, index) => `$NODE_${index + 1}`).join(' ')}"`;
+
+const masterName = ({ topology: { watched } }: Model): string =>
+  watched
+    ? `[ -n "\${MASTER_NAME:-}" ] || MASTER_NAME=${quote(watched.name)}`
+    : ': "${MASTER_NAME:?Set it to the name by which the sentinels know the master.}"';
+
+function identify(script: Script): readonly string[] {
+  const { model, running } = script;
+  if (model.config.deployment !== 'cluster') return [];
+  const ids = new Map(model.topology.servers.map(({ name, id }) => [name, id]));
+  return [
+    ...running.map(
+      ({ name }, index) => `id_${index + 1}=$(node_id ${at(script, name)} ${quote(ids.get(name) ?? '')})`,
+    ),
+    `ids="${running.map((_, index) => `$id_${index + 1}`).join(' ')}"`,
+  ];
+}
+
+/** Roles, masters and links. Replicas that were not in sync, or whose master is dead, are not relied on. */
+function check(script: Script, { config, unsynced, topology }: Model): readonly string[] {
+  const { numbers } = script;
+  const isCluster = config.deployment === 'cluster';
+  const strays = new Set(topology.servers.filter(({ role }) => role === 'replica').map(({ name }) => name));
+  const size = config.servers.filter(({ slots }) => slots.length > 0).length;
+  return config.servers.flatMap(({ name, master, slots }) => {
+    if (!numbers.has(name) || isSentinelName(name) || unsynced.includes(name)) return [];
+    const node = at(script, name);
+    if (master === null) {
+      if (strays.has(name)) return [];
+      return [`expect is_master ${node}`, ...(slots.length > 0 ? [`expect is_serving ${node} ${size}`] : [])];
+    }
+    if (!numbers.has(master)) return [];
+    return [`expect is_replica_of ${node} ${isCluster ? idOf(script, master) : at(script, master)}`];
+  });
+}
+
+function preflight(script: Script, { steps }: Fix): readonly string[] {
+  const call = (name: string, ...servers: readonly string[]): readonly string[] =>
+    servers.every((server) => script.numbers.has(server))
+      ? [`${name} ${servers.map((server) => at(script, server)).join(' ')}`]
+      : [];
+  return [
+    ...copiesOf(script.model, steps)
+      .flat()
+      .flatMap(({ replica, master }) => call('can_copy', replica, master)),
+    ...steps.flatMap((step) => {
+      if (step.type === 'failover') return call('can_replace', step.on, step.master);
+      return step.type === 'sentinelFailover' ? call('can_replace', step.to, step.master) : [];
+    }),
+  ];
+}
+
+/** One word for the shell. `before` is the master that a moved replica has left. */
+function undoOf(script: Script, step: FixStep, before: string | null): string {
+  const { config, topology } = script.model;
+  const on = (name: string, text: string): string => `${at(script, name)}${quote(`: ${text}`)}`;
+  switch (step.type) {
+    case 'replicate':
+      return before !== null && script.numbers.has(before)
+        ? `${on(step.on, 'CLUSTER REPLICATE ')}${idOf(script, before)}`
+        : on(step.on, 'nothing, since it served no slots');
+    case 'failover':
+      return on(step.master, 'CLUSTER FAILOVER, if it is a replica now, once its master_link_status is up');
+    case 'sentinelFailover':
+      return on(
+        step.on,
+        `SENTINEL FAILOVER, if ${step.master} is a replica now, once it is in sync and has the lowest replica-priority`,
+      );
+    case 'quorum':
+      return quote(
+        `every sentinel: SENTINEL SET ${topology.watched?.name ?? 'NAME'} quorum ${config.quorum}`,
+      );
+    case 'allow':
+    case 'prefer': {
+      const [, , name = ''] = step.argv;
+      const server = config.servers.find((one) => one.name === step.on);
+      return on(step.on, `CONFIG SET ${name} ${(server && directiveOf(server, config, name)) ?? 100}`);
+    }
+  }
+}
+
+function stepLines(script: Script, { steps }: Fix, index: number): readonly string[] {
+  const step = steps[index];
+  switch (step?.type) {
+    case undefined:
+      return [];
+    case 'allow':
+    case 'prefer':
+      return [`send ${at(script, step.on)} ${step.argv.map(quote).join(' ')}`];
+    case 'quorum':
+      return script.running
+        .filter(({ name }) => isSentinelName(name))
+        .map(
+          ({ name }) =>
+            `as_sentinel send ${at(script, name)} SENTINEL SET "$MASTER_NAME" quorum ${step.quorum}`,
+        );
+    case 'replicate': {
+      const first = steps.findLastIndex((one, place) => place < index && waits(one)) + 1;
+      const copies = steps.slice(first, index + 1).flatMap((one) => (one.type === 'replicate' ? [one] : []));
+      return [
+        `replicate ${at(script, step.on)} ${idOf(script, step.master)}`,
+        ...(step.waits ? copies.map(({ on, master }) => waitForCopy(script, on, master)) : []),
+      ];
+    }
+    case 'failover':
+      return [
+        `failover ${at(script, step.on)}`,
+        ...followers(script, steps.slice(0, index + 1), step.on).map((name) =>
+          waitForCopy(script, name, step.on),
+        ),
+      ];
+    case 'sentinelFailover':
+      return [
+        `sentinel_failover ${at(script, step.on)} ${at(script, step.to)}`,
+        ...followers(script, steps.slice(0, index + 1), step.to).map((name) =>
+          waitForCopy(script, name, step.to),
+        ),
+      ];
+  }
+}
+
+const waits = (step: FixStep): boolean => step.type !== 'replicate' || step.waits;
+
+function waitForCopy(script: Script, replica: string, master: string): string {
+  const of = script.model.config.deployment === 'cluster' ? idOf(script, master) : at(script, master);
+  return `wait_for ${quote(`${replica} to copy ${master}`)} is_replica_of ${at(script, replica)} ${of}`;
+}
+
+/** The replicas of a server after these steps, the last of which promotes it. No shard has two failovers. */
+function followers(
+  { model, running }: Script,
+  steps: readonly FixStep[],
+  promoted: string,
+): readonly string[] {
+  const last = steps.at(-1);
+  const old = last && 'master' in last ? last.master : '';
+  const moved = new Map(steps.flatMap((step) => (step.type === 'replicate' ? [[step.on, step.master]] : [])));
+  return running
+    .filter(({ name, master }) => name === old || (moved.get(name) ?? master) === old)
+    .map(({ name }) => name)
+    .filter((name) => name !== promoted && !model.unsynced.includes(name));
+}

@@ -1,0 +1,27 @@
+// What this folder exports: the deployment that is read from what its servers print.
+// Boundary: nothing else of this folder is imported from outside.
+export { isTopology } from './beginning';
+export { isSameDeployment, laterNames } from './sameDeployment';
+export { withLaterText } from './supersede';
+export { withoutSecrets } from './secrets';
+export { readTopology } from './readTopology';
+export { emptyServer, sources } from './topology';
+export type {
+  IgnoredFact,
+  ManagedService,
+  NoTopology,
+  OpenSlot,
+  Partition,
+  Placement,
+  Range,
+  Refusal,
+  Sentinel,
+  Server,
+  Settings,
+  SourceName,
+  Symptom,
+  Topology,
+  UnreadLine,
+  UnreadReason,
+  Watched,
+} from './topology';

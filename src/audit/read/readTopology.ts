@@ -1,0 +1,285 @@
+// Reads what engineers paste of their own deployment, and puts it together into one.
+// Boundary: text in, data out. findings.ts says what is wrong with the deployment.
+import { otherClusterIn, viewsIn } from './clusterViews';
+import { directoryOf } from './directory';
+import { withoutReported } from './errors';
+import { factsOf } from './facts';
+import type { Facts } from './facts';
+import { secondDeploymentIn } from './foreign';
+import { withHazards } from './hazards';
+import { unprovenMasters, withOneAddress } from './identity';
+import { onNodes } from './kubeNodes';
+import { lastCopiesIn, withKeyCounts } from './lastCopy';
+import { cleanLines, MOST_LINES } from './lines';
+import type { Line } from './lines';
+import { withMissingLinks } from './links';
+import { managedBy } from './managed';
+import { isOfLoneNode } from './loneNodes';
+import type { Merged } from './merge';
+import { migrationsIn } from './migrations';
+import { withInfos } from './owners';
+import { partialIn } from './partialLists';
+import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
+import { earlierIn, withLaterHealth } from './pastes';
+import { ignoredPods, inPod, podFinder, podsOfSentinels, withSidecar } from './placement';
+import type { FindPod } from './placement';
+import { recalledIn, recalledReplicas } from './recalled';
+import { withRefusals } from './refusals';
+import { mergeWithRefused } from './refusedReplicas';
+import { withReplicasOnce } from './replicaAliases';
+import { findingsIn } from './scan';
+import { hideSecrets } from './secrets';
+import { loneLeaders, sentinelsOf, whetherHeard } from './sentinelList';
+import { withViews } from './sentinelViews';
+import { nameServers } from './serverNames';
+import { allOf, isIp, isMask } from './sighting';
+import type { Finding, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
+import { strandedKeysIn } from './strandedKeys';
+import { disagreementsIn, staleViewsIn, withRepairedViews } from './staleViews';
+import { failedConnections, symptomsOf } from './symptoms';
+import type {
+  IgnoredFact,
+  NoTopology,
+  Sentinel,
+  Server,
+  Topology,
+  UnreadLine,
+  UnreadReason,
+} from './topology';
+import { isUsed, namedVersions, versionSignIn, withImages } from './versionSigns';
+import { chooseGroup, failoverOrPromotion } from './watched';
+import type { Group } from './watched';
+import { withReadOnly, withReportedRole } from './watchedReplica';
+
+const LONGEST_TEXT = 16 * 1024 * 1024;
+const MOST_SERVERS = 1000;
+const MOST_UNREAD = 1000;
+const LONGEST_SHOWN = 200;
+const denial = /^(?:\(error\) |-|AUTH failed: )?(?:NOAUTH|WRONGPASS|NOPERM) /;
+
+export function readTopology(text: string): Topology | NoTopology {
+  if (text.length > LONGEST_TEXT) return { why: 'tooLarge', limit: LONGEST_TEXT };
+  const clean = cleanLines(text);
+  if (!clean) return { why: 'tooLong', limit: MOST_LINES };
+  const lines = hideSecrets(clean);
+  const found = withLaterHealth(findingsIn(lines), lines);
+  const line = otherClusterIn(found);
+  if (line !== undefined) return { why: 'twoClusters', line };
+  if (found.some(({ type }) => type === 'source')) return withStaleViews(found, lines);
+  if (found.some(({ type }) => type === 'log')) return { why: 'log' };
+  if (lines.some((one) => denial.test(one.text))) return { why: 'denied' };
+  return { why: 'nothing', first: unreadLines(lines, found, [])[0] ?? null };
+}
+
+/** A stale view explains the counts in its CLUSTER INFO, and comes before the symptoms that it causes. */
+function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+  const stale = staleViewsIn(found);
+  const topology = topologyOf(withRepairedViews(found, stale), lines);
+  if ('why' in topology) return topology;
+  const others = topology.symptoms.filter(
+    ({ sign }) => stale.length === 0 || !sign.startsWith('cluster_size'),
+  );
+  const { servers } = topology;
+  const heard = allOf(found, 'server').flatMap(({ seen }) => (seen.isOwn ? [seen.id] : []));
+  const stranded = strandedKeysIn(topology, lines, new Set(heard));
+  return {
+    ...topology,
+    symptoms: [...disagreementsIn(stale, servers, lines), ...others, ...stranded],
+  };
+}
+
+const podsIn = (found: readonly Finding[]): readonly Pod[] =>
+  onNodes(
+    allOf(found, 'pod').map(({ pod }) => pod),
+    allOf(found, 'kubeNode').map(({ node }) => node),
+  );
+
+function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+  const pods = podsIn(found);
+  const findPod = podFinder(pods);
+  const { sightings, strangers } = withInfos(found, findPod);
+  const once = withReplicasOnce(found, withOneAddress(found, chooseGroup(found, sightings)), findPod);
+  const group = withReportedRole(once.group);
+  const recalled = recalledIn(lines);
+  const unlisted = recalledReplicas(recalled, found, group);
+  const sentinels = sentinelsOf(found, group, lines);
+  const all = [...group.sightings, ...unlisted.sightings];
+  const merged = mergeWithRefused(all, { lines, group, sentinels, findPod });
+  const count = merged.servers.length;
+  if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
+  const locate = directoryOf(merged.servers, findPod);
+  const second = secondDeploymentIn(found, merged, locate);
+  if (second) return second;
+  const facts = factsOf(found, merged, locate, recalled);
+  const serverPods = podsOfServers(merged, findPod, deploymentOf(found) === 'sentinel');
+  const silent = new Set(failedConnections(lines).map(locate));
+  for (const index of connectedIn(merged)) silent.delete(index);
+  const infos = allOf(found, 'info').map(({ info }) => info);
+  const named = namedVersions(lines, locate);
+  const listed = withImages(serversOf(merged, facts, serverPods, silent), named);
+  const servers = withMissingLinks(withRefusals(listed, facts, infos), facts.infos);
+  const sentinelPods = podsOfSentinels(sentinels, pods, group);
+  const master = watchedMaster(group, merged, servers);
+  const witnesses = { views: viewsIn(found), merged, servers, serverPods, pods };
+  const partition = partitionIn(witnesses);
+  const members = {
+    servers: withReadOnly(partition ? withMovedPods(witnesses) : servers, master, group),
+    sentinels: sentinels.map((one, i) => sentinelInPod(one, sentinelPods[i])),
+    watched: group.watched && { ...group.watched, master },
+  };
+  const unread = unreadLines(lines, withoutUsed(found, lines), [...merged.contrary, ...facts.contrary]);
+  const moved = partition ? movedPods(witnesses) : [];
+  const unusedPods = ignoredPods(pods, [...serverPods, ...sentinelPods, ...moved]);
+  const known = {
+    deployment: deploymentOf(found),
+    ...withViews(members, found, group, merged),
+    settings: facts.shared,
+    clusterState: clusterStateIn(infos, servers),
+    ...(partition && { partition }),
+    ...migrationsIn(found, servers),
+    ...whetherHeard({ lines, found }, group, sentinels),
+    ...versionSignIn(lines, found, named),
+    managed: managedBy(found, merged.servers),
+    ignored: eachOnce([...group.ignored, ...strangers, ...unusedPods, ...ignoredIn(found), ...facts.ignored]),
+    read: [...new Set(allOf(found, 'source').map(({ source }) => source))],
+    unread: unread.filter((one) => !isUsed(one, named)),
+  };
+  const unplaced = infos.filter((info) => !facts.infos.has(info));
+  const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
+  const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
+  const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
+  const more = { servers: withKeyCounts(known, facts, found), ...earlierIn(found, lines, unlisted.sources) };
+  symptoms.push(...lastCopiesIn(known, facts, found));
+  const whole = { ...known, ...more, ...partialIn(known, infos), symptoms };
+  return withHazards(whole, { ...evidence, infos: facts.infos });
+}
+
+/** A failed connection shows that a process is dead, or is a symptom. */
+function withoutUsed(found: readonly Finding[], lines: readonly Line[]): readonly Finding[] {
+  const failed = new Set(failedConnections(lines).map(({ line }) => line));
+  return withoutReported(found, lines).filter((one) => one.type !== 'unread' || !failed.has(one.line));
+}
+
+function sentinelInPod(one: Sentinel, pod: Pod | undefined): Sentinel {
+  if (!pod) return one;
+  const isDown = one.isDown || pod.state === 'stopped';
+  return { ...one, ip: one.ip || pod.ip, host: pod.node, zone: one.zone ?? pod.zone ?? null, isDown };
+}
+
+function clusterStateIn(infos: readonly Info[], servers: readonly Server[]): Topology['clusterState'] {
+  const states = new Set(
+    infos.map((info) => !isOfLoneNode(info, servers) && info.fields.get('cluster_state')),
+  );
+  return (['fail', 'ok'] as const).find((state) => states.has(state)) ?? null;
+}
+
+/** The servers that a CLUSTER NODES lists as connected. That a client cannot connect does not make them dead. */
+const connectedIn = ({ sightings }: Merged): readonly number[] =>
+  sightings.flatMap(({ seen, index }) =>
+    seen.heardAtMs !== undefined && !seen.isSaved && seen.state === 'ok' ? index : [],
+  );
+
+/** A master that its sentinels do not flag is not taken for dead either. */
+function podsOfServers(merged: Merged, findPod: FindPod, isWatched: boolean): readonly (Pod | undefined)[] {
+  const connected = new Set(connectedIn(merged));
+  return merged.servers.map(({ host, hostname, state, role }, i) =>
+    withSidecar(
+      findPod(host, hostname),
+      state === 'ok' && (connected.has(i) || (isWatched && role === 'master')),
+    ),
+  );
+}
+
+const ignoredIn = (found: readonly Finding[]): readonly IgnoredFact[] =>
+  allOf(found, 'ignored').map(({ fact }) => fact);
+
+const eachOnce = (facts: readonly IgnoredFact[]): readonly IgnoredFact[] => [
+  ...new Map(facts.map((fact) => [`${fact.what} ${fact.name}`, fact])).values(),
+];
+
+/** A sentinel.conf may be from before a failover: then the server that it names says whose replica it is now. */
+function watchedMaster(
+  { master, watches }: Group,
+  { find }: Merged,
+  servers: readonly Server[],
+): string | null {
+  const named = master ? servers[find(master) ?? -1] : undefined;
+  const isSaved = watches.every(({ self }) => self !== null);
+  return (isSaved ? named?.master : null) ?? named?.name ?? null;
+}
+
+function unreadLines(
+  lines: readonly Line[],
+  found: readonly Finding[],
+  contrary: readonly number[],
+): readonly UnreadLine[] {
+  const reasons = new Map<number, UnreadReason>(contrary.map((line) => [line, 'twice']));
+  for (const { line, why } of allOf(found, 'unread')) reasons.set(line, why);
+  const unread: UnreadLine[] = [];
+  for (const { number, text } of lines) {
+    const why = reasons.get(number);
+    if (why && unread.length < MOST_UNREAD)
+      unread.push({ line: number, text: text.slice(0, LONGEST_SHOWN), why });
+    reasons.delete(number);
+  }
+  return unread;
+}
+
+function deploymentOf(found: readonly Finding[]): Topology['deployment'] {
+  const isCluster = (finding: Finding): boolean =>
+    finding.type === 'cluster' ||
+    (finding.type === 'settings' && finding.settings['cluster-enabled'] === 'yes');
+  if (found.some(isCluster)) return 'cluster';
+  const isSentinel = (finding: Finding): boolean =>
+    finding.type === 'watched' || (finding.type === 'source' && /^sentinel/i.test(finding.source));
+  return found.some(isSentinel) ? 'sentinel' : 'replication';
+}
+
+function serversOf(
+  { servers, find }: Merged,
+  facts: Facts,
+  pods: readonly (Pod | undefined)[],
+  silent: ReadonlySet<number | undefined>,
+): readonly Server[] {
+  const shown = servers.map((seen, i): Sighting => {
+    const own = { ...seen, host: isMask(seen.host) ? '' : seen.host, link: facts.own[i]?.link ?? null };
+    const isSilent = silent.has(i) && seen.state === 'ok' && (!seen.isOwn || seen.isSaved);
+    // CLUSTER SHARDS calls an old id failed. Without slots, that no longer matters.
+    if (seen.hasNoAddress && seen.state === 'fail' && !seen.slots?.length) return { ...own, state: 'noaddr' };
+    return inPod(isSilent ? { ...own, state: 'unreachable' } : own, pods[i]);
+  });
+  const names = nameServers(shown, pods);
+  const nameOf = (id: string): string => names[find({ id }) ?? -1] ?? id;
+  const named = (slots: readonly SeenOpenSlot[]) =>
+    slots.map(({ id, ...open }) => ({ ...open, other: nameOf(id) }));
+  const masterOf = ({ role, master }: Sighting): string | null =>
+    role === 'replica' && master ? (names[find(master) ?? -1] ?? null) : null;
+  return shown.map((seen, i) => ({
+    name: names[i] ?? '',
+    id: seen.id,
+    ip: isIp(seen.host) ? seen.host : '',
+    port: seen.port,
+    busPort: seen.busPort,
+    hostname: seen.hostname ?? (seen.host === '' || isIp(seen.host) ? null : seen.host),
+    role: seen.role ?? 'master',
+    master: masterOf(seen),
+    slots: seen.role === 'replica' ? [] : (seen.slots ?? []).toSorted(([one], [other]) => one - other),
+    epoch: seen.epoch,
+    state: seen.state,
+    ...(seen.hasNoAddress && seen.state === 'fail' && { hasNoAddress: true }),
+    ...(seen.isMasterForgotten && seen.master && { isMasterForgotten: true }),
+    ...(seen.isOnlyRefused && { isOnlyRefused: true }),
+    migrating: named(seen.migrating),
+    importing: named(seen.importing),
+    offset: seen.offset,
+    settings: {},
+    version: null,
+    refusal: null,
+    linkDownSeconds: null,
+    isPodDown: pods[i]?.state === 'stopped',
+    ...facts.own[i],
+    link: seen.role === 'replica' ? seen.link : null,
+    host: pods[i]?.node ?? null,
+    zone: facts.own[i]?.zone ?? pods[i]?.zone ?? null,
+  }));
+}

@@ -1,0 +1,134 @@
+// The sentinels of the chosen master: those that a text lists, and those that it only counts.
+// Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
+import { usableIn } from './errors';
+import type { Line } from './lines';
+import { allOf, firstLabel, isIp, isLocal, isMask } from './sighting';
+import type { Finding, Place } from './sighting';
+import { failedConnections } from './symptoms';
+import type { Sentinel, Symptom, Topology } from './topology';
+import type { Group } from './watched';
+
+const MOST_UNLISTED = 99;
+const keyOf = ({ host, port }: Place): string => `${host} ${port}`;
+
+export function sentinelsOf(
+  found: readonly Finding[],
+  group: Group,
+  lines: readonly Line[],
+): readonly Sentinel[] {
+  const { watched, watches } = group;
+  const all = allOf(found, 'sentinel').filter(
+    (one) => !watched || (one.group ?? watched.name) === watched.name,
+  );
+  const listed = new Map<string, Place & { readonly isDown: boolean }>();
+  for (const { host, port, runId, line, isDown } of all) {
+    const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
+    listed.set(key, { host, port, isDown: isDown || listed.get(key)?.isDown === true });
+  }
+  // Without a count, a list in which none comes twice is that of one sentinel.
+  const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
+  const counted = watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast;
+  const count =
+    loneIn(group).length > 0
+      ? Math.max(askedIn(group).length, ...askedIn(group).map((one) => one.sentinels ?? 0))
+      : counted;
+  const missing = count > MOST_UNLISTED ? 0 : Math.max(0, count - listed.size);
+  const isAllLocal = [...listed.values(), ...watches.flatMap(({ master }) => master ?? [])].every(
+    ({ host }) => isLocal(host),
+  );
+  const asked = new Map(
+    watches
+      .map(({ owner, self }) => ({
+        host: self?.host || (owner?.host ?? ''),
+        port: self?.port ?? owner?.port ?? 0,
+      }))
+      .map((place) =>
+        isAllLocal && place.host === '' && place.port > 0 ? { ...place, host: '127.0.0.1' } : place,
+      )
+      .filter(
+        (place) =>
+          place.port > 0 &&
+          (isIp(place.host) || [...listed.values()].some(({ host }) => host === place.host)) &&
+          (isAllLocal || !isLocal(place.host)) &&
+          !listed.has(keyOf(place)),
+      )
+      .map((place) => [keyOf(place), place]),
+  );
+  const places = [...asked.values()];
+  // The one that a list leaves out has printed it, and so runs.
+  const silent = listed.size > 0 ? 0 : missing - Math.max(1, places.length, askedIn(group).length);
+  const dead = refusingIn(lines, group)
+    .filter(({ host }) => isAllLocal || !isLocal(host))
+    .slice(0, Math.max(0, silent));
+  const unlisted = [
+    ...dead.map((place) => ({ ...place, isDown: true })),
+    ...Array.from({ length: missing - dead.length }, (_, i) => ({
+      host: '',
+      port: 0,
+      ...places[i],
+      isDown: false,
+    })),
+  ];
+  return [...listed.values(), ...unlisted].map(({ host, port, isDown }) => {
+    return { ip: isMask(host) ? '' : host, port, isDown, host: null, zone: null };
+  });
+}
+
+const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;
+const LOOKED_AT = 500;
+
+/** The addresses that a command for sentinels could not connect to, and that have answered nothing. */
+function refusingIn(lines: readonly Line[], { watches }: Group): readonly Place[] {
+  const hasAnswered = ({ host, port }: Place): boolean =>
+    watches.some(({ owner }) => owner?.host === host && (owner.port ?? port) === port);
+  const replies = lines.filter((_, at) =>
+    sentinelCommand.test(lines[at - 1]?.text.slice(0, LOOKED_AT) ?? ''),
+  );
+  const places = new Map(failedConnections(replies).map((place) => [keyOf(place), place]));
+  return [...places.values()].filter((place) => !hasAnswered(place));
+}
+
+type Watches = Group['watches'];
+
+/** One reply of each sentinel that a prompt tells from the others. A name, an IP and 127.0.0.1 may be the same one. */
+function askedIn({ watches }: Group): Watches {
+  const kinds = new Map<string, Map<string, Watches[number]>>();
+  for (const watch of watches) {
+    const { owner, self, sentinels } = watch;
+    if (!owner || self || sentinels === null) continue;
+    const host = owner.host === 'localhost' ? '127.0.0.1' : firstLabel(owner.host);
+    const kind = `${isIp(host)} ${isLocal(host)}`;
+    const asked = kinds.get(kind) ?? new Map<string, Watches[number]>();
+    kinds.set(kind, asked.set(keyOf({ host, port: owner.port ?? 26_379 }), watch));
+  }
+  return [...([...kinds.values()].toSorted((a, b) => b.size - a.size)[0]?.values() ?? [])].slice(
+    0,
+    MOST_UNLISTED,
+  );
+}
+
+/** The replies of sentinels that know no other one, although another one has answered. */
+export function loneIn(group: Group): Watches {
+  const asked = askedIn(group);
+  return asked.length > 1 ? asked.filter(({ sentinels }) => sentinels === 1) : [];
+}
+
+/** With a quorum of 1, each of them is its own majority, and may promote another replica. */
+export const loneLeaders = (group: Group): readonly Symptom[] =>
+  group.watched?.quorum === 1 && loneIn(group).length > 0
+    ? [{ kind: 'loneSentinels', line: 1, sign: '', name: '' }]
+    : [];
+
+/** A sentinel goes on counting dead ones, so its count alone does not show that the others run. Nor does an empty list. */
+export function whetherHeard(
+  { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Finding[] },
+  group: Group,
+  sentinels: readonly Sentinel[],
+): Pick<Topology, 'areSentinelsHeard'> {
+  const count = sentinels.filter(({ isDown }) => !isDown).length;
+  const replies = Math.max(askedIn(group).length, Number(group.watches.some(({ self }) => !self)));
+  if (count > 0 && (replies >= count || usableIn(lines, group.watched) >= count))
+    return { areSentinelsHeard: true };
+  const hasList = allOf(found, 'source').some(({ source }) => source === 'SENTINEL sentinels');
+  return hasList && allOf(found, 'sentinel').length === 0 ? { areSentinelsHeard: false } : {};
+}

@@ -1,0 +1,235 @@
+// Signs of trouble that the servers of a topology do not show: error replies, counts that disagree, pods that do not run.
+// Boundary: what a server's state already tells is no symptom. audit/symptoms.ts says what each kind does to the verdict.
+import { viewsIn } from './clusterViews';
+import type { Locate } from './directory';
+import { errorReplies, loggedTrouble } from './errors';
+import { isOfMaster, linkIn, refusalIn } from './infoFacts';
+import type { Line } from './lines';
+import { isOfLoneNode, loneNodesIn } from './loneNodes';
+import { keyspaceJoiner, mayEvictNothing } from './memory';
+import { setOf } from './placement';
+import { allOf, isLocal, toCount } from './sighting';
+import type { Finding, Info, Place, Pod } from './sighting';
+import type { Symptom, Topology } from './topology';
+
+const LOOKED_AT = 500;
+const MOST_SYMPTOMS = 100;
+
+type Known = Omit<Topology, 'symptoms'>;
+
+export interface Evidence {
+  readonly lines: readonly Line[];
+  readonly found: readonly Finding[];
+  /** INFOs of which no text says whose they are. */
+  readonly unplaced: readonly Info[];
+  /** In the order of the servers, then of the sentinels. */
+  readonly pods: readonly (Pod | undefined)[];
+  readonly locate: Locate;
+}
+
+export function symptomsOf(known: Known, evidence: Evidence): readonly Symptom[] {
+  const infos = allOf(evidence.found, 'info').map(({ info }) => info);
+  const lone = loneNodesIn(viewsIn(evidence.found), infos, known.servers);
+  return [
+    infos.flatMap((info) => inClusterInfo(info, known, lone.length)),
+    lone,
+    errorReplies(evidence.lines, known.watched),
+    loopbacks(known, evidence.found),
+    inMemoryAndDisk(known, evidence),
+    unanswered(known, evidence),
+    inPods(known, evidence),
+    otherMasters(known, evidence.found),
+    loadingReplicas(known, evidence.found),
+    loggedTrouble(evidence.lines),
+    missingLines(known, evidence.found),
+    leftOver(known, evidence),
+  ].flatMap((symptoms) => symptoms.slice(0, MOST_SYMPTOMS));
+}
+
+function inClusterInfo(info: Info, { servers, read }: Known, lone: number): readonly Symptom[] {
+  if (isOfLoneNode(info, servers)) return [];
+  const { line, fields } = info;
+  const owners = servers.filter(({ slots }) => slots.length > 0);
+  const isUnflagged = owners.every(({ state }) => state === 'ok');
+  const differs = (name: string, listed: number): boolean => {
+    const count = toCount(fields.get(name)) ?? listed;
+    return read.includes('CLUSTER NODES') ? count !== listed : count > listed;
+  };
+  // Gossip leaves out nodes without an address, so a node that has joined later does not know them.
+  const ghosts = servers.filter(
+    ({ state, hasNoAddress, slots }) => (state === 'noaddr' || hasNoAddress) && slots.length === 0,
+  ).length;
+  const isFailing = (name: string): boolean => isUnflagged && Number(fields.get(name)) > 0;
+  const checks: readonly (readonly [Symptom['kind'], string, (name: string) => boolean])[] = [
+    ['clusterDown', 'cluster_state', (name) => fields.get(name) === 'fail'],
+    ['slotsFailing', 'cluster_slots_fail', isFailing],
+    ['slotsFailing', 'cluster_slots_pfail', isFailing],
+    [
+      'count',
+      'cluster_known_nodes',
+      (name) =>
+        differs(name, servers.length) &&
+        differs(name, servers.length - lone) &&
+        toCount(fields.get(name)) !== servers.length - ghosts,
+    ],
+    ['count', 'cluster_size', (name) => differs(name, owners.length)],
+  ];
+  return checks
+    .filter(([, field, holds]) => holds(field))
+    .map(([kind, field]) => {
+      const sign = `${field}:${toCount(fields.get(field)) ?? 'fail'}`;
+      return { kind, line, sign, name: '' };
+    });
+}
+
+/** Sentinels and cluster nodes hand these addresses to clients. If all are of one machine, so may the clients be. */
+function loopbacks(
+  { deployment, servers, sentinels, watched }: Known,
+  found: readonly Finding[],
+): readonly Symptom[] {
+  if (deployment === 'replication') return [];
+  const running = servers.filter(({ state }) => state === 'ok');
+  const hosts = [...running.map(({ ip, hostname }) => ip || hostname), ...sentinels.map(({ ip }) => ip)];
+  if (hosts.every((host) => !host || isLocal(host))) return [];
+  const local = allOf(found, 'server').find(
+    ({ seen: { host, state, group } }) =>
+      isLocal(host) && state === 'ok' && (group === null || group === watched?.name),
+  )?.seen;
+  const listed = running.find(({ ip }) => isLocal(ip));
+  const name = local ? `${local.host}:${local.port}` : listed && `${listed.ip}:${listed.port}`;
+  return name ? [{ kind: 'loopback', line: local?.line ?? 1, sign: '', name }] : [];
+}
+
+const errorCodes = {
+  loading: 'LOADING',
+  aofFailed: 'MISCONF',
+  saveFailed: 'MISCONF',
+  noReplicas: 'NOREPLICAS',
+  outOfMemory: 'OOM',
+  loop: 'READONLY',
+  watchedReplica: 'READONLY',
+  paused: 'paused_actions',
+  handover: 'master_failover_state',
+  maxClients: 'ERR max number of clients reached',
+  login: 'NOAUTH',
+  noPromotion: 'EXECABORT',
+} as const;
+
+/** Refusals of servers that no text names, and refusals that may come. A replica does not evict. */
+function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): readonly Symptom[] {
+  const infos = allOf(found, 'info').map(({ info }) => info);
+  const withKeyspace = keyspaceJoiner(infos);
+  const refusing = unplaced.flatMap((info): readonly Symptom[] => {
+    const refusal = refusalIn(withKeyspace(info), settings);
+    return refusal ? [{ kind: 'unplacedInfo', line: info.line, sign: errorCodes[refusal], name: '' }] : [];
+  });
+  const full = infos
+    .filter((info) => (isOfMaster(info) || !info.fields.has('role')) && mayEvictNothing(withKeyspace(info)))
+    .map(({ line }): Symptom => ({ kind: 'fullMemory', line, sign: '', name: '' }));
+  return [...refusing, ...full];
+}
+
+/** INFOs that fit several servers or none. A broken link is news unless the other texts show why, or show one as well. */
+function leftOver({ deployment, servers }: Known, { unplaced, locate }: Evidence): readonly Symptom[] {
+  return unplaced.flatMap((info): readonly Symptom[] => {
+    const { line, fields } = info;
+    if (!fields.has('role')) return [];
+    const master =
+      servers[
+        locate({ host: fields.get('master_host') ?? '', port: toCount(fields.get('master_port')) }) ?? -1
+      ];
+    const isShown =
+      (master && master.state !== 'ok') ||
+      servers.some((one) => one.link === 'down' && (!master || one.master === master.name));
+    if (!isOfMaster(info) && linkIn(info) === 'down' && !isShown)
+      return [{ kind: 'unplacedInfo', line, sign: 'master_link_status:down', name: '' }];
+    return deployment === 'cluster' ? [{ kind: 'untitledInfo', line, sign: '', name: '' }] : [];
+  });
+}
+
+const noConnection =
+  /(?:Could not connect to (?:Redis|Valkey) at|Error \d+ connecting to|connect E[A-Z]{5,12}|dial tcp) \[?([\w.:-]{1,255})\]?:(\d{1,5})\b/;
+
+/** The addresses that redis-cli or a client library could not connect to. */
+export const failedConnections = (lines: readonly Line[]): readonly (Place & { readonly line: number })[] =>
+  lines.flatMap(({ number, text }) => {
+    const [, host, port] = noConnection.exec(text.slice(0, LOOKED_AT)) ?? [];
+    return host === undefined ? [] : [{ host, port: Number(port), line: number }];
+  });
+
+function unanswered({ servers, sentinels, read }: Known, { lines, locate }: Evidence): readonly Symptom[] {
+  const isKnownDown = (place: Place): boolean =>
+    (servers[locate(place) ?? -1]?.state ?? 'ok') !== 'ok' ||
+    sentinels.some(({ ip, port, isDown }) => isDown && ip === place.host && port === place.port);
+  const kindOf = (place: Place): Symptom['kind'] =>
+    read.includes('CLUSTER NODES') && locate(place) !== undefined ? 'clientCutOff' : 'noConnection';
+  return failedConnections(lines)
+    .filter((place) => !isKnownDown(place))
+    .map((one) => ({ kind: kindOf(one), line: one.line, sign: '', name: `${one.host}:${one.port}` }));
+}
+
+/** A pod that waits has no address, so only its name links it to the servers. A replica that is not ready counts as not in sync. */
+function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evidence): readonly Symptom[] {
+  const isDown = [...servers.map(({ state }) => state !== 'ok'), ...sentinels.map((one) => one.isDown)];
+  const unready = pods.filter(
+    (pod, i) => pod?.state === 'notReady' && !isDown[i] && servers[i]?.link !== 'down',
+  );
+  const matched = pods.filter((pod) => pod !== undefined);
+  const [names, sets] = [new Set(matched.map(({ name }) => name)), new Set(matched.map(setOf))];
+  const isOurs = (pod: Pod): boolean =>
+    sets.size > 0 ? sets.has(setOf(pod)) : /redis|valkey|sentinel|-\d{1,3}$/.test(pod.name);
+  const all = allOf(found, 'pod');
+  const strays = all
+    .map(({ pod }) => pod)
+    .filter((pod) => pod.state !== 'ready' && !names.has(pod.name) && isOurs(pod));
+  const isExplained = strays.length <= isDown.filter((down, i) => down && !pods[i]).length;
+  const troubled = new Set([...unready, ...(isExplained ? [] : strays)].map((pod) => pod?.name));
+  // A server and its sentinel may share a pod. Only a flag of the sentinels tells that the server is the one that has crashed.
+  const flagged = new Set(
+    servers.flatMap(({ state }, i) => (state.startsWith('fail') ? (pods[i]?.name ?? []) : [])),
+  );
+  const isHalfDown = (pod: Pod): boolean =>
+    deployment === 'sentinel' && pod.isPartlyUp === true && isOurs(pod) && !flagged.has(pod.name);
+  return all
+    .filter(({ pod }) => troubled.has(pod.name) || isHalfDown(pod))
+    .map(({ pod, line }) => ({
+      kind: isHalfDown(pod) ? 'container' : 'pod',
+      line,
+      sign: '',
+      name: pod.name,
+    }));
+}
+
+/** One stands for all. Its own INFO, or its master's, settles it. */
+function loadingReplicas({ servers }: Known, found: readonly Finding[]): readonly Symptom[] {
+  const unknown = new Map(servers.flatMap(({ id, name, link }) => (link === null ? [[id, name]] : [])));
+  const seen = allOf(found, 'server').find((one) => one.seen.mayBeLoading && unknown.has(one.seen.id))?.seen;
+  return seen
+    ? [{ kind: 'loadingReplica', line: seen.line, sign: '', name: unknown.get(seen.id) ?? '' }]
+    : [];
+}
+
+function otherMasters({ ignored }: Known, found: readonly Finding[]): readonly Symptom[] {
+  const others = new Set(ignored.flatMap(({ what, name }) => (what === 'master' ? name : [])));
+  return allOf(found, 'server').flatMap(({ seen: { role, state, group, line } }): readonly Symptom[] =>
+    role === 'master' && state !== 'ok' && group !== null && others.has(group)
+      ? [{ kind: 'otherMaster', line, sign: '', name: group }]
+      : [],
+  );
+}
+
+/** A node's table has its own line, and that of each master that it names: a master that it has forgotten is `-`. */
+function missingLines({ servers, read }: Known, found: readonly Finding[]): readonly Symptom[] {
+  if (!read.includes('CLUSTER NODES') && !read.includes('nodes.conf')) return [];
+  const ids = new Set(servers.map(({ id }) => id));
+  const names = new Map(servers.map(({ id, name }) => [id, name]));
+  const listed = allOf(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : [seen]));
+  const orphans = listed.flatMap(({ id, master, line }): readonly Symptom[] =>
+    master && 'id' in master && !ids.has(master.id)
+      ? [{ kind: 'missingMaster', line, sign: '', name: names.get(id) ?? '' }]
+      : [],
+  );
+  const hasOwnLine = listed.some(({ isOwn }) => isOwn);
+  const line = listed[0]?.line ?? 1;
+  return hasOwnLine ? orphans : [...orphans, { kind: 'missingSelf', line, sign: '', name: '' }];
+}

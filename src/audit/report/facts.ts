@@ -1,0 +1,124 @@
+// All that a report says of a pasted deployment, from its audit and the runs so far. Boundary: the words come from src/i18n.
+import { auditOf, rulesOf, stops } from '../verdict';
+import type { Answers, Audit } from '../verdict';
+import { HIDDEN } from '../verdict/hideNames';
+import { planFix } from '../fix';
+import { endOf, endOfRestart, losesData } from '../trials/result';
+import { findingsOf } from '../findings/findings';
+import type { Step } from '../findings/findings';
+import type { AuditTexts } from '../texts';
+import { findingText, noFindingsText, urgencyOf } from '../texts/findings';
+import { restartResultOf, resultOf, verdictNow } from '../trials/rows';
+import type { Judged } from '../trials/rows';
+import { RULES } from '../../runs/share/rules';
+import { inventoryOf } from './inventory';
+import type { ReportAssumption, ReportCommand, ReportData, ReportFix, ReportLoss } from './report';
+
+type Words = Pick<AuditTexts, 'yours' | 'findings'>;
+
+const commandLine = ({ findings }: Pick<Words, 'findings'>, step: Step): ReportCommand => [
+  findings.where(step),
+  step.argv.join(' '),
+];
+
+export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' | 'picture'> {
+  const { audit, rows, summaries } = judged;
+  const { model } = audit;
+  const { yours } = words;
+  const { verdict, summary } = verdictNow(audit, rows, summaries);
+  const { title, line } = yours.verdict(audit, verdict, summary);
+  const from = yours.from(model.config.servers.length, model);
+  return {
+    title,
+    lead: [line, yours.remedyNow(audit), yours.unplaced(audit), yours.lossesCaveat(audit), from].filter(
+      Boolean,
+    ),
+    losses: lossesOf(judged, words),
+    lossNotes: [
+      yours.faultHelp[rows.losses[0]?.fault ?? 'crash'],
+      summaries.size > 0 ? yours.splitVotes : '',
+    ].filter(Boolean),
+    fix: fixOf(audit, words),
+    findings: findingsOf(model).map((finding) => ({
+      ...findingText(words.findings, finding),
+      severity: urgencyOf(finding),
+      commands: finding.mend.map((step) => commandLine(words, step)),
+    })),
+    noFindings: noFindingsText(words.findings, audit.isPlaced),
+    assumptions: assumptionsOf(audit, words),
+    // An unread line may be anything, a password too, so only its number is given.
+    notUsed: [
+      ...yours.ignored(model.ignored),
+      ...model.topology.unread
+        .slice(0, MOST_UNREAD)
+        .map(({ line, why }) => `${yours.line(line)}: ${yours.why[why]}`),
+      ...(model.topology.unread.length > MOST_UNREAD ? [yours.unread(model.topology.unread.length)] : []),
+    ],
+    ...inventoryOf(model),
+    version: `${rulesOf(model)} (Hashslot rules ${RULES})`,
+    command: commandOf(model.answers),
+  };
+}
+
+const MOST_UNREAD = 20;
+
+function lossesOf({ audit, rows, summaries }: Judged, { yours }: Words): readonly ReportLoss[] {
+  const { model } = audit;
+  const losses = rows.losses.map((row) => {
+    const result = resultOf(row, summaries);
+    const end = endOf(model, result);
+    return {
+      end,
+      what: yours.lossName(row.loss, row.fault, audit.losses),
+      happens: yours.result(audit, result),
+      basis: result.summary ? yours.basis(model, result) : yours.reason(audit, row.loss),
+    };
+  });
+  const restarts = rows.restarts.map((row) => restartResultOf(row, summaries));
+  return [
+    ...losses,
+    ...restarts.map((result) => ({
+      end: result.summary || losesData(result) ? endOfRestart(result) : ('unknown' as const),
+      what: yours.restartName(result),
+      happens: yours.restartResult(result),
+      basis: yours.basis(model, result),
+    })),
+  ];
+}
+
+function fixOf({ model, losses }: Audit, words: Words): ReportFix | null {
+  if (model.topology.managed || !losses.some(({ of, ruling }) => of !== 'pair' && stops(ruling))) return null;
+  const fix = planFix(model);
+  const texts = words.findings.fix;
+  const after = fix.steps.length > 0 ? words.yours.verdict(auditOf(fix.after)) : null;
+  return {
+    heading: texts.heading,
+    summary: texts.summary(fix),
+    commands: fix.steps.map((step) => commandLine(words, step)),
+    notes: [
+      ...fix.steps.map((step, index) => [String(index + 1), texts.step(step)] as const),
+      ...(fix.pausesMigration ? [['', texts.migration] as const] : []),
+      ...(after ? [[texts.after, `${after.title}. ${after.line}`] as const] : []),
+      ...fix.missing.map((missing) => ['', texts.missing(missing)] as const),
+    ],
+  };
+}
+
+const assumptionsOf = ({ model, deciding }: Audit, words: Words): readonly ReportAssumption[] =>
+  [...new Set([...deciding, ...model.assumptions])].map((one) => ({
+    text: words.yours.assumption(one),
+    key: one.input.type === 'none' ? '' : one.key,
+    ask: one.ask && !one.isAnswered ? one.ask.argv.join(' ') : '',
+    is: one.isAnswered && one.value !== HIDDEN ? 'answered' : deciding.includes(one) ? 'deciding' : null,
+  }));
+
+const shellWord = (word: string): string =>
+  /^[\w.,:=-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+
+const commandOf = (answers: Answers): string =>
+  [
+    'npx hashslot audit nodes.txt',
+    ...Object.entries(answers)
+      .filter(([, value]) => value !== HIDDEN)
+      .map(([key, value]) => `--assume ${shellWord(`${key}=${value}`)}`),
+  ].join(' ');

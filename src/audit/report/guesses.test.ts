@@ -1,0 +1,58 @@
+// The comment at the top of compose.yaml says what the pasted texts did not give.
+import { expect, test } from 'vitest';
+import { modelOf } from '../verdict';
+import type { Model } from '../verdict';
+import { aliasesOf } from '../../runs/share/aliases';
+import { sampleNamed, samples, secretsIn } from '../testdata/private';
+import { read, watchedMaster } from '../testdata/reading';
+import { catalogue } from '../../i18n/en';
+import { catalogue as korean } from '../../i18n/ko';
+import { composeOf } from '../../export/compose';
+import { guessesOf } from './guesses';
+
+const topOf = (compose: string): string => compose.slice(0, compose.indexOf('name: hashslot'));
+const commented = (model: Model, { config = model.config, words = catalogue, hasNames = true } = {}) =>
+  topOf(composeOf(config, guessesOf(model, { config, words, hasNames })).compose);
+
+const group = read(watchedMaster('shop', '10.0.0.1', { 'num-slaves': 2 }));
+
+test('replicas, sentinels and settings that no text gives are listed, and nothing about the trials', () => {
+  const top = commented(modelOf(group) as Model);
+  expect(top).toContain('# Assumed, because the pasted text does not say:\n');
+  expect(top).toContain('# - The master has 2 replicas.\n');
+  expect(top).toContain('# - min-replicas-to-write is 0.\n');
+  expect(top).not.toMatch(/requests|restart takes/);
+  expect(commented(modelOf(group) as Model, { words: korean })).toMatch(/^# - .*[가-힣]/m);
+  const alone = modelOf(read('role:master\nconnected_slaves:0')) as Model;
+  expect(commented(alone)).toContain('# - No sentinel watches the master.\n');
+});
+
+test('an answer is no guess, nor is a value that the run has changed', () => {
+  const { model } = sampleNamed('03-dead-replica.txt');
+  const guess = 'cluster-node-timeout is';
+  expect(commented(model)).toContain(guess);
+  expect(commented(modelOf(model.topology, { 'cluster-node-timeout': '5000' }) as Model)).not.toContain(
+    guess,
+  );
+  expect(commented(model, { config: { ...model.config, 'cluster-node-timeout': 5000 } })).not.toContain(
+    guess,
+  );
+});
+
+test.each(samples)('without names, the comment on $file has none', (sample) => {
+  const { config } = sample.model;
+  const aliases = aliasesOf(config.servers);
+  const servers = config.servers.map((server) => ({ ...server, name: aliases.name(server.name) }));
+  const { lines } = guessesOf(sample.model, {
+    config: { ...config, servers },
+    words: catalogue,
+    hasNames: false,
+  });
+  expect(secretsIn(lines.join('\n'), sample)).toEqual([]);
+});
+
+test('no text can leave the comment', () => {
+  const { config } = sampleNamed('03-dead-replica.txt').model;
+  const { compose } = composeOf(config, { settings: [], lines: ['a\nb\rc\u2028d\u0085e'] });
+  expect(compose).toContain('# a b c d e\n');
+});

@@ -1,0 +1,59 @@
+// What had to be assumed about a pasted deployment, for the comments of its compose.yaml.
+// Boundary: src/i18n has the sentences, and compose.ts the file.
+import { assumedSettingsOf, hideNames, modelOf, namesIn } from '../verdict';
+import type { Assumption, AssumptionKey, Model } from '../verdict';
+import type { Config } from '../../engine/config';
+import type { Catalogue } from '../../i18n';
+import { auditTexts } from '../texts';
+import type { Guesses } from '../../export/compose';
+
+interface Options {
+  /** The world of the file: that of the model or of one of its runs, with the servers in the same order. */
+  readonly config: Config;
+  readonly words: Catalogue;
+  readonly hasNames: boolean;
+}
+
+/** The file starts healthy servers on one host, and no clients. */
+const notInFile: ReadonlySet<AssumptionKey> = new Set([
+  'rate',
+  'lag-ms',
+  'restart-ms',
+  'hosts',
+  'zones',
+  'moved-pods',
+  'suspected',
+  'down',
+  'stuck',
+  'unsynced',
+  'not-watching',
+  'open-slots',
+  'stand-in',
+] as const);
+
+function hidden({ topology, answers }: Model): Model {
+  const nameless = hideNames(topology, answers);
+  const model = modelOf(nameless.topology, nameless.answers);
+  if ('why' in model) throw new Error('a deployment has no model once its names are hidden');
+  return model;
+}
+
+export function guessesOf(named: Model, { config, words, hasNames }: Options): Guesses {
+  const model = hasNames ? named : hidden(named);
+  const inFile = new Map(model.config.servers.map(({ name }, i) => [name, config.servers[i]?.name ?? name]));
+  const rename = (names: readonly string[]) => names.map((name) => inFile.get(name) ?? name);
+  const isKept = (key: string): boolean => config[key as keyof Config] === named.config[key as keyof Config];
+  const sentence = (one: Assumption): string =>
+    auditTexts[words.language].yours.assumption({
+      ...one,
+      names: rename(one.names),
+      value: one.input.type === 'servers' ? rename(namesIn(one.value)).join() : one.value,
+    });
+  const listed = model.assumptions.filter(
+    ({ key, isAnswered }) => !isAnswered && !notInFile.has(key) && isKept(key),
+  );
+  return {
+    settings: assumedSettingsOf(model).filter(isKept),
+    lines: listed.length > 0 ? [words.share.text.assumed, ...listed.map((one) => `- ${sentence(one)}`)] : [],
+  };
+}

@@ -1,0 +1,64 @@
+// The servers and settings of a pasted deployment, as a report lists them. Boundary: no address that the model has made up.
+import type { Model } from '../verdict';
+import { configFields } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { isSentinelName } from '../../engine/names';
+import { rangeText } from '../../i18n/format';
+import { commonOf, isDecided, serversOf } from '../../export/places';
+import type { Directives, Place } from '../../export/places';
+import type { ReportData, ReportServer } from './report';
+
+export const inventoryOf = (model: Model): Pick<ReportData, 'servers' | 'settings'> => ({
+  servers: processesOf(model),
+  settings: [...settingsOf(model), ...watchSettings(model.config)],
+});
+
+function processesOf({ config, topology, stopped }: Model): readonly ReportServer[] {
+  const pasted = new Map<string, { readonly ip: string; readonly port: number }>([
+    ...topology.servers.map((server) => [server.name, server] as const),
+    ...topology.sentinels.map((sentinel, index) => [`s${index + 1}`, sentinel] as const),
+  ]);
+  return config.servers.map(({ name, master, slots, host, zone }) => {
+    const { ip = '', port = 0 } = pasted.get(name) ?? {};
+    return {
+      name,
+      zone: zone ?? '',
+      host: host ?? '',
+      isDead: stopped.includes(name),
+      role: isSentinelName(name) ? 'sentinel' : master === null ? 'master' : 'replica',
+      master: master ?? '',
+      address: ip && `${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
+      slots: slots.map(rangeText).join(', '),
+    };
+  });
+}
+
+const secret = /^(?:requirepass|(?:master|primary)(?:auth|user))$/i;
+/** Redis's own default, which a world of the simulation does not have. */
+const usual: Directives = { 'cluster-node-timeout': '15000' };
+
+/** First what all servers have, then what only some have. */
+function settingsOf({ config, topology }: Model): ReportData['settings'] {
+  const servers = serversOf(config);
+  const printed = new Map(topology.servers.map(({ name, settings }) => [name, settings]));
+  const common = commonOf(servers);
+  const linesOf = (directives: Directives) =>
+    Object.entries(directives).filter(
+      ([name, value]) => !isDecided(name) && !secret.test(name) && usual[name] !== value,
+    );
+  const own = ({ name, directives }: Place) =>
+    linesOf(directives)
+      .filter(([directive]) => !(directive in common))
+      // The model has settings that stand in for old data and full memory.
+      .filter(([directive, value]) => printed.get(name)?.[directive] === value)
+      .map(([directive, value]) => [`${name}: ${directive}`, value] as const);
+  return [...linesOf(common), ...servers.flatMap(own)];
+}
+
+/** There is no default for a quorum. */
+const watchSettings = (config: Config): ReportData['settings'] =>
+  config.deployment === 'sentinel'
+    ? (['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const)
+        .filter((name) => name === 'quorum' || config[name] !== configFields[name].preset)
+        .map((name) => [name, String(config[name])])
+    : [];

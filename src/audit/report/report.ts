@@ -1,0 +1,210 @@
+// A report about a deployment, as Markdown and as a page: verdict, losses, fix, findings, assumptions, and how to run it again.
+// Boundary: arranges texts that the caller has; document.ts is what both forms are made of, and facts.ts fills it.
+import type { ReportTexts } from '../texts/report';
+import type { End } from '../trials/result';
+import type { Urgency } from '../texts/findings';
+import type { Block, Document, Tone } from '../../export/document';
+import { htmlOf } from '../../export/html';
+import { markdownOf } from '../../export/markdown';
+
+export interface ReportData {
+  /** The verdict. */
+  readonly title: string;
+  /** Its reason, and what limits it. */
+  readonly lead: readonly string[];
+  /** As the reader writes it. */
+  readonly date: string;
+  /** Left out if it is not safe. Only the page has it. */
+  readonly picture: { readonly svg: string; readonly description: string } | null;
+  readonly findings: readonly ReportFinding[];
+  /** Stands in for an empty list of them. */
+  readonly noFindings: string;
+  readonly losses: readonly ReportLoss[];
+  /** Below the losses. */
+  readonly lossNotes: readonly string[];
+  readonly fix: ReportFix | null;
+  readonly assumptions: readonly ReportAssumption[];
+  /** Facts that were ignored, and lines that were not understood. */
+  readonly notUsed: readonly string[];
+  readonly servers: readonly ReportServer[];
+  /** Those that are not the defaults. */
+  readonly settings: readonly (readonly [name: string, value: string])[];
+  readonly version: string;
+  /** The command that repeats it. */
+  readonly command: string;
+}
+
+export type ReportCommand = readonly [where: string, line: string];
+
+export interface ReportFix {
+  readonly heading: string;
+  readonly summary: string;
+  readonly commands: readonly ReportCommand[];
+  /** What each command does, the verdict after them, and what is missing. */
+  readonly notes: readonly (readonly [label: string, text: string])[];
+}
+
+export interface ReportAssumption {
+  readonly text: string;
+  /** For `--assume`; '' if it cannot be changed. */
+  readonly key: string;
+  readonly ask: string;
+  readonly is: 'deciding' | 'answered' | null;
+}
+
+export interface ReportFinding {
+  readonly severity: Urgency;
+  readonly title: string;
+  readonly cost: string;
+  readonly rule: string;
+  readonly todo: string;
+  readonly commands: readonly ReportCommand[];
+}
+
+export interface ReportLoss {
+  readonly end: End;
+  readonly what: string;
+  /** With its metrics. */
+  readonly happens: string;
+  /** How many runs, or which rule. */
+  readonly basis: string;
+}
+
+export interface ReportServer {
+  readonly name: string;
+  /** '' without zones. */
+  readonly zone: string;
+  readonly host: string;
+  readonly isDead: boolean;
+  readonly role: 'master' | 'replica' | 'sentinel';
+  /** The server that a replica copies, else ''. */
+  readonly master: string;
+  readonly address: string;
+  readonly slots: string;
+}
+
+export function reportOf(
+  report: ReportData,
+  texts: ReportTexts,
+): { readonly markdown: string; readonly html: string } {
+  const { title, date, picture } = report;
+  const blocks = [
+    ...report.lead.map((text) => paragraph(text)),
+    ...lossesOf(report, texts),
+    ...(report.fix ? fixOf(report.fix) : []),
+    ...findingsOf(report, texts),
+    ...assumptionsOf(report, texts),
+    ...serversOf(report, texts),
+    ...settingsOf(report, texts),
+    ...repeatOf(report, texts),
+  ];
+  const document: Document = { language: texts.language, title, date, picture, blocks };
+  return { markdown: markdownOf(document), html: htmlOf(document) };
+}
+
+const severe: Readonly<Record<Urgency, Tone>> = {
+  down: 'bad',
+  unjudged: 'warning',
+  risk: 'warning',
+  hint: 'plain',
+};
+const ending: Readonly<Record<End, Tone>> = {
+  down: 'bad',
+  lost: 'bad',
+  back: 'warning',
+  fine: 'good',
+  unknown: 'plain',
+};
+
+const heading = (text: string): Block => ({ kind: 'heading', level: 2, text, mark: null });
+
+const paragraph = (text: string, label = ''): Block => ({ kind: 'text', label, text });
+const code = (text: string): Block => ({ kind: 'code', text });
+
+/** The place stands above the block, so that the block can be copied. */
+const commandsOf = (commands: readonly ReportCommand[]): readonly Block[] =>
+  commands.flatMap(([where, line]) => [paragraph(`${where}:`), code(line)]);
+
+const fixOf = (fix: ReportFix): readonly Block[] => [
+  heading(fix.heading),
+  paragraph(fix.summary),
+  ...commandsOf(fix.commands),
+  ...fix.notes.map(([label, text]) => paragraph(text, label)),
+];
+
+const assumptionsOf = ({ assumptions, notUsed }: ReportData, texts: ReportTexts): readonly Block[] => [
+  heading(texts.assumptions),
+  {
+    kind: 'table',
+    head: [texts.assumed, texts.key, texts.tells],
+    rows: assumptions.map(({ text, key, ask, is }) => [is ? `${text} (${texts[is]})` : text, key, ask]),
+  },
+  ...(notUsed.length > 0 ? [heading(texts.notUsed), ...notUsed.map((text) => paragraph(text))] : []),
+];
+
+const findingsOf = ({ findings, noFindings }: ReportData, texts: ReportTexts): readonly Block[] => [
+  heading(texts.findings(findings.length)),
+  ...(findings.length === 0 ? [paragraph(noFindings)] : []),
+  ...findings.flatMap(({ severity, title, cost, rule, todo, commands }): Block[] => [
+    {
+      kind: 'heading',
+      level: 3,
+      text: title,
+      mark: { text: texts.severities[severity], tone: severe[severity] },
+    },
+    { kind: 'text', label: texts.cost, text: cost },
+    { kind: 'text', label: texts.rule, text: rule },
+    { kind: 'text', label: texts.todo, text: todo },
+    ...commandsOf(commands),
+  ]),
+];
+
+const lossesOf = ({ losses, lossNotes }: ReportData, texts: ReportTexts): readonly Block[] =>
+  losses.length === 0
+    ? []
+    : [
+        heading(texts.losses),
+        {
+          kind: 'table',
+          head: [texts.loss, texts.result, texts.happens, texts.basis],
+          rows: losses.map(({ end, what, happens, basis }) => [
+            what,
+            { text: texts.ends[end], tone: ending[end] },
+            happens,
+            basis,
+          ]),
+        },
+        ...lossNotes.map((text) => paragraph(text)),
+      ];
+
+/** Zone by zone. An empty column is left out. */
+function serversOf({ servers }: ReportData, texts: ReportTexts): readonly Block[] {
+  const columns: readonly (readonly [string, (server: ReportServer) => string])[] = [
+    [texts.zone, ({ zone }) => zone],
+    [texts.host, ({ host }) => host],
+    [texts.server, ({ name, isDead }) => (isDead ? `${name} (${texts.dead})` : name)],
+    [texts.role, ({ role, master }) => (role === 'replica' ? texts.replicaOf(master) : texts[role])],
+    [texts.address, ({ address }) => address],
+    [texts.slots, ({ slots }) => slots],
+  ];
+  const used = columns.filter(([, textOf]) => servers.some((server) => textOf(server) !== ''));
+  const sorted = servers.toSorted((a, b) => a.zone.localeCompare(b.zone, 'en', { numeric: true }));
+  const rows = sorted.map((server) => used.map(([, textOf]) => textOf(server)));
+  return rows.length === 0
+    ? []
+    : [heading(texts.servers), { kind: 'table', head: used.map(([name]) => name), rows }];
+}
+
+const settingsOf = ({ settings }: ReportData, texts: ReportTexts): readonly Block[] => [
+  heading(texts.settings),
+  settings.length === 0
+    ? { kind: 'text', label: '', text: texts.noSettings }
+    : { kind: 'table', head: [texts.setting, texts.value], rows: settings },
+];
+
+const repeatOf = ({ version, command }: ReportData, texts: ReportTexts): readonly Block[] => [
+  heading(texts.repeat),
+  paragraph(texts.saveText),
+  code(command),
+  paragraph(version, texts.version),
+];

@@ -1,0 +1,16 @@
+// The audit of some texts with its verdict in English, for tests. On the way, its Korean is checked.
+import { expect } from 'vitest';
+import { auditOf, modelOf } from '../verdict';
+import { read } from './reading';
+import { yours } from '../texts/en/yours';
+import { yours as korean } from '../texts/ko/yours';
+import { wrongIn } from '../../i18n/testdata/wrong';
+
+export function audited(...texts: readonly string[]) {
+  const model = modelOf(read(...texts));
+  if ('why' in model) throw new Error(model.why);
+  const audit = auditOf(model);
+  const inKorean = [...Object.values(korean.verdict(audit)), ...model.assumptions.map(korean.assumption)];
+  expect(inKorean.flatMap((text: string) => wrongIn(text, 'ko'))).toEqual([]);
+  return { ...audit, ...yours.verdict(audit) };
+}

@@ -1,0 +1,93 @@
+// English: findings about sentinels that are too few, do not vote, or disagree.
+import type { SentinelFinding, TextsOf } from '../findings';
+import { names } from './fix';
+import { count } from '../../../i18n/en/format';
+
+type Names = readonly string[];
+
+const theSentinels = (all: Names, one: string, many: string): string =>
+  all.length === 1 ? `The sentinel ${names(all)} ${one}` : `The sentinels ${names(all)} ${many}`;
+const them = (all: Names): string => (all.length === 1 ? 'it' : 'them');
+const votes = (needed: number, left: number, state: string): string =>
+  `A failover needs ${count(needed, 'sentinel', 'sentinels')}, and ${left} ${state}.${left < needed ? ' A failed master is not replaced.' : ''}`;
+const monitorAgain =
+  'add the master there with SENTINEL MONITOR, with the same settings and password as on the others.';
+
+const sentinelMajority =
+  'The leader of a failover needs the votes of a majority of all known sentinels, and dead ones count.';
+
+export const sentinelFindings: TextsOf<SentinelFinding> = {
+  fewSentinels: ({ sentinels }) => ({
+    title: `There ${sentinels === 1 ? 'is only one sentinel' : 'are only two sentinels'}`,
+    cost: `If ${sentinels === 1 ? 'it' : 'one of them'} fails, a failed master is not replaced.`,
+    rule: sentinelMajority,
+    todo: 'Run at least three sentinels, each on a machine of its own.',
+  }),
+  evenSentinels: ({ sentinels }) => ({
+    title: `There are ${sentinels} sentinels, an even number`,
+    cost: `They survive no more failures than ${sentinels - 1} would.`,
+    rule: sentinelMajority,
+    todo: 'Add one. Or stop one, and send SENTINEL RESET to the others, one after the other.',
+  }),
+  sentinelDown: ({ sentinels, left, needed, mend }) => ({
+    title: `${theSentinels(sentinels, 'does', 'do')} not answer`,
+    cost: votes(needed, left, left === 1 ? 'runs' : 'run'),
+    rule: sentinelMajority,
+    todo: `Start ${them(sentinels)} again, or open the port. ${
+      mend.length > 0
+        ? `If ${sentinels.length === 1 ? 'it is' : 'they are'} gone for good, this makes the others forget ${them(sentinels)}. Wait 30 s between two sentinels.`
+        : 'Do not reset a sentinel until the master and its replicas run and all sentinels that are left see them: it would forget the replicas, and could promote none.'
+    }`,
+  }),
+  sentinelAbstains: ({ sentinels, why, left, needed }) => ({
+    title: {
+      unaware: `${theSentinels(sentinels, 'does', 'do')} not watch this master`,
+      silent: `${theSentinels(sentinels, 'seems', 'seem')} not to watch this master any more`,
+      alone: theSentinels(sentinels, 'knows no other sentinel', 'do not know each other'),
+      tilt: `${theSentinels(sentinels, 'is', 'are')} in TILT mode`,
+      otherMaster: `${theSentinels(sentinels, 'watches', 'watch')} another server under this name`,
+    }[why],
+    cost: votes(needed, left, 'can vote'),
+    rule:
+      why === 'tilt'
+        ? 'After a jump of its clock or a long pause, a sentinel reports no master as down for 30 s.'
+        : why === 'alone'
+          ? 'A sentinel that knows no other one never reaches a quorum above 1. With a quorum of 1, each fails over on its own, and they may promote different replicas.'
+          : 'A sentinel votes only on a master that it watches. The others still count it, since it answers their pings.',
+    todo: {
+      unaware: `Once a master runs, ${monitorAgain}`,
+      silent: `No hello message has come for over 10 s. Ask ${them(sentinels)} for INFO sentinel. If this master is missing, wait until a master runs, and ${monitorAgain}`,
+      alone:
+        'Sentinels find each other on the master’s channel __sentinel__:hello. Check that each can log in there and may publish and subscribe, and that no two have the same myid from a copied sentinel.conf.',
+      tilt: 'Look again in 30 s. If it lasts, check the clock and the load of that machine.',
+      otherMaster: 'Look again in a few seconds. If it lasts, check the network between the sentinels.',
+    }[why],
+  }),
+  sentinelsDiffer: ({ what, values, mend }) => ({
+    title: `The sentinels ${what === 'master' ? 'name different masters' : `differ in ${what}`}: ${values.join(', ')}`,
+    cost: {
+      master: 'Clients write to different servers, depending on the sentinel that they ask.',
+      quorum: 'Whether a failed master is replaced depends on which sentinels are left.',
+      'down-after-milliseconds': 'A failover waits for the slowest sentinel that the quorum needs.',
+    }[what],
+    rule:
+      what === 'master'
+        ? 'Sentinels that hear each other take the master with the greater config epoch.'
+        : 'Each sentinel has its own settings, and SENTINEL SET changes only the one that gets it.',
+    todo: {
+      master:
+        'Ask all of them again: the texts may be of different times. If they still differ, check the network between them, and compare the data before you give up a master.',
+      quorum:
+        mend.length > 0
+          ? 'This sets the quorum to the majority. Send it to every sentinel.'
+          : 'Ask them again when they have found each other.',
+      'down-after-milliseconds': 'Give all of them the same value with SENTINEL SET.',
+    }[what],
+  }),
+  masterUnreached: ({ master }) => ({
+    title: `The sentinels flag ${master} as down, although it runs`,
+    cost: 'Clients that ask the sentinels may find no master, and no failover can be relied on.',
+    rule: 'To a sentinel, a server that refuses its password is as down as one that it cannot reach.',
+    todo: `Do not restart ${master}. Check auth-pass and auth-user on every sentinel, and the network from there to the servers. If it answers PING with BUSY or MISCONF, repair that. If the texts are of different times, paste them anew.`,
+  }),
+};

@@ -1,0 +1,135 @@
+// English: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
+// The data is described in src/audit/fix/fix.ts.
+import { isMixed } from '../../verdict/copying';
+import type { Domain, Fix, Missing } from '../../fix';
+import { signsOf } from '../../verdict/symptoms';
+import { underWayIn } from '../../read/migration';
+import type { FixTexts } from '../findings';
+import { count, list, number } from '../../../i18n/en/format';
+
+/** Up to four names, else three and how many more. */
+export const names = (all: readonly string[]): string =>
+  all.length <= 4 ? list(all) : `${all.slice(0, 3).join(', ')} and ${number(all.length - 3)} more`;
+
+const outsideOf = (domains: readonly Domain[]): string =>
+  domains.length === 0 ? '' : ` outside ${names(domains.map(({ of, name }) => `${of} ${name}`))}`;
+const some = (n: number, what: string): string => (n === 1 ? `a ${what}` : `${number(n)} ${what}s`);
+const commands = (n: number): string => count(n, 'command', 'commands');
+
+const caveat = ({ config }: Fix['after']): string =>
+  config.servers.every(({ host, zone }) => host && zone)
+    ? ''
+    : ' Some hosts or zones are unknown, so this is no all-clear.';
+
+const blocked = (signs: string): string =>
+  signs &&
+  ` The script needs commands that are renamed or forbidden (${signs}). Run it as a user that has them, or send them by hand under their new names.`;
+
+const unlisted = ({ assumptions }: Fix['after']): string =>
+  assumptions.some(({ key, isAnswered }) => (key === 'replicas' || key === 'sentinels') && !isAnswered)
+    ? ' The texts do not list all replicas or sentinels, so some may exist already.'
+    : '';
+
+/** Before any advice to add or attach a server, or to move slots. */
+export const whileMixed =
+  'The versions differ. A server that is to copy a master, or to get slots from it, must not be older than that master: upgrade it first.';
+
+const mixed = (outcome: Fix['outcome'], after: Fix['after']): string =>
+  (outcome === 'partial' || outcome === 'impossible') && isMixed(after) ? ` ${whileMixed}` : '';
+
+const obstacles = {
+  version: 'Give it that server’s version first: it may be unable to read the snapshot.',
+  unknownVersion: 'The versions in this deployment differ, so add INFO server of both first.',
+  masterauth: 'Set its masterauth first.',
+  tls: 'Give both the same tls-replication first.',
+  memory: 'Raise its maxmemory first: the data does not fit.',
+};
+
+function missing(what: Missing): string {
+  switch (what.type) {
+    case 'replica':
+      return what.masters.length > 0
+        ? `Add ${some(what.count, 'replica')} for ${names(what.masters)}${what.outside.length > 0 ? ',' : ''}${outsideOf(what.outside)}.`
+        : `Add ${some(what.count, 'replica')}${outsideOf(what.outside)}, so that more masters can run there.`;
+    case 'sentinel':
+      return `Add ${some(what.count, 'sentinel')}${outsideOf(what.outside)}, ${what.count === 1 ? '' : 'each '}on a host of its own.${what.count > 1 && what.outside.length > 0 ? ' Fewer are enough if you move some there.' : ''}`;
+    case 'master':
+      return `Add ${what.count === 1 ? 'a third master with slots and a replica' : 'two masters, each with slots and a replica'}: a failover needs the votes of a majority of the masters.`;
+    case 'domain': {
+      const { of, have, need, masters } = what;
+      const more =
+        need - have === 1 ? `a ${need === 3 ? 'third' : 'fourth'} ${of}` : `${need - have} more ${of}s`;
+      const why =
+        have === 1
+          ? `all masters are lost with the one ${of}`
+          : `of ${have} ${of}s, one always holds at least half of ${masters} masters`;
+      return `Add servers ${of === 'zone' ? 'in' : 'on'} ${more}: ${why}.${need > 3 ? ` With five masters, three ${of}s are enough.` : ''}`;
+    }
+    case 'copy':
+      return `${what.replica} would have to copy ${what.master}. ${obstacles[what.why]}`;
+    case 'olderHeir':
+      return `${what.heir} would be the one to replace ${what.master}. ${what.why === 'version' ? `It is older, so upgrade it first.` : obstacles[what.why]}`;
+    case 'minReplicas':
+      return `${what.heir} would replace ${what.master}, and min-replicas-to-write would drop from ${what.from} to ${what.to}. Give both the value that you want first.`;
+    case 'reset':
+      return `Bring back ${names(what.names)}: a dead sentinel still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
+    case 'masterless':
+      return what.areDown
+        ? rejoin(what.names)
+        : `First send CLUSTER REPLICATE to ${names(what.names)}, with the id of a master that lacks a replica, which may be enough. That replaces the data there, so check DBSIZE and save what you need.`;
+    case 'repair':
+      return `Bring back ${names(what.names)} first, as the findings say. That may be enough: servers that are down or not in sync are not counted.`;
+  }
+}
+
+/** For a replica that was down while the others forgot its master. */
+export const rejoin = (servers: readonly string[]): string =>
+  `Do not start ${names(servers)} with the old nodes.conf: it brings the old master’s id back, which can take the slots away again. Move nodes.conf and the data files to a safe place, as they may have newer writes. Then start the empty server with the version of its future master, send it CLUSTER MEET and CLUSTER REPLICATE, and remove its old id with CLUSTER FORGET on every node.`;
+
+export const fix: FixTexts = {
+  heading: 'The fix',
+  find: 'Find a fix',
+  before: 'Before',
+  after: 'After',
+  script: 'Save the script',
+  summary: ({ outcome, steps, after, missing: lacks }) =>
+    ({
+      needless: `No single server, known host or known zone stops it, so there is nothing to move.${caveat(after)}`,
+      complete: `After ${commands(steps.length)}, no single server, known host or known zone stops it.${caveat(after)}`,
+      partial: `After ${commands(steps.length)}, fewer losses stop it. The others need more servers.${unlisted(after)}`,
+      impossible:
+        lacks[0]?.type === 'masterless'
+          ? `A replica without a known master is not counted. Give it a master first, then paste the output again.${unlisted(after)}`
+          : lacks.length === 1 && lacks[0]?.type === 'reset'
+            ? 'Sentinels that are down still count. No server has to be added.'
+            : `No failover or move of a replica is enough. ${lacks[0]?.type === 'repair' ? 'It needs more working servers.' : 'It needs more servers.'}${unlisted(after)}`,
+      down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
+      blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
+      openSlot: `A slot is being moved. ${underWayIn(after.topology).length > 0 ? 'Let the migration end' : 'End that move'} first, then paste the cluster again.`,
+      managed: `${after.topology.managed ?? 'The provider'} places and replaces these servers. Change them in its console.`,
+    })[outcome] +
+    mixed(outcome, after) +
+    (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
+  step: (step) => {
+    switch (step.type) {
+      case 'failover':
+        return `${step.on} takes over from ${step.master}. No write is lost.`;
+      case 'replicate':
+        return `${step.on} becomes a replica of ${step.master}. ${step.waits ? 'Wait until it has copied all data.' : 'Send the next command at once: a master has no replica until then.'}`;
+      case 'allow':
+        return `${step.on} may be promoted from now on.`;
+      case 'prefer':
+        return `The sentinels will choose ${step.to}. They read priorities every 10 s.`;
+      case 'sentinelFailover':
+        return `${step.to} takes over from ${step.master}. Writes during the switch can be lost.`;
+      case 'quorum':
+        return `The quorum becomes ${step.quorum}, the majority.`;
+    }
+  },
+  missing,
+  migration:
+    'Replica migration can undo a move. The script turns it off until all nodes agree; by hand, raise cluster-migration-barrier meanwhile.',
+  byTrials:
+    'Trials show a loss that stops it, although the rules allow a recovery. No commands are planned for that: see the findings.',
+  stillFatal: 'These losses still stop it',
+};

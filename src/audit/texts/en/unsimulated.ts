@@ -1,0 +1,35 @@
+// English: what a simulated run leaves out of a pasted deployment.
+import type { Unsimulated } from '../../verdict';
+import { list } from '../../../i18n/en/format';
+import { few } from './rulings';
+import { refusals } from './symptoms';
+
+function named(fact: Unsimulated): string {
+  switch (fact.what) {
+    case 'refusal':
+      return `the ${refusals[fact.cause].error} errors of ${few(fact.names)}`;
+    case 'abstention':
+      return `the real reason why ${few(fact.names)} cannot vote`;
+    case 'unsynced':
+      return `the real reason why ${few(fact.names)} cannot sync (a cut stands in for it)`;
+    case 'barred':
+      return `the real reason why ${few(fact.names)} did not take over (old data stands in for it)`;
+    case 'unfailed':
+      return `whatever has kept a replica from replacing ${few(fact.names)}`;
+    case 'unreached':
+      return 'the real reason why the sentinels miss the master (a cut stands in for it)';
+    case 'addresses':
+      return 'the new addresses of the nodes';
+    case 'partition':
+      return 'the partition between the nodes';
+    case 'secondMaster':
+      return 'the second master of the same slots';
+    case 'symptom':
+      return `the trouble that the verdict names${fact.sign && ` (${fact.sign})`}`;
+    case 'managed':
+      return `the failover of ${fact.service}`;
+  }
+}
+
+export const unsimulated = (facts: readonly Unsimulated[]): string =>
+  `The simulation leaves out ${list(facts.map(named))}, so your servers may do worse than these.`;

@@ -1,0 +1,241 @@
+// English: the verdict on a pasted deployment.
+import { stops } from '../../verdict';
+import type { Audit, Loss, Ruling, Verdict } from '../../verdict';
+import { extentOf } from '../../trials/result';
+import type { Summary } from '../../../runs/study/summary';
+import type { Symptom } from '../../read';
+import { isStaleView } from '../../read/topology';
+import {
+  beyondRules,
+  areNumbers,
+  fatalPairs,
+  isOwnerAway,
+  losesData,
+  lossesOmitVerdict,
+  mayRefuseNow,
+  otherPairs,
+  restsOnGuess,
+  withDataLoss,
+} from '../verdict';
+import type { VerdictSentences, VerdictTexts } from '../verdict';
+import { number } from '../../../i18n/en/format';
+import { because, beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
+import { lastCopyVerdict } from './lastCopy';
+import { saveFirst } from './lostSlots';
+import { staleVerdict, strandedVerdict } from './staleViews';
+import { effects, symptomText } from './symptoms';
+import { unsimulated } from './unsimulated';
+
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const subjectOf = ({ model }: Audit): string =>
+  model.config.deployment === 'cluster' ? 'your cluster' : 'your Redis';
+
+const allData = ({ model }: Audit): string =>
+  model.config.deployment === 'cluster' ? 'all data of a shard' : 'all data';
+
+/** What stops, and whether it is a plural. */
+function stopped(audit: Audit, ruling: Ruling): readonly [what: string, isMany: boolean, state: string] {
+  const extent = extentOf(audit.layout, ruling);
+  if (extent === 'all') return [subjectOf(audit), false, 'down'];
+  if (extent === 'slots' && 'slots' in ruling)
+    return [counted(ruling.slots, 'slot'), ruling.slots !== 1, 'down'];
+  if (extent === 'someKeys') return ['some keys', true, 'down'];
+  return [extent === 'writes' ? 'writes' : 'some writes', true, 'refused'];
+}
+
+function lost({ of, cases: [{ domain, names }] }: Loss): string {
+  if (of === 'zone' || of === 'host') return `${of} ${domain}`;
+  return `${areNumbers(names) ? (names.length === 1 ? 'server ' : 'servers ') : ''}${few(names)}`;
+}
+
+function conditionOf(loss: Loss): string {
+  const isOne = loss.of === 'zone' || loss.of === 'host' || loss.cases[0].names.length === 1;
+  return `If ${lost(loss)} ${isOne ? 'fails' : 'fail together'}`;
+}
+
+function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
+  const { of, cases, ruling } = loss;
+  const when = conditionOf(loss);
+  if (!stops(ruling)) {
+    const runs = summary ? `in ${number(summary.stuck)} of ${counted(summary.runs, 'run')}` : 'in the runs';
+    return {
+      title: `${when}, ${subjectOf(audit)} may not recover`,
+      line: `The rules allow a recovery, but ${runs} some keys could still not be written at the end.`,
+    };
+  }
+  if (ruling.rule === 'emptyHeir')
+    return { title: `${when}, ${allData(audit)} can be lost`, line: whyOf(audit, loss) };
+  const [what, isMany, state] = stopped(audit, ruling);
+  const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
+  const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
+  return { title: `${when}, ${what} ${verb} ${state}`, line: sentences(whyOf(audit, loss), others) };
+}
+
+function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
+  const pairs = fatalPairs(audit, loss);
+  const others = otherPairs(audit, loss);
+  const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
+  if (losesData(loss))
+    return {
+      title: `If ${two} fail at once, ${allData(audit)} can be lost`,
+      line: sentences(
+        pairs === 1
+          ? `One pair can cause that: ${lost(loss)}.`
+          : `${number(pairs)} pairs can cause that, such as ${lost(loss)}.`,
+        whyOf(audit, loss),
+        others > 0 && `${counted(others, 'other pair')} can stop ${subjectOf(audit)}.`,
+      ),
+    };
+  const extent = extentOf(audit.layout, loss.ruling);
+  const what =
+    extent === 'all'
+      ? subjectOf(audit)
+      : extent === 'slots' || extent === 'someKeys'
+        ? `a part of ${subjectOf(audit)}`
+        : 'writes';
+  return {
+    title: `It takes ${two} at once to stop ${what}`,
+    line: sentences(
+      pairs === 1 ? `One pair does: ${lost(loss)}.` : `${number(pairs)} pairs do, such as ${lost(loss)}.`,
+      whyOf(audit, loss),
+      others > 0 &&
+        `With ${counted(others, 'other pair')}, an empty replica can take over and ${allData(audit)} can be lost.`,
+    ),
+  };
+}
+
+function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
+  if (ruling.rule === 'emptyHeir')
+    return {
+      title: `${they(ruling.masters, 'is', 'are')} down, and the failover can lose ${allData(audit)}`,
+      line: because(audit, ruling),
+    };
+  const [what, isMany, state] = stopped(audit, ruling);
+  const verb = restsOnGuess(audit) ? `${isMany ? 'seem' : 'seems'} to be` : isMany ? 'are' : 'is';
+  const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
+  return {
+    title: capital(`${what} ${verb} ${state} now`),
+    line: sentences(isLost && `${they(ruling.masters, 'is', 'are')} down.`, because(audit, ruling)),
+  };
+}
+
+const unknownIn = ({ isPlaced: { hosts, zones } }: Audit): string =>
+  [!hosts && 'a host', !zones && 'a zone'].filter(Boolean).join(' or ');
+
+function survives(audit: Audit): VerdictSentences {
+  const unknown = unknownIn(audit);
+  return unknown === ''
+    ? {
+        title: `${capital(subjectOf(audit))} survives the loss of any host or zone`,
+        line: 'It also survives the loss of any two servers.',
+      }
+    : {
+        title: `Whether ${subjectOf(audit)} survives losing ${unknown} is not known`,
+        line: 'It survives the loss of any two servers, but the text does not say where all of them run.',
+      };
+}
+
+const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
+  emptied.length > 0 && {
+    title: `A rolling restart can lose all data of ${few(emptied)}`,
+    line: `${emptied.length === 1 ? 'It has' : 'They have'} no persistence.`,
+  };
+
+const reports: Partial<Record<Symptom['kind'], string>> = {
+  slotsFailing: 'some slots are failing',
+  writeRefused: 'it refuses writes',
+};
+
+function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
+  switch (verdict.type) {
+    case 'downNow':
+      return downNow(audit, verdict.ruling);
+    case 'failingOver': {
+      const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
+      const line = because(audit, verdict.ruling);
+      if (masters.length === 0) return { title: 'Some writes are refused for now', line };
+      return { title: `${they(masters, 'is', 'are')} down, and a failover should follow`, line };
+    }
+    case 'unreached':
+      return {
+        title: 'The sentinels cannot reach the master, or cannot log in to it',
+        line: because(audit, verdict.ruling),
+      };
+    case 'reportedDown':
+      if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom);
+      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
+        return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
+      if (verdict.symptom.kind === 'promoted')
+        return {
+          title: symptomText(verdict.symptom)[0],
+          line: 'The master that they give to clients is down.',
+        };
+      return {
+        title: `${capital(subjectOf(audit))} reports that ${reports[verdict.symptom.kind] ?? 'it is down'}`,
+        line: `${symptomText(verdict.symptom)[0]}, and the rest of the text does not show why.`,
+      };
+    case 'unexplained':
+      return {
+        title: effects[verdict.symptom.kind]?.title ?? 'The text shows trouble that cannot be judged',
+        line: symptomText(verdict.symptom).join('. '),
+      };
+    case 'twoMasters':
+      return {
+        title: `${few(verdict.masters)} are masters of the same keys`,
+        line: 'Writes to one are missing on another, and are lost when that one steps down.',
+      };
+    case 'managed':
+      return {
+        title: `${verdict.service} fails over by rules of its own`,
+        line: 'What the loss of a master does cannot be judged here. See the provider’s documentation.',
+      };
+    case 'fatal':
+      return fatalPairs(audit, verdict.loss) > 0
+        ? onlyPairs(audit, verdict.loss)
+        : fatal(audit, verdict.loss, summary);
+    case 'survives':
+      return survives(audit);
+  }
+}
+
+export const verdict: VerdictTexts = {
+  verdict(audit, given = audit.verdict, summary = null) {
+    const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
+    return {
+      title,
+      line: sentences(
+        line,
+        restsOnGuess(audit) && 'This rests on a guess.',
+        mayRefuseNow(audit) && 'If min-replicas-to-write is higher, writes may be refused already.',
+      ),
+    };
+  },
+  ifLost(audit, loss) {
+    if (stops(loss.ruling)) return fatal(audit, loss, null).title;
+    return `${conditionOf(loss)}, ${subjectOf(audit)} ${loss.ruling.rule === 'served' ? 'goes on' : 'recovers by itself'}`;
+  },
+  unplaced({ isPlaced: { hosts, zones } }) {
+    const unknown = [!hosts && 'hosts', !zones && 'zones'].filter(Boolean).join(' and ');
+    return unknown && `Not all ${unknown} are known, and one failure may take several servers along.`;
+  },
+  remedyNow: (audit) =>
+    beyondRules(audit).length > 0
+      ? saveFirst(beyondRules(audit))
+      : isOwnerAway(audit)
+        ? sentences(
+            beforeStart(audit),
+            'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.',
+          )
+        : stops(audit.now) && audit.verdict.type !== 'reportedDown'
+          ? toDo(audit, audit.now)
+          : '',
+  lossesCaveat: (audit) =>
+    lossesOmitVerdict(audit)
+      ? 'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.'
+      : '',
+  unsimulated,
+  rules: (versions) => `By the rules of ${versions}.`,
+  lost,
+};

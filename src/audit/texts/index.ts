@@ -1,0 +1,22 @@
+// The audit's texts in each language. They are loaded with the audit, so the playground's catalogue does not have them.
+import type { Language } from '../../i18n';
+import { findings } from './en/findings';
+import { report } from './en/report';
+import { yours } from './en/yours';
+import type { FindingTexts } from './findings';
+import { findings as findingsKo } from './ko/findings';
+import { report as reportKo } from './ko/report';
+import { yours as yoursKo } from './ko/yours';
+import type { ReportTexts } from './report';
+import type { YoursTexts } from './yours';
+
+export interface AuditTexts {
+  readonly yours: YoursTexts;
+  readonly findings: FindingTexts;
+  readonly report: ReportTexts;
+}
+
+export const auditTexts: Readonly<Record<Language, AuditTexts>> = {
+  en: { yours, findings, report },
+  ko: { yours: yoursKo, findings: findingsKo, report: reportKo },
+};

@@ -1,0 +1,262 @@
+// Korean: the reason for each ruling about a pasted deployment, and what a person can do then.
+import type { Audit, Barrier, Loss, Ruling } from '../../verdict';
+import { failsOldIds } from '../../verdict/keyHolders';
+import { canForceLate } from '../../verdict/layout';
+import { promotesFirst, recoveryOfCases } from '../../verdict/recovery';
+import { sentinelsToldIn } from '../../verdict/versions';
+import { versionName } from '../../../engine/versions';
+import { josa } from '../../../i18n/josa';
+import {
+  deadInLoss,
+  deadShard,
+  emptyHeirs,
+  heirless,
+  lostTarget,
+  mayStartOlder,
+  missingMaster,
+  recoveryShare,
+} from '../verdict';
+import { number } from '../../../i18n/ko/format';
+import { beforeFix, withoutHeir } from './lostSlots';
+import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
+import {
+  checkFiles,
+  checkReplicas,
+  countFirst,
+  filesFirst,
+  keepStopped,
+  notOnValkey,
+  promotions,
+  stillNamed,
+  upgradeFirst,
+} from './recovery';
+import { refusals } from './symptoms';
+
+type Names = readonly string[];
+
+export const few = (names: Names, most = 3): string =>
+  names.length > most
+    ? `${names.slice(0, most - 1).join(', ')} 외 ${number(names.length - most + 1)}대`
+    : names.join(', ');
+export const sentences = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' ');
+
+export const kinds: Readonly<Record<Loss['of'], string>> = {
+  master: '마스터',
+  replica: '레플리카',
+  sentinel: '센티널',
+  host: '호스트',
+  zone: '존',
+  pair: '조합',
+  chosen: '서버',
+};
+
+const barriers: Readonly<Record<Barrier, string>> = {
+  noFailover: '페일오버하지 않도록 설정돼 있습니다',
+  priority: 'replica-priority가 0입니다',
+  empty: '비어 있습니다',
+  unsynced: '동기화되지 않았습니다',
+  neverSynced: '시작한 뒤 한 번도 동기화되지 않았습니다',
+  restarted: '재시작한 뒤 동기화되지 않았습니다',
+  stuck: '아직 승격되지 않아 데이터가 너무 오래된 것으로 보입니다',
+};
+
+function noMajority({ layout }: Audit, { voters, have, need }: Ruling & { rule: 'noMajority' }): string {
+  if (voters === 'none') return '센티널이 없으면 레플리카가 자동으로 승격되지 않습니다.';
+  const all = layout.voters.size;
+  if (voters === 'masters' && all === 1)
+    return '페일오버 투표는 마스터만 할 수 있는데 다른 마스터가 없습니다.';
+  const needs = `페일오버에는 ${voters === 'masters' ? '마스터' : '센티널'} ${need}대의 표가 필요한데`;
+  if (have === all) return `${needs} 모두 ${all}대뿐입니다.`;
+  return `${needs} ${have === 0 ? '남은 서버가 없습니다' : `${all}대 중 ${have}대만 남습니다`}.`;
+}
+
+function noReplica({ masters, barred }: Ruling & { rule: 'noReplica' }): string {
+  const why = [...new Set(barred.map((one) => one.why))].map((barrier) => {
+    const names = barred.filter((one) => one.why === barrier).map(({ name }) => name);
+    return `${josa(few(names), '은/는')} ${barriers[barrier]}.`;
+  });
+  return sentences(`${few(masters)} 대신 승격할 레플리카가 없습니다.`, ...why);
+}
+
+function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusing' }): string {
+  const { state, error } = refusals[cause];
+  return sentences(
+    heirs !== undefined &&
+      (cause === 'noPromotion'
+        ? `센티널이 ${few(masters)} 대신 승격할 수 없는 레플리카를 ${isChance ? '고를 수 있습니다' : '고릅니다'}.`
+        : `${few(masters)} 대신 쓰기를 받지 못하는 레플리카가 ${isChance ? '승격될 수 있습니다' : '승격됩니다'}.`),
+    `${josa(few(heirs ?? masters), '이/가')} ${state}${error ? `(${error})` : ''}.`,
+  );
+}
+
+const abstaining = ({ layout }: Audit): string | false =>
+  layout.abstaining.length > 0 && `${josa(few(layout.abstaining), '은/는')} 실행 중이지만 투표하지 않습니다.`;
+
+function withoutAddress({ model }: Audit): string {
+  const version = failsOldIds(model);
+  return version
+    ? `주소가 없고, 아직 승격한 레플리카도 없습니다. ${versionName(version)}에서는 이런 마스터가 즉시 FAIL로 확정되므로 정상 레플리카가 있으면 몇 초 안에 승격합니다. 다시 붙여 넣어 확인하고 버전도 확인하세요. 이전 릴리스에서는 FAIL로 확정되지 않을 수 있습니다.`
+    : '주소가 없어 FAIL로 확정되지 않고 페일오버도 일어나지 않습니다.';
+}
+
+function openSlot(audit: Audit, ruling: Ruling & { rule: 'openSlot' }): string {
+  const target = lostTarget(audit, ruling);
+  if (!target)
+    return `${ruling.slot}번 슬롯이 이동 중이어서 ${josa(ruling.other, '이/가')} 페일오버 뒤에도 ${josa(few(ruling.masters), '을/를')} 기다립니다.`;
+  const why = target.name
+    ? `대상인 ${josa(target.name, '은/는')} 이제 마스터가 아닙니다`
+    : '대상 노드가 붙여 넣은 내용에 없습니다';
+  return `${josa(ruling.other, '이/가')} 아직 ${ruling.slot}번 슬롯을 옮기는 중인데, ${why}.`;
+}
+
+export function because(audit: Audit, ruling: Ruling): string {
+  switch (ruling.rule) {
+    case 'served':
+      return '키를 맡은 마스터는 모두 남아 있습니다.';
+    case 'open':
+      return ruling.masters.length === 0
+        ? 'min-replicas-to-write 설정상 레플리카가 필요하며, 다른 마스터의 여분 레플리카가 옮겨 올 수 있습니다.'
+        : `${few(ruling.masters)} 대신 레플리카를 승격할 표가 충분합니다.`;
+    case 'noMajority':
+      return sentences(noMajority(audit, ruling), abstaining(audit));
+    case 'noReplica':
+      return noReplica(ruling);
+    case 'emptyHeir':
+      if (audit.model.config.deployment === 'cluster')
+        return `${josa(few(ruling.heirs), '은/는')} 비어 있는데도 승격될 수 있습니다. 그러면 이전 마스터는 레플리카로 복귀하면서 자신의 키를 삭제합니다.`;
+      if (ruling.heirs.every((name) => audit.model.emptyReplicas.includes(name)))
+        return `${josa(few(ruling.heirs), '은/는')} 비어 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
+      return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
+    case 'minReplicas':
+      if (ruling.byMigration)
+        return `${few(ruling.masters)}의 min-replicas-to-write 값은 ${ruling.need}입니다. 레플리카 마이그레이션으로 한 대가 레플리카 없는 마스터로 ${ruling.isChance || ruling.masters.length > 1 ? '옮겨 갈 수 있습니다' : '옮겨 갑니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
+      if (ruling.heirs)
+        return `min-replicas-to-write 값이 ${ruling.need}인 ${josa(few(ruling.heirs), '이/가')} ${ruling.isChance ? '승격될 수 있습니다' : '승격됩니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
+      return `min-replicas-to-write 설정상 동기화된 레플리카 ${ruling.need}대가 필요한데 ${few(ruling.masters)}의 샤드에는 ${ruling.need === 1 ? '없습니다' : '부족합니다'}.`;
+    case 'overdue':
+      return `센티널이 ${josa(few(ruling.masters), '을/를')} 장애로 판단한 지 ${number(Math.round(ruling.ms / 1000))}초가 지났습니다. 몇 초면 끝날 페일오버가 진행되지 않고 있습니다.`;
+    case 'unreached':
+      return sentences(
+        '마스터는 실행 중이고 응답도 하는데 센티널은 장애로 판단합니다. 센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.',
+        missingMaster(audit).length > 0 && `장애로 판단한 센티널은 ${few(missingMaster(audit))}입니다.`,
+      );
+    case 'cutOff':
+      return `${josa(few(ruling.masters), '이/가')} 마스터 과반수와 통신할 수 없어 요청을 거부합니다. ${audit.layout.partition?.addresses.length ? '노드는 실행 중이지만 서로 이전 주소로 연결을 시도하는 것으로 보입니다.' : '실행 중인 노드끼리 통신하지 못하고 있습니다.'}`;
+    case 'noAddress':
+      return `${josa(few(ruling.masters), '은/는')} ${withoutAddress(audit)}`;
+    case 'unowned':
+      return `슬롯 ${number(ruling.slots)}개에 담당 마스터가 없습니다.${ruling.all ? ' 모든 슬롯이 있어야 동작하는 설정입니다.' : ''}`;
+    case 'openSlot':
+      return openSlot(audit, ruling);
+    case 'refusing':
+      return refusing(ruling);
+  }
+}
+
+export function whyOf(audit: Audit, loss: Loss): string {
+  const dead = deadInLoss(audit, loss);
+  return sentences(
+    because(audit, loss.ruling),
+    dead.length > 0 && `${josa(few(dead), '은/는')} 이미 장애 상태입니다.`,
+  );
+}
+
+function usualToDo(audit: Audit, ruling: Ruling): string {
+  const lost =
+    (ruling.rule === 'noAddress' || (ruling.rule === 'noReplica' && ruling === audit.now)) &&
+    heirless(audit, ruling.masters);
+  if (lost) return withoutHeir(lost);
+  const empty = emptyHeirs(audit, ruling);
+  if (empty.length > 0)
+    return `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요. ${countFirst(few(empty))} 키가 없다면 종료된 서버를 기존 데이터로 복구하세요.`;
+  switch (ruling.rule) {
+    case 'served':
+    case 'open':
+      return '다음 장애에 대비해 종료된 서버를 다시 시작하세요.';
+    case 'noMajority':
+      return `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} ${
+        ruling.voters === 'masters'
+          ? '종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
+          : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
+            ? sentences(
+                `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`,
+                notOnValkey(sentinelsToldIn(audit.model.topology)),
+              )
+            : '그 레플리카에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
+      }`;
+    case 'noReplica':
+      if (ruling.barred.some(({ why }) => why === 'neverSynced'))
+        return `masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요. ${countFirst('그런 레플리카')}`;
+      if (ruling.barred.some(({ why }) => why === 'empty'))
+        return '종료된 서버를 기존 데이터로 다시 시작하세요. 빈 레플리카를 승격하면 같은 샤드의 다른 서버도 키를 삭제하므로 승격하지 마세요.';
+      return ruling.barred.length > 0
+        ? `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} 레플리카에는 최근 쓰기가 없을 수 있습니다.`
+        : '종료된 서버를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';
+    case 'emptyHeir':
+      if (audit.model.config.deployment === 'cluster')
+        return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}에 cluster-replica-no-failover yes 설정을 적용하고, 마스터보다 버전이 낮은 레플리카는 업그레이드하세요. 이미 페일오버되었다면 이전 마스터를 시작하지 말고 데이터 파일부터 복사하세요. 데이터가 그 파일에만 남아 있을 수 있습니다.`;
+      return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크, 버전을 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
+    case 'minReplicas':
+      return ruling.byMigration
+        ? '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.'
+        : '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.';
+    case 'overdue':
+      return `마스터를 다시 시작하거나 ${canForceLate(audit.layout) ? '강제로 페일오버' : '레플리카를 직접 승격'}하세요. 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.`;
+    case 'unreached':
+      return '마스터를 재시작하지 마세요. 모든 센티널의 auth-pass 설정, 마스터의 PING 응답, 그 사이의 네트워크를 확인하세요.';
+    case 'cutOff':
+      return '주소가 바뀌었다면 새 주소로 CLUSTER MEET 명령을 실행하고, 그대로라면 노드 사이의 버스 포트를 여세요. 강제 페일오버는 하지 마세요.';
+    case 'noAddress':
+      return `${checkReplicas} 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다.`;
+    case 'unowned':
+      return `${beforeFix} 그다음에만 이 명령으로 슬롯을 마스터에 할당하세요.`;
+    case 'openSlot':
+      return `모든 마스터가 응답하면 슬롯 이동을 끝내세요. ${inSafeOrder} ${reopenMove} ${fixMayDelete}`;
+    case 'refusing':
+      return refusals[ruling.cause].todo;
+  }
+}
+
+type Cases = readonly { readonly names: Names }[];
+const present: Cases = [{ names: [] }];
+
+/** What must come before a lost master is started. '' if no replica's data is at stake. */
+export function beforeStart({ layout, model }: Audit, cases = present): string {
+  const recovery = recoveryOfCases(layout, cases);
+  if (!recovery) return '';
+  return promotesFirst(recovery)
+    ? `${keepStopped(recovery)} ${promotions(sentinelsToldIn(model.topology))[recovery.promotion]}`
+    : checkFiles();
+}
+
+export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
+  const files = deadShard(audit, ruling, cases[0]?.names);
+  if (files?.areBetter) return filesFirst(files);
+  return sentences(
+    files ? filesFirst(files) : '',
+    orderedToDo(audit, ruling, cases),
+    mayStartOlder(audit, ruling) && upgradeFirst,
+  );
+}
+
+function orderedToDo(audit: Audit, ruling: Ruling, cases: Cases): string {
+  const recovery = recoveryOfCases(audit.layout, cases);
+  const share = recoveryShare(ruling);
+  if (!recovery || share === 'none') return usualToDo(audit, ruling);
+  if (share === 'part' || !promotesFirst(recovery))
+    return sentences(beforeStart(audit, cases), usualToDo(audit, ruling));
+  const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
+  const empty =
+    barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
+  return sentences(
+    empty.length > 0 &&
+      `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
+    empty.length > 0
+      ? `${keepStopped(recovery)} 동기화된 레플리카가 있는 마스터는 그 레플리카부터 승격한 뒤, 종료된 서버를 기존 데이터로 복구하세요.`
+      : beforeStart(audit, cases),
+    barred?.length === 0 &&
+      '실행 중인 레플리카가 없는 마스터의 데이터는 디스크에 저장된 만큼만 남아 있습니다.',
+    ruling.rule === 'overdue' &&
+      '페일오버가 없었던 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.',
+  );
+}

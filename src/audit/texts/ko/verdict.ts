@@ -1,0 +1,230 @@
+// Korean: the verdict on a pasted deployment.
+import { stops } from '../../verdict';
+import type { Audit, Loss, Ruling, Verdict } from '../../verdict';
+import { extentOf } from '../../trials/result';
+import type { Summary } from '../../../runs/study/summary';
+import type { Symptom } from '../../read';
+import { isStaleView } from '../../read/topology';
+import { josa } from '../../../i18n/josa';
+import {
+  beyondRules,
+  areNumbers,
+  fatalPairs,
+  isOwnerAway,
+  losesData,
+  lossesOmitVerdict,
+  mayRefuseNow,
+  otherPairs,
+  restsOnGuess,
+  withDataLoss,
+} from '../verdict';
+import type { VerdictSentences, VerdictTexts } from '../verdict';
+import { number } from '../../../i18n/ko/format';
+import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
+import { lastCopyVerdict } from './lastCopy';
+import { saveFirst } from './lostSlots';
+import { staleVerdict, strandedVerdict } from './staleViews';
+import { effects, symptomText } from './symptoms';
+import { unsimulated } from './unsimulated';
+
+const subjectOf = ({ model }: Audit): string =>
+  model.config.deployment === 'cluster' ? '클러스터' : 'Redis';
+
+/** What stops, with its particle and the stem of the verb. */
+export function stopped(audit: Audit, ruling: Ruling, isCounted = true): string {
+  const extent = extentOf(audit.layout, ruling);
+  if (extent === 'all') return `${subjectOf(audit)}가 중단`;
+  if (extent === 'slots')
+    return isCounted && 'slots' in ruling ? `슬롯 ${number(ruling.slots)}개가 중단` : '일부 슬롯이 중단';
+  if (extent === 'someKeys') return '일부 키가 중단';
+  return extent === 'writes' ? '쓰기가 거부' : '일부 쓰기가 거부';
+}
+
+function lost({ of, cases: [{ domain, names }] }: Loss): string {
+  return of === 'zone' || of === 'host'
+    ? `${kinds[of]} ${domain}`
+    : `${areNumbers(names) ? '서버 ' : ''}${few(names)}`;
+}
+
+function conditionOf(loss: Loss): string {
+  const isOne = loss.of === 'zone' || loss.of === 'host' || loss.cases[0].names.length === 1;
+  return `${lost(loss)}에 ${isOne ? '' : '동시에 '}장애가`;
+}
+
+function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
+  const { of, cases, ruling } = loss;
+  const when = `${conditionOf(loss)} 나면`;
+  if (!stops(ruling)) {
+    const runs = summary ? `${number(summary.runs)}번 중 ${number(summary.stuck)}번은` : '실행해 보니';
+    return {
+      title: `${when} 복구되지 않을 수 있습니다`,
+      line: `규칙상 복구가 가능하지만 ${runs} 끝까지 일부 키에 쓸 수 없었습니다.`,
+    };
+  }
+  if (ruling.rule === 'emptyHeir')
+    return { title: `${when} ${dataOf(audit)}가 모두 유실될 수 있습니다`, line: whyOf(audit, loss) };
+  const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
+  return {
+    title: `${when} ${stopped(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
+    line: sentences(whyOf(audit, loss), cases.length > 1 && others),
+  };
+}
+
+function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
+  const pairs = fatalPairs(audit, loss);
+  const others = otherPairs(audit, loss);
+  const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
+  const otherwise = losesData(loss)
+    ? `${subjectOf(audit)}가 중단`
+    : `빈 레플리카가 승격되어 ${dataOf(audit)}가 모두 유실`;
+  return {
+    title: losesData(loss)
+      ? `${two} 나면 ${dataOf(audit)}가 모두 유실될 수 있습니다`
+      : `${two} 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
+    line: sentences(
+      `그런 조합은 ${number(pairs)}개입니다(${pairs === 1 ? '' : '예: '}${lost(loss)}).`,
+      whyOf(audit, loss),
+      others > 0 && `다른 조합 ${number(others)}개에서는 ${otherwise}될 수 있습니다.`,
+    ),
+  };
+}
+
+const dataOf = ({ model }: Audit): string =>
+  model.config.deployment === 'cluster' ? '샤드의 데이터' : '데이터';
+
+function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
+  if (ruling.rule === 'emptyHeir')
+    return {
+      title: `${few(ruling.masters)}에 장애가 났고, 페일오버로 ${dataOf(audit)}가 모두 유실될 수 있습니다`,
+      line: because(audit, ruling),
+    };
+  const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
+  return {
+    title: `지금 ${stopped(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,
+    line: sentences(isLost && `${few(ruling.masters)}에 장애가 났습니다.`, because(audit, ruling)),
+  };
+}
+
+const unknownIn = ({ isPlaced: { hosts, zones } }: Audit): string =>
+  [!hosts && '호스트', !zones && '존'].filter(Boolean).join('나 ');
+
+function survives(audit: Audit): VerdictSentences {
+  const unknown = unknownIn(audit);
+  return unknown === ''
+    ? {
+        title: '어느 호스트나 존에 장애가 나도 복구됩니다',
+        line: '서버 2대에 동시에 장애가 나도 복구됩니다.',
+      }
+    : {
+        title: `${unknown} 장애를 견디는지는 알 수 없습니다`,
+        line: '서버 2대의 동시 장애는 견디지만, 위치를 알 수 없는 서버가 있습니다.',
+      };
+}
+
+const reports: Partial<Record<Symptom['kind'], string>> = {
+  slotsFailing: '클러스터가 일부 슬롯에 장애가 있다고 응답했습니다',
+  writeRefused: '서버가 쓰기를 거부했습니다',
+};
+
+const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
+  emptied.length > 0 && {
+    title: `롤링 재시작 중에 ${few(emptied)}의 데이터가 모두 유실될 수 있습니다`,
+    line: '데이터를 디스크에 저장하지 않도록 설정되어 있습니다.',
+  };
+
+function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
+  switch (verdict.type) {
+    case 'downNow':
+      return downNow(audit, verdict.ruling);
+    case 'failingOver': {
+      const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
+      const line = because(audit, verdict.ruling);
+      if (masters.length === 0) return { title: '지금은 일부 쓰기가 거부됩니다', line };
+      return { title: `${few(masters)}에 장애가 나서 페일오버가 예상됩니다`, line };
+    }
+    case 'unreached':
+      return {
+        title: '센티널이 마스터에 연결하거나 인증하지 못합니다',
+        line: because(audit, verdict.ruling),
+      };
+    case 'reportedDown':
+      if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom);
+      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
+        return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
+      if (verdict.symptom.kind === 'promoted')
+        return {
+          title: symptomText(verdict.symptom)[0],
+          line: '센티널이 클라이언트에 알려 주는 마스터는 장애 상태입니다.',
+        };
+      return {
+        title: reports[verdict.symptom.kind] ?? '클러스터가 중단 상태라고 응답했습니다',
+        line: `${josa(symptomText(verdict.symptom)[0], '이/가')} 있지만 나머지 내용으로는 원인을 알 수 없습니다.`,
+      };
+    case 'unexplained':
+      return {
+        title: effects[verdict.symptom.kind]?.title ?? '판단할 수 없는 이상 징후가 있습니다',
+        line: symptomText(verdict.symptom).join('. '),
+      };
+    case 'twoMasters':
+      return {
+        title: `${josa(few(verdict.masters), '이/가')} 같은 키의 마스터입니다`,
+        line: '한쪽에 쓴 데이터는 다른 쪽에 없으며, 그 마스터가 강등되면 유실됩니다.',
+      };
+    case 'managed':
+      return {
+        title: `${verdict.service} 서비스는 자체 규칙으로 페일오버합니다`,
+        line: '마스터 장애의 결과는 여기서 판단할 수 없습니다. 제공 업체의 문서를 확인하세요.',
+      };
+    case 'fatal':
+      return fatalPairs(audit, verdict.loss) > 0
+        ? onlyPairs(audit, verdict.loss)
+        : fatal(audit, verdict.loss, summary);
+    case 'survives':
+      return survives(audit);
+  }
+}
+
+export const verdict: VerdictTexts = {
+  verdict(audit, given = audit.verdict, summary = null) {
+    const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
+    return {
+      title,
+      line: sentences(
+        line,
+        restsOnGuess(audit) && '추정에 근거한 결과입니다.',
+        mayRefuseNow(audit) && 'min-replicas-to-write 값이 더 크다면 이미 쓰기가 거부되고 있을 수 있습니다.',
+      ),
+    };
+  },
+  ifLost(audit, loss) {
+    if (stops(loss.ruling)) return fatal(audit, loss, null).title;
+    return `${conditionOf(loss)} 나도 ${loss.ruling.rule === 'served' ? '계속 동작합니다' : '자동으로 복구됩니다'}`;
+  },
+  unplaced(audit) {
+    const unknown = unknownIn(audit);
+    return (
+      unknown &&
+      `${josa(unknown, '을/를')} 알 수 없는 서버가 있습니다. 장애 한 번에 여러 대가 함께 중단될 수 있습니다.`
+    );
+  },
+  remedyNow: (audit) =>
+    beyondRules(audit).length > 0
+      ? saveFirst(beyondRules(audit))
+      : isOwnerAway(audit)
+        ? sentences(
+            beforeStart(audit),
+            '담당 마스터가 응답하지 않는 것뿐일 수 있습니다. 종료된 서버를 다시 시작하고, 슬롯을 할당하기 전에 다른 노드에서도 확인하세요.',
+          )
+        : stops(audit.now) && audit.verdict.type !== 'reportedDown'
+          ? toDo(audit, audit.now)
+          : '',
+  lossesCaveat: (audit) =>
+    lossesOmitVerdict(audit)
+      ? '아래 장애별 결과는 판정에 나온 문제를 반영하지 않으므로, 문제를 해결한 뒤에만 유효합니다.'
+      : '',
+  unsimulated,
+  rules: (versions) => `${versions}의 규칙에 따른 결과입니다.`,
+  lost,
+};

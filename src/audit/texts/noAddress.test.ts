@@ -1,0 +1,29 @@
+// A pasted master without an address, by the rules of each version.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { presentOf, unsimulatedIn } from '../verdict';
+import { isMistake } from '../../runs/transcript';
+import { printScenario } from '../trials/printScenario';
+import { runnerOf } from '../../runs/study/runner';
+import { audited } from '../testdata/audited';
+
+const NODES = readFileSync(
+  new URL('../testdata/pasted/06-master-without-address.txt', import.meta.url),
+  'utf8',
+);
+
+test.each([
+  ['Redis server v=7.0.15', false],
+  ['Redis server v=8.8.0', false],
+  ['Valkey server v=9.1.0', true],
+])('[G3] after "%s", the verdict says what its servers do', (sign, isReplaced) => {
+  const audit = audited(`${sign} sha=00000000:0`, NODES);
+  const runner = runnerOf(printScenario(presentOf(audit.model)));
+  const outcome = typeof runner === 'function' ? runner(1) : runner;
+  expect(!isMistake(outcome) && outcome.outage !== null).toBe(isReplaced);
+  expect(audit.title).toContain('down now');
+  expect(audit.line).toContain(
+    isReplaced ? 'marks such a master as failed at once' : 'never marked as failed',
+  );
+  expect(unsimulatedIn(audit).map(({ what }) => what)).toEqual(isReplaced ? ['unfailed'] : []);
+});

@@ -1,0 +1,49 @@
+// The shape of a language's texts for the report about a deployment.
+import type { End } from '../trials/result';
+import type { Urgency } from './findings';
+
+export interface ReportTexts {
+  /** As `lang` of HTML. */
+  readonly language: string;
+  readonly findings: (count: number) => string;
+  readonly severities: Readonly<Record<Urgency, string>>;
+  readonly cost: string;
+  readonly rule: string;
+  readonly todo: string;
+
+  readonly losses: string;
+  readonly loss: string;
+  readonly result: string;
+  readonly happens: string;
+  readonly basis: string;
+  readonly ends: Readonly<Record<End, string>>;
+
+  readonly assumptions: string;
+  readonly assumed: string;
+  readonly key: string;
+  readonly tells: string;
+  readonly deciding: string;
+  readonly answered: string;
+  readonly notUsed: string;
+
+  readonly servers: string;
+  readonly host: string;
+  readonly zone: string;
+  readonly server: string;
+  readonly role: string;
+  readonly master: string;
+  readonly replicaOf: (master: string) => string;
+  readonly dead: string;
+  readonly sentinel: string;
+  readonly address: string;
+  readonly slots: string;
+
+  readonly settings: string;
+  readonly noSettings: string;
+  readonly setting: string;
+  readonly value: string;
+
+  readonly saveText: string;
+  readonly repeat: string;
+  readonly version: string;
+}

@@ -1,0 +1,76 @@
+// What is said of an atomic slot migration. The texts are those of real servers, whose target had no slots yet.
+import { expect, test } from 'vitest';
+import { planFix } from '../fix';
+import { findingsOf } from '../findings/findings';
+import { file, read } from '../testdata/reading';
+import { choiceForPaste, readingOf } from '../../web/panels/yourCluster/pasting';
+import { findings } from './en/findings';
+import { findingText } from './findings';
+import { audited } from '../testdata/audited';
+
+/** CLUSTER NODES, the source's list in six forms of redis-cli, and the target's after the source was killed. */
+function recorded(version: string) {
+  const [nodes = '', ...lists] = file(`recorded/${version}-migration.txt`).split(/^(?=127\.0\.0\.1:\d+> )/m);
+  return { nodes, running: lists[0] ?? '', forms: lists.slice(0, 6), failed: lists[6] ?? '' };
+}
+
+const said = (...texts: readonly string[]) =>
+  findingsOf(audited(...texts).model).map((one) => ({ ...one, ...findingText(findings, one) }));
+const titles = (...texts: readonly string[]) =>
+  said(...texts).flatMap(({ type, title }) => (type === 'slotMigration' ? title : []));
+
+const cases = [
+  ['redis-8.8', '21100 to 21103', 'has failed, and is tried again and again'],
+  ['valkey-9.1', '21110 to 21113', 'has failed'],
+] as const;
+
+test.each(cases)('%s: each form of the list is read, and tells the version', (version, ends, failure) => {
+  const { nodes, forms, running, failed } = recorded(version);
+  for (const form of [...forms, ...forms.map((text) => text.replace(/^.*\n/, ''))]) {
+    expect(titles(nodes, form)).toEqual([expect.stringMatching(`3000–4000.*4100 from ${ends} is running$`)]);
+    expect(read(nodes, form).unread).toEqual([]);
+  }
+  expect(audited(nodes, running).model.config.version).toBe(version);
+  expect(titles(nodes, failed)).toEqual([expect.stringMatching(`${failure}$`)]);
+  expect(read(nodes, failed)).toMatchObject({ unread: [], symptoms: [] });
+});
+
+test.each(cases)('%s: its target is not made a replica, and no fix is planned', (version) => {
+  const { nodes, running } = recorded(version);
+  const moves = (...texts: readonly string[]) =>
+    said(...texts).flatMap(({ mend }) => mend.filter(({ argv }) => argv[1] === 'REPLICATE'));
+  expect(moves(nodes)).not.toEqual([]);
+  expect(moves(nodes, running)).toEqual([]);
+  expect(planFix(audited(nodes, running).model).outcome).toBe('openSlot');
+});
+
+test.each(cases)('%s: a later text ends it', (version) => {
+  const { nodes, running } = recorded(version);
+  const done = running
+    .replace('"snapshotting"', '"success"')
+    .replace('"send-bulk-and-stream"', '"completed"');
+  const shown = choiceForPaste(readingOf(nodes), running).taken;
+  expect(shown).toMatchObject({ model: { topology: { migrations: [{ state: 'running' }] } } });
+  for (const later of [done, `${running.split('\n')[0]}\n(empty array)`]) {
+    const { taken } = choiceForPaste(shown, later);
+    expect('model' in taken && taken.model.topology).toMatchObject({ servers: { length: 5 } });
+    expect('model' in taken && taken.model.topology.migrations).toBeUndefined();
+  }
+});
+
+test.each([
+  ['cluster_state:ok\ncluster_slot_migration_active_tasks:1', 'CLUSTER MIGRATION STATUS ALL'],
+  ['role:master\nslot_migration_fork_in_progress:1', 'CLUSTER GETSLOTMIGRATIONS'],
+  ['role:master\nmem_cluster_slot_import:22144', 'CLUSTER GETSLOTMIGRATIONS'],
+  [
+    'role:master\npaused_reason:slot_migration_in_progress\npaused_actions:write',
+    'CLUSTER GETSLOTMIGRATIONS',
+  ],
+])('a field counts it: %j', (info, question) => {
+  const { nodes } = recorded('valkey-9.1');
+  const found = said(nodes, '127.0.0.1:21110> INFO', info);
+  expect(found.flatMap(({ mend }) => mend.map(({ argv }) => argv.join(' ')))).toContain(question);
+  expect(found.find(({ type }) => type === 'emptyMaster')?.todo).toMatch(/Let the slot migration end/);
+  expect(found.filter(({ severity }) => severity === 'down')).toEqual([]);
+  expect(titles(nodes, info.replace(/:(?:\d+|slot_\w+)$/m, ':0'))).toEqual([]);
+});

@@ -1,0 +1,106 @@
+// What a loss does to a deployment: the rules say it, and trials measure what they leave open.
+// Boundary: data and how it ends. The caller runs the trials, and src/i18n has the words.
+import { applies, crashOf, partitionOf, partitionsOf, stops } from '../verdict';
+import type { Fault, Layout, Loss, Model, RollingRestart, Ruling, Scenario } from '../verdict';
+import { directiveOf, minReplicasOf } from '../verdict/layout';
+import type { Summary } from '../../runs/study/summary';
+
+export interface LossResult {
+  readonly loss: Loss;
+  readonly fault: Fault;
+  /** Null until a trial has ended, or if none is needed. In a partition, for the clients outside. */
+  readonly summary: Summary | null;
+  /** For the clients that a partition cuts off with the servers. */
+  readonly inside?: Summary | null;
+  readonly canLoseWrites: boolean;
+}
+
+export interface RestartResult extends Pick<
+  RollingRestart,
+  'shards' | 'allShards' | 'canLoseWrites' | 'emptiesMaster' | 'stranded' | 'needCopies'
+> {
+  readonly failoverFirst: boolean;
+  readonly summary: Summary | null;
+}
+
+/** down: until a person acts, or until the partition heals. lost: a master's data is gone, or a replica's for good. back: by itself. unknown: a provider's rules decide. */
+export type End = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
+
+/** The trials that a loss needs. Sentinels that are cut off can promote a replica although the master runs. */
+export function trialsOf(
+  model: Model,
+  { cases: [{ names }], roles, ruling }: Loss,
+  fault: Fault,
+): { readonly outside?: Scenario; readonly inside?: Scenario } {
+  if (!applies(model, ruling)) return {};
+  if (fault !== 'partition') return ruling.rule === 'open' ? { outside: crashOf(model, names, fault) } : {};
+  const isQuiet = ruling.rule !== 'open' && roles.every((role) => role === 'replica');
+  return isQuiet ? {} : partitionsOf(model, names);
+}
+
+/**
+ * In the typical run, service came back only because the partition ended. With min-replicas-to-write such an outage begins late:
+ * a master takes writes until its replicas have been silent for min-replicas-max-lag.
+ */
+export function lastsUntilHealed({ config }: Model, { outage: { median } }: Summary): boolean {
+  const lagsMs = config.servers
+    .filter((server) => minReplicasOf(server, config) > 0)
+    .map((server) => 1000 * (Number(directiveOf(server, config, 'min-replicas-max-lag') ?? 10) + 2));
+  const leastMs = 0.95 * partitionOf(config) - Math.max(0, ...lagsMs);
+  return median === null || (median > 0 && median >= leastMs * 1000);
+}
+
+export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }: LossResult): End {
+  if (!applies(model, ruling)) return 'unknown';
+  if (ruling.rule === 'emptyHeir') return 'lost';
+  if (stops(ruling) || summary?.stuck || inside?.stuck) return 'down';
+  if (fault === 'partition' && summary && lastsUntilHealed(model, summary)) return 'down';
+  return ruling.rule === 'served' && !summary?.outage.worst && !summary?.lost.worst ? 'fine' : 'back';
+}
+
+/** By rule, until runs show that a replica was faster. */
+export const losesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
+  emptiesMaster && summary?.lost.worst !== 0;
+
+export function endOfRestart(result: RestartResult): End {
+  const { summary, canLoseWrites } = result;
+  if (losesData(result) || result.needCopies) return 'lost';
+  if (summary === null) return 'back';
+  if (summary.stuck > 0) return 'down';
+  return summary.outage.worst === 0 && !(canLoseWrites && summary.lost.worst) ? 'fine' : 'back';
+}
+
+/** What stops: every key, the keys of some slots, all or some writes, or keys that depend on a moving slot. */
+export function extentOf(
+  layout: Layout,
+  ruling: Ruling,
+): 'all' | 'slots' | 'writes' | 'someWrites' | 'someKeys' {
+  switch (ruling.rule) {
+    case 'noMajority':
+    case 'emptyHeir':
+    case 'overdue':
+    case 'unreached':
+      return 'all';
+    case 'noReplica':
+    case 'unowned':
+      return ruling.all ? 'all' : 'slots';
+    case 'cutOff':
+      return ruling.all ? 'all' : 'someKeys';
+    case 'noAddress':
+      return ruling.masters.length === layout.serving.size ? 'all' : 'slots';
+    case 'minReplicas':
+    case 'refusing': {
+      const isAll = ruling.masters.length === layout.serving.size;
+      if (ruling.rule === 'refusing' && ['loading', 'noPromotion'].includes(ruling.cause))
+        return isAll ? 'all' : 'someKeys';
+      return isAll ? 'writes' : 'someWrites';
+    }
+    case 'open':
+      if (ruling.masters.length === 0) return 'someWrites';
+      if (!ruling.masters.some((name) => layout.serving.has(name))) return 'someKeys';
+      return ruling.slots === 0 || layout.config['cluster-require-full-coverage'] ? 'all' : 'slots';
+    case 'served':
+    case 'openSlot':
+      return 'someKeys';
+  }
+}

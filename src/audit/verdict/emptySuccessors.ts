@@ -1,0 +1,43 @@
+// Masters without keys, while a stopped server may have them: an empty replica may have taken over (R27).
+// Boundary: the texts cannot tell that from a shard that never had keys.
+import type { Server } from '../read';
+import type { Layout } from './layout';
+import type { Model } from './model';
+
+/** Clients write to it at once, so a few keys count as none if half of the other masters have so many times more for each slot. */
+const FEW = 20;
+
+function keysPerSlot({ usage, slots }: Server): number | undefined {
+  const width = slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  return usage?.keys === undefined ? undefined : usage.keys / Math.max(width, 1);
+}
+
+function isEmptied(master: Server, masters: readonly Server[]): boolean {
+  const own = keysPerSlot(master);
+  if (own === undefined) return false;
+  const others = masters.flatMap((other) => (other === master ? [] : (keysPerSlot(other) ?? [])));
+  return others.length === 0
+    ? own === 0
+    : others.filter((other) => own * FEW < other).length * 2 >= others.length;
+}
+
+/** `stopped`: its own dead replicas, and in a cluster the dead masters without slots that are older than it. */
+export function emptySuccessorsIn(
+  { config, topology, dead }: Model,
+  { serving, masterOf }: Layout,
+): readonly { readonly master: string; readonly stopped: readonly string[] }[] {
+  const reported = new Map(topology.servers.map((server) => [server.name, server]));
+  const masters = [...serving.keys()].flatMap((name) => reported.get(name) ?? []);
+  const down = config.servers
+    .filter(({ name }) => dead.includes(name) && !serving.has(name))
+    .flatMap(({ name }) => reported.get(name) ?? []);
+  return masters.flatMap((master) => {
+    const stopped = down
+      .filter(({ name, epoch }) =>
+        masterOf.has(name) ? masterOf.get(name) === master.name : (epoch ?? 0) < (master.epoch ?? Infinity),
+      )
+      .map(({ name }) => name);
+    const isFound = stopped.length > 0 && !dead.includes(master.name) && isEmptied(master, masters);
+    return isFound ? [{ master: master.name, stopped }] : [];
+  });
+}

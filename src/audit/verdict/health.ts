@@ -1,0 +1,213 @@
+// What is damaged now: who is dead, which replicas cannot take over, which slots are being moved.
+// Source: the flags of CLUSTER NODES and of SENTINEL's replies. Boundary: judge.ts says what follows from it.
+import type { Partition, Refusal, Server, SourceName, Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions } from './assumptions';
+import { possibleAddressesOf } from './inferredSlots';
+import { sentinelName } from './members';
+import type { Members } from './members';
+import { abstainingIn, notCountingIn, sentinelHealthOf } from './sentinelHealth';
+import type { SentinelHealth } from './sentinelHealth';
+import { isEmptied, isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
+import { hasNoGoodReplica, usableSentinels } from './symptoms';
+
+type Names = readonly string[];
+
+export interface Health extends SentinelHealth {
+  /** Servers and sentinels that do not run. */
+  readonly stopped: Names;
+  /** What the rules count as lost: these, and the sentinels that run and do not vote. */
+  readonly dead: Names;
+  /** Those of them that are flagged `noaddr`: no node pings them, so none is ever marked as failed. */
+  readonly noAddress: Names;
+  readonly partition?: Partition;
+  /** Running replicas that are not in sync with their master. */
+  readonly unsynced: Names;
+  /** Running replicas of a dead master whose data is too old for a failover. */
+  readonly stuck: Names;
+  /** Running replicas whose link has never been up since they started. They have only what they loaded from their files. */
+  readonly neverSynced: Names;
+  /** Those of them for which the text shows no data. */
+  readonly mayBeEmpty: Names;
+  /** Running replicas that have none of their master's keys, and that nothing but age or a setting keeps from a failover. */
+  readonly emptyReplicas: Names;
+  /** Running servers that refuse writes, or would as masters. */
+  readonly refusing: readonly { readonly name: string; readonly cause: Refusal }[];
+  /** One slot for each two masters that move slots. `isMigrating` is false if only the target has begun. */
+  readonly moves: readonly SlotMove[];
+}
+
+export interface SlotMove {
+  readonly slot: number;
+  readonly from: string;
+  readonly to: string;
+  readonly isMigrating: boolean;
+}
+
+const namesOf = (servers: readonly Server[]): Names => servers.map(({ name }) => name);
+const hasAny = ({ read }: Topology, ...wanted: readonly SourceName[]): boolean =>
+  wanted.some((source) => read.includes(source));
+
+export function healthOf(topology: Topology, members: Members, gaps: Assumptions): Health {
+  const { servers, deployment } = members;
+  const abstaining = abstainingIn(members, gaps);
+  const stopped = [...deadIn(topology, members, gaps)];
+  const dead = new Set([...stopped, ...abstaining]);
+  const stuck = stuckIn(members, dead, gaps, topology);
+  const runs = (name: string | null): boolean => name !== null && !dead.has(name);
+  const replicas = servers.filter(({ name, master }) => runs(name) && master !== null);
+  // NOGOODSLAVE does not say why. A priority of 0 explains it; the other replicas are guessed to be out of sync.
+  const isRejected = ({ settings }: Server): boolean =>
+    hasNoGoodReplica(topology) && settings['replica-priority'] !== '0';
+  const doubtful = replicas.filter((one) => runs(one.master) && (one.link !== 'up' || isRejected(one)));
+  const empty = replicas.filter((replica) => isEmptied(replica, topology));
+  const unlinked = doubtful.filter((one) => one.link === 'down' || isRejected(one) || empty.includes(one));
+  const sure = unlinked.filter(
+    (one) => hasNeverSynced(one) || isTooOld(one, topology) || (empty.includes(one) && isLinkKnown(one)),
+  );
+  const unsure = doubtful.filter((replica) => !sure.includes(replica));
+  const guessed = unsure.filter((replica) => unlinked.includes(replica));
+  const untold = (guessed.length > 0 ? guessed : unsure).find((replica) => !isLinkKnown(replica));
+  const neverSynced = replicas.filter(
+    (one) =>
+      hasNeverSynced(one) ||
+      (deployment === 'cluster' && !runs(one.master) && hasCopiedNothing(one, servers)),
+  );
+  return {
+    stopped,
+    dead: [...dead],
+    noAddress: namesOf(servers.filter(({ state }) => state === 'noaddr')),
+    partition: topology.partition,
+    stuck,
+    neverSynced: namesOf(neverSynced),
+    mayBeEmpty: namesOf(neverSynced.filter((one) => !showsData(one))),
+    emptyReplicas: namesOf(empty),
+    abstaining,
+    notCounting: notCountingIn(members, dead, gaps),
+    ...sentinelHealthOf(topology, members, dead, stuck),
+    unsynced: gaps.assumeServers({
+      key: 'unsynced',
+      names: namesOf(doubtful),
+      value: namesOf(unlinked).join(),
+      shown: namesOf(sure),
+      isGuess: guessed.length > 0,
+      alternatives: [namesOf(guessed.length > 0 ? sure : doubtful).join()],
+      ask: untold ? command('INFO replication', untold.name) : null,
+    }),
+    refusing: refusingIn(
+      topology,
+      servers.filter(({ name }) => runs(name)),
+      gaps,
+    ),
+    moves: deployment === 'cluster' ? movesIn(topology, servers, gaps) : [],
+  };
+}
+
+const hasNeverSynced = ({ link, linkDownSeconds }: Server): boolean =>
+  link === 'down' && linkDownSeconds === -1;
+
+/** A server that has never replicated reports the offset 0 or 1. A snapshot brings its offset along. */
+export const showsData = ({ usage, offset }: Partial<Server>): boolean =>
+  usage?.keys === undefined ? (offset ?? 0) > 1 : usage.keys > 0;
+
+/** CLUSTER SHARDS shows a restarted replica at offset 0, and the last offset of its dead master. */
+const hasCopiedNothing = ({ offset, master, usage }: Server, servers: readonly Server[]): boolean =>
+  offset === 0 && !usage?.keys && servers.some((one) => one.name === master && (one.offset ?? 0) > 0);
+
+const STOP_WRITES = 'stop-writes-on-bgsave-error';
+
+/** A failed save stops writes by default, but many people turn that off. */
+function refusingIn(topology: Topology, running: readonly Server[], gaps: Assumptions): Health['refusing'] {
+  const isKnown = ({ settings }: Server): boolean =>
+    [STOP_WRITES, 'save'].every((name) => name in settings || name in topology.settings);
+  const unsure = namesOf(running.filter((one) => one.refusal === 'saveFailed' && !isKnown(one)));
+  const goesOn =
+    unsure.length > 0 &&
+    gaps.assume({
+      key: STOP_WRITES,
+      value: 'yes',
+      input: { type: 'yesNo' },
+      names: unsure,
+      isGuess: true,
+      alternatives: ['no'],
+      ask: command('CONFIG GET *', unsure[0]),
+    }) === 'no';
+  return running.flatMap(({ name, refusal }) =>
+    refusal === null || (goesOn && unsure.includes(name)) ? [] : [{ name, cause: refusal }],
+  );
+}
+
+function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<string> {
+  const { servers, sentinels, deployment } = members;
+  const suspected = namesOf(servers.filter(({ state }) => state === 'fail?' || state === 'unreachable'));
+  const sentinelsThatAre = (isDown: boolean): Names =>
+    sentinels.flatMap((sentinel, index) => (sentinel.isDown === isDown ? sentinelName(index) : []));
+  const unflagged = servers.filter(({ state }) => state === 'ok');
+  const unknown = namesOf(unflagged.filter((server) => !isSeenRunning(server, topology)));
+  const areHeard = topology.areSentinelsHeard ?? hasAny(topology, 'SENTINEL sentinels');
+  const unheard = areHeard ? [] : sentinelsThatAre(false);
+  const watched = topology.watched?.name ?? 'NAME';
+  const question = {
+    cluster: command('CLUSTER NODES'),
+    sentinel: command(unknown[0] === servers[0]?.name ? 'SENTINEL masters' : `SENTINEL replicas ${watched}`),
+    replication: command('INFO replication', unknown[0]),
+  };
+  const [address] = possibleAddressesOf(topology, suspected[0] ?? '');
+  const doubtful = [...unknown, ...unheard];
+  // NOQUORUM says how many are left, not which.
+  const unusable = sentinelsThatAre(false).slice(usableSentinels(topology) ?? Infinity);
+  return new Set([
+    ...namesOf(servers.filter(({ state }) => state === 'fail' || state === 'noaddr')),
+    ...sentinelsThatAre(true),
+    ...gaps.assumeServers({
+      key: 'suspected',
+      names: suspected,
+      value: suspected.join(),
+      isGuess: true,
+      ask: {
+        ...command(deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication', address ?? suspected[0]),
+        mayBeDead: true,
+      },
+    }),
+    // No format shows a death in the last seconds, so any of them can be listed. Only the doubtful ones are asked about.
+    ...gaps.assumeServers({
+      key: 'down',
+      names: [...namesOf(unflagged), ...sentinelsThatAre(false)],
+      value: unusable.join(),
+      isGuess: unusable.length + unheard.length > 0 || (deployment === 'cluster' && !showsOutage(topology)),
+      alternatives: unusable.length > 0 ? [''] : doubtful.length > 0 ? [doubtful.join()] : [],
+      ...(unheard.length > 0 && { ask: command(`SENTINEL sentinels ${watched}`) }),
+      ...(unknown.length > 0 && unusable.length + unheard.length === 0 && { ask: question[deployment] }),
+    }),
+  ]);
+}
+
+/** The other formats of a cluster look the same while it is down. */
+const showsOutage = (topology: Topology): boolean =>
+  topology.clusterState !== null || hasAny(topology, 'CLUSTER NODES', 'cluster check');
+
+/** CLUSTER SHARDS has no `fail?`. Without a majority, it shows dead masters as `online` for good. */
+function isSeenRunning({ role, port, offset }: Server, topology: Topology): boolean {
+  if (topology.deployment === 'cluster') return hasAny(topology, 'CLUSTER NODES');
+  const hasFlags = hasAny(topology, role === 'master' ? 'SENTINEL masters' : 'SENTINEL replicas');
+  return offset !== null || (port !== 0 && hasFlags);
+}
+
+/** A node lists only its own open slots. A slot that migrates is taken to be imported, too, since redis-cli begins with that. */
+function movesIn(topology: Topology, servers: readonly Server[], gaps: Assumptions): readonly SlotMove[] {
+  if (!hasAny(topology, 'cluster check'))
+    gaps.assume({ key: 'open-slots', value: '', ask: command('redis-cli --cluster check HOST:PORT') });
+  const masters = new Map(servers.filter(({ master }) => master === null).map((one) => [one.name, one]));
+  const moves = new Map<string, SlotMove>();
+  for (const { name, importing } of masters.values())
+    for (const { slot, other } of importing)
+      moves.set(`${other} ${name}`, { slot, from: other, to: name, isMigrating: false });
+  for (const { name, migrating } of masters.values())
+    for (const { slot, other } of migrating)
+      moves.set(`${name} ${other}`, { slot, from: name, to: other, isMigrating: true });
+  const owns = (name: string, slot: number): boolean =>
+    masters.get(name)?.slots.some(([first, last]) => first <= slot && slot <= last) ?? false;
+  return [...moves.values()].filter(
+    ({ slot, from, to }) => from !== to && masters.has(to) && owns(from, slot),
+  );
+}

@@ -1,0 +1,73 @@
+// A failover does not ask whether a replica can take writes, so it may promote one that refuses them, or that is empty.
+// Source: SPEC E2, and sentinelSelectSlave of 7.0.15. Boundary: judge.ts says which replicas may be promoted.
+import type { Config } from '../../engine/config';
+import type { PlacedServer } from '../../engine/servers';
+import type { Refusal } from '../read';
+import type { Health } from './health';
+import { canTakeOver, directiveOf } from './layout';
+import type { Layout } from './layout';
+
+/** These masters run, and refuse writes. Or they are lost, and `heirs` would. `isChance`: a sound replica may be promoted instead. */
+export interface Refusing {
+  readonly rule: 'refusing';
+  readonly masters: readonly string[];
+  readonly cause: Refusal;
+  readonly heirs?: readonly string[];
+  readonly isChance?: true;
+}
+
+/** The replicas of which one is promoted. Sentinels take one with the lowest priority, and of those the one with the most data. */
+export function firstChoices(
+  replicas: readonly PlacedServer[],
+  { config, unsynced }: Layout,
+): readonly PlacedServer[] {
+  const rankOf = (replica: PlacedServer): number =>
+    config.deployment === 'cluster' ? 0 : Number(directiveOf(replica, config, 'replica-priority') ?? 100);
+  const able = replicas.filter((replica) => canTakeOver(replica, config));
+  const best = Math.min(...able.map(rankOf));
+  const first = able.filter((replica) => rankOf(replica) === best);
+  const inSync = first.filter(({ name }) => !unsynced.includes(name));
+  return config.deployment === 'sentinel' && inSync.length > 0 ? inSync : first;
+}
+
+/** Null if every candidate would take writes. Trials cannot tell who wins, since the text has no offsets of that moment. */
+export function judgeHeirs(
+  refusing: Health['refusing'],
+  candidates: readonly (readonly [master: string, replicas: readonly string[]])[],
+): Refusing | null {
+  const shards = candidates.flatMap(([master, replicas]) => {
+    const unfit = refusing.filter(({ name }) => replicas.includes(name));
+    return unfit.length > 0 ? [{ master, unfit, isSure: unfit.length === replicas.length }] : [];
+  });
+  const isSure = shards.some((shard) => shard.isSure);
+  const worst = shards.filter((shard) => shard.isSure === isSure);
+  const cause = worst[0]?.unfit[0]?.cause;
+  if (!cause) return null;
+  const alike = worst.filter(({ unfit }) => unfit.some((one) => one.cause === cause));
+  return {
+    rule: 'refusing',
+    cause,
+    masters: alike.map(({ master }) => master),
+    heirs: alike.flatMap(({ unfit }) => unfit.flatMap((one) => (one.cause === cause ? one.name : []))),
+    ...(!isSure && { isChance: true }),
+  };
+}
+
+/**
+ * Sentinels read the -1 of a replica that has never synced as a link that has just broken, so they do not pass it over.
+ * It wins by a lower priority, or for want of another: at the same priority, the larger offset wins.
+ */
+export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Config): readonly string[] {
+  if (config.deployment !== 'sentinel') return [];
+  const rankOf = (one: PlacedServer): number => Number(directiveOf(one, config, 'replica-priority') ?? 100);
+  const best = Math.min(...replicas.filter((one) => canTakeOver(one, config)).map(rankOf));
+  return replicas
+    .filter((one) => one.unlinked === 'never' && rankOf(one) > 0 && rankOf(one) < best)
+    .map(({ name }) => name);
+}
+
+/** Of one shard: the empty replicas of which one is promoted. A replica with data has the better rank, or the larger offset. */
+export function emptyWinnersAmong(replicas: readonly PlacedServer[], layout: Layout): readonly string[] {
+  const standing = firstChoices(replicas, layout).map(({ name }) => name);
+  return standing.every((name) => layout.emptyReplicas.includes(name)) ? standing : [];
+}

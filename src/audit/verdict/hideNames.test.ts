@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { auditOf, hideNames, modelOf } from '.';
+import type { Model } from '.';
+import { sampleNamed, samples, secretsIn } from '../testdata/private';
+
+const shapeOf = (model: Model) => ({
+  verdict: auditOf(model).verdict.type,
+  servers: model.config.servers.map(({ master, slots, zone, host, ip }, _, all) => ({
+    slots,
+    master: all.findIndex(({ name }) => name === master),
+    zone: zone && all.findIndex((other) => other.zone === zone),
+    host: all.findIndex((other) => (other.host ?? other.ip) === (host ?? ip)),
+  })),
+  assumed: model.assumptions.map(({ key }) => key),
+});
+
+test.each(samples)('$file keeps its shape and loses its names', (sample) => {
+  const hidden = hideNames(sample.topology);
+  const model = modelOf(hidden.topology, hidden.answers) as Model;
+  expect(shapeOf(model)).toEqual(shapeOf(sample.model));
+  expect(
+    secretsIn(JSON.stringify([hidden, model.config.servers, model.assumptions, model.ignored]), sample),
+  ).toEqual([]);
+});
+
+test('answers follow their servers, and those that the model did not use are left out', () => {
+  const { topology, model } = sampleNamed('01');
+  const [suspect = ''] = model.assumptions.find(({ key }) => key === 'suspected')?.names ?? [];
+  const alias = `n${model.config.servers.findIndex(({ name }) => name === suspect) + 1}`;
+  const answers = { suspected: suspect, [`host:${suspect}`]: 'rack7', 'zone:gone': 'paris', rate: '500' };
+  expect(hideNames(topology, answers).answers).toEqual({
+    suspected: alias,
+    [`host:${alias}`]: 'h1',
+    rate: '500',
+  });
+});

@@ -1,0 +1,214 @@
+// A pasted deployment without anything that says whose it is. Its model has the same shape, and so the same verdicts.
+// Boundary: each field is named here and none is copied blindly, so the compiler asks about every new one.
+import { isParameter } from '../../engine';
+import type { PlacedServer } from '../../engine/servers';
+import type {
+  IgnoredFact,
+  OpenSlot,
+  Partition,
+  Placement,
+  Sentinel,
+  Server,
+  Settings,
+  Topology,
+} from '../read';
+import { suggestPattern } from '../read/zones';
+import { aliasesOf, numbering, plainSettings } from '../../runs/share/aliases';
+import type { Aliases } from '../../runs/share/aliases';
+import { namesIn } from './assumptions';
+import type { Answers } from './assumptions';
+import { sentinelName } from './members';
+import { modelOf } from './model';
+import type { Model } from './model';
+import { plainRelease } from './releases';
+
+export const HIDDEN = '***';
+
+interface Hiding extends Aliases {
+  id(id: string): string;
+  hostname(hostname: string): string;
+  /** Where the model has it: a pattern would not find the zones in the new names. */
+  placement(name: string, own: Placement): Placement;
+}
+
+export function hideNames(
+  topology: Topology,
+  answers: Answers = {},
+): { readonly topology: Topology; readonly answers: Answers } {
+  const built = modelOf(topology, answers);
+  const model = 'why' in built ? null : built;
+  const hiding = hidingOf(model?.config.servers ?? []);
+  const { deployment, servers, sentinels, watched, settings, clusterState, managed, versionSign } = topology;
+  const hidden: Topology = {
+    deployment,
+    servers: servers.map((server) => hideServer(server, hiding)),
+    sentinels: sentinels.map((sentinel, index) => hideSentinel(sentinel, sentinelName(index), hiding)),
+    watched: watched && {
+      name: 'mymaster',
+      master: watched.master && hiding.name(watched.master),
+      replicas: watched.replicas,
+      quorum: watched.quorum,
+      downAfterMs: watched.downAfterMs,
+      failoverTimeoutMs: watched.failoverTimeoutMs,
+      parallelSyncs: watched.parallelSyncs,
+      downForMs: watched.downForMs,
+      isReconfiguring: watched.isReconfiguring,
+      isUnreached: watched.isUnreached,
+      differing: watched.differing && {
+        ...watched.differing,
+        masters: watched.differing.masters.map((name) => hiding.name(name)),
+      },
+    },
+    settings: keptSettings(settings),
+    clusterState,
+    partition: topology.partition && hidePartition(topology.partition, hiding),
+    migrations: topology.migrations?.map(({ from, to, ...rest }) => ({
+      ...rest,
+      from: from && hiding.name(from),
+      to: to && hiding.name(to),
+    })),
+    symptoms: topology.symptoms.map(({ kind, line, sign, name }) => ({
+      kind,
+      line,
+      sign,
+      // The findings must know whose link they may not repair.
+      name:
+        kind === 'lastCopy'
+          ? name
+              .split(', ')
+              .map((one) => hiding.name(one))
+              .join(', ')
+          : name && HIDDEN,
+    })),
+    managed,
+    ignored: hideIgnored(topology, hiding),
+    ...(topology.areSentinelsHeard !== undefined && { areSentinelsHeard: topology.areSentinelsHeard }),
+    ...(topology.earlier && { earlier: topology.earlier }),
+    ...(versionSign && { versionSign: { by: versionSign.by, release: plainRelease(versionSign.release) } }),
+    ...(topology.unreadFormat !== undefined && { unreadFormat: topology.unreadFormat }),
+    ...(topology.sentinelReleases && { sentinelReleases: topology.sentinelReleases.map(plainRelease) }),
+    read: topology.read,
+    unread: topology.unread.map(({ line, why }) => ({ line, why, text: HIDDEN })),
+  };
+  return { topology: hidden, answers: model ? hideAnswers(model, hiding, hidden) : {} };
+}
+
+function hidingOf(servers: readonly PlacedServer[]): Hiding {
+  const aliases = aliasesOf(servers);
+  const placed = new Map(servers.map((server) => [server.name, server]));
+  return {
+    ...aliases,
+    id: numbering((number) => `${number}`.padStart(40, '0')),
+    hostname: numbering((number) => `name-${number}.example`),
+    placement(name, own) {
+      const { host, zone } = placed.get(name) ?? own;
+      return { host: host && aliases.host(host), zone: zone && aliases.zone(zone) };
+    },
+  };
+}
+
+function hideServer(server: Server, hiding: Hiding): Server {
+  const { name, id, ip, port, hostname, master, version } = server;
+  const hideSlot = ({ other, ...open }: OpenSlot): OpenSlot => ({
+    ...open,
+    other: /^[\da-f]{40}$/.test(other) ? hiding.id(other) : other === '?' ? other : hiding.name(other),
+  });
+  return {
+    ...hiding.placement(name, server),
+    name: hiding.name(name),
+    id: id && hiding.id(id),
+    ip: ip && hiding.ip(ip),
+    port: port && hiding.port(port),
+    busPort: null,
+    hostname: hostname && hiding.hostname(hostname),
+    role: server.role,
+    master: master && hiding.name(master),
+    slots: server.slots,
+    epoch: server.epoch,
+    state: server.state,
+    ...(server.hasNoAddress && { hasNoAddress: true }),
+    ...(server.isMasterForgotten && { isMasterForgotten: true }),
+    ...(server.isOnlyRefused && { isOnlyRefused: true }),
+    migrating: server.migrating.map(hideSlot),
+    importing: server.importing.map(hideSlot),
+    offset: server.offset,
+    link: server.link,
+    linkDownSeconds: server.linkDownSeconds,
+    isPodDown: server.isPodDown,
+    settings: keptSettings(server.settings),
+    version: plainRelease(version) || null,
+    refusal: server.refusal,
+    usage: server.usage,
+  };
+}
+
+/** Whether a password is set decides whether the fix is safe, so that stays. */
+function keptSettings(settings: Settings): Settings {
+  const marks = Object.entries(settings).flatMap(([name, value]): readonly (readonly [string, string])[] => {
+    if (name === 'tls-replication') return [[name, value === 'yes' ? 'yes' : 'no'] as const];
+    return name === 'requirepass' || name === 'masterauth' ? [[name, value && HIDDEN] as const] : [];
+  });
+  return { ...plainSettings(settings), ...Object.fromEntries(marks) };
+}
+
+const hidePartition = ({ cutOff, isTotal, addresses }: Partition, hiding: Hiding): Partition => ({
+  cutOff: cutOff.map((name) => hiding.name(name)),
+  isTotal,
+  addresses: addresses.map(({ ip, port }) => ({ ip: hiding.ip(ip), port: hiding.port(port), busPort: null })),
+});
+
+const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentinel => ({
+  ...hiding.placement(name, sentinel),
+  ip: sentinel.ip && hiding.ip(sentinel.ip),
+  port: sentinel.port && hiding.port(sentinel.port, true),
+  isDown: sentinel.isDown,
+  quorum: sentinel.quorum,
+  downAfterMs: sentinel.downAfterMs,
+  known: sentinel.known,
+  abstains: sentinel.abstains,
+  missesMaster: sentinel.missesMaster,
+});
+
+/** Settings that are left out here are listed too. Of fields and settings, only the names that Redis gave them stay. */
+function hideIgnored({ ignored, settings, servers }: Topology, hiding: Hiding): readonly IgnoredFact[] {
+  const leftOut = [settings, ...servers.map((server) => server.settings)].flatMap((all) => {
+    const kept = keptSettings(all);
+    return Object.keys(all).flatMap((name) => (name in kept ? [] : ({ what: 'setting', name } as const)));
+  });
+  const other = numbering((number) => `${number}`);
+  const nameOf = ({ what, name }: IgnoredFact): string => {
+    if (what === 'view') return name;
+    if (what === 'server' || what === 'claim') return hiding.name(name);
+    if (what === 'setting' || what === 'field') return isParameter(name) ? name : HIDDEN;
+    return `${what}-${other(name)}`;
+  };
+  const hidden = [...ignored, ...leftOut].map((fact) => ({ what: fact.what, name: nameOf(fact) }));
+  return [...new Map(hidden.map((fact) => [`${fact.what} ${fact.name}`, fact])).values()];
+}
+
+/** Only those that the model has used. */
+function hideAnswers(
+  { assumptions, answers, config, topology }: Model,
+  hiding: Hiding,
+  hidden: Topology,
+): Answers {
+  const listed = new Set(topology.servers.map(({ name }) => name));
+  // A server that no text lists gets its name from the model, and gets it again.
+  const nameOf = (name: string): string => (listed.has(name) ? hiding.name(name) : name);
+  const values = assumptions.flatMap(({ key, value, input, isAnswered }) => {
+    if (!isAnswered || input.type === 'pattern') return [];
+    return [[key, input.type === 'servers' ? namesIn(value).map(nameOf).join() : value] as const];
+  });
+  const places = config.servers.flatMap((server) =>
+    (['host', 'zone'] as const)
+      .filter((what) => `${what}:${server.name}` in answers)
+      .map(
+        (what) =>
+          [`${what}:${nameOf(server.name)}`, hiding.placement(server.name, server)[what] ?? ''] as const,
+      ),
+  );
+  // That the zones come from a pattern is still said. This one finds nothing.
+  const pattern = assumptions.some(({ key, value }) => key === 'zones' && value !== '') ? HIDDEN : '';
+  const isNeeded = pattern !== '' || 'zones' in answers || suggestPattern(hidden) !== null;
+  return { ...Object.fromEntries([...values, ...places]), ...(isNeeded && { zones: pattern }) };
+}

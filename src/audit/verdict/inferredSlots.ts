@@ -1,0 +1,66 @@
+// `redis-cli --cluster check` leaves out a dead master and its slots, while its replicas still name it.
+// Boundary: shares the slots that seem unowned among such masters. That is a guess, and members.ts lists it as one.
+import type { Server, SourceName, Topology } from '../read';
+import { rangesOf } from '../read/ranges';
+
+const SLOTS = 16_384;
+
+const listsDeadMasters = (source: SourceName): boolean =>
+  /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source);
+
+const countOf = ({ slots }: Server): number =>
+  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+export function withInferredSlots({ servers, read, ignored }: Topology): readonly Server[] {
+  const isListed = read.some(listsDeadMasters);
+  const followed = new Set(servers.map(({ master }) => master));
+  const silent = servers.filter(
+    ({ name, state, slots }) => state === 'unreachable' && slots.length === 0 && followed.has(name),
+  );
+  if (isListed || silent.length === 0) return servers;
+  const isOwned = new Uint8Array(SLOTS);
+  for (const [first, last] of servers.flatMap(({ slots }) => slots)) isOwned.fill(1, first, last + 1);
+  const free = [...isOwned.keys()].filter((slot) => !isOwned[slot]);
+  const usual = (SLOTS - free.length) / servers.filter(({ slots }) => slots.length > 0).length;
+  const even = Math.ceil(free.length / silent.length);
+  // More addresses have refused than these masters have, and more slots are missing: a master without a replica is dead, too.
+  const unplaced = silent.filter(({ port }) => port === 0);
+  const hasMore =
+    ignored.filter(({ what }) => what === 'server').length > unplaced.length && even > 1.25 * usual;
+  const share = hasMore ? Math.ceil(usual) : even;
+  return servers.map((server) => {
+    const index = silent.indexOf(server);
+    return index < 0
+      ? server
+      : { ...server, slots: rangesOf(free.slice(index * share, (index + 1) * share)) };
+  });
+}
+
+/** Several masters are missing, so nothing tells which of the free slots this one has. */
+export function areSlotsGuessed({ topology }: { readonly topology: Topology }, name: string): boolean {
+  const all = withInferredSlots(topology);
+  const inferred = all.filter((server, index) => server !== topology.servers[index]);
+  const owned = all.reduce((sum, server) => sum + countOf(server), 0);
+  return inferred.some((server) => server.name === name) && (inferred.length > 1 || owned < SLOTS);
+}
+
+/** More slots are missing than the masters that are known to be unreachable would have, so further ones may own them. */
+export function mayMissMasters(topology: Topology): boolean {
+  if (topology.read.some(listsDeadMasters)) return false;
+  const all = withInferredSlots(topology);
+  const most = Math.max(...all.filter(({ state }) => state !== 'unreachable').map(countOf));
+  const owned = all.reduce((sum, server) => sum + countOf(server), 0);
+  return owned < SLOTS || all.some((server) => countOf(server) > 1.25 * most);
+}
+
+/** Of a master that is known only by its id: the addresses that have refused redis-cli. The text does not say which is its own. */
+export function possibleAddressesOf({ servers, read, ignored }: Topology, name: string): readonly string[] {
+  const server = servers.find((one) => one.name === name);
+  if (server?.state !== 'unreachable' || server.port !== 0 || !read.includes('cluster check')) return [];
+  const taken = new Set(
+    servers.flatMap(({ ip, hostname, port }) => [`${ip}:${port}`, `${hostname}:${port}`]),
+  );
+  return ignored.flatMap((one) =>
+    one.what === 'server' && one.name.includes(':') && !taken.has(one.name) ? one.name : [],
+  );
+}

@@ -1,0 +1,52 @@
+// A node that starts without its nodes.conf has a new id and epoch 0, and claims the slots of the keys that it has loaded.
+// Source: verifyClusterConfigWithData of 7.0.15, tried on real servers. Boundary: the findings say what to do.
+import { versionOf } from '../../engine/config';
+import { traitsOf } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import type { Server, Topology } from '../read';
+import type { Layout } from './layout';
+import type { Model } from './model';
+
+/** Valkey flags an old id `fail` as well. A running replica then takes over as after any failure. */
+export const isIdGone = ({ topology, noAddress }: Model, layout: Layout, master: string): boolean =>
+  noAddress.includes(master) ||
+  (topology.servers.some(({ name, hasNoAddress }) => name === master && hasNoAddress) &&
+    (layout.replicas.get(master) ?? []).every(({ name }) => layout.dead.includes(name)));
+
+/** G3. By the rules of some running server, a node is FAIL as soon as it loses its address. Returns that server's version. */
+export const failsOldIds = ({ config, dead }: Model): Version | undefined =>
+  config.servers
+    .flatMap(({ name }) => (dead.includes(name) ? [] : versionOf(config, name)))
+    .find((version) => traitsOf({ version }).strangerFails);
+
+/** The replicas whose master no node knows, as after CLUSTER FORGET. */
+export const masterlessIn = ({ deployment, servers }: Topology): readonly string[] =>
+  servers.flatMap(({ name, role, master, state }) =>
+    deployment === 'cluster' && role === 'replica' && !master && state !== 'handshake' && state !== 'noaddr'
+      ? name
+      : [],
+  );
+
+/** The running replicas of an old id that some nodes have forgotten. Those nodes give them no vote. */
+export function unelectableOf({ topology }: Model, layout: Layout, master: string): readonly string[] {
+  const running = (layout.replicas.get(master) ?? []).flatMap(({ name }) =>
+    layout.dead.includes(name) ? [] : name,
+  );
+  const isForgotten = topology.servers.some((one) => one.master === master && one.isMasterForgotten);
+  return isForgotten ? running : [];
+}
+
+/** The running replicas that may have the only copy of slots without an owner. */
+export const strandedIn = ({ topology, dead }: Model): readonly string[] =>
+  masterlessIn(topology).filter((name) => !dead.includes(name));
+
+/** The running servers that have keys in the slots of a master that has lost its address. */
+export function keyHoldersOf({ servers }: Topology, master: string): readonly Server[] {
+  const lost = servers.find(({ name }) => name === master)?.slots ?? [];
+  return servers.filter(
+    ({ state, epoch, slots }) =>
+      state === 'ok' &&
+      epoch === 0 &&
+      slots.some(([first, last]) => lost.some((range) => range[0] <= last && first <= range[1])),
+  );
+}

@@ -1,0 +1,92 @@
+// A deployment arranged for the rules: who votes, who serves, who copies whom, and what each server's settings allow.
+// Source: SPEC E1, Q6, R17. Boundary: knows no loss; judge.ts decides about those.
+import { versionOf } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { isSentinelName } from '../../engine/names';
+import type { PlacedServer } from '../../engine/servers';
+import { traitsOf } from '../../engine/versions';
+import type { Traits } from '../../engine/versions';
+import type { Deployment } from './model';
+import { directiveOf, minReplicasOf } from '../../runs/study/settings';
+
+export { directiveOf, minReplicasOf };
+
+type Names = readonly string[];
+
+const SLOTS = 16_384;
+
+export const slotsOf = ({ slots }: PlacedServer): number =>
+  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+export const traitsIn = (config: Config, name: string): Traits =>
+  traitsOf({ version: versionOf(config, name) });
+
+/** Q7. SENTINEL FAILOVER works however long the master has been down. */
+export const canForceLate = ({ config, voters }: Layout): boolean =>
+  [...voters].every((name) => !traitsIn(config, name).failoverMarksDown);
+
+/** In a model, only a replica whose data is too old is `unlinked`. A person may promote that one, too. */
+export function canTakeOver(server: PlacedServer, config: Config): boolean {
+  if (server.unlinked !== undefined && config.deployment !== 'replication') return false;
+  return config.deployment === 'cluster'
+    ? directiveOf(server, config, 'cluster-replica-no-failover') !== 'yes'
+    : directiveOf(server, config, 'replica-priority') !== '0';
+}
+
+export interface Layout extends Deployment {
+  /** Masters that vote, or sentinels. */
+  readonly voters: ReadonlySet<string>;
+  /** Votes that a failover needs. */
+  readonly need: number;
+  /** The same for each sentinel as the leader, if they differ in quorum or in the sentinels that they know. */
+  readonly needs: ReadonlyMap<string, number>;
+  /** Masters to which clients write, by name. */
+  readonly serving: ReadonlyMap<string, PlacedServer>;
+  /** These, and masters that are being given their first slot. */
+  readonly written: ReadonlyMap<string, PlacedServer>;
+  /** Replicas by the name of their master. */
+  readonly replicas: ReadonlyMap<string, readonly PlacedServer[]>;
+  readonly masterOf: ReadonlyMap<string, string>;
+  readonly unowned: number;
+  /** Masters that refuse writes before any loss. */
+  readonly short: Names;
+  /** Some server needs two replicas or more, so one that migrates may be missed. */
+  readonly needsSeveral: boolean;
+}
+
+/** Made once, so that judging a loss looks only at what is lost: there may be a thousand servers, and a thousand losses. */
+export function layoutOf(deployment: Deployment): Layout {
+  const { config, unsynced } = deployment;
+  const isCluster = config.deployment === 'cluster';
+  const masters = config.servers.filter(({ name, master }) => master === null && !isSentinelName(name));
+  const serving = isCluster ? masters.filter(({ slots }) => slots.length > 0) : masters.slice(0, 1);
+  const voters = isCluster ? serving : config.servers.filter(({ name }) => isSentinelName(name));
+  const targets = new Set(deployment.moves.flatMap(({ to, isMigrating }) => (isMigrating ? to : [])));
+  const written = [...new Set([...serving, ...masters.filter(({ name }) => targets.has(name))])];
+  const replicas = new Map<string, PlacedServer[]>();
+  for (const server of config.servers)
+    if (server.master !== null) replicas.set(server.master, [...(replicas.get(server.master) ?? []), server]);
+  const inSync = ({ name }: PlacedServer): number =>
+    (replicas.get(name) ?? []).filter((replica) => !unsynced.includes(replica.name)).length;
+  const { quorums, notCounting } = deployment;
+  const needOf = (name: string): number => {
+    const known = voters.length - (notCounting.includes(name) ? deployment.forgotten.length : 0);
+    return Math.max(Math.floor(known / 2) + 1, config.quorum, quorums.get(name) ?? 0);
+  };
+  const differing = quorums.size + notCounting.length > 0 ? voters : [];
+  return {
+    ...deployment,
+    needs: new Map(differing.map(({ name }) => [name, needOf(name)])),
+    voters: new Set(voters.map(({ name }) => name)),
+    need: Math.max(Math.floor(voters.length / 2) + 1, isCluster ? 0 : config.quorum),
+    serving: new Map(serving.map((server) => [server.name, server])),
+    written: new Map(written.map((server) => [server.name, server])),
+    replicas,
+    masterOf: new Map(
+      config.servers.flatMap(({ name, master }) => (master === null ? [] : [[name, master]])),
+    ),
+    unowned: isCluster ? serving.reduce((left, server) => left - slotsOf(server), SLOTS) : 0,
+    needsSeveral: config.servers.some((one) => minReplicasOf(one, config) > 1),
+    short: written.filter((one) => inSync(one) < minReplicasOf(one, config)).map(({ name }) => name),
+  };
+}

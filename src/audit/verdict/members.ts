@@ -1,0 +1,270 @@
+// Which servers and sentinels a model has: those of the texts without leftovers, and those that the texts only count.
+// Boundary: names, roles, addresses, slots and epochs. Their health, settings and placement have files of their own.
+import { emptyServer } from '../read';
+import type { IgnoredFact, OpenSlot, Range, Sentinel, Server, Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions } from './assumptions';
+import { withInferredSlots } from './inferredSlots';
+import { failoverUnderWay, promotionIn } from './symptoms';
+
+export interface Members {
+  readonly deployment: Topology['deployment'];
+  /** Masters by their slots, then their replicas in the same order. Without a cluster, the master of the clients is first. */
+  readonly servers: readonly Server[];
+  readonly sentinels: readonly Sentinel[];
+  readonly ignored: readonly IgnoredFact[];
+  /** One of `servers` that is in no text: it stands in for the lost target of a move. */
+  readonly standIn?: string | undefined;
+}
+
+const LAST_SLOT = 16_383;
+const MOST_UNLISTED = 99;
+
+export const membersOf = (topology: Topology, gaps: Assumptions): Members =>
+  topology.deployment === 'cluster' ? ofCluster(topology, gaps) : ofGroup(topology, gaps);
+
+function ofCluster(topology: Topology, gaps: Assumptions): Members {
+  const all = withInferredSlots(topology);
+  assumeWhole(topology, gaps);
+  const followed = new Set(all.map(({ master }) => master));
+  const running = new Set(all.filter(({ state }) => state === 'ok').map(addressOf));
+  const isLeftover = (server: Server): boolean =>
+    server.state === 'handshake' ||
+    (server.slots.length === 0 &&
+      !followed.has(server.name) &&
+      (server.state === 'noaddr' ||
+        (server.state !== 'ok' && server.ip !== '' && running.has(addressOf(server)))));
+  const known = new Map(all.filter((server) => !isLeftover(server)).map((server) => [server.name, server]));
+  const { slotsOf, losers } = settleClaims([...known.values()]);
+  const placed = [...known.values()].map((server) => {
+    const master = server.role === 'replica' ? topOf(server, known) : null;
+    return { ...server, master, slots: master === null ? (slotsOf.get(server.name) ?? []) : [] };
+  });
+  const servers = withLostTarget(placed, gaps);
+  return {
+    deployment: 'cluster',
+    servers: withEpochs(inOrder(servers), gaps),
+    standIn: servers.find(({ name }) => !known.has(name))?.name,
+    sentinels: [],
+    ignored: [
+      ...all.filter(isLeftover).map(({ name }) => ({ what: 'server', name }) as const),
+      ...losers.map((name) => ({ what: 'claim', name }) as const),
+    ],
+  };
+}
+
+/** CLUSTER SLOTS has no failed replicas, and `--cluster check` only servers that answer. The slots of the others seem unowned. */
+function assumeWhole({ servers, read }: Topology, gaps: Assumptions): void {
+  if (read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS')) return;
+  if (read.includes('nodes.conf'))
+    return void gaps.assume({ key: 'saved', value: '', ask: command('CLUSTER NODES') });
+  const names = servers.filter(({ state }) => state === 'unreachable').map(({ name }) => name);
+  const owned = servers
+    .flatMap(({ slots }) => slots)
+    .reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  const isGuess = !read.includes('CLUSTER SLOTS') && (names.length > 0 || owned <= LAST_SLOT);
+  gaps.assume({ key: 'unlisted', value: '', names, isGuess, ask: command('CLUSTER NODES') });
+}
+
+export const addressOf = ({ ip, port }: Pick<Server, 'ip' | 'port'>): string => `${ip}:${port}`;
+
+/** The master at the top: while news travels, a replica may seem to copy a replica. Null in a circle, or if no text names it. */
+function topOf({ name, master }: Server, known: ReadonlyMap<string, Server>): string | null {
+  const seen = new Set([name]);
+  let head = known.get(master ?? '');
+  while (head && !seen.has(head.name)) {
+    seen.add(head.name);
+    const above = known.get(head.master ?? '');
+    if (!above) return head.name;
+    head = above;
+  }
+  return null;
+}
+
+function isInLoop(server: Server, known: ReadonlyMap<string, Server>): boolean {
+  let head = known.get(server.master ?? '');
+  for (let left = known.size; head && head !== server && left > 0; left--)
+    head = known.get(head.master ?? '');
+  return head === server;
+}
+
+/** Of two claims of a slot, the one with the greater config epoch wins, as among real servers. */
+function settleClaims(servers: readonly Server[]) {
+  const isOwned = new Uint8Array(LAST_SLOT + 1);
+  const slotsOf = new Map<string, readonly Range[]>();
+  const losers = new Set<string>();
+  for (const { name, slots } of servers.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))) {
+    const free: [number, number][] = [];
+    for (const [first, last] of slots)
+      for (let slot = first; slot <= last; slot++) {
+        const end = free.at(-1);
+        if (isOwned[slot]) losers.add(name);
+        else if (end?.[1] === slot - 1) end[1] = slot;
+        else free.push([slot, slot]);
+        isOwned[slot] = 1;
+      }
+    slotsOf.set(name, free);
+  }
+  return { slotsOf, losers: [...losers] };
+}
+
+/** M4. A slot that migrates to no master of the text takes no new keys. A dead master stands in for its target. */
+function withLostTarget(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
+  const known = new Map(servers.map((server) => [server.name, server]));
+  const isAstray = ({ slots }: Server, { slot, other }: OpenSlot): boolean =>
+    known.get(other)?.master !== null && slots.some(([first, last]) => first <= slot && slot <= last);
+  const [astray] = servers.flatMap((server) => server.migrating.filter((open) => isAstray(server, open)));
+  if (!astray) return servers;
+  const dead = servers.find(
+    ({ master, slots, state }) => master === null && slots.length === 0 && state !== 'ok',
+  );
+  const names = known.has(astray.other) ? [astray.other] : [];
+  const name = dead?.name ?? freeName(['stand-in', ...names].join('-for-').slice(0, 36), known);
+  if (!dead) gaps.assume({ key: 'stand-in', value: name, names });
+  const retargeted = servers.map((server) => ({
+    ...server,
+    migrating: server.migrating.map((open) => (isAstray(server, open) ? { ...open, other: name } : open)),
+  }));
+  return dead
+    ? retargeted
+    : [...retargeted, { ...emptyServer, name, role: 'master', master: null, state: 'fail' }];
+}
+
+function inOrder(servers: readonly Server[]): readonly Server[] {
+  const firstSlot = ({ slots }: Server): number => slots[0]?.[0] ?? LAST_SLOT + 1;
+  const masters = servers
+    .filter(({ master }) => master === null)
+    .toSorted((a, b) => firstSlot(a) - firstSlot(b));
+  const places = new Map(masters.map(({ name }, place) => [name, place]));
+  const placeOfMaster = ({ master }: Server): number => places.get(master ?? '') ?? masters.length;
+  const replicas = servers.filter(({ master }) => master !== null);
+  return [...masters, ...replicas.toSorted((a, b) => placeOfMaster(a) - placeOfMaster(b))];
+}
+
+/** Real masters end a collision of config epochs within seconds. During one, votes are refused. */
+function withEpochs(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
+  let highest = servers.reduce((most, { epoch }) => Math.max(most, epoch ?? 0), 0);
+  const taken = new Set<number>();
+  const names: string[] = [];
+  const numbered = servers.map((server) => {
+    if (server.master !== null) return server;
+    const epoch = server.epoch === null || taken.has(server.epoch) ? ++highest : server.epoch;
+    if (epoch !== server.epoch && server.slots.length > 0) names.push(server.name);
+    taken.add(epoch);
+    return { ...server, epoch };
+  });
+  if (names.length > 0) gaps.assume({ key: 'epochs', value: '', names, ask: command('CLUSTER NODES') });
+  return numbered;
+}
+
+/** Sentinels go on counting a replica that has become a master, or that follows another server now. */
+function countMoved({ earlier, read }: Topology, others: readonly Server[], listed: number): number {
+  if (earlier?.doubted.length || read.includes('SENTINEL replicas')) return others.length - listed;
+  const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
+  return rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
+}
+
+function assumeRefused({ servers, watched }: Topology, gaps: Assumptions): void {
+  const names = servers.filter(({ isOnlyRefused }) => isOnlyRefused).map(({ name }) => name);
+  if (watched && names.length > 0)
+    gaps.assume({
+      key: 'refused',
+      value: '',
+      names,
+      isGuess: true,
+      ask: command(`SENTINEL replicas ${watched.name}`),
+    });
+}
+
+function ofGroup(topology: Topology, gaps: Assumptions): Members {
+  assumeRefused(topology, gaps);
+  const { servers: all, watched, read } = topology;
+  const known = new Map(all.map((server) => [server.name, server]));
+  const roots = all.filter((server) => server.role === 'master' || topOf(server, known) === null);
+  const size = ({ name }: Server): number => all.filter(({ master }) => master === name).length;
+  // Servers that copy each other have no master. One of them stands in for it, and takes no writes.
+  const looped = all.filter((server) => isInLoop(server, known));
+  const master =
+    known.get(watched?.master ?? '') ??
+    roots.filter(({ role }) => role === 'master').toSorted((a, b) => size(b) - size(a))[0] ??
+    looped[0] ??
+    ({ ...emptyServer, name: freeName('master', known), role: 'master', master: null } satisfies Server);
+  const others = all
+    .filter((server) => server !== master)
+    .map((server) =>
+      roots.includes(server) ? { ...server, master: server.role === 'replica' ? master.name : null } : server,
+    );
+  const listed = others.filter((server) => server.master === master.name).length;
+  const isWhole = read.includes('SENTINEL replicas') || master.offset !== null;
+  const counted = Math.max(listed, (watched?.replicas ?? 0) - countMoved(topology, others, listed));
+  const isOpen =
+    master.refusal !== 'watchedReplica' &&
+    !promotionIn(topology) &&
+    !(failoverUnderWay(topology) && read.includes('SENTINEL replicas')) &&
+    (counted > listed || (!isWhole && (watched?.replicas ?? null) === null));
+  const replicas = isOpen
+    ? Number(
+        gaps.assume({
+          key: 'replicas',
+          value: String(Math.min(counted, listed + MOST_UNLISTED)),
+          input: { type: 'number', min: listed, max: listed + MOST_UNLISTED },
+          isGuess: true,
+          alternatives: [String(counted > listed ? listed : listed + 1)],
+          ask: watched
+            ? command(`SENTINEL replicas ${watched.name}`)
+            : command('INFO replication', master.name),
+        }),
+      )
+    : listed;
+  const more = Array.from({ length: replicas - listed }, (_, i): Server => ({
+    ...emptyServer,
+    name: freeName(`replica-${i + 1}`, known),
+    role: 'replica',
+    master: master.name,
+    link: listed + i < (master.usage?.replicas ?? Infinity) ? null : 'down',
+  }));
+  const sentinels = sentinelsOf(topology, gaps);
+  // In a FAILOVER, the master copies its replica for a while.
+  const isLoop = looped.includes(master) && master.refusal !== 'handover';
+  return {
+    deployment: sentinels.length > 0 ? 'sentinel' : 'replication',
+    servers: [{ ...master, master: null, refusal: isLoop ? 'loop' : master.refusal }, ...others, ...more],
+    sentinels,
+    ignored: [],
+  };
+}
+
+const freeName = (name: string, known: ReadonlyMap<string, Server>): string =>
+  known.has(name) ? freeName(`${name}-x`, known) : name;
+
+const USUAL_SENTINELS = 3;
+
+/** A server's INFO does not say whether sentinels watch it. */
+function sentinelsOf({ sentinels, deployment, watched }: Topology, gaps: Assumptions): readonly Sentinel[] {
+  if (sentinels.length > 0) return sentinels;
+  const isWatched = deployment === 'sentinel';
+  const count = gaps.assume({
+    key: 'sentinels',
+    value: String(isWatched ? USUAL_SENTINELS : 0),
+    input: { type: 'number', min: Number(isWatched), max: MOST_UNLISTED },
+    isGuess: true,
+    alternatives: [String(isWatched ? 1 : USUAL_SENTINELS)],
+    ask: command(watched ? `SENTINEL master ${watched.name}` : 'SENTINEL masters'),
+  });
+  return Array.from({ length: Number(count) }, () => ({
+    ip: '',
+    port: 0,
+    isDown: false,
+    host: null,
+    zone: null,
+  }));
+}
+
+/** Sentinels have no names of their own. */
+export const sentinelName = (index: number): string => `s${index + 1}`;
+
+/** For a step on a sentinel, whose name is in none of the texts. */
+export function sentinelAddress({ sentinels }: Topology, name: string | null): { readonly address?: string } {
+  const sentinel = sentinels.find((_, index) => sentinelName(index) === name);
+  return sentinel?.ip ? { address: addressOf(sentinel) } : {};
+}

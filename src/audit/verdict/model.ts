@@ -1,0 +1,183 @@
+// The one model of a pasted deployment: a world of the simulation, its damage, and all that had to be assumed or left out.
+// The picture, the verdict, the findings, the trials and the reports read this. Boundary: it judges nothing.
+import { isConfigError, parseConfig, wrongInWorld } from '../../engine';
+import type { Config, ConfigError } from '../../engine';
+import type { IgnoredFact, SourceName, Topology } from '../read';
+import type { Cli } from './step';
+import { collectAssumptions, withoutStandIn } from './assumptions';
+import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
+import { cliOf, stepWithCli } from './cli';
+import { assumeEarlier } from './earlier';
+import { healthOf } from './health';
+import type { Health } from './health';
+import { membersOf, sentinelName } from './members';
+import { brieflyUnlinkedIn } from './staleReplicas';
+import { successorsIn } from './successors';
+import { pastOf } from './past';
+import { placesOf } from './placement';
+import { settingsOf } from './settings';
+import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
+import { isLeftOut, sentinelVersionOf, versionsOf } from './versions';
+
+/** All that the rules need. */
+export interface Deployment extends Health {
+  /** Each server with its own settings, host and zone. Sentinels are s1, s2 … in the order of the topology. */
+  readonly config: Config;
+}
+
+export interface Model extends Deployment {
+  readonly topology: Topology;
+  readonly answers: Answers;
+  readonly assumptions: readonly Assumption[];
+  /** These were not used. */
+  readonly wrongAnswers: readonly WrongAnswer[];
+  readonly ignored: readonly IgnoredFact[];
+  /** Requests a second in trials that can lose writes; half of them are writes. */
+  readonly rate: number;
+  readonly lagMs: number;
+  readonly restartMs: number;
+}
+
+/** The texts do not say which servers there are, and `paste` would. Or the simulation cannot have such servers. */
+export type NoModel =
+  | {
+      readonly why: 'incomplete';
+      readonly read: readonly SourceName[];
+      readonly paste: string;
+      /** The one node of the text has no slots and knows no others. */
+      readonly isAlone?: true;
+      /** Its memory is full, and it may have no key to evict. */
+      readonly isFull?: true;
+      readonly partial?: NonNullable<Topology['partial']>;
+    }
+  /** CLUSTER NODES lacks the line of this replica's master. */
+  | { readonly why: 'missingMaster'; readonly replica: string }
+  /** Redis 8 and Valkey in one cluster, which is left out. */
+  | { readonly why: 'mixedProducts' }
+  | { readonly why: 'impossible'; readonly error: ConfigError };
+
+const placing: readonly SourceName[] = [
+  'CLUSTER NODES',
+  'nodes.conf',
+  'CLUSTER SHARDS',
+  'CLUSTER SLOTS',
+  'cluster check',
+];
+
+export function modelOf(topology: Topology, answers: Answers = {}): Model | NoModel {
+  const missing = missingSource(topology) ?? missingMasters(topology);
+  if (missing) return missing;
+  const gaps = collectAssumptions(answers);
+  assumeComplete(topology, gaps);
+  assumeHarmless(topology, gaps);
+  assumeEarlier(topology, gaps);
+  const members = membersOf(topology, gaps);
+  const { deployment } = members;
+  const versions = versionsOf(topology, members, answers, gaps);
+  if (isLeftOut(versions, members)) return { why: 'mixedProducts' };
+  const health = healthOf(topology, members, gaps);
+  const settings = settingsOf(topology, { members, health, versions }, gaps);
+  const places = placesOf(topology, members, answers, gaps);
+  const successors = successorsIn(members, health, settings);
+  const downAfterMs = Number(settings.fields['down-after-milliseconds']);
+  const brieflyUnlinked = brieflyUnlinkedIn(topology, members, { ...health, downAfterMs }, gaps);
+  const servers = members.servers.map((server) => {
+    const { name, master, slots, epoch } = server;
+    return {
+      name,
+      master: successors.get(name) ?? master,
+      slots,
+      epoch: epoch ?? 0,
+      ...places.get(name),
+      ...(versions.own.has(name) && { version: versions.own.get(name) }),
+      parameters: { ...settings.own.get(name) },
+      ...pastOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
+    };
+  });
+  const told = sentinelVersionOf(topology) ?? versions.usual;
+  const own = told !== versions.usual && { version: told };
+  const names = members.sentinels.map((_, i) => sentinelName(i));
+  const sentinels = names.map((name) => ({ name, ...places.get(name), ...own }));
+  const config = parseConfig({
+    deployment,
+    version: versions.usual,
+    servers: [...servers, ...sentinels],
+    reads: 0.5,
+    ...settings.fields,
+    parameters: settings.shared,
+  });
+  if (isConfigError(config)) return { why: 'impossible', error: config };
+  const error = wrongInWorld(config);
+  if (error) return { why: 'impossible', error };
+  const load = assumeLoad(gaps);
+  return {
+    ...health,
+    ...load,
+    config,
+    topology,
+    answers,
+    assumptions: withCli(withoutStandIn(gaps.all, members.standIn), cliOf({ config, topology })),
+    wrongAnswers: [...gaps.wrong, ...unknownIn(answers, gaps, places)],
+    ignored: [...members.ignored, ...settings.ignored, ...topology.ignored],
+  };
+}
+
+const withCli = (assumptions: readonly Assumption[], cli: Cli): readonly Assumption[] =>
+  assumptions.map((one) => (one.ask ? { ...one, ask: stepWithCli(one.ask, cli) } : one));
+
+function unknownIn(
+  answers: Answers,
+  gaps: Assumptions,
+  places: ReadonlyMap<string, unknown>,
+): readonly WrongAnswer[] {
+  const isKnown = (key: string): boolean =>
+    gaps.all.some((one) => one.key === key) || places.has(/^(?:host|zone):(.*)/.exec(key)?.[1] ?? '');
+  const unknown = Object.entries(answers).filter(([key]) => !isKnown(key) && key !== 'zones');
+  return unknown.map(([key, value]) => ({ key, value, input: null }));
+}
+
+/** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
+function missingSource({ deployment, servers, read, symptoms }: Topology): NoModel | null {
+  if (deployment === 'sentinel') return null;
+  const isCluster = deployment === 'cluster';
+  const [first, second] = servers.filter(({ state }) => state !== 'handshake');
+  const isPlaced = read.some((source) => placing.includes(source));
+  if (isCluster && isPlaced && !second && first?.role === 'master' && first.slots.length === 0)
+    return { why: 'incomplete', read, paste: 'CLUSTER NODES', isAlone: true };
+  if (first && (!isCluster || isPlaced)) return null;
+  const isFull = symptoms.some(({ kind }) => kind === 'fullMemory');
+  return {
+    why: 'incomplete',
+    read,
+    paste: isCluster ? 'CLUSTER NODES' : 'INFO replication',
+    ...(isFull && { isFull }),
+  };
+}
+
+function assumeLoad(gaps: Assumptions): Pick<Model, 'rate' | 'lagMs' | 'restartMs'> {
+  const assume = (key: Assumption['key'], usual: number, min: number, max: number): number =>
+    Number(gaps.assume({ key, value: String(usual), input: { type: 'number', min, max } }));
+  return {
+    rate: assume('rate', 100, 1, 10_000),
+    lagMs: assume('lag-ms', 10, 1, 10_000),
+    restartMs: assume('restart-ms', 10_000, 100, 600_000),
+  };
+}
+
+const settingsBehind: Partial<Record<Assumption['key'], readonly string[]>> = {
+  persistence: ['save'],
+  'no-failover': ['cluster-replica-no-failover', 'replica-priority'],
+};
+
+/** The names of the settings, among other keys, whose values are neither from a text nor from an answer. */
+export const assumedSettingsOf = ({ assumptions }: Model): readonly string[] =>
+  assumptions
+    .filter(({ value, isAnswered }) => value !== '' && !isAnswered)
+    .flatMap(({ key }) => settingsBehind[key] ?? key);
+
+function missingMasters(topology: Topology): NoModel | null {
+  const replica = orphanIn(topology);
+  if (replica !== undefined) return { why: 'missingMaster', replica };
+  const { partial, read } = topology;
+  return partial ? { why: 'incomplete', read, paste: 'CLUSTER NODES', partial } : null;
+}

@@ -1,0 +1,36 @@
+// Masters without a known release that seem newer than their replicas. Source: SPEC R27.
+// Boundary: an assumption; versions.ts gives each server its rules.
+import { canCopy, canShareCluster, nearestBeside, traitsOf, versions } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import type { Server, Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions } from './assumptions';
+import { releaseIn } from './releases';
+
+/** A replica drops its keys for a full copy before it finds that it cannot read it. A log may name the format of that copy. */
+export function assumeNewerMasters(
+  { servers, unreadFormat, deployment }: Topology,
+  gaps: Assumptions,
+): { readonly names: readonly string[]; readonly version: string } | null {
+  const releases = servers.flatMap(({ version }) => releaseIn(version) ?? []);
+  const told = [...new Set(releases.map((one) => nearestBeside(one, releases)))];
+  const logged = versions
+    .filter((version) => traitsOf({ version }).rdbFormat === unreadFormat)
+    .filter((version) => deployment !== 'cluster' || canShareCluster([version, ...told]));
+  const cannotCopy = ({ version }: Server, master: Version): boolean => {
+    const release = releaseIn(version);
+    return release !== null && !canCopy({ replica: nearestBeside(release, releases), master });
+  };
+  const emptied = servers.filter(({ link, usage }) => link === 'down' && usage?.keys === 0);
+  for (const value of [...logged, ...told]) {
+    const masters = new Set(emptied.filter((one) => cannotCopy(one, value)).map(({ master }) => master));
+    const names = servers.flatMap(({ name, version }) => (version === null && masters.has(name) ? name : []));
+    if (names.length === 0) continue;
+    const ask = command('INFO server', names[0]);
+    return {
+      names,
+      version: gaps.assume({ key: 'master-version', value, input: { type: 'version' }, names, ask }),
+    };
+  }
+  return null;
+}

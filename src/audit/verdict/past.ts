@@ -1,0 +1,59 @@
+// What a server brings along into a world, which otherwise begins in sync and without data: a lost link, or full memory.
+// Source: SPEC E2, Q8, N18. Boundary: never a setting, since those are shown as the person's own. damage.ts has the actions.
+import type { PlacedServer } from '../../engine/servers';
+import type { Server, Topology } from '../read';
+import type { Health } from './health';
+import type { ModelSettings } from './settings';
+import { isTooOld } from './staleReplicas';
+
+/** Where no text gives an age that explains why a replica is passed over. It is too old under every timeout that can be tried. */
+const LONG_AGO_SECONDS = 86_400;
+const MOST_SECONDS = 1_000_000_000;
+
+interface Known {
+  readonly topology: Topology;
+  readonly deployment: Topology['deployment'];
+  readonly health: Health;
+  readonly settings: ModelSettings;
+  /** They may still be promoted, so a cut alone stands in for their lost link. */
+  readonly brieflyUnlinked: readonly string[];
+}
+
+export function pastOf(server: Server, known: Known): Pick<PlacedServer, 'unlinked' | 'full'> {
+  const { topology, health } = known;
+  const unlinked = unlinkedFor(server, known);
+  const isFull = health.refusing.some(({ name, cause }) => name === server.name && cause === 'outOfMemory');
+  const limit = Number(server.settings['maxmemory'] ?? topology.settings['maxmemory']);
+  const full = [limit, server.usage?.memory].find((bytes) => Number.isSafeInteger(bytes) && bytes !== 0) ?? 1;
+  return { ...(unlinked !== undefined && { unlinked }), ...(isFull && { full }) };
+}
+
+function unlinkedFor(server: Server, known: Known): PlacedServer['unlinked'] {
+  const { name, master, linkDownSeconds } = server;
+  const { deployment, health } = known;
+  const limit = oldestSeconds(name, known);
+  const isBarred = health.stuck.includes(name) || health.overdue?.replicas.includes(name);
+  const mayStand =
+    known.brieflyUnlinked.includes(name) ||
+    (deployment === 'cluster' && health.emptyReplicas.includes(name) && !isTooOld(server, known.topology));
+  const isBehind = health.unsynced.includes(name) && !mayStand;
+  const isOrphan = deployment === 'sentinel' && health.dead.includes(master ?? '');
+  if (!isBarred && isOrphan && health.neverSynced.includes(name)) return 'never';
+  if (!isBarred && !(isBehind && limit < Infinity)) return undefined;
+  // Sentinels would promote such a replica, so one that they have passed over needs an age.
+  if (health.neverSynced.includes(name) && !(isBarred && deployment === 'sentinel')) return 'never';
+  const printed = Math.floor(linkDownSeconds ?? -1);
+  const invented = Math.max(LONG_AGO_SECONDS, limit < Infinity ? 2 * limit : 0);
+  return Math.min(MOST_SECONDS, printed > limit ? printed : invented);
+}
+
+/** A replica whose link has been down for longer is not promoted. With a validity factor of 0 there is no such limit. */
+function oldestSeconds(name: string, { deployment, settings: { own, fields } }: Known): number {
+  const of = (setting: string, usual = 0): number =>
+    Number(own.get(name)?.[setting] ?? fields[setting] ?? usual);
+  if (deployment === 'replication') return 0;
+  if (deployment === 'sentinel') return Math.ceil(of('down-after-milliseconds') / 100) + 2;
+  const factor = of('cluster-replica-validity-factor');
+  const seconds = ((factor + 1) * of('cluster-node-timeout')) / 1000 + of('repl-ping-replica-period', 10);
+  return factor === 0 ? Infinity : Math.ceil(seconds);
+}

@@ -1,0 +1,87 @@
+// Where each process runs: its address, its host and its zone. A person's answer counts first, then the texts, then the pattern.
+// Boundary: topology/zones.ts reads patterns.
+import type { PlacedServer } from '../../engine/servers';
+import type { Topology } from '../read';
+import { suggestPattern, zoneOf, zonesByPattern } from '../read/zones';
+import { command } from './assumptions';
+import type { Answers, Assumptions } from './assumptions';
+import { addressOf, sentinelName } from './members';
+import type { Members } from './members';
+
+export type Place = Pick<PlacedServer, 'ip' | 'port' | 'bus' | 'host' | 'zone'>;
+
+const PORT = 6379;
+const SENTINEL_PORT = 26_379;
+const BUS_OFFSET = 10_000;
+
+/** By name. A process without an address of its own gets one that no real server is likely to have. */
+export function placesOf(
+  topology: Topology,
+  { servers, sentinels }: Members,
+  answers: Answers,
+  gaps: Assumptions,
+): ReadonlyMap<string, Place> {
+  const pattern = answers['zones'] ?? suggestPattern(topology) ?? '';
+  const found = zonesByPattern(topology, pattern) ?? {};
+  const processes = [
+    ...servers.map((one) => ({ ...one, port: one.port || PORT, zone: one.zone ?? zoneOf(found, one.name) })),
+    ...sentinels.map((one, index) => ({
+      ...one,
+      name: sentinelName(index),
+      port: one.port || SENTINEL_PORT,
+      busPort: null,
+      hostname: null,
+      state: one.isDown ? 'fail' : 'ok',
+      zone: one.zone ?? zoneOf(found, addressOf(one)),
+    })),
+  ];
+  const uses = (hostname: string | null): number =>
+    processes.filter((one) => one.hostname === hostname).length;
+  const taken = new Set<string>();
+  const places = new Map<string, Place>();
+  // Of two with the same address, the one that runs has it.
+  for (const one of processes.toSorted((a, b) => Number(b.state === 'ok') - Number(a.state === 'ok'))) {
+    const { name, port, hostname } = one;
+    const bus = one.busPort ?? port + BUS_OFFSET;
+    const sockets = [port, ...(topology.deployment === 'cluster' ? [bus] : [])].map(
+      (each) => `${one.ip}:${each}`,
+    );
+    const isFree = one.ip !== '' && !sockets.some((socket) => taken.has(socket));
+    for (const socket of sockets) taken.add(socket);
+    const shared = one.ip === '' && hostname !== null && uses(hostname) > 1 ? hostname : null;
+    places.set(name, {
+      ip: isFree ? one.ip : `10.255.${places.size >> 7}.${(places.size & 127) + 1}`,
+      port,
+      bus,
+      host: label(answers[`host:${name}`] ?? one.host ?? shared, 255),
+      zone: label(answers[`zone:${name}`] ?? one.zone, 40),
+    });
+  }
+  const placed = withZonesOfHosts(places, answers);
+  const without = (what: 'host' | 'zone') =>
+    processes.map(({ name }) => name).filter((name) => placed.get(name)?.[what] === null);
+  const [noHost, noZone] = [without('host'), without('zone')];
+  if (noHost.length > 0)
+    gaps.assume({ key: 'hosts', value: '', names: noHost, ask: command('kubectl get pods -o wide') });
+  const isOnNodes = noZone.length > 0 && topology.read.includes('kubectl get pods');
+  const ask = isOnNodes ? command('kubectl get nodes -L topology.kubernetes.io/zone') : null;
+  if (noZone.length > 0 || pattern !== '')
+    gaps.assume({ key: 'zones', value: pattern, names: noZone, input: { type: 'pattern' }, ask });
+  return placed;
+}
+
+const label = (text: string | null, longest: number): string | null =>
+  text?.replace(/[^\w.-]/g, '-').slice(0, longest) || null;
+
+/** What runs on one host is in one zone. */
+function withZonesOfHosts(places: ReadonlyMap<string, Place>, answers: Answers): ReadonlyMap<string, Place> {
+  const zones = new Map(
+    [...places.values()].flatMap(({ host, ip, zone }) => (zone ? [[host ?? ip, zone]] : [])),
+  );
+  return new Map(
+    [...places].map(([name, place]) => {
+      const isOpen = place.zone === null && !(`zone:${name}` in answers);
+      return [name, isOpen ? { ...place, zone: zones.get(place.host ?? place.ip) ?? null } : place];
+    }),
+  );
+}

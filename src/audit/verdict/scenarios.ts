@@ -1,0 +1,283 @@
+// A model and a loss as the lines of a transcript. The page and the command line run the same ones.
+// Boundary: text only; runs/transcript prints the world above the lines, and runs them.
+import type { Config } from '../../engine/config';
+import { isSentinelName } from '../../engine/names';
+import type { PlacedServer } from '../../engine/servers';
+import { isMixed, obstaclesOf } from './copying';
+import { damageOf, wait } from './damage';
+import { judge, stops } from './judge';
+import type { Ruling } from './judge';
+import { canTakeOver, directiveOf, layoutOf, traitsIn } from './layout';
+import type { Layout } from './layout';
+import type { Model } from './model';
+import { timeoutOf } from '../../runs/study/settings';
+
+type Names = readonly string[];
+
+export interface Scenario {
+  readonly config: Config;
+  readonly lines: readonly string[];
+  /** If not, it has no workload, and its count of lost writes says nothing. */
+  readonly canLoseWrites: boolean;
+}
+
+/**
+ * crash: the processes end, and their machines deliver what was sent. power: the machines fall silent, and replicas miss the last
+ * writes. partition: they run on behind a cut until it heals.
+ */
+export const faults = ['crash', 'power', 'partition'] as const;
+export type Fault = (typeof faults)[number];
+
+/** ms after which a trial gives up. It leaves time for a few failed elections. */
+export const patienceOf = (config: Config): number =>
+  60_000 + 6 * (timeoutOf(config) + (config.deployment === 'sentinel' ? config['failover-timeout'] : 0));
+
+/** ms for which a partition lasts: long enough for a failover, also with a second election in a cluster. */
+export const partitionOf = (config: Config): number =>
+  Math.max(20_000, (config.deployment === 'cluster' ? 6 : 2) * timeoutOf(config));
+
+const shown = ({ deployment }: Config): string =>
+  deployment === 'cluster' ? 'show=killed,fail,promoted' : 'show=killed,becameMaster,+switch-master';
+
+/** The seed chooses the instant within a round of heartbeats, since the time to notice a loss depends on it. */
+const untilLoss = (config: Config): string =>
+  `run for=3s..${3 + Math.min(10, Math.max(3, Math.ceil(timeoutOf(config) / 2000)))}s`;
+
+/** Above this, it takes many seconds to compute until all nodes have noticed. */
+const MOST_TO_SETTLE = 200;
+
+/**
+ * The pasted state, for the picture. If a cluster stays down, its nodes get the time to notice, since they then refuse other slots,
+ * too. Clients are there, so that one can play on from it.
+ */
+export function presentOf(model: Model): Scenario {
+  const { config, dead, rate } = model;
+  const settles =
+    config.deployment === 'cluster' &&
+    dead.length > 0 &&
+    config.servers.length <= MOST_TO_SETTLE &&
+    stops(judge(layoutOf(model)));
+  const lines = settles
+    ? ['workload rate=0', ...damageOf(model), wait(2 * timeoutOf(config)), `workload rate=${rate}`]
+    : damageOf(model);
+  return { config: { ...config, rate }, lines: [...lines, wait(1)], canLoseWrites: true };
+}
+
+/** Masters whose failover is still to come. They go with the loss, so that it meets them as they are now. */
+function pendingIn(model: Model): Names {
+  const now = judge(layoutOf(model));
+  return now.rule === 'open' ? now.masters : [];
+}
+
+/** A replica with all its writes is left, and none without them can take its place. */
+function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, lost: Names): boolean {
+  const left = (replicas.get(master) ?? []).filter(
+    ({ name }) => !lost.includes(name) && !dead.includes(name),
+  );
+  const behind = left.filter(({ name }) => unsynced.includes(name));
+  return left.length > behind.length && !behind.some((replica) => canTakeOver(replica, config));
+}
+
+export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = 'crash'): Scenario {
+  const { config, rate, lagMs } = model;
+  const pending = pendingIn(model);
+  const lost = names.filter((name) => !model.stopped.includes(name));
+  const layout = layoutOf(model);
+  const ruling = judge(layout, names);
+  const lagging = config.servers.filter(({ master }) => fault === 'power' && lost.includes(master ?? ''));
+  const masters = [...pending, ...lost].filter((name) => layout.serving.has(name));
+  const canLoseWrites = masters.some((master) => fault === 'power' || !isCopied(layout, master, lost));
+  const isSettled =
+    ruling.rule === 'noMajority' || (ruling.rule === 'noReplica' && ruling.barred.length === 0);
+  const lines = [
+    ...damageOf(model, pending),
+    ...lagging.map(({ name, master }) => `link ${master} ${name} latency=${lagMs}ms`),
+    untilLoss(config),
+    ...pending.map((name) => `kill ${name}`),
+    ...lost.map((name) => `${fault === 'power' ? 'unplug' : 'kill'} ${name}`),
+    // Only writes that were acknowledged before can be lost. Later ones would only cost time.
+    ...(canLoseWrites ? ['workload rate=0'] : []),
+    `${wait(isSettled ? 2 * timeoutOf(config) : patienceOf(config))} ${shown(config)}`,
+  ];
+  return { config: { ...config, rate: canLoseWrites ? rate : 0 }, lines, canLoseWrites };
+}
+
+/** Clients are on both sides of a partition. Each side has a run of its own, under the same seed. */
+export function partitionsOf(model: Model, names: Names): Readonly<Record<'inside' | 'outside', Scenario>> {
+  const { config, rate } = model;
+  const pending = pendingIn(model);
+  // With every server and the client on one side, nothing is cut off.
+  const across = (verb: 'cut' | 'heal', side: Names): readonly string[] =>
+    side.length > config.servers.length ? [] : [`${verb} ${side.join(' ')} | *`];
+  const withClients = (side: Names): Scenario => ({
+    config: { ...config, rate },
+    lines: [
+      ...damageOf(model, pending),
+      untilLoss(config),
+      ...pending.map((name) => `kill ${name}`),
+      ...across('cut', side),
+      `${wait(partitionOf(config))} ${shown(config)}`,
+      ...across('heal', side),
+      'workload rate=0',
+      wait(30_000 + 2 * timeoutOf(config)),
+    ],
+    canLoseWrites: true,
+  });
+  return { inside: withClients([...names, 'w1']), outside: withClients(names) };
+}
+
+export interface RollingRestart extends Scenario {
+  /** How many shards it restarts, of how many. */
+  readonly shards: number;
+  readonly allShards: number;
+  /** A master without persistence is back before a replica has replaced it, and its replicas copy its empty data. */
+  readonly emptiesMaster: boolean;
+  /** Servers that come back as replicas of a master whose full copy they cannot read. */
+  readonly stranded: Names;
+  /** They need that copy for sure. */
+  readonly needCopies: boolean;
+}
+
+/** By then a restarted server has joined the others, and has its full copy. */
+const REJOIN_MS = 15_000;
+/** Others count a server's silence from its last answer, and may need a second to connect to it again. */
+const RECONNECT_MS = 3000;
+
+const forgets = (server: PlacedServer, config: Config): boolean =>
+  directiveOf(server, config, 'save') === '' && directiveOf(server, config, 'appendonly') !== 'yes';
+
+/** E15. A master that is stopped by SIGTERM, as in a rolling restart, orders a replica to take over. */
+function handsOverOnExit(master: PlacedServer, { config, replicas, dead, unsynced }: Layout): boolean {
+  const linked = (replicas.get(master.name) ?? []).filter(
+    ({ name }) => !dead.includes(name) && !unsynced.includes(name),
+  );
+  return (
+    config.deployment === 'cluster' &&
+    /\bfailover\b/.test(directiveOf(master, config, 'shutdown-on-sigterm') ?? '') &&
+    linked.length > 0 &&
+    linked.every(({ name }) => traitsIn(config, name).failoverOnShutdown)
+  );
+}
+
+/** The masters without persistence that are back from a restart before a replica has replaced them. */
+export function emptiedByRestart(model: Model, layout: Layout): Names {
+  const { config, restartMs, dead } = model;
+  const isSlow = restartMs >= timeoutOf(config) + RECONNECT_MS;
+  return [...layout.serving.values()]
+    .filter((master) => !dead.includes(master.name) && forgets(master, config))
+    .filter(
+      (master) =>
+        !(isSlow || handsOverOnExit(master, layout)) || !isReplaceable(judge(layout, [master.name])),
+    )
+    .map(({ name }) => name);
+}
+
+const isReplaceable = (ruling: Ruling): boolean =>
+  ruling.rule === 'open' ||
+  ruling.rule === 'minReplicas' ||
+  ('heirs' in ruling && !('cause' in ruling && ruling.cause === 'noPromotion'));
+
+const restartOf = (
+  server: PlacedServer,
+  layout: Layout,
+  times: Record<'restartMs' | 'rejoinMs', number>,
+): readonly string[] => [
+  `node ${server.name} SHUTDOWN ${handsOverOnExit(server, layout) ? 'FAILOVER ' : ''}wait=no`,
+  'run until=exited within=20s',
+  wait(times.restartMs),
+  `restart ${server.name}`,
+  wait(times.rejoinMs),
+];
+
+/** Only a snapshot lets a restarted server go on with its master's stream. An append-only file is loaded in its place. */
+const needsCopy = (server: PlacedServer, config: Config): boolean =>
+  directiveOf(server, config, 'save') === '' || directiveOf(server, config, 'appendonly') === 'yes';
+
+/** `heads` are the servers of which one is the master of the shard in the end. */
+interface Shard {
+  readonly master: PlacedServer;
+  readonly replicas: readonly PlacedServer[];
+  readonly heads: readonly PlacedServer[];
+}
+
+function cannotRead(model: Model, replica: PlacedServer, master: PlacedServer): boolean {
+  const [copy, source] = [replica, master].map(({ name }) =>
+    model.topology.servers.find((one) => one.name === name),
+  );
+  return copy !== undefined && source !== undefined && obstaclesOf(model, copy, source).includes('version');
+}
+
+function strandedIn(model: Model, shards: readonly Shard[]): Pick<RollingRestart, 'stranded' | 'needCopies'> {
+  const found = shards.flatMap(({ master, replicas, heads }) =>
+    [master, ...replicas].flatMap((server) => {
+      const fails = (head: PlacedServer): boolean => cannotRead(model, server, head);
+      const isBound = server === master ? heads.every(fails) : fails(master);
+      return isBound || heads.some(fails)
+        ? { name: server.name, isSure: isBound && needsCopy(server, model.config) }
+        : [];
+    }),
+  );
+  return {
+    stranded: found.map(({ name }) => name),
+    needCopies: found.length > 0 && found.every(({ isSure }) => isSure),
+  };
+}
+
+/**
+ * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands
+ * over before; null if no failover is possible. `mostShards` limits the run's length.
+ */
+export function rollingRestartOf(
+  model: Model,
+  failoverFirst: boolean,
+  mostShards = Infinity,
+): RollingRestart | null {
+  const { config, rate, restartMs, dead } = model;
+  const running = config.servers.filter(({ name }) => !dead.includes(name));
+  const layout = layoutOf(model);
+  const emptied = new Set(emptiedByRestart(model, layout));
+  const all = [...layout.serving.values()].filter((master) => running.includes(master));
+  const first = all.toSorted((a, b) => Number(emptied.has(b.name)) - Number(emptied.has(a.name)));
+  const masters = mostShards < all.length ? first.slice(0, mostShards) : all;
+  const replicasOf = ({ name }: PlacedServer) => running.filter(({ master }) => master === name);
+  const sentinel = running.find(({ name }) => isSentinelName(name));
+  const heirsOf = (master: PlacedServer) =>
+    replicasOf(master).filter((one) => !model.unsynced.includes(one.name) && !cannotRead(model, one, master));
+  const handOver = (master: PlacedServer): readonly string[] => {
+    const heirs = heirsOf(master);
+    if (config.deployment === 'cluster')
+      return heirs[0] ? [`node ${heirs[0].name} CLUSTER FAILOVER`, wait(6000)] : [];
+    const isPossible = sentinel && heirs.some((heir) => canTakeOver(heir, config));
+    return isPossible ? [`node ${sentinel.name} SENTINEL FAILOVER mymaster`, wait(20_000)] : [];
+  };
+  if (failoverFirst && masters.every((master) => handOver(master).length === 0)) return null;
+  const rejoinMs = REJOIN_MS + (2 * restartMs < timeoutOf(config) ? 0 : 2 * timeoutOf(config));
+  const restart = (server: PlacedServer) => restartOf(server, layout, { restartMs, rejoinMs });
+  const maySuspect = config.deployment !== 'replication' && restartMs + RECONNECT_MS >= timeoutOf(config);
+  // SHUTDOWN and CLUSTER FAILOVER wait for the replicas, and sentinels do not. A suspected master may be replaced after it is back.
+  const mayLose = (master: PlacedServer): boolean =>
+    failoverFirst && handOver(master).length > 0 ? config.deployment === 'sentinel' : maySuspect;
+  const headsOf = (master: PlacedServer): readonly PlacedServer[] => {
+    if (failoverFirst && handOver(master).length > 0)
+      return heirsOf(master).slice(0, sentinel ? undefined : 1);
+    return maySuspect || handsOverOnExit(master, layout) ? [master, ...heirsOf(master)] : [master];
+  };
+  const shards = (isMixed(model) ? all : []).map((master) => ({
+    master,
+    replicas: replicasOf(master),
+    heads: headsOf(master),
+  }));
+  const canLoseWrites = masters.some((master) => forgets(master, config) || mayLose(master));
+  const emptiesMaster = masters.some(
+    (master) => emptied.has(master.name) && !(failoverFirst && handOver(master).length > 0),
+  );
+  const lines = [
+    ...damageOf(model),
+    `${untilLoss(config)} ${shown(config)}`,
+    ...masters.flatMap(replicasOf).flatMap(restart),
+    ...masters.flatMap((master) => [...(failoverFirst ? handOver(master) : []), ...restart(master)]),
+  ];
+  const world = { ...config, rate: canLoseWrites ? rate : 0 };
+  const counts = { shards: masters.length, allShards: all.length };
+  return { config: world, lines, canLoseWrites, emptiesMaster, ...strandedIn(model, shards), ...counts };
+}

@@ -1,0 +1,91 @@
+// What keeps running sentinels from a failover: they do not vote, do not reach the master, or have let too much time pass.
+// Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts says what follows from it.
+import type { Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions } from './assumptions';
+import { sentinelName } from './members';
+import type { Members } from './members';
+
+type Names = readonly string[];
+
+export interface SentinelHealth {
+  /** Sentinels that run and do not vote for this master. The rules count them as dead. */
+  readonly abstaining: Names;
+  /** Running sentinels that do not know those that are flagged as down, and so need fewer votes. */
+  readonly notCounting: Names;
+  /** The sentinels that these do not know. */
+  readonly forgotten: Names;
+  /** By name, if the sentinels differ in it. One that has not printed its own has the highest. */
+  readonly quorums: ReadonlyMap<string, number>;
+  /** down-after-milliseconds by name, if they differ in it. The others have the longest. */
+  readonly downAfters: ReadonlyMap<string, number>;
+  /** The master runs, and the sentinels flag it as down. */
+  readonly isUnreached: boolean;
+  /** The master has been down for `ms`, and still none of these replicas, which could, has replaced it. */
+  readonly overdue: { readonly ms: number; readonly replicas: Names } | null;
+}
+
+/** A failover takes seconds. After a failed one, sentinels wait for twice the failover-timeout, by default six minutes. */
+const OVERDUE_MS = 30_000;
+
+export function abstainingIn({ sentinels }: Members, gaps: Assumptions): Names {
+  const named = sentinels.map(({ abstains }, index) => ({ abstains, name: sentinelName(index) }));
+  const silent = named.filter(({ abstains }) => abstains === 'silent').map(({ name }) => name);
+  const ask = command('INFO sentinel', silent[0]);
+  return [
+    ...named.filter(({ abstains }) => abstains && abstains !== 'silent').map(({ name }) => name),
+    ...gaps.assumeServers({ key: 'not-watching', names: silent, value: silent.join(), isGuess: true, ask }),
+  ];
+}
+
+/** Q6. A sentinel needs the majority of those that it knows itself, and it never learns of one that died before it came. */
+export function notCountingIn({ sentinels }: Members, dead: ReadonlySet<string>, gaps: Assumptions): Names {
+  const up = sentinels.flatMap((one, index) => (one.isDown ? [] : { ...one, name: sentinelName(index) }));
+  if (Math.floor(up.length / 2) === Math.floor(sentinels.length / 2)) return [];
+  const voting = up.filter(({ name }) => !dead.has(name));
+  // One without an address is the one that has listed the dead.
+  const unsure = voting
+    .filter(({ ip, known = 0 }) => ip !== '' && known !== up.length && known < sentinels.length)
+    .map(({ name }) => name);
+  return [
+    ...voting.filter(({ known }) => known === up.length).map(({ name }) => name),
+    ...gaps.assumeServers({
+      key: 'not-counting',
+      names: up.length > 1 ? unsure : [],
+      value: '',
+      isGuess: true,
+      ask: command('SENTINEL masters', unsure[0]),
+    }),
+  ];
+}
+
+export function sentinelHealthOf(
+  { watched }: Topology,
+  { servers, sentinels }: Members,
+  dead: ReadonlySet<string>,
+  stuck: Names,
+): Omit<SentinelHealth, 'abstaining' | 'notCounting'> {
+  const master = servers[0]?.name ?? '';
+  const [, ...higher] = watched?.differing?.quorums ?? [];
+  const highest = higher.at(-1);
+  const replicas = servers
+    .filter((one) => one.master === master && one.settings['replica-priority'] !== '0')
+    .map(({ name }) => name)
+    .filter((name) => !dead.has(name) && !stuck.includes(name));
+  const ms = watched?.downForMs ?? 0;
+  // A pause holds back their hello messages, and the pings behind them.
+  const isPaused = servers[0]?.refusal === 'paused' || servers[0]?.refusal === 'handover';
+  return {
+    forgotten: sentinels.flatMap(({ isDown }, i) => (isDown ? sentinelName(i) : [])),
+    quorums: new Map(
+      highest === undefined ? [] : sentinels.map(({ quorum }, i) => [sentinelName(i), quorum ?? highest]),
+    ),
+    downAfters: new Map(
+      sentinels.flatMap(({ downAfterMs }, i) =>
+        downAfterMs === undefined ? [] : [[sentinelName(i), downAfterMs]],
+      ),
+    ),
+    isUnreached: watched?.isUnreached === true && !dead.has(master) && !isPaused,
+    overdue: dead.has(master) && ms > OVERDUE_MS && replicas.length > 0 ? { ms, replicas } : null,
+  };
+}

@@ -1,0 +1,229 @@
+// The settings of a model: what each server printed, what the others printed, or Redis's default.
+// Source: redis.conf and sentinel.conf 7.0. Boundary: the engine says which values it can simulate.
+import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
+import type { Version } from '../../engine/versions';
+import type { IgnoredFact, Server, Settings, Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions, Input, SettingKey } from './assumptions';
+import type { Health } from './health';
+import type { Members } from './members';
+import { usableSentinels } from './symptoms';
+import type { ModelVersions } from './versions';
+
+export interface ModelSettings {
+  /** Fields of the world, such as the node timeout. */
+  readonly fields: Readonly<Record<string, number | boolean>>;
+  readonly shared: Settings;
+  /** By the name of a server: where it differs from `shared`. */
+  readonly own: ReadonlyMap<string, Settings>;
+  readonly ignored: readonly IgnoredFact[];
+}
+
+interface Default {
+  readonly value: string;
+  readonly input: Input;
+  readonly alternatives?: readonly string[];
+}
+
+const yesNo = { type: 'yesNo' } as const;
+const number = (min: number, max: number): Input => ({ type: 'number', min, max });
+
+const ofAll = { 'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] } };
+/** INFO shows that it is set, and not to what. */
+const atLeastOne = { 'min-replicas-to-write': { value: '1', input: number(1, 999), alternatives: ['2'] } };
+
+/** Each alternative costs a model of its own, so it is listed only where it can change a verdict. */
+function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Health) {
+  const [migrates, other] = hasUnusedSpare(members, shared) ? ['no', 'yes'] : ['yes', 'no'];
+  const needsReplicas = (shared['min-replicas-to-write'] ?? '0') !== '0';
+  return {
+    'cluster-node-timeout': { value: '15000', input: number(1, 600_000) },
+    'cluster-require-full-coverage': {
+      value: 'yes',
+      input: yesNo,
+      alternatives: moves.length > 0 ? ['no'] : [],
+    },
+    'cluster-replica-validity-factor': {
+      value: '10',
+      input: number(0, 1000),
+      alternatives: unsynced.length > 0 ? ['0'] : [],
+    },
+    'cluster-allow-replica-migration': {
+      value: migrates,
+      input: yesNo,
+      alternatives: needsReplicas ? [other] : [],
+    },
+  } satisfies Partial<Record<SettingKey, Default>>;
+}
+
+/** People set these for single servers, so one server's value says nothing about the others. */
+const individual = new Set(['cluster-replica-no-failover', 'replica-priority']);
+/** These say where a server is or who may use it, and not what it does. */
+const local =
+  /^(?:port|bind.*|dir|.*file.*|.*dirname|replicaof|cluster-(?:enabled|port|announce-.*|preferred-endpoint-type)|replica-announce-.*|requirepass|(?:master|primary)(?:auth|user)|user|io-threads.*|unixsocket.*|tls-.*|daemonize|protected-mode)$/;
+
+const isSimulated = (name: string, value: string, all: readonly Version[]): boolean =>
+  isParameter(name) &&
+  !local.test(name) &&
+  /^[\w .-]*$/.test(value) &&
+  !isIdleDirective(name, value) &&
+  all.every((version) => wrongDirective({ [name]: value }, version) === null);
+
+export function settingsOf(
+  topology: Topology,
+  { members, health, versions }: { members: Members; health: Health; versions: ModelVersions },
+  gaps: Assumptions,
+): ModelSettings {
+  const { servers, deployment } = members;
+  const ignored = new Set<string>();
+  const usable = (settings: Settings, all: readonly Version[]): Settings =>
+    Object.fromEntries(
+      Object.entries(settings).filter(([name, value]) => isSimulated(name, value, all) || !ignored.add(name)),
+    );
+  const printed = servers.map(({ name, settings }) =>
+    usable(settings, [versions.own.get(name) ?? versions.usual]),
+  );
+  const present = [...new Set([versions.usual, ...versions.own.values()])];
+  const fitsAll = ([name, value]: readonly [string, string]): boolean => isSimulated(name, value, present);
+  const shared: Record<string, string> = {
+    ...Object.fromEntries(Object.entries(mostCommon(printed)).filter(fitsAll)),
+    ...mostCommon([usable(topology.settings, present)]),
+  };
+  const hasPrinted = (own: Settings): boolean => Object.keys(own).some((name) => !individual.has(name));
+  const silent = servers.filter((_, index) => !hasPrinted(printed[index] ?? {})).map(({ name }) => name);
+  if (silent.length > 0 && hasPrinted(shared) && servers.length > 1)
+    gaps.assume({ key: 'same-settings', value: '', names: silent, ask: command('CONFIG GET *', silent[0]) });
+  assumeDefaults(shared, members, health, gaps);
+  const barred = noFailover(topology, members, gaps);
+  const own = servers.map(({ name }, index): Record<string, string> => {
+    return { ...shared, ...printed[index], ...(barred.includes(name) && cannotTakeOver(deployment)) };
+  });
+  const differing = (all: Settings): Settings =>
+    Object.fromEntries(Object.entries(all).filter(([name, value]) => shared[name] !== value));
+  const { fields, parameters } = splitFields(shared);
+  return {
+    fields: { ...fields, ...(deployment === 'sentinel' && sentinelFields(topology, members, health, gaps)) },
+    shared: parameters,
+    own: new Map(servers.map(({ name }, index) => [name, differing(own[index] ?? {})])),
+    ignored: [...ignored].map((name) => ({ what: 'setting', name })),
+  };
+}
+
+/** For each name, the value that most servers printed. A tie does not depend on the order of the texts. */
+function mostCommon(printed: readonly Settings[]): Settings {
+  const counts = new Map<string, Map<string, number>>();
+  for (const [name, value] of printed.flatMap((settings) => Object.entries(settings))) {
+    if (individual.has(name)) continue;
+    const values = counts.get(name) ?? new Map<string, number>();
+    counts.set(name, values.set(value, (values.get(value) ?? 0) + 1));
+  }
+  return Object.fromEntries(
+    [...counts].map(([name, values]) => {
+      const [best] = [...values].toSorted(([a, many], [b, more]) => more - many || a.localeCompare(b));
+      return [name, best?.[0] ?? ''];
+    }),
+  );
+}
+
+function assumeDefaults(
+  shared: Record<string, string>,
+  members: Members,
+  health: Health,
+  gaps: Assumptions,
+): void {
+  const assume = (defaults: Partial<Record<SettingKey, Default>>): void => {
+    for (const [key, usual] of Object.entries(defaults) as [SettingKey, Default][]) {
+      if (key in shared) continue;
+      const value = gaps.assume({ key, ...usual, ask: command('CONFIG GET *') });
+      if (key in configFields || value !== (key === 'min-replicas-to-write' ? '0' : 'yes'))
+        shared[key] = value;
+    }
+  };
+  const needsOne = members.servers.some(({ usage }) => (usage?.goodReplicas ?? 0) > 0);
+  assume(needsOne ? atLeastOne : ofAll);
+  if (members.deployment === 'cluster') assume(ofCluster(shared, members, health));
+  if (shared['appendonly'] === 'yes' || 'save' in shared) return;
+  if (gaps.assume({ key: 'persistence', value: 'yes', input: yesNo, ask: command('CONFIG GET *') }) === 'no')
+    shared['save'] = '';
+}
+
+/** S24. A master's replicas have all failed, and still no spare one has moved to it. So migration is probably off. */
+function hasUnusedSpare({ servers, deployment }: Members, shared: Settings): boolean {
+  if (deployment !== 'cluster') return false;
+  const shards = new Map<string, Server[]>(
+    servers.filter(({ slots, state }) => slots.length > 0 && state === 'ok').map(({ name }) => [name, []]),
+  );
+  for (const server of servers) shards.get(server.master ?? '')?.push(server);
+  const barrier = Number(shared['cluster-migration-barrier'] ?? 1);
+  return (
+    [...shards.values()].some(
+      (replicas) => replicas.length > 0 && replicas.every(({ state }) => state === 'fail'),
+    ) &&
+    [...shards.values()].some((replicas) => replicas.filter(({ state }) => state === 'ok').length > barrier)
+  );
+}
+
+const cannotTakeOver = (deployment: string): Settings =>
+  deployment === 'cluster' ? { 'cluster-replica-no-failover': 'yes' } : { 'replica-priority': '0' };
+
+/**
+ * CLUSTER NODES has a flag for it. The other formats of a cluster do not, nodes.conf is not saved when it changes, and only some
+ * formats of a group have the priority. A setting whose server is unknown may be that of any replica.
+ */
+function noFailover({ read, settings }: Topology, { servers, deployment }: Members, gaps: Assumptions) {
+  const [[setting, barring] = ['', '']] = Object.entries(cannotTakeOver(deployment));
+  const isUnexplained =
+    settings[setting] === barring && servers.every((one) => one.settings[setting] !== barring);
+  if (deployment === 'replication' || (read.includes('CLUSTER NODES') && !isUnexplained)) return [];
+  const names = servers
+    .filter((one) => one.master !== null && !(setting in one.settings))
+    .map(({ name }) => name);
+  return gaps.assumeServers({
+    key: 'no-failover',
+    names,
+    value: isUnexplained ? names.join() : '',
+    isGuess: isUnexplained,
+    ask: deployment === 'cluster' ? command('CLUSTER NODES') : command('INFO replication', names[0]),
+  });
+}
+
+/** A few parameters of redis.conf are fields of a world. */
+function splitFields(settings: Settings) {
+  const entries = Object.entries(settings);
+  const isField = ([name]: readonly [string, string]): boolean => name in configFields;
+  const valueOf = (text: string): number | boolean => (/^\d+$/.test(text) ? Number(text) : text === 'yes');
+  return {
+    fields: Object.fromEntries(entries.filter(isField).map(([name, text]) => [name, valueOf(text)])),
+    parameters: Object.fromEntries(entries.filter((entry) => !isField(entry))),
+  };
+}
+
+function sentinelFields(
+  topology: Topology,
+  { sentinels }: Members,
+  { quorums, dead }: Health,
+  gaps: Assumptions,
+) {
+  const { watched } = topology;
+  const { quorums: some = [], downAfterMs = [] } = watched?.differing ?? {};
+  if (some.length > 1 || downAfterMs.length > 1) gaps.assume({ key: 'same-sentinels', value: '' });
+  // The world has the lowest quorum. damage.ts gives the others their own.
+  const [lowest] = [...quorums]
+    .flatMap(([name, own]) => (dead.includes(name) ? [] : own))
+    .toSorted((a, b) => a - b);
+  const ask = command(watched ? `SENTINEL master ${watched.name}` : 'SENTINEL masters');
+  const assume = (key: SettingKey, usual: Default): number => Number(gaps.assume({ key, ...usual, ask }));
+  const likely = String(Math.max(Math.floor(sentinels.length / 2), usableSentinels(topology) ?? 0) + 1);
+  const alternatives = [String(Math.min(99, sentinels.length + 1))];
+  return {
+    quorum:
+      lowest ?? watched?.quorum ?? assume('quorum', { value: likely, input: number(1, 99), alternatives }),
+    'down-after-milliseconds':
+      watched?.downAfterMs ??
+      assume('down-after-milliseconds', { value: '30000', input: number(1, 3_600_000) }),
+    'failover-timeout':
+      watched?.failoverTimeoutMs ??
+      assume('failover-timeout', { value: '180000', input: number(1, 86_400_000) }),
+    'parallel-syncs': watched?.parallelSyncs ?? 1,
+  };
+}

@@ -1,0 +1,134 @@
+// Replicas whose data is too old for a failover, by the time for which their link has been down, or by a failover that is overdue.
+// Source: rule E2, and the like rule of sentinels. Boundary: health.ts says who is dead.
+import type { Server, Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions } from './assumptions';
+import type { Members } from './members';
+import { hasNoGoodReplica } from './symptoms';
+
+const PING_PERIOD_MS = 10_000;
+/** From the node timeout to the end of an election, with time to spare. */
+const ELECTION_MS = 5000;
+const TIMEOUT = 'cluster-node-timeout';
+const FACTOR = 'cluster-replica-validity-factor';
+
+const settingOf = ({ settings }: Server, topology: Topology, name: string): string | undefined =>
+  settings[name] ?? topology.settings[name];
+const timeoutMsOf = (server: Server, topology: Topology): number =>
+  Number(settingOf(server, topology, TIMEOUT) ?? 15_000);
+
+/** Its INFO replication would tell no more. */
+export const isLinkKnown = ({ link, linkDownSeconds }: Server): boolean =>
+  link === 'up' || linkDownSeconds !== null;
+
+/** A link that has been down for less time may be back before it matters. */
+export function isTooOld(server: Server, topology: Topology): boolean {
+  const { link, linkDownSeconds } = server;
+  if (link !== 'down' || linkDownSeconds === null) return false;
+  const limitMs =
+    topology.deployment === 'cluster'
+      ? timeoutMsOf(server, topology) * Number(settingOf(server, topology, FACTOR) ?? 10)
+      : 10 * (topology.watched?.downAfterMs ?? 30_000);
+  return linkDownSeconds * 1000 > limitMs + PING_PERIOD_MS;
+}
+
+/**
+ * A replica without a link has no keys, and its master has some. A failover does not ask for data. Where the
+ * master's keys are not counted, the offset 1 shows that the replica has dropped its data for a full copy. CLUSTER SHARDS calls that 0.
+ */
+export function isEmptied(replica: Server, topology: Topology): boolean {
+  const { master, usage, link, linkDownSeconds, offset } = replica;
+  if (topology.deployment === 'replication' || usage?.keys !== 0 || link === 'up') return false;
+  // Under sentinels, one that has never synced has rules of its own.
+  if (topology.deployment === 'sentinel' && (linkDownSeconds ?? -1) < 0) return false;
+  if (linkDownSeconds === -1 && settingOf(replica, topology, FACTOR) !== '0') return false;
+  const keys = topology.servers.find(({ name }) => name === master)?.usage?.keys;
+  const hasDropped = offset === 1 || (offset === 0 && (linkDownSeconds ?? -1) >= 0);
+  return keys === undefined ? hasDropped : keys > 0;
+}
+
+/** Sentinels pass over a replica whose link broke more than ten times down-after-milliseconds before they flagged the master. */
+function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boolean {
+  if (!watched?.downForMs || watched.downAfterMs === null) return false;
+  return 1000 * (linkDownSeconds ?? 0) > 10 * watched.downAfterMs + watched.downForMs;
+}
+
+/**
+ * Replicas without a link that sentinels would promote if the master failed now. They flag it after one down-after-milliseconds,
+ * which leaves nine of the ten. That lasts only as long as the link has not been down for longer, so it is a guess.
+ */
+export function brieflyUnlinkedIn(
+  topology: Topology,
+  { servers, deployment }: Members,
+  { unsynced, downAfterMs }: { readonly unsynced: readonly string[]; readonly downAfterMs: number },
+  gaps: Assumptions,
+): readonly string[] {
+  if (deployment !== 'sentinel' || hasNoGoodReplica(topology)) return [];
+  const limitMs = 9 * Math.min(downAfterMs, ...(topology.watched?.differing?.downAfterMs ?? []));
+  const isBrief = ({ linkDownSeconds }: Server): boolean =>
+    linkDownSeconds !== null && linkDownSeconds >= 0 && 1000 * linkDownSeconds < limitMs;
+  const names = servers
+    .filter((one) => one.master === servers[0]?.name && unsynced.includes(one.name) && isBrief(one))
+    .filter(({ settings }) => settings['replica-priority'] !== '0')
+    .map(({ name }) => name);
+  const tooOld = gaps.assumeServers({ key: 'stuck', names, value: '', isGuess: true });
+  return names.filter((name) => !tooOld.includes(name));
+}
+
+/** In a cluster, its own INFO shows why it does not stand. With a factor of 0, any data will do. */
+const isExplained = (heir: Server, topology: Topology): boolean =>
+  topology.deployment === 'cluster' &&
+  settingOf(heir, topology, FACTOR) !== '0' &&
+  (heir.linkDownSeconds === -1 || isTooOld(heir, topology));
+
+/** Its link broke so shortly before that the election may still be on its way. */
+function isStanding(heir: Server, topology: Topology): boolean {
+  const seconds = heir.linkDownSeconds ?? -1;
+  const isTimed = settingOf(heir, topology, TIMEOUT) !== undefined;
+  return seconds >= 0 && seconds * 1000 <= (isTimed ? timeoutMsOf(heir, topology) : 0) + ELECTION_MS;
+}
+
+/**
+ * In a cluster, an election follows a FAIL within a second or two. A text is hardly taken just then, so it is likelier that none
+ * can succeed. Before the FAIL, the text says nothing about the age of the data.
+ */
+export function stuckIn(
+  { servers, deployment }: Members,
+  dead: ReadonlySet<string>,
+  gaps: Assumptions,
+  topology: Topology,
+): readonly string[] {
+  const isCluster = deployment === 'cluster';
+  const serving = isCluster ? servers.filter(({ slots }) => slots.length > 0) : servers.slice(0, 1);
+  const gone = new Map(serving.filter(({ name }) => dead.has(name)).map((one) => [one.name, one.state]));
+  if (deployment === 'replication' || (isCluster && 2 * gone.size >= serving.length)) return [];
+  const heirs = servers.filter(
+    ({ name, master, settings }) =>
+      gone.has(master ?? '') &&
+      !dead.has(name) &&
+      (isCluster ? settings['cluster-replica-no-failover'] !== 'yes' : settings['replica-priority'] !== '0'),
+  );
+  const overdue = heirs.filter(
+    (heir) =>
+      hasNoGoodReplica(topology) ||
+      isPassedOver(heir, topology) ||
+      (isCluster && gone.get(heir.master ?? '') === 'fail' && !isStanding(heir, topology)),
+  );
+  const guessed = overdue.filter((heir) => !isExplained(heir, topology));
+  const untold = [...guessed, ...heirs].find((heir) => !isLinkKnown(heir));
+  const unset = guessed.find((heir) => isCluster && settingOf(heir, topology, FACTOR) === undefined);
+  const isSettled = guessed.length === 0 && overdue.length === heirs.length;
+  return gaps.assumeServers({
+    key: 'stuck',
+    names: heirs.map(({ name }) => name),
+    value: overdue.map(({ name }) => name).join(),
+    isGuess: guessed.length > 0,
+    ...(isSettled && { alternatives: [] }),
+    ...(isCluster && guessed.length > 0 && !untold && { isUntold: true }),
+    ask: untold
+      ? command('INFO replication', untold.name)
+      : unset
+        ? command('CONFIG GET *', unset.name)
+        : null,
+  });
+}

@@ -1,0 +1,120 @@
+// What a sign of trouble does that the model does not explain: it is the verdict, or it makes the verdict a guess.
+// Boundary: by the kind of a symptom. topology/read/symptoms.ts finds them.
+import type { Symptom, Topology } from '../read';
+import { command } from './assumptions';
+import type { Assumptions } from './assumptions';
+
+/**
+ * down: a server says that it does not serve · doubt: something is wrong, but maybe not with these keys · gap: text is missing ·
+ * assumed: it may do harm, and is assumed not to · remark: it changes no verdict.
+ */
+type Weight = 'down' | 'doubt' | 'gap' | 'assumed' | 'remark';
+
+const weights: Readonly<Record<Symptom['kind'], Weight>> = {
+  clusterDown: 'down',
+  slotsFailing: 'down',
+  writeRefused: 'down',
+  promoted: 'down',
+  lastCopy: 'down',
+  failoverInProgress: 'down',
+  staleImport: 'down',
+  likelyStaleImport: 'down',
+  staleView: 'down',
+  strandedKeys: 'down',
+  forgottenMaster: 'down',
+  unlistedMaster: 'doubt',
+  unheardSource: 'doubt',
+  disagreement: 'doubt',
+  error: 'doubt',
+  noQuorum: 'doubt',
+  noGoodReplica: 'doubt',
+  loopback: 'doubt',
+  log: 'doubt',
+  unplacedInfo: 'doubt',
+  noConnection: 'doubt',
+  clientCutOff: 'doubt',
+  suspicion: 'doubt',
+  pod: 'doubt',
+  container: 'doubt',
+  fullMemory: 'doubt',
+  otherMaster: 'doubt',
+  sameMaster: 'doubt',
+  loneSentinels: 'doubt',
+  loneNode: 'doubt',
+  noEndpoint: 'down',
+  blockedCommand: 'doubt',
+  badSetting: 'doubt',
+  riskySetting: 'assumed',
+  blockedFix: 'remark',
+  loadingReplica: 'remark',
+  count: 'gap',
+  sameReplica: 'gap',
+  missingMaster: 'gap',
+  missingSelf: 'gap',
+  untitledInfo: 'gap',
+};
+
+export const symptomIn = ({ symptoms }: Topology, weight: Weight): Symptom | undefined =>
+  symptoms.find(({ kind }) => weights[kind] === weight);
+
+/** The master of the sentinels is dead, and another server has become a master without them. */
+export const promotionIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+  symptoms.find(({ kind }) => kind === 'promoted');
+
+/** The sentinels are replacing the master, so any command could undo their work. */
+export const failoverUnderWay = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+  symptoms.find(({ kind }) => kind === 'failoverInProgress');
+
+/** A master has lost its data, and replicas that still have it would delete it when they reconnect. */
+export const lastCopyIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+  symptoms.find(({ kind }) => kind === 'lastCopy');
+
+/** How many sentinels can vote, by a NOQUORUM reply. That is fewer than a failover needs. */
+export function usableSentinels({ symptoms }: Topology): number | null {
+  const symptom = symptoms.find(({ kind }) => kind === 'noQuorum');
+  return symptom ? Number(/\d+/.exec(symptom.sign)?.[0] ?? 1) : null;
+}
+
+export const hasNoGoodReplica = ({ symptoms, deployment }: Topology): boolean =>
+  deployment === 'sentinel' && symptoms.some(({ kind }) => kind === 'noGoodReplica');
+
+/** The signs of one kind of symptom, with commas between them. */
+export const signsOf = ({ symptoms }: Topology, wanted: Symptom['kind']): string =>
+  symptoms.flatMap(({ kind, sign }) => (kind === wanted ? sign : [])).join(', ');
+
+export function assumeHarmless(topology: Topology, gaps: Assumptions): void {
+  const value = signsOf(topology, 'riskySetting');
+  if (value !== '') gaps.assume({ key: 'harmless', value });
+}
+
+/** A line that is missing or damaged may be a whole server. The value says what shows the gap. */
+export function assumeComplete(topology: Topology, gaps: Assumptions): void {
+  const gap = symptomIn(topology, 'gap');
+  const isDamaged = topology.unread.some(({ why }) => !['unknown', 'twice', 'log', 'error'].includes(why));
+  if (!gap && !isDamaged) {
+    if (mayBeCut(topology))
+      gaps.assume({ key: 'complete', value: 'unowned', isGuess: true, ask: command('CLUSTER INFO') });
+    return;
+  }
+  const ask =
+    topology.deployment === 'cluster' && gap?.kind !== 'untitledInfo' ? command('CLUSTER NODES') : null;
+  gaps.assume({ key: 'complete', value: gap?.kind ?? 'damaged', isGuess: true, ask });
+}
+
+/** About as many slots have no owner as a master has, and only a list says so, whose last lines may not have been copied. */
+function mayBeCut({ servers, read, clusterState }: Topology): boolean {
+  const isList = read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS');
+  if (!isList || clusterState === 'fail' || read.includes('cluster check')) return false;
+  const counts = servers
+    .map(({ slots }) => slots.reduce((sum, [first, last]) => sum + last - first + 1, 0))
+    .filter((count) => count > 0);
+  const unowned = 16_384 - counts.reduce((sum, count) => sum + count, 0);
+  return unowned >= Math.min(...counts) / 2;
+}
+
+/** A replica whose master's line is missing, with the slots on it. They would seem to have no owner. */
+export function orphanIn({ symptoms, servers }: Topology): string | undefined {
+  const ranges = servers.flatMap(({ slots }) => slots);
+  const isCovered = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0) >= 16_384;
+  return isCovered ? undefined : symptoms.find(({ kind }) => kind === 'missingMaster')?.name;
+}

@@ -1,0 +1,57 @@
+// What the texts show and the engine cannot imitate. Boundary: data; damage.ts has what it can, and src/i18n the words.
+import type { ManagedService, Refusal } from '../read';
+import type { Audit } from './audit';
+import { agedIn, barredIn, cutOffIn, isolatedIn } from './damage';
+import { failsOldIds } from './keyHolders';
+import { sentinelName } from './members';
+
+type Names = readonly string[];
+
+/** A fact of the texts that a simulated run does not have. */
+export type Unsimulated =
+  | { readonly what: 'refusal'; readonly cause: Refusal; readonly names: Names }
+  /** abstention: why these sentinels do not vote; in the run they do not vote for another reason. */
+  | { readonly what: 'abstention'; readonly names: Names }
+  /** Why these replicas do not sync, or have not taken over. The run has a cut, or a link that broke long ago. */
+  | { readonly what: 'unsynced' | 'barred'; readonly names: Names }
+  /** The texts show these masters without an address and not as failed. In the run they are FAIL at once. */
+  | { readonly what: 'unfailed'; readonly names: Names }
+  | { readonly what: 'managed'; readonly service: ManagedService }
+  /** symptom: trouble that the texts report and do not explain. `sign` may be ''. */
+  | { readonly what: 'symptom'; readonly sign: string }
+  | { readonly what: 'addresses' | 'partition' | 'secondMaster' | 'unreached' };
+
+export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsimulated[] {
+  const { topology, partition, refusing, unsynced } = model;
+  const leftOut = refusing.filter(
+    ({ name, cause }) => cause !== 'outOfMemory' && !(cause === 'noReplicas' && layout.short.includes(name)),
+  );
+  const misled = topology.sentinels.flatMap(({ abstains }, i) =>
+    abstains === 'otherMaster' ? sentinelName(i) : [],
+  );
+  const abstaining = [...isolatedIn(model), ...misled];
+  const aged = agedIn(model);
+  const barred = barredIn(model).filter((name) => aged.includes(name));
+  const unfailed = failsOldIds(model) ? model.noAddress.filter((name) => layout.serving.has(name)) : [];
+  const isSplit = partition !== undefined && cutOffIn(model).length === 0;
+  const symptom = 'symptom' in verdict ? verdict.symptom : undefined;
+  const facts: readonly (Unsimulated | false | null | undefined)[] = [
+    ...[...new Set(leftOut.map(({ cause }) => cause))].map((cause): Unsimulated => {
+      return {
+        what: 'refusal',
+        cause,
+        names: leftOut.flatMap((one) => (one.cause === cause ? one.name : [])),
+      };
+    }),
+    isSplit && { what: partition.addresses.length > 0 ? 'addresses' : 'partition' },
+    abstaining.length > 0 && { what: 'abstention', names: abstaining },
+    unsynced.length > 0 && { what: 'unsynced', names: unsynced },
+    barred.length > 0 && { what: 'barred', names: barred },
+    unfailed.length > 0 && { what: 'unfailed', names: unfailed },
+    model.isUnreached && { what: 'unreached' },
+    verdict.type === 'twoMasters' && model.config.deployment === 'cluster' && { what: 'secondMaster' },
+    symptom && { what: 'symptom', sign: symptom.sign },
+    topology.managed && { what: 'managed', service: topology.managed },
+  ];
+  return facts.flatMap((fact) => fact || []);
+}

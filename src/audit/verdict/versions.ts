@@ -1,0 +1,144 @@
+// Whose rules each server of a model gets: those of its own version, the nearest ones, or assumed ones.
+// Boundary: engine/versions says which are the nearest; topology/read finds the versions in the texts.
+import {
+  DEFAULT_VERSION,
+  canShareCluster,
+  isSimulated,
+  nearestBeside,
+  parseRelease,
+  traitsOf,
+  versions,
+} from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import type { Topology } from '../read';
+import { command } from './assumptions';
+import type { Answers, Assumption, Assumptions } from './assumptions';
+import type { Members } from './members';
+import { assumeNewerMasters } from './newerMasters';
+import type { SentinelsTold } from './recoveryData';
+import { plainRelease, releaseIn } from './releases';
+
+export interface ModelVersions {
+  /** Of each server that is not in `own`, and of sentinels that have not told theirs. */
+  readonly usual: Version;
+  readonly own: ReadonlyMap<string, Version>;
+}
+
+/** A product's name alone, or an image's major version, leaves the release open. */
+const isNumbered = (text: string | null): boolean =>
+  releaseIn(text) !== null && /\d\.\d/.test(plainRelease(text));
+
+function nameOf(answer: string): string {
+  const { product = 'Redis', number = 0 } = parseRelease(answer) ?? {};
+  return `${product} ${Math.floor(number / 100)}.${number % 100}`;
+}
+
+function mostCommon<Value>(values: readonly Value[]): Value | undefined {
+  const counts = new Map<Value, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return [...counts].toSorted(
+    ([a, many], [b, more]) => more - many || String(a).localeCompare(String(b)),
+  )[0]?.[0];
+}
+
+/** What the servers without a known release run: what most others do, or what a sign says, or else 7.0. */
+function likelyIn(
+  { versionSign }: Topology,
+  told: readonly string[],
+): { readonly release: string } & Pick<Assumption, 'by'> {
+  const other = mostCommon(told.filter(isNumbered)) ?? mostCommon(told);
+  const differ = new Set(told.filter(isNumbered).map(nameOf)).size > 1;
+  if (other !== undefined) return { release: other, by: differ ? 'someOthers' : 'others' };
+  return versionSign ? { release: versionSign.release || 'Redis', by: versionSign.by } : { release: '' };
+}
+
+/** The master of a replica without a link comes first: a newer version would explain that. */
+function unaskedIn(servers: Members['servers'], names: readonly string[]): readonly string[] {
+  const copied = new Set(servers.map(({ master }) => master));
+  const unread = new Set(servers.flatMap(({ master, link }) => (link === 'down' ? master : [])));
+  return servers
+    .filter(
+      ({ name, state, master }) => names.includes(name) && state === 'ok' && (master || copied.has(name)),
+    )
+    .map(({ name }) => name)
+    .toSorted((a, b) => Number(unread.has(b)) - Number(unread.has(a)));
+}
+
+export function versionsOf(
+  topology: Topology,
+  { servers }: Members,
+  answers: Answers,
+  gaps: Assumptions,
+): ModelVersions {
+  const told = servers.flatMap(({ version }) => (releaseIn(version) ? plainRelease(version) : []));
+  // An answer about all servers without a release holds for these masters, too.
+  const newer =
+    'version' in answers && !('master-version' in answers) ? null : assumeNewerMasters(topology, gaps);
+  const open = servers.filter(({ name, version }) => !isNumbered(version) && !newer?.names.includes(name));
+  const { release, by } = likelyIn(topology, told);
+  const reported = told.flatMap((text) => releaseIn(text) ?? []);
+  const likely = parseRelease(release);
+  const value = likely ? nearestBeside(likely, reported) : DEFAULT_VERSION;
+  const names = told.some(isNumbered) ? open.map(({ name }) => name) : [];
+  const unasked = unaskedIn(servers, names);
+  const chosen =
+    open.length === 0
+      ? value
+      : gaps.assume({
+          key: 'version',
+          value,
+          input: { type: 'version' },
+          names,
+          ...(by && { by }),
+          ...(unasked.length > 0 && { unasked }),
+          alternatives: mayDecide(servers) ? versions.filter((version) => version !== value) : [],
+          ask: command('INFO server', unasked[0] ?? names[0]),
+        });
+  const isAnswered = gaps.all.some((one) => one.key === 'version' && one.isAnswered);
+  const texts = servers.map(({ name, version }) => {
+    if (newer?.names.includes(name)) return nameOf(newer.version);
+    if (isNumbered(version)) return plainRelease(version);
+    return isAnswered ? nameOf(chosen) : plainRelease(version) || release || DEFAULT_VERSION;
+  });
+  const releases = new Map(
+    [...new Set(texts)].flatMap((text) =>
+      [parseRelease(text) ?? []].flat().map((one) => [text, one] as const),
+    ),
+  );
+  const all = [...releases.values()];
+  const rules = new Map([...releases].map(([text, one]) => [text, nearestBeside(one, all)]));
+  const near = [...releases].filter(([, one]) => !isSimulated(one)).map(([text]) => text);
+  if (near.length > 0)
+    gaps.assume({
+      key: 'release',
+      value: near.join(', '),
+      rules: near.flatMap((text) => rules.get(text) ?? []),
+    });
+  const each = texts.map((text) => rules.get(text) ?? DEFAULT_VERSION);
+  const usual = mostCommon(each) ?? value;
+  return {
+    usual,
+    own: new Map(servers.flatMap(({ name }, i) => (each[i] === usual ? [] : [[name, each[i] ?? usual]]))),
+  };
+}
+
+/** If the sentinels differ, all get the version that may refuse a forced failover (Q7). */
+export function sentinelVersionOf({ sentinelReleases = [] }: Topology): Version | undefined {
+  const told = sentinelReleases
+    .flatMap((text) => parseRelease(text) ?? [])
+    .map((one) => nearestBeside(one, []));
+  return told.find((version) => traitsOf({ version }).failoverMarksDown) ?? told[0];
+}
+
+export function sentinelsToldIn({ sentinelReleases = [], sentinels }: Topology): SentinelsTold {
+  if (sentinelReleases.length === 0) return 'none';
+  return sentinelReleases.length < sentinels.filter(({ isDown }) => !isDown).length ? 'some' : 'all';
+}
+
+/** Each alternative costs a model of its own. The rules of the versions differ only about slots that are being moved. */
+const mayDecide = (servers: Members['servers']): boolean =>
+  servers.some(({ migrating, importing }) => migrating.length + importing.length > 0);
+
+/** U3. */
+export const isLeftOut = ({ usual, own }: ModelVersions, { deployment }: Members): boolean =>
+  deployment === 'cluster' && !canShareCluster([usual, ...own.values()]);

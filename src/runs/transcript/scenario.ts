@@ -1,6 +1,0 @@
-// A scenario as a transcript. Boundary: text only, so the page can print one without loading the engine.
-import type { Scenario } from '../../analysis/audit';
-import { printWorld } from './world';
-
-export const printScenario = ({ config, lines }: Scenario, seed = 1): string =>
-  [printWorld({ config, seed }), ...lines, ''].join('\n');

@@ -1,0 +1,77 @@
+// Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a lesson, the output of servers, or a link.
+// Boundary: says what it is, and opens nothing.
+import { isMistake, isNotText, parseTranscript, readText } from '../../../runs/transcript';
+import type { Script } from '../../../runs/transcript';
+import { isTopology } from '../../../audit/read';
+import { readLessonLink, readLink } from '../../../runs/share/codec';
+import { readFile } from '../../../runs/share/file';
+import { isLessonLink } from '../../../runs/share/query';
+import { isRefusal, limits, wrongLine } from '../../../runs/share/refusal';
+import type { ShareRefusal } from '../../../runs/share/refusal';
+import type { SharedRun } from '../../../runs/share/run';
+
+export type Detected =
+  | { readonly run: SharedRun }
+  | { readonly script: Script }
+  /** Its text: the page reads it. */
+  | { readonly lesson: string }
+  /** The output of the user's own servers. */
+  | { readonly report: string }
+  | ShareRefusal;
+
+const link = /(?:^|[\s#])([dl]\d+:\S+)/;
+
+/** The world comes after comments and blank lines. */
+function beginsWithWorld(text: string): boolean {
+  const [first = ''] = /^[^\S\r\n]*[^\s#].*/m.exec(text) ?? [];
+  return /^\s*(?:cluster|standalone|replication|sentinel)\b/.test(first);
+}
+
+/** A lesson begins with its title, after any front matter. A transcript may begin with a comment, but its world follows at once. */
+function isLesson(whole: string): boolean {
+  const text = whole.replace(/^\ufeff?---[ \t\r]*\n[^]*?\n---[ \t\r]*\n/, '');
+  const [title = ''] = /^# .*/.exec(text.trimStart()) ?? [];
+  const [, minutes] = /\((\d[^()]*)\)$/.exec(title.trimEnd()) ?? [];
+  if (title === '' || beginsWithWorld(text) || (minutes === undefined && !/^```/m.test(text))) return false;
+  // The output of servers may have a title, too: # cache-0 (10.0.0.1:6379)
+  const hasWorld = /^(?:cluster|standalone|replication|sentinel)(?: +[\w-]+=|\r?$)/m.test(text);
+  return hasWorld || /min|분/i.test(minutes ?? '') || !isTopology(text);
+}
+
+/** Whether a pasted text is meant for the page. */
+export const isMeant = (text: string): boolean =>
+  /^\s*\{/.test(text) || link.test(text) || beginsWithWorld(text) || isLesson(text) || isTopology(text);
+
+/** How large a file may be that begins with these bytes. */
+const limitOfFile = (start: Uint8Array): number =>
+  /^# (?:Hashslot, rules|hash) /.test(new TextDecoder().decode(start.subarray(0, 30)))
+    ? limits.transcriptBytes
+    : limits.fileBytes;
+
+export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
+  const limit = limitOfFile(bytes);
+  if (bytes.length > limit) return { why: 'tooLarge', limit };
+  const text = readText(bytes);
+  if (isNotText(text)) return { why: 'notText', reason: text };
+  if (bytes.length > limits.fileBytes) return scriptOf(text);
+  const run = /^\s*\{/.test(text) ? readFile(text) : null;
+  if (run && !(isRefusal(run) && run.why === 'notARun' && isTopology(text))) return opened(run);
+  if (isLesson(text)) return { lesson: text };
+  if (run || isTopology(text)) return { report: text };
+  const [, shared] = beginsWithWorld(text) ? [] : (link.exec(text) ?? []);
+  if (shared !== undefined && isLessonLink(shared)) {
+    const unpacked = await readLessonLink(shared);
+    return isRefusal(unpacked) ? unpacked : { lesson: unpacked.text };
+  }
+  if (shared !== undefined) return opened(await readLink(shared));
+  if (!beginsWithWorld(text) && !/^[^\S\r\n]*(?:run|at|client|node|kill)\b/m.test(text))
+    return { why: 'notARun' };
+  return scriptOf(text);
+}
+
+function scriptOf(text: string): Detected {
+  const script = parseTranscript(text);
+  return isMistake(script) ? wrongLine(text.split(/\r\n|[\r\n]/)[script.line - 1] ?? '', script) : { script };
+}
+
+const opened = (run: SharedRun | ShareRefusal): Detected => (isRefusal(run) ? run : { run });

@@ -1,0 +1,32 @@
+// A person's own clusters, kept for this tab: the texts without their passwords, and the answers.
+import type { Answers } from '../../../audit/verdict';
+import { read, write } from '../../store/yoursEntry';
+
+const TEXT = 'hashslot.yours';
+const MOST_KEPT = 10;
+
+interface Kept {
+  readonly key: string;
+  readonly text: string;
+  readonly answers: Answers;
+}
+
+/** The latest first. They are here too, since storage may refuse them. */
+const held: { all?: readonly Kept[] } = {};
+
+/** False if a reload will not find it. Earlier deployments give way to it. */
+export function keepYours(kept: Kept): boolean {
+  held.all = [kept, ...keptYours().filter(({ key }) => key !== kept.key)].slice(0, MOST_KEPT);
+  return write(TEXT, JSON.stringify(held.all)) || write(TEXT, JSON.stringify([kept]));
+}
+
+export const keptYours = (): readonly Kept[] => held.all ?? [read(TEXT)].flat().flatMap(keptIn);
+
+function keptIn(stored: unknown): readonly Kept[] {
+  const { key, text, answers } = (stored ?? {}) as Record<string, unknown>;
+  if (typeof text !== 'string' || typeof answers !== 'object' || answers === null) return [];
+  const valid = Object.entries(answers).filter(
+    (entry): entry is [string, string] => typeof entry[1] === 'string',
+  );
+  return [{ key: String(key), text, answers: Object.fromEntries(valid) }];
+}

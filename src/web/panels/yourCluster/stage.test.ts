@@ -1,0 +1,84 @@
+// A pasted deployment on the stage and in a link. The test decides when its damage has been prepared.
+import { beforeEach, expect, test, vi } from 'vitest';
+import { auditOf, modelOf } from '../../../audit/verdict';
+import type { Model } from '../../../audit/verdict';
+import { masterInfo, read, replicaInfo } from '../../../audit/testdata/reading';
+import { printLink } from '../../../runs/share/codec';
+import { parseQuery } from '../../../runs/share/query';
+import type { SharedRun } from '../../../runs/share/run';
+import { rowsOf, usualQuestion } from '../../../audit/trials/rows';
+import { createOnPage } from '../../../worker/onPage';
+import type { ToWorker } from '../../../worker/protocol';
+import { arrive } from '../share/opening';
+import { currentRun } from '../share/sharing';
+import { controls } from '../../store';
+import { showVerdict } from './stage';
+import { useYours } from './state';
+
+const starts = vi.hoisted(() => {
+  vi.stubGlobal('addEventListener', () => {});
+  return [] as (() => void)[];
+});
+vi.mock('../../../worker/start', () => ({
+  startEngine: () => new Promise((resolve) => starts.push(() => resolve(createOnPage()))),
+}));
+
+const sent: ToWorker[] = [];
+const frames: (() => void)[] = [];
+const later = (next: (now: number) => void): void => void frames.push(() => next(0));
+const moves = () => sent.filter(({ type }) => ['play', 'step', 'seek', 'act'].includes(type));
+
+async function prepared(): Promise<void> {
+  const arrival = controls.arrival().then(() => true);
+  for (const start of starts.splice(0)) start();
+  for (let isThere = false; !isThere;) {
+    for (const frame of frames.splice(0)) frame();
+    isThere = await Promise.race([arrival, new Promise<false>((next) => setImmediate(next, false))]);
+  }
+}
+
+beforeEach(() => {
+  const engine = createOnPage();
+  const send = (message: ToWorker): void => {
+    sent.push(message);
+    engine.send(message);
+  };
+  controls.connect(
+    { ...engine, send },
+    { now: () => 0, requestFrame: later, soon: later, isHidden: () => false },
+  );
+  const link = replicaInfo('10.0.0.1', 'down', 'master_link_down_since_seconds:4000');
+  const text = `10.0.0.1:6379> info\n${masterInfo('10.0.0.2')}\n10.0.0.2:6379> info\n${link}`;
+  const audit = auditOf(modelOf(read(text)) as Model);
+  useYours.setState({ audit, rows: rowsOf(audit, usualQuestion) });
+  showVerdict();
+  sent.length = 0;
+});
+
+test.each([
+  ['Play', controls.play],
+  ['Again', controls.again],
+  ['a step', () => controls.step('note')],
+  ['a seek', () => controls.seek(1_000_000)],
+  ['an action', () => controls.workload({ rate: 1 })],
+])('%s waits for the damage, and is not forgotten', async (_, press) => {
+  press();
+  expect(moves()).toEqual([]);
+  await prepared();
+  const whole = sent.findLast(({ type }) => type === 'open');
+  expect(whole).toMatchObject({ timeline: [{ action: { type: 'cut' } }] });
+  expect(moves()).toMatchObject([{ run: whole?.run }]);
+});
+
+test('a link has the damage, and tells it as nobody’s act', async () => {
+  await prepared();
+  const run = (await currentRun()) as SharedRun;
+  const { setUp, ...older } = run.view;
+  expect(setUp).toEqual([0]);
+  const reopened = async (view: SharedRun['view']) =>
+    arrive((await printLink({ ...run, view })) ?? '', parseQuery(''));
+  expect(await reopened({ ...older, setUp: [0, 700] })).toMatchObject({
+    start: { opening: { setUp: [0, 700] } },
+  });
+  expect(await reopened(older)).toMatchObject({ start: { opening: { setUp: [0] } } });
+});
