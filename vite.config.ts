@@ -6,7 +6,9 @@ import { defineConfig } from 'vite';
 import type { UserConfig } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import { articles } from './scripts/vite/articles.ts';
+import { firstScreen } from './scripts/vite/firstScreen.ts';
 import { licences } from './scripts/vite/licences.ts';
+import { listModules } from './scripts/vite/modules.ts';
 import { notStarted } from './scripts/vite/notStarted.ts';
 import { offerSingleFile, offline } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
@@ -29,12 +31,20 @@ const names = {
 
 const site = (): UserConfig => ({
   base: './',
-  plugins: [react(), notStarted(), contentSecurityPolicy(sitePolicy), licences(), articles()],
-  worker: { rolldownOptions: { checks, output: names } },
+  plugins: [
+    react(),
+    notStarted(),
+    firstScreen(),
+    contentSecurityPolicy(sitePolicy),
+    licences(),
+    articles(),
+    listModules(),
+  ],
+  worker: { plugins: () => [listModules()], rolldownOptions: { checks, output: names } },
   build: {
     target,
     modulePreload: false, // WebKit remembers a preload that failed, even after a reload
-    chunkSizeWarningLimit: Infinity, // e2e/browser/download.spec.ts guards the size
+    chunkSizeWarningLimit: Infinity, // e2e/browser/download.spec.ts guards what a first visit loads
     rolldownOptions: {
       input: ['index.html', 'embed.html'],
       checks,

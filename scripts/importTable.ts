@@ -41,9 +41,18 @@ const portable = ['runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
 const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report'].map(
   (name) => `audit/${name}`,
 );
-const web = ['player', 'offline', 'store', 'view', 'ui', 'panels', 'app', 'embed', 'articles'].map(
-  (name) => `web/${name}`,
-);
+const web = [
+  'player',
+  'offline',
+  'firstScreen',
+  'store',
+  'view',
+  'ui',
+  'panels',
+  'app',
+  'embed',
+  'articles',
+].map((name) => `web/${name}`);
 const node = ['node/bridge', 'node/cli', 'api'];
 
 const inOrder = (names: readonly string[]) =>
@@ -129,7 +138,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
 const packages: Readonly<Record<string, readonly string[]>> = {
   react: ['web/ui', 'web/panels', 'web/app', 'web/embed'],
   'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed'],
-  d3: ['scene', 'export', 'web/view'],
+  d3: ['scene', 'export', 'web/firstScreen', 'web/view'],
   zustand: ['web/store', 'web/panels'],
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],

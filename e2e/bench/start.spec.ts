@@ -56,3 +56,52 @@ for (const [name, file] of Object.entries({ page: 'index.html', figure: 'embed.h
     report(`${name}-running-at-10-mbit`, medianOf('running'), 'ms');
     report(`${name}-download`, link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / VISITS / 1000, 'kB');
   });
+
+/** Runs on the page. Presses Kill as soon as it is there, and marks the first picture and the kill. */
+function pressKill(): void {
+  const once = (name: string, selector: string): HTMLElement | null => {
+    const found =
+      performance.getEntriesByName(name).length === 0 ? document.querySelector<HTMLElement>(selector) : null;
+    if (found) performance.mark(name);
+    return found;
+  };
+  (function look() {
+    once('picture', '.hs-node');
+    once('pressed', '.prompt button')?.click();
+    if (!once('obeyed', '[data-node="n1"][data-process="dead"]')) requestAnimationFrame(look);
+  })();
+}
+
+// The browser slows down only the page's own thread, and not its worker.
+test('a slow phone: 1.6 Mbit/s, a round trip of 150 ms, a quarter of the processor', async ({
+  browser,
+  site,
+}) => {
+  const link = await slowLink(site, 1_600_000, 150);
+  const visits: (readonly number[])[] = [];
+  while (visits.length < VISITS) {
+    const page = await browser.newPage({ viewport: { width: 390, height: 720 } });
+    await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+    await page.addInitScript('delete Navigator.prototype.serviceWorker');
+    await page.addInitScript(pressKill);
+    await page.goto(link.url, { waitUntil: 'commit' });
+    await page.waitForFunction(() => performance.getEntriesByName('obeyed').length > 0);
+    visits.push(
+      await page.evaluate(() =>
+        ['picture', 'obeyed'].map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN),
+      ),
+    );
+    await page.close();
+  }
+  link.close();
+  for (const [index, name] of ['phone-first-picture', 'phone-kill-obeyed'].entries())
+    report(
+      name,
+      quantile(
+        visits.map((times) => times[index] ?? NaN),
+        0.5,
+      ),
+      'ms',
+    );
+  report('phone-download', link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / VISITS / 1000, 'kB');
+});

@@ -41,7 +41,7 @@ function watch(): void {
   };
   const look = () => {
     requestAnimationFrame(look);
-    const ring = document.querySelector('.hs-road')?.getBoundingClientRect();
+    const ring = document.querySelector('.stage .hs-road')?.getBoundingClientRect();
     const sentence = document.querySelector('.sentence');
     if (!ring || ring.width === 0 || !sentence) return;
     seen.frames++;

@@ -116,7 +116,7 @@ test('an update is offered and keeps the run, while another tab keeps its whole 
   server.stop();
   await reloadWithRun(page);
   await expect.poll(() => instant(page)).toBe(at);
-  await expect(page.locator('script[src*="-r2."]')).toBeAttached();
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
   await expect(page.getByText('Ready for use offline')).toBeAttached();
   await expect(page.getByText('A new version')).toHaveCount(0);
   await button(other, 'Share').click();
@@ -142,11 +142,11 @@ test('half an update changes nothing, a silent server is not waited for, and npm
   await expect(page.getByText('A new version')).toHaveCount(0);
   server.stalls = true;
   await visit(page);
-  await expect(page.locator('script[src*="-r2."]')).toBeAttached();
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
   server.stop();
   const local = await serveFiles({ folder: join(root, 'dist'), port: server.port, base: '/a/' });
   await openPage(page, world);
-  await expect(page.locator('script[src*="-r2."]')).toHaveCount(0);
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toHaveCount(0);
   await comeBack(page);
   await expect(page.getByText(/use offline/)).toHaveCount(0);
   await expect.poll(async () => [await workers(page), await cacheNames(page)]).toEqual([[], []]);

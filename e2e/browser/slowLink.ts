@@ -6,15 +6,13 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
-const ROUND_TRIP_MS = 40;
-
-export async function slowLink(site: string, bitsPerSecond: number) {
+export async function slowLink(site: string, bitsPerSecond: number, roundTripMs = 40) {
   const sent: { path: string; bytes: number }[] = [];
   const compressed = new Map<string, Buffer>();
   let freeAt = 0; // all answers share the link, one after the other
 
   async function forward(path: string, response: ServerResponse): Promise<void> {
-    const earliest = performance.now() + ROUND_TRIP_MS;
+    const earliest = performance.now() + roundTripMs;
     const file = await fetch(site + path.slice(1));
     const plain = await file.arrayBuffer();
     const body = compressed.get(path) ?? gzipSync(plain);

@@ -31,7 +31,7 @@ for (const [name, script] of Object.entries(older))
 
 test('the script that says it is ES5, which every browser reads', async ({ page }) => {
   await page.goto('embed.html');
-  const script = await page.locator('script:not([src])').textContent();
+  const script = await page.locator('script').first().textContent();
   expect(script).not.toMatch(/=>|`|\?[.?]|\.\.\.|\b(?:const|let|class)\b/);
 });
 

@@ -19,7 +19,10 @@ function watchStart(supported: boolean, texts: Texts[number], page: 'index' | 'e
   function show() {
     var place = document.getElementById('root'); // if the page starts after all, React empties it
     if (!place) document.addEventListener('DOMContentLoaded', show);
-    else if (!place.firstChild) place.appendChild(line);
+    else if (!place.firstChild || place.querySelector('.first')) {
+      place.textContent = '';
+      place.appendChild(line);
+    }
   }
   function onError(event: Event) {
     var isDownload = event.target instanceof HTMLScriptElement && event.target.type === 'module';

@@ -61,7 +61,7 @@ function writeManifest(): void {
 /** The figure is known by the name of its script, and an article by its title. */
 function describe(path: string): Unhashed {
   if (!/\.html?$/.test(path)) return { path, sha256: hash(read(path)).digest('base64') };
-  const [text] = /assets\/[^"]+\.js|[^<>]* · Hashslot(?=<\/title>)/.exec(read(path).toString()) ?? [];
+  const [text] = /assets\/embed-[^"]+\.js|[^<>]* · Hashslot(?=<\/title>)/.exec(read(path).toString()) ?? [];
   if (!text) throw new Error(`${path} has nothing by which the service worker could know it`);
   return { path, text };
 }

@@ -14,7 +14,7 @@ const hashes = (html: string, element: RegExp): string =>
     )
     .join(' ');
 
-/** Only this site's own files, and the script of notStarted.ts. */
+/** Only this site's own files, and the scripts of notStarted.ts and firstScreen.ts. */
 export const sitePolicy = (html: string): string[] => [
   ...sealed,
   `script-src 'self' ${hashes(html, script)}`,

@@ -16,12 +16,15 @@ export type WorkerLike = Pick<Worker, 'postMessage' | 'terminate' | 'addEventLis
 
 /**
  * Resolves to null when the worker throws or reports an error, as under a content policy or in a sandbox. There is no time limit:
- * a slow download is no failure.
+ * a slow download is no failure. `past` are the events of a worker that was started earlier.
  */
-export async function connectWorker(start: () => WorkerLike): Promise<Remote | null> {
+export async function connectWorker(
+  start: () => WorkerLike,
+  past: readonly Event[] = [],
+): Promise<Remote | null> {
   try {
     const worker = start();
-    if (await isReady(worker)) return remoteOver(worker);
+    if (past[0] ? past[0].type === 'message' : await isReady(worker)) return remoteOver(worker, past);
     worker.terminate();
     return null;
   } catch {
@@ -44,12 +47,14 @@ const isReady = (worker: WorkerLike): Promise<boolean> =>
 
 type Ready = Extract<FromWorker, { type: 'ready' }>;
 
-function remoteOver(worker: WorkerLike): Remote {
+function remoteOver(worker: WorkerLike, past: readonly Event[]): Remote {
   return {
     place: 'worker',
-    lock: new Promise((resolve) =>
-      worker.addEventListener('message', ({ data: { lock } }: MessageEvent<Ready>) => lock && resolve(lock)),
-    ),
+    lock: new Promise((resolve) => {
+      const hear = ({ data }: Partial<MessageEvent<Ready>>) => data?.lock && resolve(data.lock);
+      past.forEach(hear);
+      worker.addEventListener('message', hear);
+    }),
     send: (message) => worker.postMessage(message, []),
     listen(listener) {
       worker.addEventListener('message', (event: MessageEvent<FromWorker>) => listener(event.data));

@@ -56,12 +56,16 @@ export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
 export function createDrawer(size: StillSize, printer: Printer): (input: StageInput) => Drawing {
   const staging = createStaging(size, roughly);
   return (input) => {
-    const root = new SheetElement('g');
-    root.setAttribute('class', 'hs-stage');
-    root.setAttribute('data-deployment', input.deployment);
-    const scene = drawOn(root, staging, input);
+    const { root, scene } = drawSheet(size, input, staging);
     return { scene, layers: root.children.map((layer) => printer.children(layer, [root])) };
   };
+}
+
+export function drawSheet(size: StillSize, input: StageInput, staging = createStaging(size, roughly)) {
+  const root = new SheetElement('g');
+  root.setAttribute('class', 'hs-stage');
+  root.setAttribute('data-deployment', input.deployment);
+  return { root, scene: drawOn(root, staging, input) };
 }
 
 const palette = paletteOf((name) => `var(--hs-${name})`, 1);

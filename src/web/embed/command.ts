@@ -1,6 +1,5 @@
 // The element's act() and command(): carries a line out, and says why not, or what the reply was.
 import { refusalText } from '../../engine/actions/refusals';
-import { withDocuments } from '../../runs/commandDocs';
 import { formatReply } from '../../runs/rediscli';
 import type { Reply } from '../../runs/rediscli';
 import { isMistake, parseTimed } from '../../runs/transcript';
@@ -38,7 +37,8 @@ export async function command(line: string, to: string): Promise<CommandReply> {
   const sent = lines.findLast(({ type }) => type === 'sent');
   if (!sent) throw new Error('the scene was closed');
   const { from, reply } = await replyTo(sent.n);
-  const whole = withDocuments(reply);
+  // The texts of COMMAND DOCS and HELP are 14 kB, and no figure needs them at its start.
+  const whole = (await import('../../runs/commandDocs')).withDocuments(reply);
   const text = formatReply(whole, argv).replace(/\n$/, '');
   return { from, text: toText(text) ?? text, value: valueOf(whole), isError: reply.type === 'error' };
 }

@@ -2,6 +2,8 @@
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { promptSpot } from '../../../scene/diagram/promptSpot';
+import { firstSpot } from '../../firstScreen/take';
+import { useIsFirstRun } from '../../store/firstRun';
 import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
 import { useIsOver } from '../../ui/served';
@@ -13,6 +15,8 @@ import { useOfferContext } from './useOfferContext';
 import { isUndoing, nextSteps } from '../../../scene/offers/scaling';
 import { keyPrompt } from '../../../scene/key/offers';
 
+const asAtFirst: typeof promptSpot = (layout, ...rest) => firstSpot(layout) ?? promptSpot(layout, ...rest);
+
 /** Without a layout there is no ring, and it stands in a corner. */
 export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
   const { offers: texts } = useWords();
@@ -23,6 +27,8 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const isJudged = useStore(({ verdict }) => verdict !== null); // somebody's own servers, before they choose to play
   const view = useStore((state) => state.keyView);
   const isOver = useIsOver();
+  const isFirstRun = useIsFirstRun();
+  const isUntouched = useStore(({ strip }) => strip.actions.length === 0);
   const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   if (!offer || isAsked || isJudged || isOver) return null;
@@ -33,7 +39,12 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   );
   if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
-    <Beside layout={layout} node={placeOf(offer, context)} place={promptSpot} className="prompt">
+    <Beside
+      layout={layout}
+      node={placeOf(offer, context)}
+      place={isFirstRun && isUntouched ? asAtFirst : promptSpot}
+      className="prompt"
+    >
       {button}
     </Beside>
   );

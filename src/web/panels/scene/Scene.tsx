@@ -13,6 +13,7 @@ import { Progress } from '../gestures/Progress';
 import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, Prompt } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
+import { FirstPicture } from './FirstPicture';
 import { Stage } from './Stage';
 import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
@@ -116,6 +117,7 @@ export function Scene(props: Props) {
         <ErrorBoundary>
           {view ?? <Stage looks={looks} onLayout={setLayout} onPress={onPress} />}
         </ErrorBoundary>
+        {!isBeside && <FirstPicture isLive={layout !== null || Boolean(view)} />}
         {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
         {acts === true && !isSeen && places && (
           <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />

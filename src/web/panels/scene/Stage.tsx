@@ -10,7 +10,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { lookAt } from '../details/lookAt';
+import { lookAt } from '../../store/lookAt';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
 import { useStepScene } from '../../store/stepScene';
 import { stageKeyOf } from '../../../scene/key/stageKey';

@@ -1,6 +1,8 @@
 // The sentence about the present situation, above the scene, with a quiet line below it.
 import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
+import { firstScreen } from '../../firstScreen/take';
+import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useBehind, useComputing } from '../../ui/served';
@@ -56,7 +58,8 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const howFar = useBehind(served.catchingUp.line);
   const computed = useComputing();
   const verdict = useRunState((state) => state.verdict);
-  const happening = useHeadline(isEnd);
+  const isFirstRun = useIsFirstRun();
+  const happening = useHeadline(isEnd) ?? (isFirstRun ? (firstScreen()?.said ?? null) : null);
   const sentence: Said | null = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : computed

@@ -1,0 +1,34 @@
+// Puts the first screen into both pages, and makes a first visit ask for the worker and all scripts at once.
+import { basename } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Plugin } from 'vite';
+import type * as Writer from '../../src/web/firstScreen/write.ts';
+import { bundled } from '../run-ts.mjs';
+
+export function firstScreen(): Plugin {
+  let writer: Promise<typeof Writer>;
+  return {
+    name: 'hashslot:first-screen',
+    apply: 'build',
+    buildStart() {
+      writer = bundled('src/web/firstScreen/write.ts').then((file) => import(pathToFileURL(file).href));
+    },
+    transformIndexHtml: {
+      order: 'post',
+      async handler(html, { filename, bundle = {}, chunk }) {
+        const { boot, fit, bootOptions, firstScreen: templates } = await writer;
+        const worker = Object.keys(bundle).find((name) => name.startsWith('assets/worker-'));
+        if (!worker) throw new Error('the build has no worker');
+        const script = `<script data-worker="./${worker}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${fit.toString()})</script>`;
+        // Not modulepreload: WebKit remembers a preload that failed, even after a reload.
+        const imported = (chunk?.imports ?? []).map(
+          (name) => `<script type="module" crossorigin src="./${name}"></script>`,
+        );
+        const first = await templates(basename(filename) === 'embed.html' ? 'embed' : 'index');
+        return html
+          .replace('<script type="module"', (entry) => [script, ...imported, entry].join('\n    '))
+          .replace('</body>', (end) => `  ${first}\n  ${end}`);
+      },
+    },
+  };
+}

@@ -1,0 +1,45 @@
+// The picture from the HTML. It stays until the engine has drawn the same scene, and an early press of its button is carried out then.
+import { useEffect } from 'react';
+import { firstScreen } from '../../firstScreen/take';
+import { controls } from '../../store';
+import { useIsFirstRun } from '../../store/firstRun';
+import { focusPlay } from '../../ui/focus';
+
+function adopt(place: HTMLElement | null): void {
+  const stage = firstScreen()?.stage;
+  if (stage) place?.append(stage);
+}
+
+function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>): void {
+  if (button.hasAttribute('aria-busy')) controls.perform({ type: 'kill', id: button.value });
+  if (button.hasAttribute('aria-busy') || button === document.activeElement) focusPlay();
+  button.remove();
+  const live = stage.closest('.stage-frame')?.querySelector('.stage');
+  if (!live || matchMedia('(prefers-reduced-motion: reduce)').matches) return stage.remove();
+  // The build cannot know this stage's size and fonts, so the live ring grows from the drawn one.
+  const [from, to] = [stage, live].map((each) =>
+    each.querySelector('.hs-layer-segments')?.getBoundingClientRect(),
+  );
+  if (from && to?.width) {
+    const { x, y } = live.getBoundingClientRect();
+    const transform = `translate(${from.x - to.x}px, ${from.y - to.y}px) scale(${from.width / to.width})`;
+    const transformOrigin = `${to.x - x}px ${to.y - y}px`;
+    live.animate(
+      [
+        { transform, transformOrigin },
+        { transform: 'none', transformOrigin },
+      ],
+      { duration: 500, delay: 150, easing: 'ease-in-out', fill: 'backwards' },
+    );
+  }
+  stage.animate({ opacity: 0 }, 150).onfinish = () => stage.remove();
+}
+
+export function FirstPicture({ isLive }: { readonly isLive: boolean }) {
+  const isFirstRun = useIsFirstRun();
+  useEffect(() => {
+    const first = firstScreen();
+    if (first && isFirstRun && isLive) fadeOut(first);
+  }, [isFirstRun, isLive]);
+  return isFirstRun && <div ref={adopt} />;
+}
