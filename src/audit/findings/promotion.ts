@@ -4,7 +4,7 @@ import type { PlacedServer } from '../../engine/servers';
 import { showsData } from '../verdict/health';
 import { firstChoices } from '../verdict/heirs';
 import { directiveOf } from '../verdict/layout';
-import type { Finding, PromotionCheck, Step } from './types';
+import type { Finding, LostMaster, PromotionCheck, Step } from './types';
 import type { Server } from '../read/topology';
 import { mayBeOlder } from './copies';
 import { canElect, heirsOf, measureOf, namesOf } from './rules';
@@ -13,13 +13,11 @@ import type { Facts } from './rules';
 /** A replica that lacks more bytes than this, or half of all, is far behind. */
 const FAR_BYTES = 1024 * 1024;
 
-type Lost = Finding<'failedMaster' | 'lostAddress' | 'masterDown'>;
-
-const isLost = (one: Finding): one is Lost =>
+const isLost = (one: Finding): one is LostMaster =>
   one.type === 'failedMaster' || one.type === 'lostAddress' || one.type === 'masterDown';
 
 /** Null if the finding advises none. */
-function commandOf(finding: Lost, facts: Facts): string | null {
+function commandOf(finding: LostMaster, facts: Facts): string | null {
   if (finding.replicas.length === 0 || (finding.type === 'masterDown' && finding.handsOver)) return null;
   const step = finding.mend.find(({ argv }) => argv[1] === 'FAILOVER');
   if (step) return step.argv.join(' ');

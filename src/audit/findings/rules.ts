@@ -14,9 +14,7 @@ import { directiveOf, layoutOf } from '../verdict/layout';
 import type { Layout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
 import type { Finding, Step } from './types';
-import type { Server } from '../read/topology';
-
-type Names = readonly string[];
+import type { Names, Server } from '../read/topology';
 
 export interface Facts {
   readonly model: Model;

@@ -4,14 +4,12 @@ import type { Obstacle } from '../verdict/copying';
 import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
 import type { Cli, Step } from '../verdict/step';
 import type { Migration } from '../read/migration';
-import type { Abstention, ManagedService, Range, Refusal, Symptom } from '../read/topology';
+import type { Abstention, ManagedService, Names, Range, Refusal, Symptom } from '../read/topology';
 
 export type { Cli, Step };
 
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
 export type Severity = 'down' | 'risk' | 'hint';
-
-type Names = readonly string[];
 
 /**
  * Why the slots of a failed master are without service. With `suspected` and `soon` a replica should take over by itself, and
@@ -305,3 +303,5 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly check?: PromotionCheck;
   } & FindingData[T];
 }[Type];
+
+export type LostMaster = Finding<'failedMaster' | 'lostAddress' | 'masterDown'>;

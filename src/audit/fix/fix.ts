@@ -4,8 +4,7 @@ import type { Step } from '../verdict/step';
 import type { Obstacle } from '../verdict/copying';
 import type { Loss } from '../verdict/losses';
 import type { Model } from '../verdict/model';
-
-type Names = readonly string[];
+import type { Names } from '../read/topology';
 
 export interface Fix {
   /**

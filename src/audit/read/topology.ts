@@ -266,17 +266,13 @@ export interface Symptom {
  * noEndpoint: clients are sent to `?` · blockedCommand, blockedFix: rename-command or an ACL takes a command that other processes
  * need, or that the fix does · badSetting: it contradicts the other texts · riskySetting: it may do harm · loadingReplica: at offset 0.
  */
-const hazards = [
-  'noEndpoint',
-  'blockedCommand',
-  'blockedFix',
-  'badSetting',
-  'riskySetting',
-  'loadingReplica',
-] as const;
-export type Hazard = (typeof hazards)[number];
-
-export const isHazard = (kind: string): kind is Hazard => hazards.some((hazard) => hazard === kind);
+type Hazard =
+  | 'noEndpoint'
+  | 'blockedCommand'
+  | 'blockedFix'
+  | 'badSetting'
+  | 'riskySetting'
+  | 'loadingReplica';
 
 type Disagreement =
   | 'strandedKeys'
@@ -288,15 +284,14 @@ type Disagreement =
   | 'unlistedMaster'
   | 'disagreement';
 
-export const isDisagreement = (kind: Symptom['kind']): kind is Disagreement =>
-  ['strandedKeys', 'unheardSource', 'disagreement', 'unlistedMaster'].includes(kind) || isStaleView(kind);
-
 /** By its own CLUSTER NODES, a master has no running owner for a slot that has one. */
 export const isStaleView = (kind: Symptom['kind']): boolean =>
   kind === 'staleImport' ||
   kind === 'likelyStaleImport' ||
   kind === 'staleView' ||
   kind === 'forgottenMaster';
+
+export type Names = readonly string[];
 
 export type Range = readonly [first: number, last: number];
 

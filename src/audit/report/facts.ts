@@ -7,10 +7,11 @@ import { endOf, endOfRestart, losesData } from '../trials/result';
 import { findingsOf } from '../findings/findings';
 import type { Step } from '../findings/findings';
 import type { AuditTexts } from '../texts';
-import { findingText, noFindingsText, urgencyOf } from '../texts/findings';
+import { findingText, noFindingsText } from '../texts/findings';
 import { restartResultOf, resultOf, verdictNow } from '../trials/rows';
 import type { Judged } from '../trials/rows';
 import { RULES } from '../../runs/share/rules';
+import { urgencyOf } from '../advice/findings';
 import { inventoryOf } from './inventory';
 import type { ReportAssumption, ReportCommand, ReportData, ReportFix, ReportLoss } from './report';
 

@@ -2,10 +2,10 @@
 // Boundary: arranges texts that the caller has; document.ts is what both forms are made of, and facts.ts fills it.
 import type { ReportTexts } from '../texts/report';
 import type { End } from '../trials/result';
-import type { Urgency } from '../texts/findings';
 import type { Block, Document, Tone } from '../../export/document';
 import { htmlOf } from '../../export/html';
 import { markdownOf } from '../../export/markdown';
+import type { Urgency } from '../advice/findings';
 
 export interface ReportData {
   /** The verdict. */

@@ -6,7 +6,8 @@ import { findingsOf } from '../findings/findings';
 import { id } from '../testdata/reading';
 import { findings } from './en/findings';
 import { yours } from './en/yours';
-import { findingText, placeOf } from './findings';
+import { promptOf } from '../advice/findings';
+import { findingText } from './findings';
 import { findings as korean } from './ko/findings';
 import { audited } from '../testdata/audited';
 import { wrongIn } from '../../i18n/testdata/wrong';
@@ -140,7 +141,7 @@ test.each([VALKEY, 'Valkey server v=7.2.5 sha=00000000:0'])('advice names valkey
   const { todo } = advice(sign, view(2, COMING));
   const audit = audited(sign, view(1).replace('0-5460', '0-5000'));
   const steps = findingsOf(audit.model).flatMap(({ mend }) => mend);
-  expect(steps.map((step) => [step.argv[0], placeOf(step)])).toContainEqual(['valkey-cli', 'shell']);
+  expect(steps.map((step) => [step.argv[0], promptOf(step)])).toContainEqual(['valkey-cli', 'shell']);
   expect(todo).not.toContain('redis-cli');
   expect(yours.remedyNow(audit)).toMatch(/^valkey-cli --cluster fix/);
   const programs = audit.model.assumptions.map(({ ask }) => ask?.argv[0]);

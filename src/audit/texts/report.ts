@@ -1,6 +1,6 @@
 // The shape of a language's texts for the report about a deployment.
 import type { End } from '../trials/result';
-import type { Urgency } from './findings';
+import type { Urgency } from '../advice/findings';
 
 export interface ReportTexts {
   /** As `lang` of HTML. */

@@ -1,9 +1,11 @@
-// The client that the machines of a deployment have. Boundary: rules and texts are written for redis-cli, and renamed here.
+// The client that the machines of a deployment have. Boundary: rules write their commands for redis-cli, and `stepWithCli` renames it.
 import type { Config } from '../../engine';
 import { traitsOf, versions } from '../../engine/versions';
 import type { Topology } from '../read';
 import type { Cli, Step } from './step';
 import { releaseIn } from './releases';
+
+export const usualCli: Cli = 'redis-cli';
 
 /** Valkey 7.2 gets the rules of Redis, so the product in the text decides, unless the servers differ in it. */
 export function cliOf({ config, topology }: { readonly config: Config; readonly topology: Topology }): Cli {
@@ -17,6 +19,3 @@ export function cliOf({ config, topology }: { readonly config: Config; readonly 
 
 export const stepWithCli = (step: Step, cli: Cli): Step =>
   step.argv[0] === 'redis-cli' ? { ...step, argv: [cli, ...step.argv.slice(1)] } : step;
-
-export const textWithCli = (text: string, cli: Cli = 'redis-cli'): string =>
-  text.replaceAll('redis-cli', cli);

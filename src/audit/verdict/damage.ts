@@ -1,10 +1,9 @@
 // What brings a healthy world into the pasted state.
 // Boundary: lines of a transcript. scenarios.ts adds the losses, and unsimulated.ts lists what is missing.
 import { isSentinelName } from '../../engine/names';
+import type { Names } from '../read/topology';
 import { sentinelName } from './members';
 import type { Model } from './model';
-
-type Names = readonly string[];
 
 export const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 

@@ -1,6 +1,7 @@
 // What is damaged now: who is dead, which replicas cannot take over, which slots are being moved.
 // Source: the flags of CLUSTER NODES and of SENTINEL's replies. Boundary: judge.ts says what follows from it.
 import type { Partition, Refusal, Server, SourceName, Topology } from '../read';
+import type { Names } from '../read/topology';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { possibleAddressesOf } from './inferredSlots';
@@ -10,8 +11,6 @@ import { abstainingIn, notCountingIn, sentinelHealthOf } from './sentinelHealth'
 import type { SentinelHealth } from './sentinelHealth';
 import { isEmptied, isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
 import { hasNoGoodReplica, usableSentinels } from './symptoms';
-
-type Names = readonly string[];
 
 export interface Health extends SentinelHealth {
   /** Servers and sentinels that do not run. */

@@ -1,13 +1,12 @@
 // What the rules of Redis decide about a loss. What they leave open is measured in trials.
 // Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17. Boundary: no runs.
 import type { PlacedServer } from '../../engine/servers';
+import type { Names } from '../read/topology';
 import { emptyHeirsAmong, emptyWinnersAmong, firstChoices, judgeHeirs } from './heirs';
 import type { Refusing } from './heirs';
 import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
 import type { Layout } from './layout';
 import { lostTargetsIn, stuckMoveIn } from './openSlots';
-
-type Names = readonly string[];
 
 /** `masters` are those whose keys are affected. `slots` is their number of slots, 0 without a cluster. */
 export type Ruling =

@@ -8,10 +8,9 @@ import { traitsOf } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Deployment } from './model';
 import { directiveOf, minReplicasOf } from '../../runs/study/settings';
+import type { Names } from '../read/topology';
 
 export { directiveOf, minReplicasOf };
-
-type Names = readonly string[];
 
 const SLOTS = 16_384;
 

@@ -3,6 +3,7 @@
 import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
+import type { Names } from '../read/topology';
 import { donorsIn, judge, stops } from './judge';
 import type { Ruling } from './judge';
 import { canTakeOver, minReplicasOf } from './layout';
@@ -10,8 +11,6 @@ import type { Layout } from './layout';
 
 const roles = ['master', 'replica', 'sentinel'] as const;
 export type Role = (typeof roles)[number];
-type Names = readonly string[];
-
 export interface LossCase {
   /** The zone or the host, or ''. */
   readonly domain: string;

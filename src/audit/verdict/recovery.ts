@@ -1,5 +1,5 @@
 // A master that starts again before it is replaced stays the master, and its replicas drop whatever it lacks.
-// Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: the words are in src/i18n.
+// Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: audit/advice says what to do.
 import type { PlacedServer } from '../../engine/servers';
 import { votesNeeded } from './judge';
 import { canForceLate, canTakeOver, directiveOf } from './layout';
@@ -68,14 +68,6 @@ export function replicaFilesOf(layout: Layout, names: readonly string[] = []): r
     return { master: name, replicas, areBetter: better.length > 0 };
   });
 }
-
-/** Only a master with an append-only file may start before it is replaced, and even that one need not if a failover comes. */
-export const promotesFirst = ({ persistence, promotion }: Recovery): boolean =>
-  persistence !== 'aof' || promotion === 'automatic';
-
-/** The advice to keep the master stopped ends with a choice between its files and the replica. */
-export const comparesFiles = ({ persistence, isBehind, isExplained }: Recovery): boolean =>
-  isBehind && persistence !== 'none' && !isExplained;
 
 /** A row stands for several cases, and its advice must be safe in each. */
 export function recoveryOfCases(

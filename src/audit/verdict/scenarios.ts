@@ -11,8 +11,7 @@ import { canTakeOver, directiveOf, layoutOf, traitsIn } from './layout';
 import type { Layout } from './layout';
 import type { Model } from './model';
 import { timeoutOf } from '../../runs/study/settings';
-
-type Names = readonly string[];
+import type { Names } from '../read/topology';
 
 export interface Scenario {
   readonly config: Config;

@@ -1,12 +1,11 @@
 // What keeps running sentinels from a failover: they do not vote, do not reach the master, or have let too much time pass.
 // Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts says what follows from it.
 import type { Topology } from '../read';
+import type { Names } from '../read/topology';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { sentinelName } from './members';
 import type { Members } from './members';
-
-type Names = readonly string[];
 
 export interface SentinelHealth {
   /** Sentinels that run and do not vote for this master. The rules count them as dead. */

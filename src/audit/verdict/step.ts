@@ -4,7 +4,7 @@ export type Cli = 'redis-cli' | 'valkey-cli';
 
 /** A command that mends something. Steps are in order. */
 export interface Step {
-  /** A server's name, or an address that no name is known for. null: the command itself tells the place, as `placeOf` in src/i18n reads it. */
+  /** A server's name, or an address that no name is known for. null: the command itself tells the place, as `promptOf` reads it. */
   readonly on: string | null;
   /** If a text has it, and it is not the name. */
   readonly address?: string;

@@ -1,11 +1,10 @@
 // What the texts show and the engine cannot imitate. Boundary: data; damage.ts has what it can, and src/i18n the words.
 import type { ManagedService, Refusal } from '../read';
+import type { Names } from '../read/topology';
 import type { Audit } from './audit';
 import { agedIn, barredIn, cutOffIn, isolatedIn } from './damage';
 import { failsOldIds } from './keyHolders';
 import { sentinelName } from './members';
-
-type Names = readonly string[];
 
 /** A fact of the texts that a simulated run does not have. */
 export type Unsimulated =

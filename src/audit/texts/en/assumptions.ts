@@ -2,11 +2,13 @@
 import { namesIn } from '../../verdict';
 import type { Assumption } from '../../verdict';
 import type { IgnoredFact } from '../../read';
-import { byKind, openNamesOf } from '../verdict';
+import { byKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from '../../../i18n/en/format';
-import { counted, few, sentences, they } from './rulings';
+import { openNamesOf } from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
+import { counted, few, they } from './grammar';
 
 type Verbs = readonly [one: string, many: string];
 

@@ -1,13 +1,11 @@
 // English: findings about sentinels that are too few, do not vote, or disagree.
 import type { SentinelFinding, TextsOf } from '../findings';
-import { names } from './fix';
 import { count } from '../../../i18n/en/format';
-
-type Names = readonly string[];
+import type { Names } from '../../read/topology';
+import { names, them } from './grammar';
 
 const theSentinels = (all: Names, one: string, many: string): string =>
   all.length === 1 ? `The sentinel ${names(all)} ${one}` : `The sentinels ${names(all)} ${many}`;
-const them = (all: Names): string => (all.length === 1 ? 'it' : 'them');
 const votes = (needed: number, left: number, state: string): string =>
   `A failover needs ${count(needed, 'sentinel', 'sentinels')}, and ${left} ${state}.${left < needed ? ' A failed master is not replaced.' : ''}`;
 const monitorAgain =
@@ -29,15 +27,10 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     rule: sentinelMajority,
     todo: 'Add one. Or stop one, and send SENTINEL RESET to the others, one after the other.',
   }),
-  sentinelDown: ({ sentinels, left, needed, mend }) => ({
+  sentinelDown: ({ sentinels, left, needed }) => ({
     title: `${theSentinels(sentinels, 'does', 'do')} not answer`,
     cost: votes(needed, left, left === 1 ? 'runs' : 'run'),
     rule: sentinelMajority,
-    todo: `Start ${them(sentinels)} again, or open the port. ${
-      mend.length > 0
-        ? `If ${sentinels.length === 1 ? 'it is' : 'they are'} gone for good, this makes the others forget ${them(sentinels)}. Wait 30 s between two sentinels.`
-        : 'Do not reset a sentinel until the master and its replicas run and all sentinels that are left see them: it would forget the replicas, and could promote none.'
-    }`,
   }),
   sentinelAbstains: ({ sentinels, why, left, needed }) => ({
     title: {
@@ -63,7 +56,7 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
       otherMaster: 'Look again in a few seconds. If it lasts, check the network between the sentinels.',
     }[why],
   }),
-  sentinelsDiffer: ({ what, values, mend }) => ({
+  sentinelsDiffer: ({ what, values }) => ({
     title: `The sentinels ${what === 'master' ? 'name different masters' : `differ in ${what}`}: ${values.join(', ')}`,
     cost: {
       master: 'Clients write to different servers, depending on the sentinel that they ask.',
@@ -74,15 +67,6 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
       what === 'master'
         ? 'Sentinels that hear each other take the master with the greater config epoch.'
         : 'Each sentinel has its own settings, and SENTINEL SET changes only the one that gets it.',
-    todo: {
-      master:
-        'Ask all of them again: the texts may be of different times. If they still differ, check the network between them, and compare the data before you give up a master.',
-      quorum:
-        mend.length > 0
-          ? 'This sets the quorum to the majority. Send it to every sentinel.'
-          : 'Ask them again when they have found each other.',
-      'down-after-milliseconds': 'Give all of them the same value with SENTINEL SET.',
-    }[what],
   }),
   masterUnreached: ({ master }) => ({
     title: `The sentinels flag ${master} as down, although it runs`,

@@ -1,16 +1,15 @@
 // English: the findings about settings.
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { SettingFinding, TextsOf } from '../findings';
-import { emptySuccessor } from './emptySuccessor';
-import { names } from './fix';
 import { count, number } from '../../../i18n/en/format';
+import { advice } from './advice';
+import { has, names } from './grammar';
 import { lastCopy } from './lastCopy';
-import { effects, refusals, symptomText } from './symptoms';
-import { copyUnread } from './recovery';
+import { refusals } from './refusals';
+import { effects, symptomText } from './symptoms';
 
-const has = (all: readonly string[]): string => (all.length === 1 ? 'has' : 'have');
 const ms = (n: number): string => (n < 1000 ? `${n} ms` : `${number(n / 1000)} s`);
-const restart = 'CONFIG REWRITE keeps the setting after a restart.';
+const restart = advice.rewriteConfig;
 const barredCost = (masters: readonly string[]): string =>
   masters.length > 0
     ? `If ${masters.length === 1 ? names(masters) : `one of ${names(masters)}`} fails, it is not replaced until a person acts.`
@@ -29,22 +28,16 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: 'Sentinels never promote a replica with priority 0.',
     todo: `If you did not mean this, set the default, 100. ${restart}`,
   }),
-  emptyReplica: ({ replica, master, isOlder, severity }) => ({
+  emptyReplica: ({ replica, master }) => ({
     title: `${replica} is empty, and can be elected in place of ${master}`,
     cost: `If it is, all data of this shard is lost: ${master} returns as its replica, and deletes its own keys.`,
     rule: 'A replica drops its data before it loads a full copy. An election asks how long its link has been down, not whether it has keys.',
-    todo: `Bar ${replica} from failovers now.`,
-    afterwards: [
-      severity === 'down'
-        ? `${copyUnread(replica)} Copy the data files of ${master}. Start it again only if ROLE on ${replica} shows that this is still a replica, or a replica with the keys has taken over.`
-        : `Without another replica, ${master} is then not replaced if it fails.`,
-      isOlder
-        ? `Then upgrade ${replica} to the version of ${master}, whose snapshots it may be unable to read.`
-        : `The log of ${replica} says why it does not sync.`,
-      'Set the value back to no once it shows master_link_status:up and has the keys.',
-    ].join(' '),
   }),
-  emptySuccessor,
+  emptySuccessor: ({ master, stopped }) => ({
+    title: `${master} has few or no keys, and ${names(stopped)} may have the last copy`,
+    cost: `If ${master} should have data, it has taken over while it was empty. A server that returns copies it, and deletes its own keys.`,
+    rule: 'A replica drops its data before it loads a full copy, even one that it cannot read. It can still be promoted.',
+  }),
   cannotCopy: ({ servers, masters, why }) => ({
     title: {
       version: `${names(servers)} may be unable to read the snapshots of ${masters.length > 0 ? names(masters) : 'a replica'}: the versions differ`,
@@ -62,22 +55,13 @@ export const settingFindings: TextsOf<SettingFinding> = {
         'A replica logs in to its master with masterauth. Every master becomes a replica when it is replaced.',
       tls: 'A replica connects with TLS only if its own tls-replication is yes.',
     }[why],
-    todo: {
-      version:
-        masters.length > 0
-          ? `Upgrade ${names(servers)} to the version of ${servers.length > 1 ? 'their' : 'its'} ${masters.length > 1 ? 'masters' : 'master'}, one at a time. Until then, restart neither a master nor such a replica as it is.`
-          : `Go on with the upgrade, one shard at a time: upgrade all its replicas, let one that is in sync take over, and upgrade the old master right after that. Do not restart ${names(servers)} before the failover.`,
-      masterauth: `Set it to the value of requirepass. ${restart}`,
-      tls: 'Give all servers the same tls-replication.',
-    }[why],
   }),
-  outOfMemory: ({ servers, areMasters, mend }) => ({
+  outOfMemory: ({ servers, areMasters }) => ({
     title: `${names(servers)} ${has(servers)} reached maxmemory`,
     cost: areMasters
       ? 'Writes that need memory are refused there with OOM.'
       : 'After a failover, writes that need memory are refused there with OOM.',
     rule: 'With maxmemory-policy noeviction, or a volatile policy and no keys with a TTL, a master frees no memory by itself.',
-    todo: `Delete keys, or set maxmemory-policy to allkeys-lru if this is a cache. If the host has memory to spare, ${mend.length > 0 ? 'this sets the limit a quarter above the memory in use' : 'raise maxmemory'}. ${restart}`,
   }),
   refusesWrites: ({ servers, cause, areMasters }) => ({
     title: `${names(servers)} ${refusals[cause].state[servers.length === 1 ? 0 : 1]}`,
@@ -88,18 +72,18 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: refusals[cause].rule,
     todo: refusals[cause].todo,
   }),
-  reportedDown: ({ symptom }) => ({
-    title: symptomText(symptom)[0],
+  reportedDown: ({ symptom, cli }) => ({
+    title: symptomText(symptom, cli)[0],
     cost: 'Some or all requests fail.',
     rule: 'A server’s own report counts, even if the other texts do not show why.',
-    todo: symptomText(symptom)[1],
+    todo: symptomText(symptom, cli)[1],
     ...(symptom.kind === 'lastCopy' && lastCopy(symptom)),
   }),
-  unexplained: ({ symptom }) => ({
-    title: symptomText(symptom)[0],
+  unexplained: ({ symptom, cli }) => ({
+    title: symptomText(symptom, cli)[0],
     cost: effects[symptom.kind]?.cost ?? 'Requests may be failing now.',
     rule: effects[symptom.kind]?.rule ?? 'The other results leave this out.',
-    todo: symptomText(symptom)[1],
+    todo: symptomText(symptom, cli)[1],
   }),
   eviction: ({ policy }) => ({
     title: `Keys are evicted when memory is full: maxmemory-policy is ${policy}`,
@@ -168,10 +152,6 @@ export const settingFindings: TextsOf<SettingFinding> = {
         ? 'A failed master is never replaced.'
         : `If ${running - quorum + 1 === 1 ? 'one sentinel fails' : `${running - quorum + 1} sentinels fail`}, a failed master is not replaced, although a majority is left.`,
     rule: 'A master counts as failed when as many sentinels as the quorum say so.',
-    todo:
-      sentinels > 1
-        ? 'This sets the quorum to the majority.'
-        : 'Keep the quorum: with 1, each sentinel would fail over on its own. After SENTINEL MONITOR or RESET, sentinels need some seconds to find each other, so ask again. If it still knows no other one, add sentinels, or check that they can log in to the master.',
   }),
   downAfter: ({ ms: timeout }) => ({
     title: `down-after-milliseconds is only ${ms(timeout)}`,

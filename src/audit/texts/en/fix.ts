@@ -1,41 +1,15 @@
 // English: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/audit/fix/fix.ts.
-import { isMixed } from '../../verdict/copying';
-import type { Domain, Fix, Missing } from '../../fix';
-import { signsOf } from '../../verdict/symptoms';
-import { underWayIn } from '../../read/migration';
+import type { Domain, Missing } from '../../fix';
 import type { FixTexts } from '../findings';
-import { count, list, number } from '../../../i18n/en/format';
-
-/** Up to four names, else three and how many more. */
-export const names = (all: readonly string[]): string =>
-  all.length <= 4 ? list(all) : `${all.slice(0, 3).join(', ')} and ${number(all.length - 3)} more`;
+import { number } from '../../../i18n/en/format';
+import { adviceOnFix } from '../../advice/fix';
+import { say } from './advice';
+import { names } from './grammar';
 
 const outsideOf = (domains: readonly Domain[]): string =>
   domains.length === 0 ? '' : ` outside ${names(domains.map(({ of, name }) => `${of} ${name}`))}`;
 const some = (n: number, what: string): string => (n === 1 ? `a ${what}` : `${number(n)} ${what}s`);
-const commands = (n: number): string => count(n, 'command', 'commands');
-
-const caveat = ({ config }: Fix['after']): string =>
-  config.servers.every(({ host, zone }) => host && zone)
-    ? ''
-    : ' Some hosts or zones are unknown, so this is no all-clear.';
-
-const blocked = (signs: string): string =>
-  signs &&
-  ` The script needs commands that are renamed or forbidden (${signs}). Run it as a user that has them, or send them by hand under their new names.`;
-
-const unlisted = ({ assumptions }: Fix['after']): string =>
-  assumptions.some(({ key, isAnswered }) => (key === 'replicas' || key === 'sentinels') && !isAnswered)
-    ? ' The texts do not list all replicas or sentinels, so some may exist already.'
-    : '';
-
-/** Before any advice to add or attach a server, or to move slots. */
-export const whileMixed =
-  'The versions differ. A server that is to copy a master, or to get slots from it, must not be older than that master: upgrade it first.';
-
-const mixed = (outcome: Fix['outcome'], after: Fix['after']): string =>
-  (outcome === 'partial' || outcome === 'impossible') && isMixed(after) ? ` ${whileMixed}` : '';
 
 const obstacles = {
   version: 'Give it that server’s version first: it may be unable to read the snapshot.',
@@ -75,16 +49,12 @@ function missing(what: Missing): string {
       return `Bring back ${names(what.names)}: a dead sentinel still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
     case 'masterless':
       return what.areDown
-        ? rejoin(what.names)
+        ? say([['rejoinEmpty', what.names]])
         : `First send CLUSTER REPLICATE to ${names(what.names)}, with the id of a master that lacks a replica, which may be enough. That replaces the data there, so check DBSIZE and save what you need.`;
     case 'repair':
       return `Bring back ${names(what.names)} first, as the findings say. That may be enough: servers that are down or not in sync are not counted.`;
   }
 }
-
-/** For a replica that was down while the others forgot its master. */
-export const rejoin = (servers: readonly string[]): string =>
-  `Do not start ${names(servers)} with the old nodes.conf: it brings the old master’s id back, which can take the slots away again. Move nodes.conf and the data files to a safe place, as they may have newer writes. Then start the empty server with the version of its future master, send it CLUSTER MEET and CLUSTER REPLICATE, and remove its old id with CLUSTER FORGET on every node.`;
 
 export const fix: FixTexts = {
   heading: 'The fix',
@@ -92,24 +62,7 @@ export const fix: FixTexts = {
   before: 'Before',
   after: 'After',
   script: 'Save the script',
-  summary: ({ outcome, steps, after, missing: lacks }) =>
-    ({
-      needless: `No single server, known host or known zone stops it, so there is nothing to move.${caveat(after)}`,
-      complete: `After ${commands(steps.length)}, no single server, known host or known zone stops it.${caveat(after)}`,
-      partial: `After ${commands(steps.length)}, fewer losses stop it. The others need more servers.${unlisted(after)}`,
-      impossible:
-        lacks[0]?.type === 'masterless'
-          ? `A replica without a known master is not counted. Give it a master first, then paste the output again.${unlisted(after)}`
-          : lacks.length === 1 && lacks[0]?.type === 'reset'
-            ? 'Sentinels that are down still count. No server has to be added.'
-            : `No failover or move of a replica is enough. ${lacks[0]?.type === 'repair' ? 'It needs more working servers.' : 'It needs more servers.'}${unlisted(after)}`,
-      down: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',
-      blocked: 'The commands that would help are not safe yet. Prepare the servers, then paste it again.',
-      openSlot: `A slot is being moved. ${underWayIn(after.topology).length > 0 ? 'Let the migration end' : 'End that move'} first, then paste the cluster again.`,
-      managed: `${after.topology.managed ?? 'The provider'} places and replaces these servers. Change them in its console.`,
-    })[outcome] +
-    mixed(outcome, after) +
-    (steps.length > 0 ? blocked(signsOf(after.topology, 'blockedFix')) : ''),
+  summary: (planned) => say(adviceOnFix(planned)),
   step: (step) => {
     switch (step.type) {
       case 'failover':

@@ -7,7 +7,11 @@ import type { Summary } from '../../../runs/study/summary';
 import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds } from '../verdict';
 import type { LossTexts } from '../verdict';
 import { list, number } from '../../../i18n/en/format';
-import { beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
+import { sentences } from '../../../i18n/sentences';
+import { adviceOnLoss } from '../../advice/losses';
+import { say } from './advice';
+import { counted, few, they } from './grammar';
+import { whyOf } from './rulings';
 import { verdict } from './verdict';
 
 function plainName(loss: Loss, fault: Fault): string {
@@ -167,17 +171,7 @@ export const losses: LossTexts = {
     const held = (of === 'zone' || of === 'host') && `It holds ${few(cases[0].names, 6)}.`;
     return sentences(cases.length > 1 && `For example, ${verdict.lost(loss)}.`, held, whyOf(audit, loss));
   },
-  remedy(audit, { loss: { ruling, cases }, fault, summary }) {
-    if (!applies(audit.model, ruling)) return '';
-    if (summary?.stuck)
-      return sentences(
-        beforeStart(audit, cases),
-        'Do not rely on a recovery: bring the lost servers back, and see the findings.',
-      );
-    return fault === 'partition'
-      ? 'Restore the network. A master that was replaced drops the writes that it took meanwhile.'
-      : toDo(audit, ruling, cases);
-  },
+  remedy: (audit, { loss, fault, summary }) => say(adviceOnLoss(audit, loss, fault, summary)),
   restartName: ({ failoverFirst }) =>
     failoverFirst ? 'Rolling restart, with a failover first' : 'Rolling restart',
   restartResult,

@@ -1,48 +1,12 @@
-// English: the reason for each ruling about a pasted deployment, and what a person can do then.
+// English: the reason for each ruling about a pasted deployment.
 import type { Audit, Barrier, Loss, Ruling } from '../../verdict';
 import { failsOldIds } from '../../verdict/keyHolders';
-import { canForceLate } from '../../verdict/layout';
-import { promotesFirst, recoveryOfCases } from '../../verdict/recovery';
-import { sentinelsToldIn } from '../../verdict/versions';
 import { versionName } from '../../../engine/versions';
-import {
-  deadInLoss,
-  deadShard,
-  emptyHeirs,
-  heirless,
-  lostTarget,
-  mayStartOlder,
-  missingMaster,
-  recoveryShare,
-} from '../verdict';
-import { list, number } from '../../../i18n/en/format';
-import { beforeFix, withoutHeir } from './lostSlots';
-import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
-import {
-  checkFiles,
-  checkReplicas,
-  countFirst,
-  filesFirst,
-  keepStopped,
-  notOnValkey,
-  promotions,
-  stillNamed,
-  upgradeFirst,
-} from './recovery';
-import { refusals } from './symptoms';
-
-type Names = readonly string[];
-
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${number(count)} ${count === 1 ? one : many}`;
-export const few = (names: Names, most = 3): string =>
-  names.length > most
-    ? `${names.slice(0, most - 1).join(', ')} and ${number(names.length - most + 1)} more`
-    : list(names);
-/** The names, and the verb that agrees with them. */
-export const they = (names: Names, one: string, many: string): string =>
-  `${few(names)} ${names.length === 1 ? one : many}`;
-export const sentences = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' ');
+import { number } from '../../../i18n/en/format';
+import { deadInLoss, lostTarget, missingMaster } from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
+import { counted, few, they } from './grammar';
+import { refusals } from './refusals';
 
 const barriers: Readonly<Record<Barrier, readonly [string, string]>> = {
   noFailover: ['is set not to fail over', 'are set not to fail over'],
@@ -153,102 +117,5 @@ export function whyOf(audit: Audit, loss: Loss): string {
   return sentences(
     because(audit, loss.ruling),
     dead.length > 0 && `${they(dead, 'is', 'are')} down already.`,
-  );
-}
-
-function usualToDo(audit: Audit, ruling: Ruling): string {
-  const lost =
-    (ruling.rule === 'noAddress' || (ruling.rule === 'noReplica' && ruling === audit.now)) &&
-    heirless(audit, ruling.masters);
-  if (lost) return withoutHeir(lost);
-  const empty = emptyHeirs(audit, ruling);
-  if (empty.length > 0)
-    return `Do not promote ${few(empty)}: a replica that has never synced may be empty. ${countFirst(few(empty))} Otherwise bring back the lost servers with their data.`;
-  switch (ruling.rule) {
-    case 'served':
-    case 'open':
-      return 'Start the lost servers again, to be ready for the next loss.';
-    case 'noMajority':
-      return `Start the lost servers again. If a master does not come back, ${checkReplicas}: ${
-        ruling.voters === 'masters'
-          ? 'CLUSTER FAILOVER TAKEOVER on that replica of each lost master.'
-          : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
-            ? sentences(
-                `pick a sentinel that is left, ${stillNamed}, then send it SENTINEL FAILOVER, which needs no votes.`,
-                notOnValkey(sentinelsToldIn(audit.model.topology)),
-              )
-            : 'REPLICAOF NO ONE on it. Then point the other replicas and the clients at it.'
-      }`;
-    case 'noReplica':
-      if (ruling.barred.some(({ why }) => why === 'neverSynced'))
-        return `Check masterauth, the network, and whether the master runs. Do not promote a replica that has never synced: it may be empty. ${countFirst('such a replica')}`;
-      if (ruling.barred.some(({ why }) => why === 'empty'))
-        return 'Start the lost servers again, with their data. Do not promote an empty replica: the other servers of its shard would delete their keys.';
-      return ruling.barred.length > 0
-        ? `Start the lost servers again. If a master does not come back, ${checkReplicas} by hand. It may lack recent writes.`
-        : 'Start the lost servers again. Only what they saved to disk is left.';
-    case 'emptyHeir':
-      if (audit.model.config.deployment === 'cluster')
-        return `Set cluster-replica-no-failover yes on ${few(ruling.heirs)} until a full copy has succeeded, and upgrade a replica that is older than its master. After such a failover, do not start the old master: copy its files, which may have the only copy.`;
-      return `Set replica-priority 0 on ${few(ruling.heirs)} until a full copy has succeeded, and check masterauth, the network and the versions. After such a failover, copy the old master’s files before you start it again.`;
-    case 'minReplicas':
-      return ruling.byMigration
-        ? 'Raise cluster-migration-barrier to min-replicas-to-write on the replicas of that shard. Then send the one that has left back with CLUSTER REPLICATE.'
-        : 'Bring the replicas back, add one, or lower min-replicas-to-write.';
-    case 'overdue':
-      return `Start the master again, or ${canForceLate(audit.layout) ? 'force a failover' : 'promote a replica by hand'}. The sentinels’ logs and SENTINEL CKQUORUM tell why no failover has come.`;
-    case 'unreached':
-      return 'Do not restart it. Check auth-pass on every sentinel, what the master answers to PING, and the network between them.';
-    case 'cutOff':
-      return 'If addresses have changed, send CLUSTER MEET with the new ones. Otherwise open the bus port between the nodes. Force no failover.';
-    case 'noAddress':
-      return `For each such master, ${checkReplicas}: CLUSTER FAILOVER FORCE on that replica.`;
-    case 'unowned':
-      return `${beforeFix} Only then give the slots to a master with that command.`;
-    case 'openSlot':
-      return `End the move once all masters answer: ${inSafeOrder} ${reopenMove} ${fixMayDelete}`;
-    case 'refusing':
-      return refusals[ruling.cause].todo;
-  }
-}
-
-type Cases = readonly { readonly names: Names }[];
-const present: Cases = [{ names: [] }];
-
-/** What must come before a lost master is started. '' if no replica's data is at stake. */
-export function beforeStart({ layout, model }: Audit, cases = present): string {
-  const recovery = recoveryOfCases(layout, cases);
-  if (!recovery) return '';
-  return promotesFirst(recovery)
-    ? `${keepStopped(recovery)} ${promotions(sentinelsToldIn(model.topology))[recovery.promotion]}`
-    : checkFiles();
-}
-
-export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
-  const files = deadShard(audit, ruling, cases[0]?.names);
-  if (files?.areBetter) return filesFirst(files);
-  return sentences(
-    files ? filesFirst(files) : '',
-    orderedToDo(audit, ruling, cases),
-    mayStartOlder(audit, ruling) && upgradeFirst,
-  );
-}
-
-function orderedToDo(audit: Audit, ruling: Ruling, cases: Cases): string {
-  const recovery = recoveryOfCases(audit.layout, cases);
-  const share = recoveryShare(ruling);
-  if (!recovery || share === 'none') return usualToDo(audit, ruling);
-  if (share === 'part' || !promotesFirst(recovery))
-    return sentences(beforeStart(audit, cases), usualToDo(audit, ruling));
-  const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
-  const empty =
-    barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
-  return sentences(
-    empty.length > 0 && `Do not promote ${few(empty)}: a replica that has never synced may be empty.`,
-    empty.length > 0
-      ? `${keepStopped(recovery)} Promote a replica that has synced first, where there is one. Only then bring back the lost servers with their data.`
-      : beforeStart(audit, cases),
-    barred?.length === 0 && 'A master without a running replica has only what it saved to disk.',
-    ruling.rule === 'overdue' && 'The sentinels’ logs and SENTINEL CKQUORUM tell why no failover has come.',
   );
 }

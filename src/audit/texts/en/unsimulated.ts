@@ -1,8 +1,8 @@
 // English: what a simulated run leaves out of a pasted deployment.
 import type { Unsimulated } from '../../verdict';
 import { list } from '../../../i18n/en/format';
-import { few } from './rulings';
-import { refusals } from './symptoms';
+import { few } from './grammar';
+import { refusals } from './refusals';
 
 function named(fact: Unsimulated): string {
   switch (fact.what) {

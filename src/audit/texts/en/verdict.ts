@@ -5,28 +5,28 @@ import { extentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/topology';
+import { areNumbers, withDataLoss } from '../verdict';
+import type { VerdictSentences, VerdictTexts } from '../verdict';
+import { number } from '../../../i18n/en/format';
 import {
-  beyondRules,
-  areNumbers,
   fatalPairs,
-  isOwnerAway,
   losesData,
   lossesOmitVerdict,
   mayRefuseNow,
   otherPairs,
   restsOnGuess,
-  withDataLoss,
-} from '../verdict';
-import type { VerdictSentences, VerdictTexts } from '../verdict';
-import { number } from '../../../i18n/en/format';
-import { because, beforeStart, counted, few, sentences, they, toDo, whyOf } from './rulings';
+} from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
+import { capital } from '../../../i18n/en/said';
+import { cliOf } from '../../verdict/cli';
+import { adviceNow } from '../../advice/losses';
+import { say } from './advice';
+import { counted, few, they } from './grammar';
+import { because, whyOf } from './rulings';
 import { lastCopyVerdict } from './lastCopy';
-import { saveFirst } from './lostSlots';
-import { staleVerdict, strandedVerdict } from './staleViews';
-import { effects, symptomText } from './symptoms';
+import { effects, staleVerdict, strandedVerdict, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? 'your cluster' : 'your Redis';
 
@@ -147,6 +147,7 @@ const reports: Partial<Record<Symptom['kind'], string>> = {
 };
 
 function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
+  const cli = cliOf(audit.model);
   switch (verdict.type) {
     case 'downNow':
       return downNow(audit, verdict.ruling);
@@ -163,23 +164,23 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
       };
     case 'reportedDown':
       if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
-      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom);
-      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom, cli);
+      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom, cli);
       if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
-        return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
+        return { title: symptomText(verdict.symptom, cli)[0], line: symptomText(verdict.symptom, cli)[1] };
       if (verdict.symptom.kind === 'promoted')
         return {
-          title: symptomText(verdict.symptom)[0],
+          title: symptomText(verdict.symptom, cli)[0],
           line: 'The master that they give to clients is down.',
         };
       return {
         title: `${capital(subjectOf(audit))} reports that ${reports[verdict.symptom.kind] ?? 'it is down'}`,
-        line: `${symptomText(verdict.symptom)[0]}, and the rest of the text does not show why.`,
+        line: `${symptomText(verdict.symptom, cli)[0]}, and the rest of the text does not show why.`,
       };
     case 'unexplained':
       return {
         title: effects[verdict.symptom.kind]?.title ?? 'The text shows trouble that cannot be judged',
-        line: symptomText(verdict.symptom).join('. '),
+        line: symptomText(verdict.symptom, cli).join('. '),
       };
     case 'twoMasters':
       return {
@@ -220,17 +221,7 @@ export const verdict: VerdictTexts = {
     const unknown = [!hosts && 'hosts', !zones && 'zones'].filter(Boolean).join(' and ');
     return unknown && `Not all ${unknown} are known, and one failure may take several servers along.`;
   },
-  remedyNow: (audit) =>
-    beyondRules(audit).length > 0
-      ? saveFirst(beyondRules(audit))
-      : isOwnerAway(audit)
-        ? sentences(
-            beforeStart(audit),
-            'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.',
-          )
-        : stops(audit.now) && audit.verdict.type !== 'reportedDown'
-          ? toDo(audit, audit.now)
-          : '',
+  remedyNow: (audit) => say(adviceNow(audit)),
   lossesCaveat: (audit) =>
     lossesOmitVerdict(audit)
       ? 'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.'

@@ -1,13 +1,13 @@
 // English: the panel about a person's own cluster.
 import { rulesOf } from '../../verdict';
 import type { Loss } from '../../verdict';
-import { withOwnCli } from '../ownCli';
-import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
 import { assumptions } from './assumptions';
 import { list, number } from '../../../i18n/en/format';
+import { judgedAmong, strangersIn } from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
+import { counted, few } from './grammar';
 import { losses } from './losses';
-import { counted, few, sentences } from './rulings';
 import { twoDeployments } from './twoDeployments';
 import { verdict } from './verdict';
 
@@ -19,7 +19,6 @@ const shortly = (loss: Loss): string =>
 export const yours: YoursTexts = {
   ...verdict,
   ...losses,
-  ...withOwnCli(verdict, losses),
   ...assumptions,
   name: 'Your cluster',
   lead: 'Paste what your own servers say, and see what each loss would do. Nothing leaves this page.',

@@ -3,12 +3,14 @@ import { namesIn } from '../../verdict';
 import type { Assumption } from '../../verdict';
 import type { IgnoredFact } from '../../read';
 import { josa } from '../../../i18n/josa';
-import { byKind, openNamesOf } from '../verdict';
+import { byKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from '../../../i18n/ko/format';
 import { allowedInKorean } from '../../../i18n/ko/trouble';
-import { few, sentences } from './rulings';
+import { openNamesOf } from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
+import { few } from './grammar';
 
 const about = (names: readonly string[], state: string): string | false =>
   names.length > 0 && `${josa(few(names), '은/는')} ${state}.`;

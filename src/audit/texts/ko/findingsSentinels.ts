@@ -1,7 +1,7 @@
 // Korean: findings about sentinels that are too few, do not vote, or disagree.
 import type { SentinelFinding, TextsOf } from '../findings';
 import { josa } from '../../../i18n/josa';
-import { names } from './fix';
+import { names } from './grammar';
 
 const votes = (needed: number, left: number, state: string): string =>
   `페일오버에는 센티널 ${needed}대가 필요하고, ${state} 센티널은 ${left}대입니다.${left < needed ? ' 마스터에 장애가 나도 페일오버가 일어나지 않습니다.' : ''}`;
@@ -24,15 +24,10 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     rule: sentinelMajority,
     todo: '한 대를 추가하세요. 한 대를 줄인다면 나머지 센티널에서 차례로 SENTINEL RESET 명령을 실행하세요.',
   }),
-  sentinelDown: ({ sentinels, left, needed, mend }) => ({
+  sentinelDown: ({ sentinels, left, needed }) => ({
     title: `센티널 ${names(sentinels)} 응답 없음`,
     cost: votes(needed, left, '실행 중인'),
     rule: sentinelMajority,
-    todo: `다시 시작하거나 포트를 여세요. ${
-      mend.length > 0
-        ? '완전히 제거한 센티널이라면 나머지 센티널에서 30초 간격으로 아래 명령을 실행하세요.'
-        : '남은 센티널 모두에서 마스터와 레플리카가 정상으로 보일 때까지는 센티널을 초기화하지 마세요. 레플리카 목록이 지워져 페일오버할 수 없게 됩니다.'
-    }`,
   }),
   sentinelAbstains: ({ sentinels, why, left, needed }) => ({
     title: `센티널 ${names(sentinels)}: ${
@@ -60,7 +55,7 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
       otherMaster: '몇 초 뒤에 다시 확인하세요. 그대로라면 센티널 사이의 네트워크를 확인하세요.',
     }[why],
   }),
-  sentinelsDiffer: ({ what, values, mend }) => ({
+  sentinelsDiffer: ({ what, values }) => ({
     title: `센티널마다 ${what === 'master' ? '마스터가' : `${what} 값이`} 다름: ${values.join(', ')}`,
     cost: {
       master: '어느 센티널에 조회하느냐에 따라 클라이언트가 서로 다른 서버에 씁니다.',
@@ -72,15 +67,6 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
       what === 'master'
         ? '서로 통신하는 센티널은 config epoch가 큰 쪽의 마스터를 따릅니다.'
         : '설정은 센티널마다 따로 있으며, SENTINEL SET 명령은 그 명령을 받은 센티널에만 적용됩니다.',
-    todo: {
-      master:
-        '출력 시점이 달랐을 수 있으니 모든 센티널에서 다시 확인하세요. 그대로라면 센티널 사이의 네트워크를 확인하고, 한쪽 마스터를 포기하기 전에 데이터를 비교하세요.',
-      quorum:
-        mend.length > 0
-          ? '모든 센티널에서 아래 명령으로 쿼럼을 과반수로 맞추세요.'
-          : '센티널끼리 서로를 찾은 뒤에 다시 조회하세요.',
-      'down-after-milliseconds': 'SENTINEL SET 명령으로 모든 센티널의 값을 맞추세요.',
-    }[what],
   }),
   masterUnreached: ({ master }) => ({
     title: `실행 중인 ${josa(master, '을/를')} 센티널이 장애로 판단함`,

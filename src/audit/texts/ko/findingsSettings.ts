@@ -1,15 +1,15 @@
 // Korean: the findings about settings.
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { SettingFinding, TextsOf } from '../findings';
-import { emptySuccessor } from './emptySuccessor';
-import { names } from './fix';
 import { number } from '../../../i18n/ko/format';
+import { advice } from './advice';
+import { names } from './grammar';
 import { lastCopy } from './lastCopy';
-import { effects, refusals, symptomText } from './symptoms';
-import { copyUnread } from './recovery';
+import { refusals } from './refusals';
+import { effects, symptomText } from './symptoms';
 
 const ms = (n: number): string => (n < 1000 ? `${n}ms` : `${number(n / 1000)}초`);
-const restart = '재시작 후에도 유지하려면 CONFIG REWRITE를 실행하세요.';
+const restart = advice.rewriteConfig;
 const barredCost = (masters: readonly string[]): string =>
   masters.length > 0
     ? `${names(masters)}에 장애가 나면 직접 조치할 때까지 페일오버가 일어나지 않습니다.`
@@ -28,22 +28,16 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: '센티널은 우선순위가 0인 레플리카를 승격하지 않습니다.',
     todo: `의도한 설정이 아니라면 기본값인 100으로 바꾸세요. ${restart}`,
   }),
-  emptyReplica: ({ replica, master, isOlder, severity }) => ({
+  emptyReplica: ({ replica, master }) => ({
     title: `빈 레플리카 ${replica}의 승격 위험(마스터 ${master})`,
     cost: `승격되면 이 샤드의 데이터가 모두 유실됩니다. ${master}도 그 레플리카로 복귀하면서 자신의 키를 삭제합니다.`,
     rule: '레플리카는 전체 동기화 데이터를 읽기 전에 기존 데이터를 지웁니다. 선거에서는 연결이 끊긴 시간만 따지고 키가 있는지는 확인하지 않습니다.',
-    todo: `지금 바로 ${replica}의 승격을 막으세요.`,
-    afterwards: [
-      severity === 'down'
-        ? `${copyUnread(replica)} ${master}의 데이터 파일을 복사해 두세요. ${replica}의 ROLE 결과가 여전히 레플리카이거나 키가 있는 레플리카가 승격된 경우에만 다시 시작하세요.`
-        : `다른 레플리카가 없다면 그동안은 ${master}에 장애가 나도 페일오버되지 않습니다.`,
-      isOlder
-        ? `그다음 스냅샷을 읽을 수 있도록 ${replica}의 버전을 ${master}의 버전으로 올리세요.`
-        : `동기화되지 않는 이유는 ${replica}의 로그에서 확인하세요.`,
-      'master_link_status:up 표시가 나오고 키가 채워지면 설정을 no 값으로 되돌리세요.',
-    ].join(' '),
   }),
-  emptySuccessor,
+  emptySuccessor: ({ master, stopped }) => ({
+    title: `${master}에 키가 거의 없음(마지막 데이터는 ${names(stopped)}에 있을 수 있음)`,
+    cost: `${master}에 데이터가 있어야 한다면 빈 상태로 승격된 것입니다. 복귀하는 서버는 이 마스터를 복제하면서 자신의 키를 삭제합니다.`,
+    rule: '레플리카는 전체 동기화 데이터를 읽기 전에 기존 데이터를 지웁니다. 그 데이터를 읽지 못해도 승격될 수 있습니다.',
+  }),
   cannotCopy: ({ servers, masters, why }) => ({
     title: {
       version: `${names(servers)}에서 버전이 다른 ${masters.length > 0 ? names(masters) : '레플리카'}의 스냅샷을 읽지 못할 수 있음`,
@@ -60,20 +54,11 @@ export const settingFindings: TextsOf<SettingFinding> = {
         '레플리카는 masterauth 값으로 마스터에 인증합니다. 마스터도 교체되고 나면 레플리카가 됩니다.',
       tls: '레플리카는 자신의 tls-replication 값이 yes일 때만 TLS로 연결합니다.',
     }[why],
-    todo: {
-      version:
-        masters.length > 0
-          ? `${names(servers)}의 버전을 한 대씩 마스터와 같게 올리세요. 그 전에는 마스터도 해당 레플리카도 지금 버전 그대로 재시작하지 마세요.`
-          : `샤드 하나씩 업그레이드를 계속하세요. 레플리카를 모두 업그레이드하고, 동기화된 레플리카를 승격한 직후에 이전 마스터를 업그레이드하면 됩니다. 페일오버 전에는 ${names(servers)} 서버를 재시작하지 마세요.`,
-      masterauth: `requirepass와 같은 값으로 설정하세요. ${restart}`,
-      tls: '모든 서버의 tls-replication 값을 같게 맞추세요.',
-    }[why],
   }),
-  outOfMemory: ({ servers, areMasters, mend }) => ({
+  outOfMemory: ({ servers, areMasters }) => ({
     title: `${names(servers)} 메모리 한도(maxmemory) 도달`,
     cost: `${areMasters ? '' : '승격되고 나면 '}메모리가 필요한 쓰기가 OOM 오류로 거부됩니다.`,
     rule: 'maxmemory-policy 값이 noeviction이거나, volatile 정책인데 TTL이 있는 키가 없으면 마스터가 메모리를 스스로 비우지 않습니다.',
-    todo: `키를 삭제하거나, 캐시라면 maxmemory-policy 값을 allkeys-lru로 바꾸세요. 호스트에 메모리 여유가 있다면 ${mend.length > 0 ? '아래 명령으로 한도를 현재 사용량보다 25% 높게 설정하세요' : 'maxmemory 값을 늘리세요'}. ${restart}`,
   }),
   refusesWrites: ({ servers, cause, areMasters }) => ({
     title: `${names(servers)} ${refusals[cause].title}`,
@@ -84,18 +69,18 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: refusals[cause].rule,
     todo: refusals[cause].todo,
   }),
-  reportedDown: ({ symptom }) => ({
-    title: symptomText(symptom)[0],
+  reportedDown: ({ symptom, cli }) => ({
+    title: symptomText(symptom, cli)[0],
     cost: '요청의 일부 또는 전부가 실패합니다.',
     rule: '다른 출력에 원인이 보이지 않아도 서버가 직접 보고한 상태를 따릅니다.',
-    todo: symptomText(symptom)[1],
+    todo: symptomText(symptom, cli)[1],
     ...(symptom.kind === 'lastCopy' && lastCopy(symptom)),
   }),
-  unexplained: ({ symptom }) => ({
-    title: symptomText(symptom)[0],
+  unexplained: ({ symptom, cli }) => ({
+    title: symptomText(symptom, cli)[0],
     cost: effects[symptom.kind]?.cost ?? '지금 요청이 실패하고 있을 수 있습니다.',
     rule: effects[symptom.kind]?.rule ?? '다른 결과에는 이 문제가 반영되지 않았습니다.',
-    todo: symptomText(symptom)[1],
+    todo: symptomText(symptom, cli)[1],
   }),
   eviction: ({ policy }) => ({
     title: `메모리가 차면 키 삭제(maxmemory-policy ${policy})`,
@@ -164,10 +149,6 @@ export const settingFindings: TextsOf<SettingFinding> = {
         ? '마스터에 장애가 나도 페일오버가 일어나지 않습니다.'
         : `센티널 ${running - quorum + 1}대가 종료되면 과반수가 남아 있어도 페일오버가 일어나지 않습니다.`,
     rule: '쿼럼 수만큼의 센티널이 장애로 판단해야 마스터가 ODOWN이 됩니다.',
-    todo:
-      sentinels > 1
-        ? '아래 명령으로 쿼럼을 과반수로 바꾸세요.'
-        : '쿼럼을 낮추지 마세요. 쿼럼이 1이면 센티널마다 따로 페일오버합니다. SENTINEL MONITOR 명령이나 RESET 명령 직후에는 센티널끼리 서로를 찾는 데 몇 초가 걸리니 다시 조회하세요. 그래도 다른 센티널이 없다면 센티널을 추가하거나, 마스터에 인증할 수 있는지 확인하세요.',
   }),
   downAfter: ({ ms: timeout }) => ({
     title: `너무 짧은 down-after-milliseconds(${ms(timeout)})`,

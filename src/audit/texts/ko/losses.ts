@@ -8,7 +8,11 @@ import { josa } from '../../../i18n/josa';
 import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds } from '../verdict';
 import type { LossTexts } from '../verdict';
 import { number } from '../../../i18n/ko/format';
-import { beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
+import { sentences } from '../../../i18n/sentences';
+import { adviceOnLoss } from '../../advice/losses';
+import { say } from './advice';
+import { few } from './grammar';
+import { kinds, whyOf } from './rulings';
 import { stopped, verdict } from './verdict';
 
 function plainName(loss: Loss, fault: Fault): string {
@@ -153,17 +157,7 @@ export const losses: LossTexts = {
       (of === 'zone' || of === 'host') && `여기에 ${josa(few(cases[0].names, 6), '이/가')} 있습니다.`;
     return sentences(cases.length > 1 && `${verdict.lost(loss)}의 경우입니다.`, held, whyOf(audit, loss));
   },
-  remedy(audit, { loss: { ruling, cases }, fault, summary }) {
-    if (!applies(audit.model, ruling)) return '';
-    if (summary?.stuck)
-      return sentences(
-        beforeStart(audit, cases),
-        '자동으로 복구되지 않을 수 있습니다. 서버를 복구하고 점검 결과를 확인하세요.',
-      );
-    return fault === 'partition'
-      ? '네트워크를 복구하세요. 그사이 강등된 마스터가 받은 쓰기는 유실됩니다.'
-      : toDo(audit, ruling, cases);
-  },
+  remedy: (audit, { loss, fault, summary }) => say(adviceOnLoss(audit, loss, fault, summary)),
   restartName: ({ failoverFirst }) => (failoverFirst ? '페일오버 후 롤링 재시작' : '롤링 재시작'),
   restartResult,
   basis,

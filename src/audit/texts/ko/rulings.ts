@@ -1,44 +1,13 @@
-// Korean: the reason for each ruling about a pasted deployment, and what a person can do then.
+// Korean: the reason for each ruling about a pasted deployment.
 import type { Audit, Barrier, Loss, Ruling } from '../../verdict';
 import { failsOldIds } from '../../verdict/keyHolders';
-import { canForceLate } from '../../verdict/layout';
-import { promotesFirst, recoveryOfCases } from '../../verdict/recovery';
-import { sentinelsToldIn } from '../../verdict/versions';
 import { versionName } from '../../../engine/versions';
 import { josa } from '../../../i18n/josa';
-import {
-  deadInLoss,
-  deadShard,
-  emptyHeirs,
-  heirless,
-  lostTarget,
-  mayStartOlder,
-  missingMaster,
-  recoveryShare,
-} from '../verdict';
 import { number } from '../../../i18n/ko/format';
-import { beforeFix, withoutHeir } from './lostSlots';
-import { fixMayDelete, inSafeOrder, reopenMove } from './openSlots';
-import {
-  checkFiles,
-  checkReplicas,
-  countFirst,
-  filesFirst,
-  keepStopped,
-  notOnValkey,
-  promotions,
-  stillNamed,
-  upgradeFirst,
-} from './recovery';
-import { refusals } from './symptoms';
-
-type Names = readonly string[];
-
-export const few = (names: Names, most = 3): string =>
-  names.length > most
-    ? `${names.slice(0, most - 1).join(', ')} 외 ${number(names.length - most + 1)}대`
-    : names.join(', ');
-export const sentences = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(' ');
+import { deadInLoss, lostTarget, missingMaster } from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
+import { few } from './grammar';
+import { refusals } from './refusals';
 
 export const kinds: Readonly<Record<Loss['of'], string>> = {
   master: '마스터',
@@ -158,105 +127,5 @@ export function whyOf(audit: Audit, loss: Loss): string {
   return sentences(
     because(audit, loss.ruling),
     dead.length > 0 && `${josa(few(dead), '은/는')} 이미 장애 상태입니다.`,
-  );
-}
-
-function usualToDo(audit: Audit, ruling: Ruling): string {
-  const lost =
-    (ruling.rule === 'noAddress' || (ruling.rule === 'noReplica' && ruling === audit.now)) &&
-    heirless(audit, ruling.masters);
-  if (lost) return withoutHeir(lost);
-  const empty = emptyHeirs(audit, ruling);
-  if (empty.length > 0)
-    return `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요. ${countFirst(few(empty))} 키가 없다면 종료된 서버를 기존 데이터로 복구하세요.`;
-  switch (ruling.rule) {
-    case 'served':
-    case 'open':
-      return '다음 장애에 대비해 종료된 서버를 다시 시작하세요.';
-    case 'noMajority':
-      return `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} ${
-        ruling.voters === 'masters'
-          ? '종료된 마스터마다 그 레플리카에서 CLUSTER FAILOVER TAKEOVER를 실행하세요.'
-          : ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(audit.layout)
-            ? sentences(
-                `남은 센티널에서 ${stillNamed} 맞다면 그 센티널에서 SENTINEL FAILOVER 명령을 실행하세요. 투표 없이 진행됩니다.`,
-                notOnValkey(sentinelsToldIn(audit.model.topology)),
-              )
-            : '그 레플리카에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.'
-      }`;
-    case 'noReplica':
-      if (ruling.barred.some(({ why }) => why === 'neverSynced'))
-        return `masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요. ${countFirst('그런 레플리카')}`;
-      if (ruling.barred.some(({ why }) => why === 'empty'))
-        return '종료된 서버를 기존 데이터로 다시 시작하세요. 빈 레플리카를 승격하면 같은 샤드의 다른 서버도 키를 삭제하므로 승격하지 마세요.';
-      return ruling.barred.length > 0
-        ? `종료된 서버를 다시 시작하세요. 복구할 수 없다면 ${checkReplicas} 레플리카에는 최근 쓰기가 없을 수 있습니다.`
-        : '종료된 서버를 다시 시작하세요. 데이터는 디스크에 저장된 만큼만 남아 있습니다.';
-    case 'emptyHeir':
-      if (audit.model.config.deployment === 'cluster')
-        return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}에 cluster-replica-no-failover yes 설정을 적용하고, 마스터보다 버전이 낮은 레플리카는 업그레이드하세요. 이미 페일오버되었다면 이전 마스터를 시작하지 말고 데이터 파일부터 복사하세요. 데이터가 그 파일에만 남아 있을 수 있습니다.`;
-      return `전체 동기화에 성공할 때까지 ${few(ruling.heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크, 버전을 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`;
-    case 'minReplicas':
-      return ruling.byMigration
-        ? '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.'
-        : '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.';
-    case 'overdue':
-      return `마스터를 다시 시작하거나 ${canForceLate(audit.layout) ? '강제로 페일오버' : '레플리카를 직접 승격'}하세요. 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.`;
-    case 'unreached':
-      return '마스터를 재시작하지 마세요. 모든 센티널의 auth-pass 설정, 마스터의 PING 응답, 그 사이의 네트워크를 확인하세요.';
-    case 'cutOff':
-      return '주소가 바뀌었다면 새 주소로 CLUSTER MEET 명령을 실행하고, 그대로라면 노드 사이의 버스 포트를 여세요. 강제 페일오버는 하지 마세요.';
-    case 'noAddress':
-      return `${checkReplicas} 그 레플리카에서 CLUSTER FAILOVER FORCE를 실행하면 됩니다.`;
-    case 'unowned':
-      return `${beforeFix} 그다음에만 이 명령으로 슬롯을 마스터에 할당하세요.`;
-    case 'openSlot':
-      return `모든 마스터가 응답하면 슬롯 이동을 끝내세요. ${inSafeOrder} ${reopenMove} ${fixMayDelete}`;
-    case 'refusing':
-      return refusals[ruling.cause].todo;
-  }
-}
-
-type Cases = readonly { readonly names: Names }[];
-const present: Cases = [{ names: [] }];
-
-/** What must come before a lost master is started. '' if no replica's data is at stake. */
-export function beforeStart({ layout, model }: Audit, cases = present): string {
-  const recovery = recoveryOfCases(layout, cases);
-  if (!recovery) return '';
-  return promotesFirst(recovery)
-    ? `${keepStopped(recovery)} ${promotions(sentinelsToldIn(model.topology))[recovery.promotion]}`
-    : checkFiles();
-}
-
-export function toDo(audit: Audit, ruling: Ruling, cases = present): string {
-  const files = deadShard(audit, ruling, cases[0]?.names);
-  if (files?.areBetter) return filesFirst(files);
-  return sentences(
-    files ? filesFirst(files) : '',
-    orderedToDo(audit, ruling, cases),
-    mayStartOlder(audit, ruling) && upgradeFirst,
-  );
-}
-
-function orderedToDo(audit: Audit, ruling: Ruling, cases: Cases): string {
-  const recovery = recoveryOfCases(audit.layout, cases);
-  const share = recoveryShare(ruling);
-  if (!recovery || share === 'none') return usualToDo(audit, ruling);
-  if (share === 'part' || !promotesFirst(recovery))
-    return sentences(beforeStart(audit, cases), usualToDo(audit, ruling));
-  const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
-  const empty =
-    barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
-  return sentences(
-    empty.length > 0 &&
-      `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
-    empty.length > 0
-      ? `${keepStopped(recovery)} 동기화된 레플리카가 있는 마스터는 그 레플리카부터 승격한 뒤, 종료된 서버를 기존 데이터로 복구하세요.`
-      : beforeStart(audit, cases),
-    barred?.length === 0 &&
-      '실행 중인 레플리카가 없는 마스터의 데이터는 디스크에 저장된 만큼만 남아 있습니다.',
-    ruling.rule === 'overdue' &&
-      '페일오버가 없었던 원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.',
   );
 }

@@ -1,114 +1,19 @@
-// Korean: why a server refuses writes, and the signs of trouble that a model does not explain.
-import type { Refusal, Symptom } from '../../read';
-import { isDisagreement, isHazard } from '../../read/topology';
-import { hazardEffects, hazardTexts } from './hazards';
+// Korean: the signs of trouble that a model does not explain.
+import type { Symptom } from '../../read';
+import { usualCli } from '../../verdict/cli';
+import type { Cli } from '../../verdict/step';
+import type { SymptomRows } from '../findings';
+import { caseOf } from '../../advice/symptoms';
+import { inSafeOrder } from './adviceSlots';
 import { lastCopy } from './lastCopy';
-import { disagreementText } from './staleViews';
 
-interface RefusalTexts {
-  /** Follows the names as the subject. */
-  readonly state: string;
-  /** Follows the names in a title. */
-  readonly title: string;
-  /** Null if writes get no answer. */
-  readonly error: string | null;
-  readonly rule: string;
-  readonly todo: string;
-}
-
-export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
-  outOfMemory: {
-    state: 'maxmemory를 넘었고 키를 축출할 수 없습니다',
-    title: '메모리 한도(maxmemory) 도달',
-    error: 'OOM',
-    rule: 'maxmemory-policy 값이 noeviction이거나, volatile 정책인데 TTL이 있는 키가 없으면 마스터가 메모리를 스스로 비우지 않습니다.',
-    todo: 'maxmemory를 늘리거나, 키를 지우거나, allkeys 축출 정책을 설정하세요.',
-  },
-  saveFailed: {
-    state: '스냅샷을 저장하지 못했습니다',
-    title: '스냅샷 저장 실패',
-    error: 'MISCONF',
-    rule: 'save 설정이 있고 stop-writes-on-bgsave-error 값이 yes이면 저장에 성공할 때까지 마스터가 쓰기를 받지 않습니다. 클러스터에서는 페일오버도 일어나지 않습니다.',
-    todo: '로그에서 원인을 확인하세요. 디스크 부족, 디렉터리 권한, fork에 필요한 메모리 부족이 흔한 원인입니다. 해결한 뒤 BGSAVE 명령을 실행하세요.',
-  },
-  aofFailed: {
-    state: 'AOF 파일에 기록하지 못하고 있습니다',
-    title: 'AOF 기록 실패',
-    error: 'MISCONF',
-    rule: 'AOF 파일에 기록할 수 없는 동안에는 마스터가 쓰기를 받지 않습니다. 클러스터에서는 페일오버도 일어나지 않습니다.',
-    todo: '디스크 공간을 확보하거나 디스크를 복구하세요. 서버가 자동으로 다시 시도합니다.',
-  },
-  loading: {
-    state: '아직 데이터를 불러오고 있습니다',
-    title: '데이터 로딩 중',
-    error: 'LOADING',
-    rule: '데이터를 불러오는 동안에는 읽기와 쓰기를 모두 거부하며, 이 때문에 페일오버가 일어나지는 않습니다.',
-    todo: '끝날 때까지 기다리세요. 남은 시간은 INFO persistence의 loading_eta_seconds에 나옵니다. 재시작하면 처음부터 다시 불러옵니다.',
-  },
-  noReplicas: {
-    state: '동기화된 레플리카가 부족하다고 응답했습니다',
-    title: '동기화된 레플리카 부족',
-    error: 'NOREPLICAS',
-    rule: 'min_slaves_good_slaves 값이 min-replicas-to-write 이상이어야 마스터가 쓰기를 받습니다.',
-    todo: '레플리카를 다시 동기화하거나 추가하세요. min-replicas-to-write 값을 낮춰도 됩니다.',
-  },
-  watchedReplica: {
-    state: '레플리카인데도 센티널이 클라이언트에 마스터로 알려 주고 있습니다',
-    title: '센티널이 레플리카를 마스터로 감시 중',
-    error: 'READONLY',
-    rule: '센티널을 거치지 않고 마스터를 레플리카로 바꾸면 센티널은 새 마스터를 따라가지 않습니다. 서버가 실행 중이어도 잠시 뒤 장애로 판단합니다.',
-    todo: '출력 사이에 페일오버가 있었을 수 있으니 센티널에서 다시 확인하세요. 그대로라면 이 서버를 재시작하거나 승격하지 마세요. 실제 마스터는 이 서버의 INFO replication 출력에서 master_host에 나옵니다. 센티널마다 SENTINEL REMOVE 명령을 실행하고 그 주소로 SENTINEL MONITOR 명령을 실행한 뒤, 비밀번호와 타임아웃을 다시 설정하세요.',
-  },
-  paused: {
-    state: '쓰기를 일시 중지했습니다',
-    title: '쓰기 일시 중지',
-    error: null,
-    rule: 'CLIENT PAUSE 중이거나 페일오버, 종료를 진행하는 동안에는 서버가 쓰기를 대기시킵니다. 클러스터에서는 페일오버도 일어나지 않습니다.',
-    todo: '이유와 남은 시간은 INFO clients의 paused_reason, paused_timeout_milliseconds에 나옵니다. 필요 없는 중지라면 CLIENT UNPAUSE 명령으로 해제하세요. 종료 때문이라면 SHUTDOWN ABORT, FAILOVER 명령 때문이라면 FAILOVER ABORT를 쓰세요.',
-  },
-  handover: {
-    state: 'FAILOVER 명령을 실행하며 레플리카를 기다리고 있습니다',
-    title: 'FAILOVER 명령 대기 중',
-    error: null,
-    rule: 'FAILOVER 명령은 레플리카가 따라잡아 승격될 때까지 쓰기를 대기시킵니다. TIMEOUT 옵션이 없으면 끝없이 기다립니다.',
-    todo: 'master_failover_state 값을 다시 확인하세요. 그대로라면 이 서버에서 FAILOVER ABORT 명령을 실행한 뒤, 레플리카 상태와 마스터가 한 대뿐인지 확인하세요.',
-  },
-  maxClients: {
-    state: 'maxclients 한도 때문에 클라이언트를 다 받을 수 없습니다',
-    title: '연결 한도(maxclients) 부족',
-    error: 'ERR max number of clients reached',
-    rule: 'maxclients에 도달하면 기존 연결은 유지되지만 새 연결은 거부됩니다. 페일오버 뒤에는 모든 클라이언트가 새로 연결합니다.',
-    todo: 'maxclients 값을 늘리거나, CLIENT LIST로 유휴 연결을 찾아 닫으세요.',
-  },
-  login: {
-    state: '마스터와 requirepass 또는 protected-mode 설정이 다릅니다',
-    title: '마스터와 다른 접속 설정(requirepass, protected-mode)',
-    error: '인증',
-    rule: '설정은 복제되지 않으며, 클라이언트는 새 마스터에도 이전과 같은 방법으로 인증합니다.',
-    todo: '모든 서버의 requirepass, protected-mode 값을 같게 맞추세요. 별도의 ACL 사용자로 접속하는 클라이언트는 영향이 없을 수 있습니다.',
-  },
-  noPromotion: {
-    state: 'rename-command 또는 ACL 때문에 승격 명령을 거부합니다',
-    title: '승격 명령 차단(rename-command, ACL)',
-    error: 'EXECABORT',
-    rule: '센티널은 SLAVEOF, CONFIG REWRITE, CLIENT KILL 명령을 하나의 MULTI로 보냅니다. 하나라도 거부되면 모두 취소되며, 다음에도 같은 레플리카를 고를 수 있습니다.',
-    todo: '모든 서버에서 이 명령을 허용하세요. 또는 센티널마다 sentinel rename-command로 바뀐 이름을, sentinel auth-user로 권한이 있는 사용자를 지정하세요. 이미 설정했다면 sentinel.conf와 ACL LIST 출력을 붙여 넣으세요.',
-  },
-  loop: {
-    state: '자신의 레플리카를 복제하고 있어 마스터가 없습니다',
-    title: '순환 복제로 마스터 없음',
-    error: 'READONLY',
-    rule: '서로를 복제하는 서버는 모두 레플리카이며, 레플리카는 쓰기를 받지 않습니다.',
-    todo: '데이터가 가장 최신인 서버에서 REPLICAOF NO ONE 명령을 실행하세요.',
-  },
-};
-
-const askAgain = '같은 노드의 CLUSTER NODES 출력을 붙여 넣으세요.';
 const askTitles = '각 INFO 위에 === 10.0.0.1:6379 === 형식으로 서버 주소를 적으세요.';
 const askInfo = '그 서버의 INFO 출력을 프롬프트와 함께 붙여 넣으세요.';
 const askAll = 'CLUSTER NODES 출력 전체를 붙여 넣으세요.';
-const askMasters =
-  '이름이 틀렸거나 그 센티널이 이 마스터를 감시하지 않습니다. 그 센티널의 SENTINEL masters 출력을 붙여 넣으세요.';
+const announceHostname =
+  'cluster-preferred-endpoint-type 값이 hostname이면 모든 노드에 cluster-announce-hostname 설정이 필요합니다. 노드마다 설정하거나 값을 ip로 바꾸세요.';
+const meetMaster =
+  '그 마스터를 잊은 상태라면 이 노드에서 마스터의 주소로 CLUSTER MEET 명령을 실행하세요. 슬롯을 새로 할당하지 마세요.';
 
 const noFailover = {
   title: '센티널이 페일오버할 수 없다고 응답했습니다',
@@ -124,7 +29,21 @@ export const effects: Partial<
     ...noFailover,
     rule: '센티널은 응답이 있고 데이터가 오래되지 않았으며 우선순위가 0이 아닌 레플리카만 승격합니다.',
   },
-  ...hazardEffects,
+  blockedCommand: {
+    title: '차단된 명령 때문에 페일오버, 복제 또는 클라이언트 요청이 실패할 수 있습니다',
+    cost: '마스터에 장애가 나면 운영자가 조치할 때까지 서비스가 중단될 수 있습니다.',
+    rule: '센티널에는 PING, INFO, SLAVEOF, CONFIG, CLIENT, EXEC 명령과 hello 채널이, 레플리카에는 PSYNC, REPLCONF 명령이, 클러스터 클라이언트에는 CLUSTER 명령이 필요합니다.',
+  },
+  loadingReplica: {
+    title: '레플리카가 한 번도 동기화되지 않았을 수 있습니다',
+    cost: '한 번도 동기화되지 않은 레플리카는 승격되지 않습니다.',
+    rule: '오프셋이 0인 레플리카는 loading으로 표시됩니다. 클러스터를 만든 직후에만 정상입니다.',
+  },
+  badSetting: {
+    title: '설정 때문에 서버에 접속하지 못할 수 있습니다',
+    cost: '지금 또는 페일오버 후에 요청이 실패할 수 있습니다.',
+    rule: '이 설정은 시뮬레이션하지 않으므로 다른 결과에는 반영되지 않았습니다.',
+  },
   fullMemory: {
     title: '서버가 쓰기를 거부할 수 있습니다',
     cost: 'TTL이 있는 키가 남지 않으면 마스터가 쓰기에 OOM 오류로 응답합니다.',
@@ -142,142 +61,162 @@ export const effects: Partial<
   },
 };
 
-const promoted = (name: string) =>
-  [
-    `이미 마스터가 된 서버(${name})를 센티널이 따라가지 않음`,
-    '출력 사이에 페일오버가 있었을 수 있으니 센티널에서 다시 확인하세요. 여전히 이전 마스터를 가리켜도 페일오버를 강제하지 마세요. 새 마스터가 강등되어 쓰기가 유실될 수 있습니다. 새 마스터에 데이터가 있는지 확인한 뒤, 센티널마다 SENTINEL REMOVE 명령과 새 주소의 SENTINEL MONITOR 명령을 실행하고 비밀번호와 타임아웃을 다시 설정하세요. 중지된 센티널은 설정 파일을 고친 뒤에 시작하세요. 이전 마스터는 설정 파일의 replicaof에 새 주소를 넣은 뒤에만 시작하세요. 새 마스터의 버전이 더 높으면 먼저 업그레이드하세요.',
-  ] as const;
+const close = (sign: string, name: string, cli: Cli): string =>
+  `${name}에서 CLUSTER SETSLOT ${sign.split(',')[0]} STABLE 명령을 실행하세요.${sign.includes(',') ? ' 나머지 슬롯도 마찬가지입니다.' : ''} 이미 옮겨진 키는 이 노드에 남아 클라이언트가 찾지 못합니다. 되찾으려면 이 노드가 새 소유자를 인식한 뒤, 이동을 다시 여세요(이 노드에서 SETSLOT IMPORTING, 새 소유자에서 MIGRATING). ${inSafeOrder} ${cli} --cluster fix는 아직 옮기지 않은 키를 삭제할 수 있으니 쓰지 마세요.`;
+const misfit = ({ sign, name }: Symptom): string =>
+  `${name && `${name}의 `}${sign} 설정이 다른 출력과 맞지 않음`;
+const notListed = ({ sign, name }: Symptom): string =>
+  `${sign}번 슬롯의 마스터가 실행 중인데 ${name} 노드의 목록에는 없습니다`;
 
-const sameMaster = [
-  '마스터가 여러 이름이나 주소로 나오지만 같은 서버인지 확인 불가',
-  '아직 아무것도 바꾸지 마세요. 각 주소의 INFO server, INFO replication 출력을 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
-] as const;
+const reported: SymptomRows['count'] = ({ sign }) => [
+  sign.includes(':') ? `CLUSTER INFO에 ${sign} 표시` : `${sign} 오류 응답`,
+  '같은 노드의 CLUSTER NODES 출력을 붙여 넣으세요.',
+];
+const blockedCommand: SymptomRows['blockedCommand'] = ({ sign, name }) => [
+  `${name}에서 필요한 명령이 차단되거나 이름이 바뀜(${sign})`,
+  '명령을 허용하세요. 이미 대비했다면 rename-command나 auth-user가 있는 sentinel.conf, masteruser 설정, ACL LIST 출력을 붙여 넣으세요.',
+];
 
-const loneNode = (name: string) =>
-  [
-    `${name || '노드 하나'}에 다른 노드 정보와 슬롯이 없습니다. nodes.conf를 잃었을 수 있습니다`,
-    '이 클러스터의 노드라면 그 노드에서 다른 노드의 주소로 CLUSTER MEET 명령을 실행하세요. 다른 노드가 목록에 나타나면 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.',
-  ] as const;
-
-const otherMaster = (name: string) =>
-  [
-    `센티널이 감시하는 다른 마스터(${name}) 장애`,
-    `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
-  ] as const;
-
-const failoverInProgress = [
-  '페일오버 진행 중',
-  '1분 뒤에 센티널 출력을 다시 붙여 넣으세요. 그때까지 페일오버를 강제하거나 종료된 마스터를 시작하지 마세요. 페일오버가 끝나지 않으면 센티널 로그에서 원인을 확인하세요.',
-] as const;
-
-const loneSentinels = [
-  '센티널이 서로를 인식하지 못하고 쿼럼이 1이어서 각자 다른 레플리카를 승격할 위험',
-  '각 센티널이 마스터에 인증하고 __sentinel__:hello 채널을 쓸 수 있는지, myid가 겹치지 않는지 확인하세요.',
-] as const;
-
-const clientCutOff = (name: string) =>
-  [
-    `클러스터 안에서는 연결된 노드(${name})에 클라이언트 연결 실패`,
-    'Docker나 NAT 환경에서는 클라이언트가 접속할 수 없는 주소로 리다이렉트됩니다. cluster-announce-ip, cluster-announce-port 값을 설정하거나 클라이언트를 같은 네트워크에서 실행하세요. 그사이 노드가 종료됐을 수 있다면 CLUSTER NODES 출력을 새로 붙여 넣으세요.',
-  ] as const;
-
-const noQuorum = (sign: string) =>
-  [
+const rows: SymptomRows = {
+  clusterDown: reported,
+  slotsFailing: reported,
+  count: reported,
+  error: ({ sign }) => [`${sign} 오류 응답`, askInfo],
+  noSuchMaster: ({ sign }) => [
+    `${sign} 오류 응답`,
+    '이름이 틀렸거나 그 센티널이 이 마스터를 감시하지 않습니다. 그 센티널의 SENTINEL masters 출력을 붙여 넣으세요.',
+  ],
+  noQuorum: ({ sign }) => [
     `센티널의 ${sign} 오류 응답`,
     '빠진 센티널을 시작하거나 다시 연결하고, 쿼럼이 과반수보다 높다면 낮추되 1로는 낮추지 마세요. 장애가 난 센티널은 SENTINEL sentinels 출력에 나옵니다.',
-  ] as const;
-
-const noGoodReplica = (sign: string) =>
-  [
+  ],
+  noGoodReplica: ({ sign }) => [
     `센티널의 ${sign} 오류 응답`,
     'SENTINEL replicas 출력을 붙여 넣으세요. 레플리카별 플래그, 연결 상태, 우선순위가 나옵니다.',
-  ] as const;
-
-const fullMemory = [
-  '메모리가 maxmemory에 도달했고 volatile 정책이라 TTL이 있는 키만 축출 가능',
-  '그 서버의 INFO keyspace 출력을 붙여 넣으세요. expires=0이면 maxmemory를 늘리거나 allkeys 정책을 설정하세요.',
-] as const;
-
-const container = (name: string) =>
-  [
-    `${name} 파드의 컨테이너 중단, 서버인지 센티널인지 다른 컨테이너인지 확인 불가`,
-    'kubectl describe pod로 확인하고, 모든 컨테이너가 실행되면 새 출력을 붙여 넣으세요.',
-  ] as const;
-
-const sameReplica = [
-  '레플리카가 이름과 IP 주소로 따로 나오지만 같은 서버인지 확인 불가',
-  '각 레플리카의 INFO server, INFO replication 출력을 IP 주소가 있는 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
-] as const;
-
-const loopback = (name: string) =>
-  [
+  ],
+  loopback: ({ name }) => [
     `클라이언트에 루프백 주소(${name}) 전달, 다른 주소와 혼용`,
     'sentinel monitor, replicaof, replica-announce-ip 또는 cluster-announce-ip에 모든 호스트에서 접속할 수 있는 주소를 설정하세요.',
-  ] as const;
-
-function unplacedInfo(sign: string): readonly [shown: string, todo: string] {
-  if (sign === '') return ['어느 서버의 출력인지 알 수 없는 INFO', askTitles];
-  if (sign.includes(':')) return ['어느 레플리카인지 알 수 없는 INFO에 동기화 안 됨 표시', askTitles];
-  return [`어느 서버인지 알 수 없는 INFO에 ${sign} 상태 표시`, askInfo];
-}
+  ],
+  log: ({ sign }) => [
+    `로그에 “${sign}” 기록`,
+    '이미 해결된 문제라면 로그를 빼고 서버의 새 출력을 붙여 넣으세요.',
+  ],
+  unmatchedInfo: () => ['어느 서버의 출력인지 알 수 없는 INFO', askTitles],
+  unsyncedInfo: () => ['어느 레플리카인지 알 수 없는 INFO에 동기화 안 됨 표시', askTitles],
+  refusingInfo: ({ sign }) => [`어느 서버인지 알 수 없는 INFO에 ${sign} 상태 표시`, askInfo],
+  noConnection: ({ name }) => [
+    `${name} 연결 실패`,
+    '그 서버를 확인한 뒤 오류가 없는 새 출력을 붙여 넣으세요.',
+  ],
+  clientCutOff: ({ name }) => [
+    `클러스터 안에서는 연결된 노드(${name})에 클라이언트 연결 실패`,
+    'Docker나 NAT 환경에서는 클라이언트가 접속할 수 없는 주소로 리다이렉트됩니다. cluster-announce-ip, cluster-announce-port 값을 설정하거나 클라이언트를 같은 네트워크에서 실행하세요. 그사이 노드가 종료됐을 수 있다면 CLUSTER NODES 출력을 새로 붙여 넣으세요.',
+  ],
+  suspicion: ({ name }) => [
+    `실행 중인 노드(${name})와 다른 노드 사이의 통신 단절`,
+    '다른 노드에서 이 노드의 주소와 버스 포트로 연결되는지 확인하세요. 출력 시점이 서로 다르다면 새 출력을 붙여 넣으세요.',
+  ],
+  pod: ({ name }) => [
+    `${name} 파드 준비 안 됨`,
+    'kubectl describe pod로 확인하고 서버의 새 출력을 붙여 넣으세요.',
+  ],
+  otherMaster: ({ name }) => [
+    `센티널이 감시하는 다른 마스터(${name}) 장애`,
+    `이 마스터를 판정하려면 SENTINEL master ${name}, SENTINEL replicas ${name} 출력만 붙여 넣으세요.`,
+  ],
+  container: ({ name }) => [
+    `${name} 파드의 컨테이너 중단, 서버인지 센티널인지 다른 컨테이너인지 확인 불가`,
+    'kubectl describe pod로 확인하고, 모든 컨테이너가 실행되면 새 출력을 붙여 넣으세요.',
+  ],
+  fullMemory: () => [
+    '메모리가 maxmemory에 도달했고 volatile 정책이라 TTL이 있는 키만 축출 가능',
+    '그 서버의 INFO keyspace 출력을 붙여 넣으세요. expires=0이면 maxmemory를 늘리거나 allkeys 정책을 설정하세요.',
+  ],
+  sameReplica: () => [
+    '레플리카가 이름과 IP 주소로 따로 나오지만 같은 서버인지 확인 불가',
+    '각 레플리카의 INFO server, INFO replication 출력을 IP 주소가 있는 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
+  ],
+  sameMaster: () => [
+    '마스터가 여러 이름이나 주소로 나오지만 같은 서버인지 확인 불가',
+    '아직 아무것도 바꾸지 마세요. 각 주소의 INFO server, INFO replication 출력을 프롬프트와 함께 붙여 넣으면 run_id로 구별할 수 있습니다.',
+  ],
+  promoted: ({ name }) => [
+    `이미 마스터가 된 서버(${name})를 센티널이 따라가지 않음`,
+    '출력 사이에 페일오버가 있었을 수 있으니 센티널에서 다시 확인하세요. 여전히 이전 마스터를 가리켜도 페일오버를 강제하지 마세요. 새 마스터가 강등되어 쓰기가 유실될 수 있습니다. 새 마스터에 데이터가 있는지 확인한 뒤, 센티널마다 SENTINEL REMOVE 명령과 새 주소의 SENTINEL MONITOR 명령을 실행하고 비밀번호와 타임아웃을 다시 설정하세요. 중지된 센티널은 설정 파일을 고친 뒤에 시작하세요. 이전 마스터는 설정 파일의 replicaof에 새 주소를 넣은 뒤에만 시작하세요. 새 마스터의 버전이 더 높으면 먼저 업그레이드하세요.',
+  ],
+  loneNode: ({ name }) => [
+    `${name || '노드 하나'}에 다른 노드 정보와 슬롯이 없습니다. nodes.conf를 잃었을 수 있습니다`,
+    '이 클러스터의 노드라면 그 노드에서 다른 노드의 주소로 CLUSTER MEET 명령을 실행하세요. 다른 노드가 목록에 나타나면 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.',
+  ],
+  failoverInProgress: () => [
+    '페일오버 진행 중',
+    '1분 뒤에 센티널 출력을 다시 붙여 넣으세요. 그때까지 페일오버를 강제하거나 종료된 마스터를 시작하지 마세요. 페일오버가 끝나지 않으면 센티널 로그에서 원인을 확인하세요.',
+  ],
+  loneSentinels: () => [
+    '센티널이 서로를 인식하지 못하고 쿼럼이 1이어서 각자 다른 레플리카를 승격할 위험',
+    '각 센티널이 마스터에 인증하고 __sentinel__:hello 채널을 쓸 수 있는지, myid가 겹치지 않는지 확인하세요.',
+  ],
+  missingMaster: ({ name }) => [`${name}의 마스터 줄 누락`, askAll],
+  missingSelf: () => ['myself 플래그가 있는 줄 누락', askAll],
+  lastCopy: (symptom) => [lastCopy(symptom).title, lastCopy(symptom).todo],
+  noEndpoint: () => ['클라이언트가 주소 대신 “?”로 리다이렉트됨', announceHostname],
+  blockedCommand,
+  blockedFix: blockedCommand,
+  badSetting: (symptom) => [
+    misfit(symptom),
+    `그 서버의 주소, 마스터 설정과 비교하세요. 파일이 최신이 아니라면 CONFIG GET ${symptom.sign} 출력을 붙여 넣으세요.`,
+  ],
+  badEndpoint: (symptom) => [misfit(symptom), announceHostname],
+  loadingReplica: ({ name }) => [
+    `CLUSTER SHARDS에 ${name} loading 표시, 마스터의 복제 오프셋은 0`,
+    '해당 레플리카의 INFO replication 출력을 붙여 넣으세요. master_link_status 값이 down이면 masterauth 설정과 네트워크를 확인하세요.',
+  ],
+  strandedKeys: ({ sign, name }, cli) => [
+    `${name} 노드가 현재 소유자 모르게 ${sign}번 슬롯을 가져오는 상태로 남아 있습니다`,
+    `주로 원본 노드가 페일오버된 뒤에 생깁니다. 이미 옮긴 키가 있다면 클라이언트가 찾지 못합니다. 그 수는 ${name}에서 CLUSTER COUNTKEYSINSLOT ${parseInt(sign, 10)} 명령으로 확인하세요. ${cli} --cluster fix는 나머지 키를 삭제할 수 있으니 실행하지 마세요.`,
+  ],
+  unheardSource: ({ sign, name }) => [
+    `${name} 노드가 ${sign}번 슬롯을 가져오는 중인데, 현재 소유자도 이를 아는지는 이 출력으로 알 수 없습니다`,
+    '원본 Redis 노드가 페일오버된 뒤처럼 소유자에 이동 상태가 없다면 이미 옮긴 키가 지금 조회되지 않을 수 있습니다. 소유자의 CLUSTER NODES 출력도 붙여 넣으세요.',
+  ],
+  staleImport: ({ sign, name }, cli) => [
+    `${name} 노드가 장애 난 마스터에서 ${sign}번 슬롯을 가져오는 상태로 남아 새 소유자를 무시합니다`,
+    close(sign, name, cli),
+  ],
+  likelyStaleImport: ({ sign, name }, cli) => [
+    `${name} 노드가 장애 난 마스터에서 ${sign}번 슬롯을 가져오는 상태로 남아 있고, 그 마스터는 이미 교체된 것으로 보입니다`,
+    `추정이므로 다른 마스터의 CLUSTER NODES 출력을 확인하세요. 거기에도 실행 중인 소유자가 없으면 장애 난 마스터를 다시 시작하세요. 소유자가 있으면 ${close(sign, name, cli)}`,
+  ],
+  staleView: ({ sign, name }) => [
+    `다른 노드와 달리 ${name} 노드는 ${sign}번 슬롯의 실행 중인 소유자를 모릅니다`,
+    `출력 시점이 서로 다를 수 있으니 ${name}에서 다시 확인하세요. 그대로라면 이 노드와 소유자가 서로의 버스 포트에 연결되는지 확인하세요. CLUSTER FORGET 직후라면 1분 기다리세요. 슬롯을 새로 할당하지 마세요.`,
+  ],
+  forgottenMaster: (symptom) => [notListed(symptom), meetMaster],
+  disagreement: ({ sign, name }) => [
+    `${name} 노드와 다른 노드가 ${sign}번 슬롯의 소유자를 서로 다르게 알고 있습니다`,
+    `출력 시점이 서로 다를 수 있습니다. ${name}의 CLUSTER NODES, CLUSTER INFO 출력을 새로 붙여 넣으세요.`,
+  ],
+  checkDisagrees: ({ name }, cli) => [
+    `${cli} --cluster check 결과 노드 간 슬롯 정보가 달라 일부 노드가 요청을 거부하고 있을 수 있습니다`,
+    `${name ? `슬롯을 가져오는 중인 ${name}` : '각 마스터'}의 CLUSTER NODES, CLUSTER INFO 출력을 붙여 넣으세요. 이미 해결됐다면 check 출력을 새로 붙여 넣으세요.`,
+  ],
+  unlistedMaster: (symptom) => [
+    notListed(symptom),
+    `출력이 잘린 것이 아니라면 이 노드는 지금 요청을 거부하고 있습니다. ${symptom.name}의 CLUSTER INFO로 확인하세요. ${meetMaster}`,
+  ],
+};
 
 /** What the text shows, as a noun phrase, and how to learn more. */
-export function symptomText({ kind, sign, name }: Symptom): readonly [shown: string, todo: string] {
-  if (isHazard(kind)) return hazardTexts[kind](sign, name);
-  if (isDisagreement(kind)) return disagreementText({ kind, sign, name });
-  switch (kind) {
-    case 'clusterDown':
-    case 'slotsFailing':
-    case 'count':
-      return [sign.includes(':') ? `CLUSTER INFO에 ${sign} 표시` : `${sign} 오류 응답`, askAgain];
-    case 'writeRefused':
-    case 'error':
-      return [`${sign} 오류 응답`, sign === 'ERR No such master' ? askMasters : askInfo];
-    case 'noQuorum':
-      return noQuorum(sign);
-    case 'noGoodReplica':
-      return noGoodReplica(sign);
-    case 'loopback':
-      return loopback(name);
-    case 'log':
-      return [`로그에 “${sign}” 기록`, '이미 해결된 문제라면 로그를 빼고 서버의 새 출력을 붙여 넣으세요.'];
-    case 'untitledInfo':
-    case 'unplacedInfo':
-      return unplacedInfo(sign);
-    case 'noConnection':
-      return [`${name} 연결 실패`, '그 서버를 확인한 뒤 오류가 없는 새 출력을 붙여 넣으세요.'];
-    case 'clientCutOff':
-      return clientCutOff(name);
-    case 'suspicion':
-      return [
-        `실행 중인 노드(${name})와 다른 노드 사이의 통신 단절`,
-        '다른 노드에서 이 노드의 주소와 버스 포트로 연결되는지 확인하세요. 출력 시점이 서로 다르다면 새 출력을 붙여 넣으세요.',
-      ];
-    case 'pod':
-      return [`${name} 파드 준비 안 됨`, 'kubectl describe pod로 확인하고 서버의 새 출력을 붙여 넣으세요.'];
-    case 'otherMaster':
-      return otherMaster(name);
-    case 'container':
-      return container(name);
-    case 'fullMemory':
-      return fullMemory;
-    case 'sameReplica':
-      return sameReplica;
-    case 'sameMaster':
-      return sameMaster;
-    case 'lastCopy':
-      return [lastCopy({ name, sign }).title, lastCopy({ name, sign }).todo];
-    case 'promoted':
-      return promoted(name);
-    case 'loneNode':
-      return loneNode(name);
-    case 'failoverInProgress':
-      return failoverInProgress;
-    case 'loneSentinels':
-      return loneSentinels;
-    case 'missingMaster':
-      return [`${name}의 마스터 줄 누락`, askAll];
-    case 'missingSelf':
-      return ['myself 플래그가 있는 줄 누락', askAll];
-  }
-}
+export const symptomText = (symptom: Symptom, cli: Cli = usualCli) => rows[caseOf(symptom)](symptom, cli);
+
+/** The verdict, if a master refuses its keys by its own view. */
+export const staleVerdict = (symptom: Symptom, cli: Cli) => ({
+  title: `지금 ${symptom.name}의 키를 사용할 수 없습니다`,
+  line: `${symptomText(symptom, cli)[0]}. 그래서 다른 노드가 정상이어도 이 노드는 CLUSTERDOWN 오류로 응답합니다. ${symptomText(symptom, cli)[1]}`,
+});
+
+export const strandedVerdict = (symptom: Symptom, cli: Cli) => ({
+  title: `지금 ${symptom.sign}번 슬롯의 일부 키가 조회되지 않을 수 있습니다`,
+  line: symptomText(symptom, cli).join('. '),
+});

@@ -6,25 +6,25 @@ import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/topology';
 import { josa } from '../../../i18n/josa';
+import { areNumbers, withDataLoss } from '../verdict';
+import type { VerdictSentences, VerdictTexts } from '../verdict';
+import { number } from '../../../i18n/ko/format';
 import {
-  beyondRules,
-  areNumbers,
   fatalPairs,
-  isOwnerAway,
   losesData,
   lossesOmitVerdict,
   mayRefuseNow,
   otherPairs,
   restsOnGuess,
-  withDataLoss,
-} from '../verdict';
-import type { VerdictSentences, VerdictTexts } from '../verdict';
-import { number } from '../../../i18n/ko/format';
-import { because, beforeStart, few, kinds, sentences, toDo, whyOf } from './rulings';
+} from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
+import { cliOf } from '../../verdict/cli';
+import { adviceNow } from '../../advice/losses';
+import { say } from './advice';
+import { few } from './grammar';
+import { because, kinds, whyOf } from './rulings';
 import { lastCopyVerdict } from './lastCopy';
-import { saveFirst } from './lostSlots';
-import { staleVerdict, strandedVerdict } from './staleViews';
-import { effects, symptomText } from './symptoms';
+import { effects, staleVerdict, strandedVerdict, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
 const subjectOf = ({ model }: Audit): string =>
@@ -133,6 +133,7 @@ const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
   };
 
 function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
+  const cli = cliOf(audit.model);
   switch (verdict.type) {
     case 'downNow':
       return downNow(audit, verdict.ruling);
@@ -149,23 +150,23 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
       };
     case 'reportedDown':
       if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
-      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom);
-      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom);
+      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom, cli);
+      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom, cli);
       if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
-        return { title: symptomText(verdict.symptom)[0], line: symptomText(verdict.symptom)[1] };
+        return { title: symptomText(verdict.symptom, cli)[0], line: symptomText(verdict.symptom, cli)[1] };
       if (verdict.symptom.kind === 'promoted')
         return {
-          title: symptomText(verdict.symptom)[0],
+          title: symptomText(verdict.symptom, cli)[0],
           line: '센티널이 클라이언트에 알려 주는 마스터는 장애 상태입니다.',
         };
       return {
         title: reports[verdict.symptom.kind] ?? '클러스터가 중단 상태라고 응답했습니다',
-        line: `${josa(symptomText(verdict.symptom)[0], '이/가')} 있지만 나머지 내용으로는 원인을 알 수 없습니다.`,
+        line: `${josa(symptomText(verdict.symptom, cli)[0], '이/가')} 있지만 나머지 내용으로는 원인을 알 수 없습니다.`,
       };
     case 'unexplained':
       return {
         title: effects[verdict.symptom.kind]?.title ?? '판단할 수 없는 이상 징후가 있습니다',
-        line: symptomText(verdict.symptom).join('. '),
+        line: symptomText(verdict.symptom, cli).join('. '),
       };
     case 'twoMasters':
       return {
@@ -209,17 +210,7 @@ export const verdict: VerdictTexts = {
       `${josa(unknown, '을/를')} 알 수 없는 서버가 있습니다. 장애 한 번에 여러 대가 함께 중단될 수 있습니다.`
     );
   },
-  remedyNow: (audit) =>
-    beyondRules(audit).length > 0
-      ? saveFirst(beyondRules(audit))
-      : isOwnerAway(audit)
-        ? sentences(
-            beforeStart(audit),
-            '담당 마스터가 응답하지 않는 것뿐일 수 있습니다. 종료된 서버를 다시 시작하고, 슬롯을 할당하기 전에 다른 노드에서도 확인하세요.',
-          )
-        : stops(audit.now) && audit.verdict.type !== 'reportedDown'
-          ? toDo(audit, audit.now)
-          : '',
+  remedyNow: (audit) => say(adviceNow(audit)),
   lossesCaveat: (audit) =>
     lossesOmitVerdict(audit)
       ? '아래 장애별 결과는 판정에 나온 문제를 반영하지 않으므로, 문제를 해결한 뒤에만 유효합니다.'

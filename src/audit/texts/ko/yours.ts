@@ -1,13 +1,13 @@
 // Korean: the panel about a person's own cluster.
 import { rulesOf } from '../../verdict';
 import type { Loss } from '../../verdict';
-import { withOwnCli } from '../ownCli';
-import { judgedAmong, strangersIn } from '../verdict';
 import type { YoursTexts } from '../yours';
 import { assumptions } from './assumptions';
 import { number } from '../../../i18n/ko/format';
+import { judgedAmong, strangersIn } from '../../advice/caveats';
+import { sentences } from '../../../i18n/sentences';
+import { few } from './grammar';
 import { losses } from './losses';
-import { few, sentences } from './rulings';
 import { twoDeployments } from './twoDeployments';
 import { verdict } from './verdict';
 
@@ -20,7 +20,6 @@ const shortly = (loss: Loss): string =>
 export const yours: YoursTexts = {
   ...verdict,
   ...losses,
-  ...withOwnCli(verdict, losses),
   ...assumptions,
   name: '내 클러스터',
   lead: '서버의 출력을 붙여 넣으면 장애가 났을 때 어떻게 되는지 보여 줍니다. 붙여 넣은 내용은 이 페이지 밖으로 나가지 않습니다.',

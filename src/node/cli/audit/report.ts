@@ -10,12 +10,13 @@ import type { Finding, Step } from '../../../audit/findings/findings';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../audit/texts/en/findings';
 import { yours } from '../../../audit/texts/en/yours';
-import { findingParts, findingText, urgencyOf } from '../../../audit/texts/findings';
-import { restsOnGuess } from '../../../audit/texts/verdict';
+import { findingParts, findingText } from '../../../audit/texts/findings';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';
 import type { Reported } from '../reported/read';
 import { maker } from '../study/plan';
+import { urgencyOf } from '../../../audit/advice/findings';
+import { restsOnGuess } from '../../../audit/advice/caveats';
 import type { Gate } from './gate';
 import { unaskedOf, versionCommands } from './versions';
 

@@ -2,7 +2,8 @@
 import { useMemo } from 'react';
 import type { Audit } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';
-import { findingParts, noFindingsText, urgencyOf } from '../../../audit/texts/findings';
+import { findingParts, noFindingsText } from '../../../audit/texts/findings';
+import { urgencyOf } from '../../../audit/advice/findings';
 import { useAuditWords } from './words';
 import { Advice } from './Advice';
 import { Commands } from './Commands';

@@ -1,0 +1,105 @@
+// What to do about a finding, how urgent it is, and where its commands are typed.
+// Boundary: a finding whose remedy is always the same text has no steps of its own. That text is in its row of audit/texts.
+import type { Finding, FindingType, LostMaster, Severity, Step } from '../findings/types';
+import type { Symptom } from '../read/topology';
+import type { Cli } from '../verdict/step';
+import { usualCli } from '../verdict/cli';
+import { failedMaster, masterDown } from './lostMaster';
+import { checkedPromotion } from './promotion';
+import * as servers from './servers';
+import { lostAddress, openSlots, slotMigration, unownedSlots } from './slots';
+import type { Advice, AdviceStep, Steps } from './steps';
+
+type Advisers = { readonly [Type in FindingType]?: (finding: Finding<Type>, cli: Cli) => Advice | Steps };
+
+function majority(of: 'host' | 'zone', mend: readonly Step[]): Steps {
+  if (mend.length === 0) return [['spreadMasters', of]];
+  return [mend.every(({ argv }) => argv[1] === 'FAILOVER') ? ['failOverElsewhere', of] : 'runFix'];
+}
+
+const advisers = {
+  failedMaster,
+  masterDown,
+  lostAddress,
+  unownedSlots,
+  openSlots,
+  slotMigration,
+  ...servers,
+  replicaDown: ({ replicas }) => [['startReplicas', replicas], 'upgradeFirst', 'checkIfRunning'],
+  cutOff: ({ mend }) => [mend.length > 0 ? 'meetAtNewAddresses' : 'checkBusPorts'],
+  outOfMemory: ({ mend }) => [['freeMemory', mend.length > 0], 'rewriteConfig'],
+  quorum: ({ sentinels }) => [sentinels > 1 ? 'setQuorum' : 'keepQuorum'],
+  sentinelDown: ({ sentinels, mend }) => [
+    ['startSentinels', sentinels],
+    mend.length > 0 ? ['forgetSentinels', sentinels] : 'doNotReset',
+  ],
+  sentinelsDiffer({ what, mend }) {
+    if (what === 'quorum') return [mend.length > 0 ? 'setQuorumEverywhere' : 'askWhenAcquainted'];
+    return [what === 'master' ? 'compareSentinels' : 'matchDownAfter'];
+  },
+  sameHost: ({ shards, mend }) => [
+    mend.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'host', shards.length],
+  ],
+  sameZone: ({ shards, mend }) => [
+    mend.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'zone', shards.length],
+  ],
+  hostMajority: ({ mend }) => majority('host', mend),
+  zoneMajority: ({ mend }) => majority('zone', mend),
+  replicasTogether: ({ of, mend }) => [mend.length > 0 ? 'runFix' : ['addReplicasOutside', of]],
+  sentinelsTogether: ({ of, mend }) => [['spreadSentinels', of, mend.length > 0]],
+} satisfies Advisers;
+
+/** The findings whose remedy is a list of steps. */
+export type AdvisedType = keyof typeof advisers;
+
+/** The step that replaces the whole remedy, if that must wait or is up to a provider. */
+export function waitingStep(finding: Finding): AdviceStep | undefined {
+  if (finding.awaitsLastCopy) return 'afterLastCopy';
+  if (finding.isDeferred) return 'afterRepair';
+  if (finding.provider) return ['askProvider', finding.provider];
+  if (finding.awaitsMigration) return 'afterMigration';
+  return finding.awaitsUpgrade && ['afterUpgrade', finding.awaitsUpgrade];
+}
+
+function usualAdvice<Type extends FindingType>(all: Advisers, finding: Finding<Type>): Advice {
+  const advice = all[finding.type]?.(finding, finding.cli ?? usualCli) ?? [];
+  return 'todo' in advice ? advice : { todo: advice };
+}
+
+export function adviceOn(finding: Finding): Advice {
+  const waiting = waitingStep(finding);
+  if (waiting) return { todo: [waiting] };
+  if (finding.check) return checkedPromotion(finding as LostMaster, finding.check);
+  const advice = usualAdvice(advisers, finding);
+  // Data that the sentinels are about to delete comes before the versions.
+  return finding.isMixed && !('demoted' in finding)
+    ? { ...advice, todo: ['whileMixed', ...advice.todo] }
+    : advice;
+}
+
+/** What a finding is labelled as. Trouble that cannot be judged is no risk of a later fault: it may be an outage now. */
+export type Urgency = Severity | 'unjudged';
+
+/** Signs that tell what would happen later. */
+const latent: ReadonlySet<Symptom['kind']> = new Set([
+  'badSetting',
+  'riskySetting',
+  'blockedCommand',
+  'blockedFix',
+  'noQuorum',
+  'noGoodReplica',
+  'fullMemory',
+  'loopback',
+]);
+
+export const urgencyOf = (finding: Finding): Urgency =>
+  finding.type === 'unexplained' && finding.severity === 'risk' && !latent.has(finding.symptom.kind)
+    ? 'unjudged'
+    : finding.severity;
+
+/** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
+export function promptOf({ argv: [program, verb] }: Step): 'shell' | 'everySentinel' | 'sentinel' | 'server' {
+  if (program === 'redis-cli' || program === 'valkey-cli' || program === 'kubectl') return 'shell';
+  if (program !== 'SENTINEL') return 'server';
+  return verb === 'SET' || verb === 'RESET' ? 'everySentinel' : 'sentinel';
+}

@@ -1,0 +1,40 @@
+// What a planned fix achieves, or what must happen before there can be one.
+import type { Fix } from '../fix';
+import { underWayIn } from '../read/migration';
+import { isMixed } from '../verdict/copying';
+import { signsOf } from '../verdict/symptoms';
+import { steps } from './steps';
+import type { AdviceStep, Steps } from './steps';
+
+function outcomeOf({ outcome, steps: commands, after: { topology }, missing }: Fix): AdviceStep {
+  if (outcome === 'needless') return 'nothingToMove';
+  if (outcome === 'complete') return ['fixesAll', commands.length];
+  if (outcome === 'partial') return ['fixesSome', commands.length];
+  if (outcome === 'down') return 'repairFirst';
+  if (outcome === 'blocked') return 'prepareFirst';
+  if (outcome === 'openSlot') return ['endMoveFirst', underWayIn(topology).length > 0];
+  if (outcome === 'managed') return ['changeInConsole', topology.managed];
+  const lack = missing[0]?.type;
+  if (lack === 'masterless') return 'giveMasterFirst';
+  return lack === 'reset' && missing.length === 1
+    ? 'deadSentinelsCount'
+    : ['needsServers', lack === 'repair'];
+}
+
+export function adviceOnFix(fix: Fix): Steps {
+  const { config, assumptions, topology } = fix.after;
+  const outcome = outcomeOf(fix);
+  const isEnough = fix.outcome === 'needless' || fix.outcome === 'complete';
+  const lacksServers = fix.outcome === 'partial' || fix.outcome === 'impossible';
+  const mayExist = assumptions.some(
+    ({ key, isAnswered }) => ['replicas', 'sentinels'].includes(key) && !isAnswered,
+  );
+  const blocked = fix.steps.length > 0 ? signsOf(topology, 'blockedFix') : '';
+  return steps(
+    outcome,
+    isEnough && config.servers.some(({ host, zone }) => !host || !zone) && 'placesUnknown',
+    lacksServers && mayExist && outcome !== 'deadSentinelsCount' && 'serversUnlisted',
+    lacksServers && isMixed(fix.after) && 'whileMixed',
+    blocked !== '' && ['scriptBlocked', blocked],
+  );
+}

@@ -1,0 +1,172 @@
+// What to do after a loss, or about the present state. Boundary: verdict/judge.ts has the ruling that the advice answers.
+import { applies, stops } from '../verdict';
+import type { Audit, Fault, Loss, Ruling } from '../verdict';
+import { mayHaveOwners } from '../verdict/assumptions';
+import { cliOf } from '../verdict/cli';
+import { isMixed } from '../verdict/copying';
+import { isIdGone, keyHoldersOf, strandedIn, unelectableOf } from '../verdict/keyHolders';
+import { canForceLate } from '../verdict/layout';
+import { recoveryOfCases, replicaFilesOf } from '../verdict/recovery';
+import type { Promotion } from '../verdict/recoveryData';
+import { sentinelsToldIn } from '../verdict/versions';
+import type { Names } from '../read/topology';
+import type { Summary } from '../../runs/study/summary';
+import { filesFirst, keepStopped, notOnValkey, promotesFirst } from './lostMaster';
+import { withoutHeir } from './slots';
+import { steps } from './steps';
+import type { Steps } from './steps';
+
+type Cases = readonly { readonly names: Names }[];
+const present: Cases = [{ names: [] }];
+
+/** Empty if the deployment serves. */
+export function adviceNow(audit: Audit): Steps {
+  const holders = beyondRules(audit);
+  if (holders.length > 0) return [['saveOnlyCopy', holders, cliOf(audit.model)]];
+  if (isOwnerAway(audit)) return [...beforeStart(audit, present), 'ownerMayBeAway'];
+  return stops(audit.now) && audit.verdict.type !== 'reportedDown' ? onRuling(audit, audit.now, present) : [];
+}
+
+export function adviceOnLoss(
+  audit: Audit,
+  { ruling, cases }: Loss,
+  fault: Fault,
+  runs: Summary | null,
+): Steps {
+  if (!applies(audit.model, ruling)) return [];
+  if (runs?.stuck) return [...beforeStart(audit, cases), 'doNotRely'];
+  return fault === 'partition' ? ['restoreNetwork'] : onRuling(audit, ruling, cases);
+}
+
+/** The running servers that may have the only copy of some keys, in a state for which the rules know no safe command. */
+function beyondRules({ model, layout, now }: Audit): Names {
+  if (now.rule === 'unowned') return strandedIn(model);
+  return now.rule === 'noAddress' ? now.masters.flatMap((name) => unelectableOf(model, layout, name)) : [];
+}
+
+/** Slots seem to have no owner, and to assign them could take them from one that is only away. */
+const isOwnerAway = ({ model, now }: Audit): boolean =>
+  now.rule === 'unowned' &&
+  (mayHaveOwners(model) ||
+    model.config.servers.some(({ name, master }) => master === null && model.dead.includes(name)));
+
+/** After these rulings, the order of promotion and start is the whole advice. */
+const onlyRecovery: readonly Ruling['rule'][] = ['open', 'noMajority', 'noReplica', 'overdue'];
+/** After these, that order comes before the usual advice. */
+const alsoRecovery: readonly Ruling['rule'][] = ['minReplicas', 'openSlot', 'unowned'];
+
+function onRuling(audit: Audit, ruling: Ruling, cases: Cases): Steps {
+  const deadShards = onlyRecovery.includes(ruling.rule) ? replicaFilesOf(audit.layout, cases[0]?.names) : [];
+  const files = deadShards.find(({ areBetter }) => areBetter) ?? deadShards[0];
+  if (files?.areBetter) return [filesFirst(files)];
+  return steps(
+    files && filesFirst(files),
+    ...inSafeOrder(audit, ruling, cases),
+    mayStartOlder(audit, ruling) && 'upgradeFirst',
+  );
+}
+
+/** The advice starts servers that become replicas, and they may be older than their master. Without a failover, it says so by itself. */
+const mayStartOlder = ({ model }: Audit, { rule }: Ruling): boolean =>
+  model.config.deployment !== 'replication' &&
+  ['served', 'minReplicas', ...onlyRecovery].includes(rule) &&
+  (isMixed(model) || (model.stopped.length > 0 && rule !== 'served'));
+
+function inSafeOrder(audit: Audit, ruling: Ruling, cases: Cases): Steps {
+  const recovery = recoveryOfCases(audit.layout, cases);
+  if (!recovery || ![...onlyRecovery, ...alsoRecovery].includes(ruling.rule)) return usual(audit, ruling);
+  if (alsoRecovery.includes(ruling.rule) || !promotesFirst(recovery))
+    return [...beforeStart(audit, cases), ...usual(audit, ruling)];
+  const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
+  const empty =
+    barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
+  return steps(
+    ...(empty.length > 0
+      ? steps(['skipNeverSynced', empty], ...keepStopped(recovery), 'promoteSyncedFirst')
+      : beforeStart(audit, cases)),
+    barred?.length === 0 && 'othersHaveOnlyDisk',
+    ruling.rule === 'overdue' && ['askWhyOverdue', true],
+  );
+}
+
+const forceBySentinel = ({ model }: Audit): Steps =>
+  steps('forceBySentinel', notOnValkey(sentinelsToldIn(model.topology)));
+
+/** What must come before a lost master is started. Empty if no replica's data is at stake. */
+function beforeStart(audit: Audit, cases: Cases): Steps {
+  const recovery = recoveryOfCases(audit.layout, cases);
+  if (!recovery) return [];
+  if (!promotesFirst(recovery)) return [['checkFiles']];
+  const [check, force] = ['checkDeadAndReplicas' as const, forceBySentinel(audit)];
+  const promotions: Readonly<Record<Promotion, Steps>> = {
+    automatic: ['startAfterFailover'],
+    takeover: [check, 'takeOverEach', 'startWhenListed'],
+    force: [check, 'forceEach', 'startWhenListed'],
+    sentinel: [check, ...force, 'waitIfInProgress', 'startWhenNamed'],
+    priority: [check, 'raisePriority', ...force, 'waitIfInProgress', 'priorityMayBeUnseen', 'startWhenNamed'],
+    manual: [check, 'promoteAndPointClients', ['startAsReplica', false]],
+    monitor: [check, 'promoteAndPointReplicas', 'tellSentinels', ['startAsReplica', false]],
+  };
+  return [...keepStopped(recovery), ...promotions[recovery.promotion]];
+}
+
+/** Replicas that have never synced, and that the usual advice for this ruling could promote. */
+const emptyHeirs = ({ layout }: Audit, ruling: Ruling): Names =>
+  ruling.rule === 'noMajority' || ruling.rule === 'noAddress' || ruling.rule === 'overdue'
+    ? layout.mayBeEmpty.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
+    : [];
+
+/** For the masters whose id is gone and that have no running replica. Null if there are none. */
+function onHeirless({ model, layout, now }: Audit, ruling: Ruling): Steps | null {
+  if (ruling.rule !== 'noAddress' && (ruling.rule !== 'noReplica' || ruling !== now)) return null;
+  const replicasOf = (master: string) => (layout.replicas.get(master) ?? []).map(({ name }) => name);
+  const lost = ruling.masters.filter(
+    (master) =>
+      isIdGone(model, layout, master) && replicasOf(master).every((name) => layout.dead.includes(name)),
+  );
+  const holders = lost.flatMap((master) => keyHoldersOf(model.topology, master).map(({ name }) => name));
+  return lost.length > 0 ? withoutHeir({ holders, down: lost.flatMap(replicasOf) }, cliOf(model)) : null;
+}
+
+function usual(audit: Audit, ruling: Ruling): Steps {
+  const { model, layout } = audit;
+  const heirless = onHeirless(audit, ruling);
+  if (heirless) return heirless;
+  const empty = emptyHeirs(audit, ruling);
+  if (empty.length > 0) return [['skipNeverSynced', empty], ['countKeysOfSuch', empty], 'otherwiseBringBack'];
+  switch (ruling.rule) {
+    case 'served':
+    case 'open':
+      return ['startForNextLoss'];
+    case 'noMajority':
+      if (ruling.voters === 'masters') return ['startLost', 'checkReplicasIfNotBack', 'thenTakeOver'];
+      return ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(layout)
+        ? ['startLost', 'checkReplicasIfNotBack', ...forceBySentinel(audit)]
+        : ['startLost', 'checkReplicasIfNotBack', 'thenPromoteAndPoint'];
+    case 'noReplica':
+      if (ruling.barred.some(({ why }) => why === 'neverSynced'))
+        return ['checkWhyNeverSynced', ['countKeysOfSuch']];
+      if (ruling.barred.some(({ why }) => why === 'empty')) return ['startAndSkipEmpty'];
+      return ['startLost', ruling.barred.length > 0 ? 'promoteBarredIfNotBack' : 'onlyDiskIsLeft'];
+    case 'emptyHeir':
+      return [
+        [model.config.deployment === 'cluster' ? 'barEmptyInCluster' : 'barEmptyForSentinels', ruling.heirs],
+      ];
+    case 'minReplicas':
+      return [ruling.byMigration ? 'raiseMigrationBarrier' : 'bringBackReplicas'];
+    case 'overdue':
+      return [canForceLate(layout) ? 'startOrForce' : 'startOrPromote', ['askWhyOverdue', false]];
+    case 'unreached':
+      return ['checkSentinelAccess'];
+    case 'cutOff':
+      return ['reconnectNodes'];
+    case 'noAddress':
+      return ['forceWithoutAddress'];
+    case 'unowned':
+      return [['saveBeforeFix', cliOf(model)], 'thenAssignSlots'];
+    case 'openSlot':
+      return ['endMove', 'reopenMove', ['fixMayDelete', cliOf(model)]];
+    case 'refusing':
+      return [['endRefusal', ruling.cause]];
+  }
+}

@@ -1,0 +1,133 @@
+// In which order to promote a replica and to start a lost master, so that the data is kept.
+// Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: verdict/recovery.ts says what is at stake.
+import type { Finding } from '../findings/types';
+import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
+import type { Cli } from '../verdict/step';
+import { steps } from './steps';
+import type { Advice, AdviceStep, Steps } from './steps';
+
+/** Only a master with an append-only file may start before it is replaced, and even that one need not if a failover comes. */
+export const promotesFirst = ({ persistence, promotion }: Recovery): boolean =>
+  persistence !== 'aof' || promotion === 'automatic';
+
+/** The advice to keep the master stopped ends with a choice between its files and the replica. */
+const comparesFiles = ({ persistence, isBehind, isExplained }: Recovery): boolean =>
+  isBehind && persistence !== 'none' && !isExplained;
+
+const dangers = {
+  none: 'startsEmpty',
+  snapshot: 'startsFromSnapshot',
+  unknown: 'mayWipeReplicas',
+  aof: 'mayLackWrites',
+} as const;
+
+export function keepStopped(recovery: Recovery, master?: string): Steps {
+  if (recovery.isExplained) return [['keepStoppedToo', master]];
+  return steps(
+    ['keepStopped', master],
+    dangers[recovery.persistence],
+    comparesFiles(recovery) ? ['compareFiles', master] : recovery.isBehind && 'replicaMayLag',
+  );
+}
+
+/** With `areBetter` this is the whole advice. Otherwise it comes before the start of the master. */
+export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): AdviceStep =>
+  areBetter ? ['startReplicasFirst', master, replicas] : ['copyReplicaFiles', master, replicas];
+
+/** SENTINEL FAILOVER does harm on Valkey, and the version of a sentinel may be only assumed. */
+export const notOnValkey = (told: SentinelsTold = 'none'): AdviceStep | false =>
+  told !== 'all' && (told === 'none' ? 'notOnValkey' : 'onlyOnKnownSentinel');
+
+export function failedMaster(finding: Finding<'failedMaster'>, cli: Cli): Advice {
+  const { master, replicas, why, mayBeEmpty, recovery, files } = finding;
+  if (files?.areBetter && why !== 'managed') return { todo: [filesFirst(files)] };
+  const [heir = ''] = replicas;
+  if (mayBeEmpty)
+    return {
+      todo: [
+        ['skipEmptyHeir', master, heir],
+        ['countKeys', [heir]],
+        ['otherwiseStart', master],
+      ],
+    };
+  const usual = {
+    noReplica: steps(
+      files && filesFirst(files),
+      ['startWithData', master],
+      'neverRestart',
+      'forceStartedReplica',
+      ['giveUpSlots', cli],
+      ['saveBeforeFix', cli],
+    ),
+    noMajority: steps(['start', [master]], ['takeOverIfDead', master, heir]),
+    forbidden: steps(['promote', heir]),
+    oldData: steps(['start', [master]], ['promoteIfDead', heir]),
+    suspected: steps(['checkBusPort', master]),
+    managed: steps('lookAgainInMinute'),
+    soon: steps(['promoteIfUnchanged', heir]),
+  }[why];
+  if (!recovery || why === 'suspected' || why === 'managed') return { todo: usual };
+  if (!promotesFirst(recovery))
+    return {
+      todo: why === 'forbidden' ? usual : [['checkFiles', master], ...usual, ['upgradeBeforeReturn', master]],
+    };
+  const promotion: Steps =
+    why === 'noMajority'
+      ? ['barStaleReplicas', ['takeOverFirst', heir]]
+      : why === 'oldData'
+        ? [['promoteFirst', heir, comparesFiles(recovery)]]
+        : usual;
+  return {
+    todo: [...keepStopped(recovery, master), ...promotion],
+    afterwards: [['startWhenReplaced', master, false]],
+  };
+}
+
+export function masterDown(finding: Finding<'masterDown'>): Advice {
+  const { master, replicas, neverSynced, mend, recovery, files, cannotForce, handsOver } = finding;
+  if (handsOver !== undefined)
+    return {
+      todo: [['abortHandover', master, handsOver]],
+      afterwards: [['startAsReplicaOf', master, handsOver], 'upgradeFirst'],
+    };
+  if (files?.areBetter) return { todo: [filesFirst(files)] };
+  const [heir = ''] = replicas;
+  const doubt = steps(
+    neverSynced.length > 0 && ['skipEmptyReplicas', master, neverSynced],
+    neverSynced.length > 0 && !heir && ['countKeys', neverSynced],
+    neverSynced.length > 0 && !heir && ['otherwiseStart', master],
+  );
+  const isManual = mend.length === 0;
+  const cautions = steps(
+    !isManual && notOnValkey(finding.sentinelsTold),
+    mend.length > 1 && 'waitForPriority',
+    mend.length > 1 && 'priorityMayBeUnseen',
+  );
+  if (recovery && promotesFirst(recovery))
+    return {
+      todo: steps(
+        ...doubt,
+        ...keepStopped(recovery, master),
+        cannotForce && 'doNotForce',
+        isManual ? ['promoteByHand', heir] : 'checkThenForce',
+        ...cautions,
+      ),
+      afterwards: isManual
+        ? steps((cannotForce || recovery.promotion === 'monitor') && 'tellSentinels', [
+            'startAsReplica',
+            false,
+          ])
+        : ['waitIfInProgress', ['startWhenReplaced', master, false]],
+    };
+  const start = steps(recovery && ['checkFiles', master], ['start', [master]], 'neverRestart');
+  return {
+    todo: steps(
+      files && filesFirst(files),
+      ...(doubt.length > 0 ? doubt : start),
+      cannotForce && 'doNotForce',
+      replicas.length > 0 && (isManual ? ['promoteByHandIfDead', heir] : 'forceIfNotReplaced'),
+      ...cautions,
+      cannotForce && isManual && 'tellSentinels',
+    ),
+  };
+}

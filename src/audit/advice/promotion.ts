@@ -1,0 +1,69 @@
+// The check before a promotion that the texts do not show to be safe, and what to do for each answer.
+// Boundary: findings/promotion.ts decides whether a promotion needs this check.
+import type { LostMaster, PromotionCheck } from '../findings/types';
+import { keepStopped, notOnValkey, promotesFirst } from './lostMaster';
+import { steps } from './steps';
+import type { Advice, AdviceStep, Steps } from './steps';
+
+const restore = ({ type, master }: LostMaster, isInstead: boolean): AdviceStep =>
+  type === 'lostAddress' ? ['findData', master, isInstead] : ['startWithFiles', master, isInstead];
+
+function beforeAsking(finding: LostMaster, { command, needsVotes }: PromotionCheck): Steps {
+  if (finding.type === 'lostAddress') return steps(needsVotes && 'bringBackVoters', 'beforePromotion');
+  const { master, recovery } = finding;
+  const why = finding.type === 'failedMaster' ? finding.why : null;
+  const mayStart = recovery && !promotesFirst(recovery);
+  const startsFirst = mayStart && why !== 'forbidden';
+  const isVoted = why === 'soon' || (why === null && recovery?.promotion === 'automatic');
+  return steps(
+    ...(recovery && !mayStart ? keepStopped(recovery, master) : []),
+    mayStart && ['checkFiles', master],
+    startsFirst && ['start', [master]],
+    !command.endsWith('FORCE') && 'checkDead',
+    isVoted ? 'ifUnchanged' : startsFirst ? 'onlyIfDead' : 'next',
+  );
+}
+
+function withEmptyReplicas(finding: LostMaster, { command, replicas, mayHoldCopy }: PromotionCheck): Advice {
+  const { master, mend } = finding;
+  const recovery = steps(
+    mayHoldCopy && ['copyDump', mayHoldCopy],
+    mayHoldCopy ? 'otherwiseFirst' : 'first',
+    restore(finding, false),
+    command.startsWith('SENTINEL') ? ['startEmpty', master] : ['promoteEmpty', replicas[0] ?? '', command],
+  );
+  if (mend.length === 0) return { todo: [['haveNoKeys', replicas], ...recovery] };
+  return {
+    todo: [
+      ['haveNoKeys', replicas],
+      ['barEmptyReplicas', master],
+    ],
+    afterwards: [['copyMasterFiles', master], ...recovery, 'resetPriority'],
+  };
+}
+
+export function checkedPromotion(finding: LostMaster, check: PromotionCheck): Advice {
+  if (check.areEmpty) return withEmptyReplicas(finding, check);
+  const { type, master } = finding;
+  const { command, replicas, masterOffset, mayHoldCopy } = check;
+  const isManual = command.startsWith('REPLICAOF');
+  const promotion = command.startsWith('SENTINEL')
+    ? steps(['preferAndForce', replicas, command], notOnValkey(finding.sentinelsTold), 'waitIfInProgress')
+    : steps(isManual ? ['promoteBestAndPoint', replicas, command] : ['promoteBest', replicas, command]);
+  return {
+    todo: [...beforeAsking(finding, check), ['askReplicas', replicas]],
+    afterwards: steps(
+      mayHoldCopy && ['copyDump', mayHoldCopy],
+      ['ifBehind', master, replicas, masterOffset],
+      restore(finding, true),
+      command.endsWith('TAKEOVER') && 'barStaleReplicas',
+      ...promotion,
+      type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && 'tellSentinels',
+      type === 'lostAddress'
+        ? 'removeOldId'
+        : isManual
+          ? ['startAsReplica', true]
+          : ['startWhenReplaced', master, true],
+    ),
+  };
+}

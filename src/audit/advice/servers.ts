@@ -1,0 +1,74 @@
+// What to do about servers that have too little data, too much of it, or no replica. Each export is named after its finding.
+import type { Finding } from '../findings/types';
+import type { Cli } from '../verdict/step';
+import { steps } from './steps';
+import type { Advice, Steps } from './steps';
+
+export const emptySuccessor = ({ master, stopped, isCluster }: Finding<'emptySuccessor'>): Steps => [
+  ['startIfMeantEmpty', master, stopped],
+  ['copyAllFiles', master, stopped],
+  ['restoreBestFile', master, isCluster ? 'cluster-replica-no-failover yes' : 'replica-priority 0'],
+  ['startAfterRestore', stopped],
+];
+
+export const emptyReplica = ({ replica, master, isOlder, severity }: Finding<'emptyReplica'>): Advice => ({
+  todo: [['barReplica', replica]],
+  afterwards: steps(
+    severity === 'down' && ['copyDump', [replica]],
+    severity === 'down' ? ['startIfStillMaster', master, replica] : ['noFailoverMeanwhile', master],
+    isOlder ? ['upgradeReplica', master, replica] : ['readReplicaLog', replica],
+    'allowWhenSynced',
+  ),
+});
+
+export const twoMasters = (
+  { alone, keyCounts, demoted, fullest, isMixed }: Finding<'twoMasters'>,
+  cli: Cli,
+) =>
+  steps(
+    demoted && ['saveDemoted', demoted, cli],
+    keyCounts && ['keyCounts', keyCounts],
+    demoted && isMixed && 'whileMixed',
+    'compareMasters',
+    fullest !== undefined && ['watchFullest', fullest],
+    fullest !== undefined && 'tellSentinels',
+    ['giveUpMaster', alone],
+  );
+
+export function noReplica({ down, left, mend, replaced, oldIds, mayTakeBack }: Finding<'noReplica'>): Steps {
+  const needsServers = left.length > 0 && down.length === 0;
+  return steps(
+    down.length > 0 && ['start', down],
+    down.length > 0 && 'checkIfRunning',
+    replaced && ['startReplaced', replaced],
+    (down.length > 0 || replaced) && 'upgradeFirst',
+    mayTakeBack && 'dropImportMark',
+    mend.length > 0 && ['moveSpareServers', replaced !== undefined],
+    needsServers && (replaced ? 'addReplicaIfMissing' : ['addReplica', left]),
+    needsServers && oldIds && ['joinWithNewId', oldIds],
+  );
+}
+
+export function emptyMaster(
+  { master, runs, mend, isAlone, mayTakeBack }: Finding<'emptyMaster'>,
+  cli: Cli,
+): Steps {
+  if (isAlone) return ['joinLoneNode'];
+  if (!runs) return steps(['startOrForget', master], 'upgradeFirst', mayTakeBack && 'dropImportMark');
+  return [mend.length > 0 ? 'makeReplica' : ['rebalance', cli]];
+}
+
+export const unsynced = ({ replicas, areOlder, isCluster }: Finding<'unsynced'>): Steps =>
+  areOlder
+    ? steps(['upgradeUnsynced', replicas], !isCluster && 'barUntilSynced')
+    : [['waitForLink', replicas]];
+
+export function unfitReplica({ replica, master, why, mend }: Finding<'unfitReplica'>): Steps {
+  if (why !== 'noSlots') return [['replicateIfUnchanged', replica, why === 'ofReplica']];
+  return [mend.length > 0 ? 'copyOwnerOfSlots' : ['giveSlots', master ?? '']];
+}
+
+export function cannotCopy({ servers, masters, why }: Finding<'cannotCopy'>): Steps {
+  if (why !== 'version') return why === 'tls' ? ['matchTls'] : ['setMasterauth', 'rewriteConfig'];
+  return [masters.length > 0 ? ['upgradeToMasters', servers, masters] : ['continueUpgrade', servers]];
+}

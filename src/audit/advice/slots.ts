@@ -1,0 +1,94 @@
+// How slots get an owner again, and how a move of slots ends, without a loss of the keys that are left.
+import type { Finding } from '../findings/types';
+import type { Cli } from '../verdict/step';
+import { steps } from './steps';
+import type { Advice, AdviceStep, Steps } from './steps';
+
+type Survivors = Pick<Finding<'lostAddress'>, 'holders' | 'down'>;
+
+/** For a master that has lost its address and has no running replica. */
+export function withoutHeir({ holders = [], down = [] }: Survivors, cli: Cli, hasCommands = false): Steps {
+  if (holders.length === 0)
+    return [
+      'noReplicaHasData',
+      down.length > 0 ? ['startStoppedReplicas', down] : 'first',
+      'findLoneServer',
+      ['saveBeforeFix', cli],
+      ['forgetAndGiveUp', cli],
+    ];
+  return steps(
+    ['giveSlotsBack', holders],
+    hasCommands ? 'byTheseCommands' : 'byForgetAndMeet',
+    ['neitherMeetNorFix', cli],
+    down.length > 0 && ['rejoinEmpty', down],
+  );
+}
+
+export function lostAddress(finding: Finding<'lostAddress'>, cli: Cli): Steps {
+  const { master, replicas, mend } = finding;
+  const [heir] = replicas;
+  if (heir === undefined) return withoutHeir(finding, cli, mend.length > 0);
+  if (finding.isForgotten) return [['saveOnlyCopy', replicas, cli]];
+  if (finding.mayBeEmpty) return [['checkHeirHasKeys', master, heir]];
+  return mend.length > 0 ? [['promote', heir], 'removeOldId'] : [['forceAfterVoters', heir]];
+}
+
+export function unownedSlots(finding: Finding<'unownedSlots'>, cli: Cli): Steps {
+  if (finding.stranded) return [['saveOnlyCopy', finding.stranded, cli]];
+  if (finding.unreachable.length > 0) return [['bringBackMasters', finding.unreachable, cli]];
+  if (finding.hasOpenSlots) return [['addSlotsByHand', cli]];
+  return finding.mend.length > 0
+    ? ['checkOtherNode', ['saveBeforeFix', cli], 'meetOrAssign']
+    : ['askForOwner'];
+}
+
+export function openSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
+  const { slots, from, to, others = [], drained, successor, newOwner, unreachable, mend } = move;
+  if (successor === undefined && mend.length === 0 && unreachable.length > 0)
+    return { todo: [[move.areSlotless ? 'clearSlotless' : 'bringBackMasters', unreachable, cli]] };
+  const slot = slots[0]?.[0] ?? 0;
+  const close = steps(move.stranded === 'stale' && ['closeImport', slot, [to, ...others], from]);
+  const repeat = slot !== slots.at(-1)?.[1] && 'sameForOtherSlots';
+  if (move.isUndone) {
+    const targets = drained ?? [];
+    return {
+      todo: [...close, ['undoMove', from, targets]],
+      afterwards: steps(['resolveBusyKey', from, targets], ['closeUndone', slot, targets], repeat, [
+        'upgradeTargets',
+        targets,
+        cli,
+      ]),
+    };
+  }
+  if (move.isLeftover) return { todo: [['removeMarks', from]] };
+  if (successor === null) return { todo: [['startOldTarget', to], 'reopenMove'] };
+  if (!newOwner && move.gone && mend.length > 0) return { todo: ['leaveWithOtherSide', 'reopenMove'] };
+  if (!newOwner) return { todo: ['askEveryMaster', ['fixMayDelete', cli]] };
+  return {
+    todo: steps(
+      ...close,
+      successor !== undefined && ['reopenWithSuccessor', to, successor],
+      drained && ['gatherKeys', newOwner.name, drained],
+      'moveRemainingKeys',
+    ),
+    afterwards: steps(
+      drained && ['resolveBusyKey', newOwner.name, drained],
+      drained && ['closeDrained', slot, drained],
+      ['setOwner', slot, from, newOwner.name, newOwner.id],
+      repeat,
+      ['avoidFixAndOldTarget', cli],
+    ),
+  };
+}
+
+export function slotMigration(
+  { from, state, starter, isSourceTooOld }: Finding<'slotMigration'>,
+  cli: Cli,
+): Steps {
+  const cancel: AdviceStep = starter === 'source' ? 'cancelAtSource' : 'cancelAtTarget';
+  if (state === 'running') return ['letMigrationRun', cancel, 'pasteWhenEnded'];
+  if (state === 'failed') return [starter === 'source' ? 'checkTargetKeys' : 'askTargetStatus'];
+  return isSourceTooOld
+    ? [['sourceTooOld', from ?? ''], cancel, ['upgradeOrReshard', cli]]
+    : ['repairLastError', cancel];
+}

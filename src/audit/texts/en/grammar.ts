@@ -1,0 +1,17 @@
+// English: lists of names, and the words that agree with them.
+import type { Names } from '../../read/topology';
+import { list, number } from '../../../i18n/en/format';
+
+export const counted = (count: number, one: string, many = `${one}s`): string =>
+  `${number(count)} ${count === 1 ? one : many}`;
+export const few = (all: Names, most = 3): string =>
+  all.length > most
+    ? `${all.slice(0, most - 1).join(', ')} and ${number(all.length - most + 1)} more`
+    : list(all);
+export const names = (all: Names): string => few(all, 4);
+/** The names, and the verb that agrees with them. */
+export const they = (all: Names, one: string, many: string): string =>
+  `${few(all)} ${all.length === 1 ? one : many}`;
+export const has = (all: Names): string => (all.length === 1 ? 'has' : 'have');
+export const them = (all: Names): string => (all.length === 1 ? 'it' : 'them');
+export const at = { host: 'on', zone: 'in' };
