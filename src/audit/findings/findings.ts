@@ -1,6 +1,6 @@
 // What is wrong with a deployment, the gravest first, and the commands that fix it.
-// Source: Redis 7.0.15, rule by rule in rules/. Boundary: reads a model, as the verdict does; the words are in src/i18n.
-import { cliOf, stepWithCli } from '../verdict/cli';
+// Source: Redis 7.0.15, rule by rule in the files beside this one. Boundary: reads a model, as the verdict does; audit/advice says what to do.
+import { cliOf, stepWithCli, usualCli } from '../verdict/cli';
 import { isMixed } from '../verdict/copying';
 import { addressOf, sentinelAddress } from '../verdict/members';
 import type { Model } from '../verdict/model';
@@ -77,7 +77,31 @@ const rules: readonly Rule[] = [
   settings.eviction,
 ];
 
-const order: readonly Severity[] = ['down', 'risk', 'hint'];
+type Pass = (found: readonly Finding[], facts: Facts) => readonly Finding[];
+
+/** In order, for servers that no provider runs. */
+const ownPasses: readonly Pass[] = [
+  afterEmptySuccessor,
+  // Before afterRepair, which would defer the findings about a migration's target that this pass drops.
+  besideMigrations,
+  afterRepair,
+  explainedOnce,
+  // After the passes that take commands away, so that it hands on only those that are left.
+  loneNodesOnce,
+];
+
+const passesFor = ({ topology: { managed } }: Model): readonly Pass[] => [
+  // First, because it reads the commands as the rules gave them.
+  (found, facts) => found.map((one) => withPromotionChecked(one, facts)),
+  ...(managed ? [(found: readonly Finding[]) => ofProvider(found, managed)] : ownPasses),
+  // After these, because no remedy may cost the last copy, whoever has chosen it.
+  lastCopyFirst,
+  (found) => severities.flatMap((severity) => found.filter((one) => one.severity === severity)),
+  // Last, because it depends on which commands are left.
+  withVersionsAndAddresses,
+];
+
+const severities: readonly Severity[] = ['down', 'risk', 'hint'];
 
 export function findingsOf(model: Model): readonly Finding[] {
   const facts = factsOf(model);
@@ -87,29 +111,27 @@ export function findingsOf(model: Model): readonly Finding[] {
   const isMisled = model.refusing.some(({ cause }) => cause === 'watchedReplica');
   // While nodes do not reach each other, their flags do not tell who is dead, and a takeover would do harm.
   const fitting = facts.now.rule === 'cutOff' ? [cutOff, servers.podsDown] : rules;
-  const found = fitting
-    .flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)))
-    .map((one) => withPromotionChecked(one, facts));
-  const { managed } = model.topology;
-  const usual = managed
-    ? ofProvider(found, managed)
-    : loneNodesOnce(explainedOnce(afterRepair(besideMigrations(afterEmptySuccessor(found), facts))));
-  const lastCopy = lastCopyIn(model.topology);
-  const all = lastCopy
-    ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(usual, lastCopy, facts)]
-    : usual;
-  const cli = cliOf(model);
-  const differ = isMixed(model);
-  const sentinelsTold = sentinelsToldIn(model.topology);
-  return order
-    .flatMap((severity) => all.filter((one) => one.severity === severity))
-    .map((one) => ({
-      ...one,
-      ...(differ && isAttaching(one) && { isMixed: true as const }),
-      ...(one.type === 'masterDown' && sentinelsTold !== 'none' && { sentinelsTold }),
-      ...(cli !== 'redis-cli' && { cli }),
-      mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
-    }));
+  const found = fitting.flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)));
+  return passesFor(model).reduce<readonly Finding[]>((all, pass) => pass(all, facts), found);
+}
+
+function lastCopyFirst(found: readonly Finding[], facts: Facts): readonly Finding[] {
+  const lastCopy = lastCopyIn(facts.model.topology);
+  return lastCopy
+    ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(found, lastCopy, facts)]
+    : found;
+}
+
+function withVersionsAndAddresses(found: readonly Finding[], facts: Facts): readonly Finding[] {
+  const { model } = facts;
+  const [cli, differ, sentinelsTold] = [cliOf(model), isMixed(model), sentinelsToldIn(model.topology)];
+  return found.map((one) => ({
+    ...one,
+    ...(differ && isAttaching(one) && { isMixed: true as const }),
+    ...(one.type === 'masterDown' && sentinelsTold !== 'none' && { sentinelsTold }),
+    ...(cli !== usualCli && { cli }),
+    mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
+  }));
 }
 
 const attaching: ReadonlySet<FindingType> = new Set<FindingType>([

@@ -1,7 +1,8 @@
 // Reads what engineers paste of their own deployment, and puts it together into one.
-// Boundary: text in, data out. findings.ts says what is wrong with the deployment.
+// Boundary: text in, data out. audit/findings says what is wrong with the deployment.
 import { otherClusterIn, viewsIn } from './clusterViews';
 import { directoryOf } from './directory';
+import type { Locate } from './directory';
 import { withoutReported } from './errors';
 import { factsOf } from './facts';
 import type { Facts } from './facts';
@@ -94,7 +95,8 @@ const podsIn = (found: readonly Finding[]): readonly Pod[] =>
     allOf(found, 'kubeNode').map(({ node }) => node),
   );
 
-function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+/** Which processes the texts mean. Aliases are joined first, so that nothing is counted twice. */
+function identify(found: readonly Finding[], lines: readonly Line[]) {
   const pods = podsIn(found);
   const findPod = podFinder(pods);
   const { sightings, strangers } = withInfos(found, findPod);
@@ -105,53 +107,107 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
   const sentinels = sentinelsOf(found, group, lines);
   const all = [...group.sightings, ...unlisted.sightings];
   const merged = mergeWithRefused(all, { lines, group, sentinels, findPod });
-  const count = merged.servers.length;
-  if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
-  const locate = directoryOf(merged.servers, findPod);
-  const second = secondDeploymentIn(found, merged, locate);
-  if (second) return second;
+  return { found, lines, pods, findPod, strangers, once, group, recalled, unlisted, sentinels, merged };
+}
+
+/** What the texts say about each of these processes. */
+function describe(identified: ReturnType<typeof identify>, locate: Locate) {
+  const { found, lines, pods, findPod, group, recalled, sentinels, merged } = identified;
   const facts = factsOf(found, merged, locate, recalled);
   const serverPods = podsOfServers(merged, findPod, deploymentOf(found) === 'sentinel');
+  const sentinelPods = podsOfSentinels(sentinels, pods, group);
   const silent = new Set(failedConnections(lines).map(locate));
   for (const index of connectedIn(merged)) silent.delete(index);
   const infos = allOf(found, 'info').map(({ info }) => info);
   const named = namedVersions(lines, locate);
   const listed = withImages(serversOf(merged, facts, serverPods, silent), named);
   const servers = withMissingLinks(withRefusals(listed, facts, infos), facts.infos);
-  const sentinelPods = podsOfSentinels(sentinels, pods, group);
-  const master = watchedMaster(group, merged, servers);
-  const witnesses = { views: viewsIn(found), merged, servers, serverPods, pods };
-  const partition = partitionIn(witnesses);
-  const members = {
-    servers: withReadOnly(partition ? withMovedPods(witnesses) : servers, master, group),
-    sentinels: sentinels.map((one, i) => sentinelInPod(one, sentinelPods[i])),
-    watched: group.watched && { ...group.watched, master },
-  };
-  const unread = unreadLines(lines, withoutUsed(found, lines), [...merged.contrary, ...facts.contrary]);
-  const moved = partition ? movedPods(witnesses) : [];
-  const unusedPods = ignoredPods(pods, [...serverPods, ...sentinelPods, ...moved]);
-  const known = {
-    deployment: deploymentOf(found),
-    ...withViews(members, found, group, merged),
-    settings: facts.shared,
-    clusterState: clusterStateIn(infos, servers),
-    ...(partition && { partition }),
-    ...migrationsIn(found, servers),
-    ...whetherHeard({ lines, found }, group, sentinels),
-    ...versionSignIn(lines, found, named),
-    managed: managedBy(found, merged.servers),
-    ignored: eachOnce([...group.ignored, ...strangers, ...unusedPods, ...ignoredIn(found), ...facts.ignored]),
-    read: [...new Set(allOf(found, 'source').map(({ source }) => source))],
-    unread: unread.filter((one) => !isUsed(one, named)),
-  };
   const unplaced = infos.filter((info) => !facts.infos.has(info));
   const evidence = { lines, found, unplaced, locate, pods: [...serverPods, ...sentinelPods] };
-  const doubts = [unprovenMasters(found, merged), loneLeaders(group), suspicionsIn(witnesses), once.guesses];
-  const symptoms = [failoverOrPromotion(group, known, merged), symptomsOf(known, evidence), ...doubts].flat();
-  const more = { servers: withKeyCounts(known, facts, found), ...earlierIn(found, lines, unlisted.sources) };
-  symptoms.push(...lastCopiesIn(known, facts, found));
-  const whole = { ...known, ...more, ...partialIn(known, infos), symptoms };
-  return withHazards(whole, { ...evidence, infos: facts.infos });
+  const witnesses = { views: viewsIn(found), merged, servers, serverPods, pods };
+  return { ...identified, facts, infos, named, servers, sentinelPods, evidence, witnesses };
+}
+
+type Reading = ReturnType<typeof describe>;
+
+/** In order. Each pass sees what the earlier ones have set, and returns the fields that it changes. */
+const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Partial<Topology>>> = {
+  // First, because a node that is only cut off must not count as dead in a later pass.
+  partition(_, { witnesses }) {
+    const partition = partitionIn(witnesses);
+    return partition ? { partition, servers: withMovedPods(witnesses) } : {};
+  },
+  watchedReplica: ({ servers, watched }, { group }) => ({
+    servers: withReadOnly(servers, watched?.master ?? null, group),
+  }),
+  sentinelViews: (known, { found, group, merged }) => withViews(known, found, group, merged),
+  // After the partition, which has a use for pods at new addresses.
+  unused({ partition }, { found, lines, pods, group, strangers, merged, facts, named, evidence, witnesses }) {
+    const unusedPods = ignoredPods(pods, [...evidence.pods, ...(partition ? movedPods(witnesses) : [])]);
+    const unread = unreadLines(lines, withoutUsed(found, lines), [...merged.contrary, ...facts.contrary]);
+    return {
+      ignored: eachOnce([
+        ...group.ignored,
+        ...strangers,
+        ...unusedPods,
+        ...ignoredIn(found),
+        ...facts.ignored,
+      ]),
+      unread: unread.filter((one) => !isUsed(one, named)),
+    };
+  },
+  // A symptom is what the passes above do not explain. Of several doubts, the verdict names the first.
+  symptoms: (known, { found, group, once, merged, facts, evidence, witnesses }) => ({
+    symptoms: [
+      ...failoverOrPromotion(group, known, merged),
+      ...symptomsOf(known, evidence),
+      ...unprovenMasters(found, merged),
+      ...loneLeaders(group),
+      ...suspicionsIn(witnesses),
+      ...once.guesses,
+      ...lastCopiesIn(known, facts, found),
+    ],
+  }),
+  partialList: (known, { infos }) => partialIn(known, infos),
+  keyCounts: (known, { facts, found }) => ({ servers: withKeyCounts(known, facts, found) }),
+  // Last, because it adds to the symptoms and to the refusals of servers.
+  hazards: (known, { evidence, facts }) => withHazards(known, { ...evidence, infos: facts.infos }),
+};
+
+/** The fields that the texts give directly. */
+function draftOf(reading: Reading): Topology {
+  const { found, lines, group, merged, servers, sentinels, sentinelPods } = reading;
+  return {
+    deployment: deploymentOf(found),
+    servers,
+    sentinels: sentinels.map((one, i) => sentinelInPod(one, sentinelPods[i])),
+    watched: group.watched && { ...group.watched, master: watchedMaster(group, merged, servers) },
+    settings: reading.facts.shared,
+    clusterState: clusterStateIn(reading.infos, servers),
+    ...migrationsIn(found, servers),
+    ...whetherHeard(reading, group, sentinels),
+    ...versionSignIn(lines, found, reading.named),
+    ...earlierIn(found, lines, reading.unlisted.sources),
+    managed: managedBy(found, merged.servers),
+    read: [...new Set(allOf(found, 'source').map(({ source }) => source))],
+    ignored: [],
+    unread: [],
+    symptoms: [],
+  };
+}
+
+function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+  const identified = identify(found, lines);
+  const { merged, findPod } = identified;
+  const count = merged.servers.length;
+  if (count > MOST_SERVERS) return { why: 'tooMany', count, limit: MOST_SERVERS };
+  const locate = directoryOf(merged.servers, findPod);
+  const second = secondDeploymentIn(found, merged, locate);
+  if (second) return second;
+  const reading = describe(identified, locate);
+  const topology = draftOf(reading);
+  for (const pass of Object.values(passes)) Object.assign(topology, pass(topology, reading));
+  return topology;
 }
 
 /** A failed connection shows that a process is dead, or is a symptom. */
