@@ -1,6 +1,4 @@
 // A master died while another imported a slot from it, on Redis 7.0 and 8.8. The importing one never learned of the new owner.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingsOf } from '../findings/findings';
 import { withLaterText } from '../read/supersede';
@@ -9,9 +7,7 @@ import { yours } from './en/yours';
 import { findingText } from './findings';
 import { yours as korean } from './ko/yours';
 import { audited as auditedText } from '../testdata/audited';
-
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
+import { incident } from '../testdata/incidents';
 
 function audited(...texts: readonly string[]) {
   const audit = auditedText(...texts);
@@ -21,7 +17,7 @@ function audited(...texts: readonly string[]) {
   return { ...audit, steps, advice: [yours.remedyNow(audit), ...todos].join('\n') };
 }
 
-const [heir = '', , third = '', importer = ''] = file('import-views').split(/^(?=\$)/m);
+const [heir = '', , third = '', importer = ''] = incident('import-views').split(/^(?=\$)/m);
 const closed = importer.replace(/ \[3300.*\]/, '');
 
 test.each([
@@ -29,7 +25,7 @@ test.each([
   ['import-infos', '11-23003'],
   ['import-views-8.8', '12-23041'],
 ])('%s: the importing master is down, and its slot is to be closed', (name, on) => {
-  const audit = audited(file(name));
+  const audit = audited(incident(name));
   expect(audit.title).toBe(`The keys of ${on} are down now`);
   expect(audit.steps[0]).toMatchObject({ on, argv: ['CLUSTER', 'SETSLOT', '3300', 'STABLE'] });
   expect(audit.steps.slice(1).map(({ argv }) => argv[3])).toEqual(['IMPORTING', 'MIGRATING', '100', '""']);
@@ -51,17 +47,17 @@ test('the order of the views changes nothing', () => {
 });
 
 test.each(['import-own', 'import-own-8.8'])('%s: by its view alone, the failover is a guess', (name) => {
-  const { verdict, line, advice } = audited(file(name));
+  const { verdict, line, advice } = audited(incident(name));
   expect(verdict.type).toBe('reportedDown');
   expect(line).toMatch(/guess.*SETSLOT 3300 STABLE/);
   expect(advice).not.toMatch(/No replica is left|--cluster-fix-with-unreachable/);
 });
 
 test('a later view of another node confirms the guess, and only its own ends the outage', () => {
-  const { text } = withLaterText(file('import-own'), third.replaceAll('17982575', '17982579'));
+  const { text } = withLaterText(incident('import-own'), third.replaceAll('17982575', '17982579'));
   expect(audited(text).verdict).toMatchObject({ symptom: { kind: 'staleImport' } });
   const repaired = closed.replace('disconnected 3300', 'disconnected').replace('0-3299 3301-', '0-');
-  const fine = `${repaired.replaceAll('17982575', '17982589')}$ redis-cli -h 127.0.0.11 -p 23003 cluster info\n${file('import-check').match(/cluster_state[^$]*/)?.[0]}`;
+  const fine = `${repaired.replaceAll('17982575', '17982589')}$ redis-cli -h 127.0.0.11 -p 23003 cluster info\n${incident('import-check').match(/cluster_state[^$]*/)?.[0]}`;
   expect(audited(withLaterText(text, fine).text).verdict.type).not.toBe('reportedDown');
 });
 
@@ -74,7 +70,7 @@ test.each([
   ['import-check', '11-23003'],
   ['import-check-8.8', '12-23041'],
 ])('%s: nodes that do not agree cannot be judged without the importing one', (name, node) => {
-  const { verdict, line } = audited(file(name));
+  const { verdict, line } = audited(incident(name));
   expect(verdict.type).toBe('unexplained');
   expect(line).toContain(`CLUSTER INFO from ${node}`);
 });

@@ -7,6 +7,8 @@ import { summarise } from '../../runs/study/summary';
 import { yours as english } from './en/yours';
 import { yours as korean } from './ko/yours';
 import { wrongIn } from '../../i18n/testdata/wrong';
+import { incident } from '../testdata/incidents';
+import { read } from '../testdata/reading';
 
 function audited(number: string, answers: Answers = {}): Audit {
   const sample = samples.find(({ file }) => file.startsWith(number));
@@ -151,4 +153,9 @@ test.each([
       /^$|undefined|null|NaN|^ | $| {2}| [.,]|(?<![\d,.]|of )\b1 (?:slots|masters|replicas|sentinels|runs|pairs|others)\b/;
     expect(said.filter((text) => broken.test(text) || wrongIn(text, language).length > 0)).toEqual([]);
   }
+});
+
+test('a node that knows no others gets no verdict', () => {
+  const refusal = modelOf(read(incident('empty-node')));
+  expect('why' in refusal && english.noModel(refusal)).toMatch(/knows no other node.*from another node/);
 });

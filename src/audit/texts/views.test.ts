@@ -1,17 +1,13 @@
 // Several views of one cluster, and what else tells whether its nodes reach each other.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { auditOf, modelOf } from '../verdict';
 import { hideNames } from '../verdict/hideNames';
 import { readTopology } from '../read';
 import { findingsOf } from '../findings/findings';
+import { incident } from '../testdata/incidents';
 import { findings as words } from './en/findings';
 import { yours } from './en/yours';
 import { findingText } from './findings';
-
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
 
 function audited(...texts: readonly string[]) {
   const topology = readTopology(texts.join('\n'));
@@ -25,7 +21,7 @@ function audited(...texts: readonly string[]) {
   return { ...audit, ...yours.verdict(audit), topology: model.topology, commands, advice };
 }
 
-const [healthy = '', killed = '', restarted = ''] = file('before-after').split('\n\n');
+const [healthy = '', killed = '', restarted = ''] = incident('before-after').split('\n\n');
 
 /** The healthy cluster as 10.0.0.`own` sees it, while it suspects these nodes. */
 const viewOf = (own: number, ...suspects: readonly number[]): string =>
@@ -37,7 +33,7 @@ const viewOf = (own: number, ...suspects: readonly number[]): string =>
 
 describe('nodes that run and do not reach each other', () => {
   test('are down now, and meet at the addresses of their prompts', () => {
-    const { verdict, commands, advice, topology } = audited(file('new-ips-views'));
+    const { verdict, commands, advice, topology } = audited(incident('new-ips-views'));
     expect(verdict).toMatchObject({ type: 'downNow', ruling: { rule: 'cutOff', all: true } });
     expect(commands).toEqual([
       'redis-cli -h 127.5.5.1 -p 32501 CLUSTER MEET 127.5.5.2 32502 32602',
@@ -48,7 +44,7 @@ describe('nodes that run and do not reach each other', () => {
   });
 
   test('meet at the addresses of their pods, which a link without names does not have', () => {
-    const { commands, advice, model, topology } = audited(file('new-ips-pods'));
+    const { commands, advice, model, topology } = audited(incident('new-ips-pods'));
     expect(commands).toHaveLength(5);
     expect(commands[0]).toBe('redis-cli -h 10.0.1.20 -p 6379 CLUSTER MEET 10.0.1.21 6379');
     expect(advice).not.toMatch(/TAKEOVER|--cluster fix/);
@@ -61,7 +57,7 @@ describe('nodes that run and do not reach each other', () => {
 
   test('do not meet pods that may be of another cluster', () => {
     const more = 'redis-other-0   1/1   Running   0   5m   10.0.1.30   node0   <none>   <none>';
-    expect(audited(file('new-ips-pods').trim(), more).commands.join()).not.toContain('MEET');
+    expect(audited(incident('new-ips-pods').trim(), more).commands.join()).not.toContain('MEET');
   });
 
   test('one master that is cut off refuses its keys, whatever the others see', () => {
@@ -82,7 +78,7 @@ describe('nodes that run and do not reach each other', () => {
 
 describe('several views of one node', () => {
   test('the last one counts, and the others are listed', () => {
-    const { topology } = audited(file('before-after'));
+    const { topology } = audited(incident('before-after'));
     expect(topology.servers).toEqual(audited(restarted).topology.servers);
     expect(topology.ignored).toEqual(['2–7', '10–15'].map((name) => ({ what: 'view', name })));
   });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { auditOf, hideNames, modelOf } from '.';
 import type { Model } from '.';
 import { sampleNamed, samples, secretsIn } from '../testdata/private';
+import { advised, incident } from '../testdata/incidents';
 
 const shapeOf = (model: Model) => ({
   verdict: auditOf(model).verdict.type,
@@ -34,3 +35,16 @@ test('answers follow their servers, and those that the model did not use are lef
     rate: '500',
   });
 });
+
+test.each(['q-differs', 'sent-removed', 'sent-removed-masterdead', 'sent-noauth', 'check-down'])(
+  '%s has the same verdict without names',
+  (name) => {
+    const audit = advised(incident(name));
+    const hidden = modelOf(hideNames(audit.model.topology).topology);
+    const rules = ({ now, losses }: ReturnType<typeof auditOf>) => [
+      now.rule,
+      ...losses.map(({ ruling }) => ruling.rule).toSorted(),
+    ];
+    expect('config' in hidden && rules(auditOf(hidden))).toEqual(rules(audit));
+  },
+);

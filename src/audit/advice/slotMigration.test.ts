@@ -4,9 +4,10 @@ import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
 import { file, read } from '../testdata/reading';
 import { choiceForPaste, readingOf } from '../../web/panels/yourCluster/pasting';
-import { findings } from './en/findings';
-import { findingText } from './findings';
+import { findings } from '../texts/en/findings';
+import { findingText } from '../texts/findings';
 import { audited } from '../testdata/audited';
+import { findingOfType, incident } from '../testdata/incidents';
 
 /** CLUSTER NODES, the source's list in six forms of redis-cli, and the target's after the source was killed. */
 function recorded(version: string) {
@@ -73,4 +74,13 @@ test.each([
   expect(found.find(({ type }) => type === 'emptyMaster')?.todo).toMatch(/Let the slot migration end/);
   expect(found.filter(({ severity }) => severity === 'down')).toEqual([]);
   expect(titles(nodes, info.replace(/:(?:\d+|slot_\w+)$/m, ':0'))).toEqual([]);
+});
+
+test('an import from a source without atomic migration is cancelled', () => {
+  const text = incident('import-from-7.0');
+  const { todo, ko } = findingOfType(text, 'slotMigration');
+  expect(todo).toMatch(/^21201 is too old.*CANCEL ALL/);
+  expect(ko).toMatch(/^21201의 버전.*CANCEL ALL/);
+  for (const other of [text.replace('7.0.15', '8.8.0'), text.replace('redis_version:7.0.15\n', '')])
+    expect(findingOfType(other, 'slotMigration').todo).toContain('goes on by itself');
 });

@@ -1,37 +1,15 @@
 // What the leading sentinel printed during a failover. A second failover would lose acknowledged writes.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { auditOf, modelOf } from '../verdict';
 import { planFix } from '../fix';
-import { readTopology } from '../read';
-import { findingsOf } from '../findings/findings';
-import { findings as words } from './en/findings';
-import { yours } from './en/yours';
-import { findingText } from './findings';
-
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
-
-function audited(text: string) {
-  const topology = readTopology(text);
-  if ('why' in topology) throw new Error(topology.why);
-  const model = modelOf(topology);
-  if ('why' in model) throw new Error(model.why);
-  const audit = auditOf(model);
-  const todos = findingsOf(model).flatMap((one) => [
-    findingText(words, one).todo,
-    ...one.mend.map(({ argv }) => argv.join(' ')),
-  ]);
-  return { ...audit, advice: [yours.remedyNow(audit), ...todos].join('\n') };
-}
+import { yours } from '../texts/en/yours';
+import { advised, incident } from '../testdata/incidents';
 
 test.each([
   ['reconf-slaves', '127.0.0.42', '127.0.0.41', '127.0.0.43'],
   ['reconf-slaves-info', '127.0.0.42', '127.0.0.41', '127.0.0.43'],
   ['reconf-slaves-early', '127.0.0.33', '127.0.0.31', '127.0.0.32'],
 ])('in %s, the promoted replica is the master', (name, promoted, old, attaching) => {
-  const { model, now, verdict, advice } = audited(file(name));
+  const { model, now, verdict, advice } = advised(incident(name));
   const at = (address: string) => model.topology.servers.find(({ ip }) => ip === address)?.name;
   expect(model.topology.watched?.master).toBe(at(promoted));
   expect(model.config.servers.map(({ name }) => name)).not.toContain('replica-1');
@@ -42,17 +20,17 @@ test.each([
   expect(JSON.stringify(planFix(model))).not.toContain('"FAILOVER"');
 });
 
-const reconf = file('reconf-slaves');
+const reconf = incident('reconf-slaves');
 test.each([
   ...['select_slave', 'send_slaveof_noone', 'wait_promotion'].map((state) => [
     state,
     reconf.replace('reconf_slaves', state),
   ]),
-  ['wait_promotion, with INFO', file('reconf-slaves-info').replace('reconf_slaves', 'wait_promotion')],
+  ['wait_promotion, with INFO', incident('reconf-slaves-info').replace('reconf_slaves', 'wait_promotion')],
   ['no list of replicas', reconf.slice(0, reconf.indexOf('127.0.0.42:23044> sentinel replicas'))],
   ['a promoted replica that is down', reconf.replace('slave,promoted', 's_down,slave,promoted')],
 ])('a failover is under way, and one should wait: %s', (_, text) => {
-  const audit = audited(text);
+  const audit = advised(text);
   expect(yours.verdict(audit).title).toBe('A failover is under way');
   expect(audit.advice).toMatch(/Wait.*paste/);
   expect(audit.advice).not.toMatch(/SENTINEL (?:FAILOVER|REMOVE|RESET)|REPLICAOF/);
@@ -60,12 +38,12 @@ test.each([
 });
 
 test('before a forced failover, the sentinel must still name the dead master', () => {
-  const { advice } = audited(file('sent-removed-masterdead'));
+  const { advice } = advised(incident('sent-removed-masterdead'));
   expect(advice).toMatch(/get-master-addr-by-name[^]*SENTINEL FAILOVER/);
   expect(advice).not.toContain('Repeat it');
 });
 
 test('a replica that already follows the promoted one is not missing from the count', () => {
-  const { model } = audited(reconf.replace('slave,promoted', 's_down,slave,promoted'));
+  const { model } = advised(reconf.replace('slave,promoted', 's_down,slave,promoted'));
   expect(model.config.servers.map(({ name }) => name)).not.toContain('replica-1');
 });

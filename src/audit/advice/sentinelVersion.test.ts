@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { hideNames } from '../verdict';
 import { findingsOf } from '../findings/findings';
 import { id, watchedMaster, watchedReplica } from '../testdata/reading';
-import { findings } from './en/findings';
-import { yours } from './en/yours';
-import { findingText } from './findings';
-import { findings as korean } from './ko/findings';
-import { yours as inKorean } from './ko/yours';
+import { findings } from '../texts/en/findings';
+import { yours } from '../texts/en/yours';
+import { findingText } from '../texts/findings';
+import { findings as korean } from '../texts/ko/findings';
+import { yours as inKorean } from '../texts/ko/yours';
 import { audited } from '../testdata/audited';
 
 const info = (n: number): string =>

@@ -10,11 +10,11 @@ import { findingsOf } from '../findings/findings';
 import { modelIn } from '../testdata/findingsIn';
 import { watchedMaster, watchedReplica } from '../testdata/reading';
 import { restartResultOf, rowsOf } from '../trials/rows';
-import { findings } from './en/findings';
-import { yours } from './en/yours';
-import { findingText } from './findings';
-import { findings as korean } from './ko/findings';
-import { yours as inKorean } from './ko/yours';
+import { findings } from '../texts/en/findings';
+import { yours } from '../texts/en/yours';
+import { findingText } from '../texts/findings';
+import { findings as korean } from '../texts/ko/findings';
+import { yours as inKorean } from '../texts/ko/yours';
 import { audited } from '../testdata/audited';
 import { wrongIn } from '../../i18n/testdata/wrong';
 

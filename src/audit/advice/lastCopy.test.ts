@@ -1,19 +1,15 @@
 // A master has come back empty, and its replicas cannot log in to it. Repairing their link would delete the only data.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hideNames, modelOf } from '../verdict';
 import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
-import { findings as words } from './en/findings';
-import { findingText } from './findings';
-import { findings as korean } from './ko/findings';
+import { findings as words } from '../texts/en/findings';
+import { findingText } from '../texts/findings';
+import { findings as korean } from '../texts/ko/findings';
 import { audited } from '../testdata/audited';
+import { incident } from '../testdata/incidents';
 
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
-
-const watched = file('empty-master');
+const watched = incident('empty-master');
 const plain = watched.slice(watched.indexOf('127.0.0.1:23020> info'));
 const [a, b, c] = ['a', 'b', 'c'].map((digit) => digit.repeat(40));
 const cluster = `127.0.0.1:23020> cluster nodes
@@ -35,7 +31,7 @@ test.each([
   ['by DBSIZE at a prompt', counted(atPrompt), 'REPLICAOF NO ONE'],
   ['by DBSIZE in a shell', counted(inShell, 7), 'REPLICAOF NO ONE'],
   ['under sentinels', watched, 'SENTINEL FAILOVER'],
-  ['under sentinels, a second time', file('empty-master2'), 'SENTINEL FAILOVER'],
+  ['under sentinels, a second time', incident('empty-master2'), 'SENTINEL FAILOVER'],
   ['in plain replication', plain, 'REPLICAOF NO ONE'],
   ['in a cluster', cluster, 'CLUSTER FAILOVER FORCE'],
   ['after a few new writes', withKeys(7), 'REPLICAOF NO ONE'],

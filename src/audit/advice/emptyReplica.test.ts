@@ -1,18 +1,14 @@
 // A replica on Redis 7.0 dropped its data for a full copy that it could not read. It was elected, and its shard lost all keys.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../verdict';
 import { judge } from '../verdict/judge';
 import { findingsOf } from '../findings/findings';
 import { read } from '../testdata/reading';
-import { findings as words } from './en/findings';
-import { yours } from './en/yours';
-import { findingText } from './findings';
+import { findings as words } from '../texts/en/findings';
+import { yours } from '../texts/en/yours';
+import { findingText } from '../texts/findings';
 import { audited as auditedText } from '../testdata/audited';
-
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
+import { findingOfType, incident } from '../testdata/incidents';
 
 function audited(text: string) {
   const audit = auditedText(text);
@@ -23,8 +19,8 @@ function audited(text: string) {
 }
 
 const BAR = 'CONFIG SET cluster-replica-no-failover yes';
-const emptied = file('emptied-replica');
-const orphaned = file('emptied-replica-master-down');
+const emptied = incident('emptied-replica');
+const orphaned = incident('emptied-replica-master-down');
 const ruleFor = (text: string): string => judge(audited(text).layout, ['21383']).rule;
 const barred = (text: string): string => text.replace('myself,slave', 'myself,slave,nofailover');
 const downFor = (seconds: number): string => emptied.replace(/(?<=down_since_seconds:)\d+/, String(seconds));
@@ -33,7 +29,7 @@ test.each([
   ['emptied-replica', '21383', '21380'],
   ['emptied-replica-valkey', '21343', '21340'],
 ])('%s: the loss of the master can lose the data, so the replica is barred', (name, master, replica) => {
-  const { title, line, commands, advice } = audited(file(name));
+  const { title, line, commands, advice } = audited(incident(name));
   expect(title).toBe(`If server ${master} fails, all data of a shard can be lost`);
   expect(line).not.toMatch(/guess|Sentinels/);
   expect(commands[0]).toBe(`${replica}> ${BAR}`);
@@ -87,7 +83,7 @@ test('[E4] a replica in sync has the better rank', () => {
   expect(judge(audited(text).layout, ['21383', '21386']).rule).toBe('emptyHeir');
 });
 
-const watched = file('emptied-replica-sentinel');
+const watched = incident('emptied-replica-sentinel');
 const watchedRule = (text: string, ...lost: string[]): string => judge(audited(text).layout, lost).rule;
 
 test('sentinels promote an emptied replica once the one in sync is lost, too', () => {
@@ -138,4 +134,34 @@ test('with only an emptied replica left, sentinels are kept from a failover, and
   };
   expect(adviceFor(text)).toEqual(['21222> CONFIG SET replica-priority 0']);
   expect(adviceFor(text.replaceAll(/(?<=slave_priority:|slave-priority\n)100/g, '0'))).toEqual([]);
+});
+
+test('the file of an emptied replica is copied before its dead master starts', () => {
+  const { todo, ko } = findingOfType(incident('unread-copy'), 'failedMaster');
+  expect(todo).toMatch(/copy the dump.rdb of 21200 aside.*newest data.*master’s version.*start 21203/);
+  expect(ko).toMatch(/21200의 dump.rdb.*최신 데이터.*21203을 기존 데이터 파일로/);
+});
+
+test('so it is if the replica’s keys are not counted, or if it can be elected', () => {
+  const uncounted = incident('unread-copy').replace('# Keyspace\n', '');
+  const electable = incident('emptied-replica-master-down');
+  for (const { todo, ko } of [
+    findingOfType(uncounted, 'failedMaster'),
+    findingOfType(electable, 'emptyReplica'),
+  ]) {
+    expect(todo).toMatch(/copy the dump.rdb of 21\d+ aside/);
+    expect(ko).toContain('dump.rdb');
+  }
+});
+
+test('a cluster gets no advice about sentinels', () => {
+  const { todo, ko } = findingOfType(
+    incident('emptied-replica').replace(
+      /master_link_down_since_seconds:\d+/,
+      'master_link_down_since_seconds:900',
+    ),
+    'unsynced',
+  );
+  expect(todo).toMatch(/^Waiting does not help/);
+  expect(`${todo} ${ko}`).not.toContain('replica-priority');
 });

@@ -4,8 +4,8 @@ import { modelOf } from '../verdict';
 import type { Model } from '../verdict';
 import { findingsOf } from '../findings/findings';
 import { read } from '../testdata/reading';
-import { findings as words } from './en/findings';
-import { findingText } from './findings';
+import { findings as words } from '../texts/en/findings';
+import { findingText } from '../texts/findings';
 
 const [a, b, c, d, e] = ['a', 'b', 'c', 'd', 'e'].map((digit) => digit.repeat(40));
 const nodes = `${a} 10.0.0.1:7000@17000 master,fail - 0 1 1 disconnected 0-5000

@@ -1,10 +1,10 @@
 // Every fact has words in both languages, whatever it compares.
 import { expect, test } from 'vitest';
-import { quantities, quantitiesOfServers, states } from '../../engine/survey/facts';
-import type { Comparison, Fact } from '../../engine';
-import { learn as english } from '../../i18n/en/learn';
-import { learn as korean } from '../../i18n/ko/learn';
-import { wrongIn } from '../../i18n/testdata/wrong';
+import { quantities, quantitiesOfServers, states } from '../engine/survey/facts';
+import type { Comparison, Fact } from '../engine';
+import { learn as english } from './en/learn';
+import { learn as korean } from './ko/learn';
+import { wrongIn } from './testdata/wrong';
 
 const comparisons: readonly Comparison[] = ['=', '!=', '<', '>', '<=', '>='];
 const thans = comparisons.flatMap((comparison) =>

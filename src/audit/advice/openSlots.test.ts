@@ -1,19 +1,15 @@
 // Advice for a slot that is half moved, and the program that it names.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingsOf } from '../findings/findings';
 import { id } from '../testdata/reading';
-import { findings } from './en/findings';
-import { yours } from './en/yours';
-import { promptOf } from '../advice/findings';
-import { findingText } from './findings';
-import { findings as korean } from './ko/findings';
+import { findings } from '../texts/en/findings';
+import { yours } from '../texts/en/yours';
+import { promptOf } from './findings';
+import { findingText } from '../texts/findings';
+import { findings as korean } from '../texts/ko/findings';
 import { audited } from '../testdata/audited';
 import { wrongIn } from '../../i18n/testdata/wrong';
-
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
+import { incident } from '../testdata/incidents';
 
 const RANGES = ['0-5460', '5461-10922', '10923-16383'];
 const [LEAVING, COMING] = [`[3300->-${id(2)}]`, `[3300-<-${id(1)}]`];
@@ -73,7 +69,7 @@ test('--cluster fix is not given for slots without an owner while another one is
 });
 
 test('after a failover of the source, keys can be missing now, and the others move from its heir', () => {
-  const text = file('replaced-source');
+  const text = incident('replaced-source');
   expect(audited(text).title).toBe('Keys of slot 3300 can be missing now');
   expect(findingsOf(audited(text).model)[0]).toMatchObject({ type: 'openSlots', severity: 'down' });
   expect(advice(text).shapes).toEqual([
@@ -85,10 +81,10 @@ test('after a failover of the source, keys can be missing now, and the others mo
 });
 
 test.each(['import-views', 'import-views-8.8'])('%s: the same while the old source is dead', (name) => {
-  const { shapes, todo } = advice(file(name));
+  const { shapes, todo } = advice(incident(name));
   expect(shapes.join()).toMatch(/IMPORTING.*MIGRATING.*GETKEYSINSLOT.*MIGRATE /);
   expect(todo).toMatch(/^First send CLUSTER SETSLOT 3300 STABLE/);
-  expect(audited(file(name)).line).not.toContain('run redis-cli --cluster fix');
+  expect(audited(incident(name)).line).not.toContain('run redis-cli --cluster fix');
 });
 
 test.each([3, 4, 9])('the keys come from the owner, although the mark names node %d', (named) => {
@@ -112,7 +108,7 @@ test.each([
   ['older-target', '21327', '21325'],
   ['older-target-valkey', '21351', '21349'],
 ])('[R27] %s: a move that the target cannot read is undone', (name, source, target) => {
-  const { commands, todo } = advice(file(name));
+  const { commands, todo } = advice(incident(name));
   expect(commands).toEqual([
     `${source}> CLUSTER SETSLOT 3300 STABLE`,
     `${target}> CLUSTER GETKEYSINSLOT 3300 100`,
@@ -122,7 +118,7 @@ test.each([
 });
 
 test('[R27] a newer target reads the keys of 7.0', () => {
-  const swapped = file('older-target').replace(/(?<=redis_version:)\S+/g, (old) =>
+  const swapped = incident('older-target').replace(/(?<=redis_version:)\S+/g, (old) =>
     old.startsWith('7') ? '8.8.0' : '7.0.15',
   );
   expect(advice(swapped).todo).toContain('SETSLOT 3300 NODE');
@@ -149,7 +145,7 @@ test.each([VALKEY, 'Valkey server v=7.2.5 sha=00000000:0'])('advice names valkey
   expect(programs).not.toContain('redis-cli');
 });
 
-const rewritten = file('replaced-source-valkey');
+const rewritten = incident('replaced-source-valkey');
 
 test('[M9] a Valkey target names the heir of the source, which has no mark: keys can be missing now', () => {
   const { title, model } = audited(rewritten);

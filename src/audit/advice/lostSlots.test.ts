@@ -1,17 +1,13 @@
 // What real servers printed after a master had lost its nodes.conf: no advice costs the keys that are left.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
-import { findings as words } from './en/findings';
-import { fix } from './en/fix';
-import { yours } from './en/yours';
-import { findingText } from './findings';
+import { findings as words } from '../texts/en/findings';
+import { fix } from '../texts/en/fix';
+import { yours } from '../texts/en/yours';
+import { findingText } from '../texts/findings';
 import { audited } from '../testdata/audited';
-
-const folder = join(import.meta.dirname, '../testdata/incidents');
-const file = (name: string): string => readFileSync(join(folder, `${name}.txt`), 'utf8');
+import { incident } from '../testdata/incidents';
 
 function advice(text: string) {
   const audit = audited(text);
@@ -29,7 +25,7 @@ test.each([
   ['lone-master', '13-23005'],
   ['lone-master-valkey', '13-23015'],
 ])('%s gets its slots with the highest epoch, and its dead replica joins anew', (name, replica) => {
-  const { both, commands } = advice(file(name));
+  const { both, commands } = advice(incident(name));
   expect(commands.join('\n')).toMatch(
     /FORGET.*\n.*ADDSLOTSRANGE.*\nCLUSTER SET-CONFIG-EPOCH 4\nCLUSTER MEET/,
   );
@@ -38,17 +34,17 @@ test.each([
 });
 
 test('a lone node that also claims a slot of another master is given no higher epoch', () => {
-  expect(advice(file('lone-master').replace('connected 5481', 'connected 12 5481')).commands).toEqual([]);
+  expect(advice(incident('lone-master').replace('connected 5481', 'connected 12 5481')).commands).toEqual([]);
 });
 
 test.each(['demoted-master', 'half-forgotten'])('%s is beyond the rules: the data is saved first', (name) => {
-  const { both, commands } = advice(file(name));
+  const { both, commands } = advice(incident(name));
   expect(commands).toEqual([]);
   for (const text of both) expect(text).toMatch(/13-23005.*beyond the rules.*DBSIZE.*SAVE/);
 });
 
 test('--cluster fix comes with a warning and a check', () => {
-  const text = file('unknown-master')
+  const text = incident('unknown-master')
     .replace('5461-10922', '5461-10900')
     .replace(/.* slave - .*\n/, '');
   const { both, commands } = advice(text);
@@ -57,18 +53,18 @@ test('--cluster fix comes with a warning and a check', () => {
 });
 
 test('the dead replica of a master without an address is started, once nothing can empty it', () => {
-  for (const text of advice(file('noaddr-dead-replica')).both)
+  for (const text of advice(incident('noaddr-dead-replica')).both)
     expect(text).toMatch(/stop any server at the old master’s address.*start 12-23023.*DBSIZE/);
 });
 
 test('a replica of an unknown master is given one before servers are added', () => {
-  const { fix: text } = advice(file('unknown-master'));
+  const { fix: text } = advice(incident('unknown-master'));
   expect(text).toContain('CLUSTER REPLICATE to 13-23005');
   expect(text).not.toContain('needs more');
 });
 
 test('a dead replica of a forgotten master is not brought back as it is', () => {
-  const { fix: text } = advice(file('unknown-master').replace('slave - ', 'slave,fail - '));
+  const { fix: text } = advice(incident('unknown-master').replace('slave - ', 'slave,fail - '));
   expect(text).toContain('Do not start 13-23005 with the old nodes.conf');
   expect(text).not.toContain('Bring back');
 });
