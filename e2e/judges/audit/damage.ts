@@ -78,7 +78,7 @@ function cutReplica(world: Draft): ServerView | undefined {
   return replica;
 }
 
-/** Its data grows too old. In a cluster, a replica that has not been in sync since its start counts as too old at once. */
+/** The replica's data grows too old. In a cluster, a replica that has not been in sync since its start counts as too old at once. */
 const strandReplica: Damage = (world) => {
   const replica = cutReplica(world);
   if (!replica?.master) return;
@@ -88,7 +88,7 @@ const strandReplica: Damage = (world) => {
   act(world, `restart ${replica.name}`);
 };
 
-/** Its data stays young enough. A model cannot have a replica that may take over and is not counted by its master. */
+/** The replica's data stays young enough. A model cannot have a replica that may take over and is not counted by its master. */
 const cutBriefly: Damage = (world) => {
   if (!JSON.stringify(world.simulation.config).includes('min-replicas-to-write')) cutReplica(world);
 };

@@ -96,7 +96,7 @@ function orderIn(world: TrueWorld, pasted: string): Order | null {
     const text = findingText(words, found).todo;
     const [, last, ...ends] =
       /Only then send (CLUSTER SETSLOT .*?) to (\S+?)(?:,? and (?:then to )?(\S+))?\. /.exec(text) ?? [];
-    const commands = found.mend.map(({ on, argv }) => [nameOf(on ?? ''), argv.join(' ')] as const);
+    const commands = found.commands.map(({ on, argv }) => [nameOf(on ?? ''), argv.join(' ')] as const);
     const [, line, on] = /^First send (CLUSTER SETSLOT \d+ STABLE) to (\S+), /.exec(text) ?? [];
     const [, closing, closed] = /left there, send (CLUSTER SETSLOT \d+ STABLE) to (\S+)\. /.exec(text) ?? [];
     if (last)

@@ -96,13 +96,17 @@ function modelIn(world: TrueWorld, whole = WHOLE, more = ''): Model | null {
   return model && 'config' in model ? model : null;
 }
 
-function adviceOf(world: TrueWorld, model: Model, text: string, mend: Steps = []): Advice {
+function adviceOf(world: TrueWorld, model: Model, text: string, commands: Steps = []): Advice {
   const twins = twinsOf(world, model);
   const nameOf = (word: string): string | undefined => twins.get(word)?.name;
-  return { text, nameOf, commands: mend.map(({ on, argv }) => `node ${nameOf(on ?? '')} ${argv.join(' ')}`) };
+  return {
+    text,
+    nameOf,
+    commands: commands.map(({ on, argv }) => `node ${nameOf(on ?? '')} ${argv.join(' ')}`),
+  };
 }
 
-type Steps = ReturnType<typeof findingsOf>[number]['mend'];
+type Steps = ReturnType<typeof findingsOf>[number]['commands'];
 
 /** By the place where it is said. A what-if row is read before the loss. */
 function allAdvice(
@@ -142,7 +146,7 @@ function allAdvice(
   if (found.length > 0)
     said.set(
       'findings',
-      found.map((one) => adviceOf(after, damaged, findingText(words, one).todo, one.mend)),
+      found.map((one) => adviceOf(after, damaged, findingText(words, one).todo, one.commands)),
     );
   return said;
 }

@@ -23,7 +23,7 @@ function whyFalse(world: TrueWorld, model: Model, isTold: boolean): string | nul
   const said = model.assumptions.map(yours.assumption).join(' ');
   const [, guess = ''] = /the rules of (\w+ \d\.\d)/.exec(said) ?? [];
   const steps = [
-    ...findingsOf(model).flatMap(({ mend }) => mend),
+    ...findingsOf(model).flatMap(({ commands }) => commands),
     ...model.assumptions.flatMap(({ ask }) => ask ?? []),
   ];
   const programs = new Set(steps.map(({ argv }) => argv[0]));

@@ -3,10 +3,10 @@ import { stops } from '../verdict';
 import { sentinelName } from '../verdict/members';
 import { lastCopyIn } from '../verdict/symptoms';
 import type { Assumption, Audit, Loss } from '../verdict';
-import type { Topology } from '../read';
+import type { Names, Topology } from '../read';
 
 /** The processes that are dead now, and without which this loss would end otherwise. */
-export function deadInLoss({ layout }: Audit, { ruling }: Loss): readonly string[] {
+export function deadInLoss({ layout }: Audit, { ruling }: Loss): Names {
   if (ruling.rule === 'served' || ruling.rule === 'unowned') return [];
   return layout.dead
     .filter((name) => !layout.abstaining.includes(name))
@@ -17,18 +17,18 @@ export function deadInLoss({ layout }: Audit, { ruling }: Loss): readonly string
     );
 }
 
-/** How many pairs stop it, if this loss is one of them and nothing smaller does. Else 0. */
+/** How many pairs stop the deployment, if this loss is one of them and nothing smaller does. Else 0. */
 export const fatalPairs = ({ verdict, losses }: Audit, loss: Loss): number =>
   loss.of === 'pair' && verdict.type === 'fatal' && verdict.loss.of === 'pair'
-    ? countPairs(losses.filter((other) => losesData(other) === losesData(loss)))
+    ? countPairs(losses.filter((other) => promotesEmpty(other) === promotesEmpty(loss)))
     : 0;
 
 /** The pairs that lose the data if this one stops the service, and the other way round. */
 export const otherPairs = ({ losses }: Audit, loss: Loss): number =>
-  countPairs(losses.filter((other) => losesData(other) !== losesData(loss)));
+  countPairs(losses.filter((other) => promotesEmpty(other) !== promotesEmpty(loss)));
 
 /** An empty replica takes over, so the service goes on. */
-export const losesData = ({ ruling }: Loss): boolean => ruling.rule === 'emptyHeir';
+export const promotesEmpty = ({ ruling }: Loss): boolean => ruling.rule === 'emptyHeir';
 
 const countPairs = (losses: readonly Loss[]): number =>
   losses.reduce((sum, { of, cases }) => sum + (of === 'pair' ? cases.length : 0), 0);
@@ -37,14 +37,14 @@ const countPairs = (losses: readonly Loss[]): number =>
 export const lossesOmitVerdict = ({ verdict, losses }: Audit): boolean =>
   losses.length > 0 && ('symptom' in verdict || verdict.type === 'twoMasters');
 
-/** That it is down now is no guess if CLUSTER INFO says so, too. Nor is a last copy, which the servers' own INFO shows. */
+/** That the deployment is down now is no guess if CLUSTER INFO says so, too. Nor is a last copy, which the servers' own INFO shows. */
 export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
   !lastCopyIn(model.topology) &&
   deciding.some(({ isGuess }) => isGuess) &&
   !(stops(now) && model.topology.clusterState === 'fail');
 
 /** The servers about which something is assumed: what the text shows is no assumption, unless a person has answered. */
-export const openNamesOf = ({ names, shown = [], isAnswered }: Assumption): readonly string[] =>
+export const openNamesOf = ({ names, shown = [], isAnswered }: Assumption): Names =>
   isAnswered ? names : names.filter((name) => !shown.includes(name));
 
 /** INFO shows that min-replicas-to-write is set, and not to what. With a replica missing, a higher value would refuse writes now. */
@@ -57,19 +57,19 @@ export const mayRefuseNow = ({ deciding, now, layout }: Audit): boolean =>
 export const judgedAmong = ({
   watched,
   ignored,
-}: Topology): { readonly name: string; readonly others: readonly string[] } | null => {
+}: Topology): { readonly name: string; readonly others: Names } | null => {
   const others = ignored.filter(({ what }) => what === 'master').map(({ name }) => name);
   return watched && others.length > 0 ? { name: watched.name, others } : null;
 };
 
 /** Addresses in an INFO or ROLE that the cluster does not list. They may be of another deployment. */
-export const strangersIn = ({ deployment, ignored }: Topology): readonly string[] =>
+export const strangersIn = ({ deployment, ignored }: Topology): Names =>
   deployment === 'cluster'
     ? ignored.flatMap(({ what, name }) => (what === 'server' && !name.startsWith(':') ? name : []))
     : [];
 
 /** The sentinels that flag the running master as down, if the texts tell which. */
-export const missingMaster = ({ model }: Audit): readonly string[] =>
+export const missingMaster = ({ model }: Audit): Names =>
   model.topology.sentinels.flatMap(({ missesMaster, ip, port }, index) =>
     missesMaster ? `${sentinelName(index)} (${ip}:${port})` : [],
   );

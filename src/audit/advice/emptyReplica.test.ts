@@ -14,7 +14,9 @@ function audited(text: string) {
   const audit = auditedText(text);
   const findings = findingsOf(audit.model);
   const texts = findings.map((one) => findingText(words, one)).flatMap(({ cost, todo }) => [cost, todo]);
-  const commands = findings.flatMap(({ mend }) => mend.map(({ on, argv }) => `${on}> ${argv.join(' ')}`));
+  const commands = findings.flatMap(({ commands }) =>
+    commands.map(({ on, argv }) => `${on}> ${argv.join(' ')}`),
+  );
   return { ...audit, commands, advice: [yours.remedyNow(audit), ...texts].join('\n') };
 }
 
@@ -130,7 +132,7 @@ test('with only an emptied replica left, sentinels are kept from a failover, and
     const todo = found.map((one) => findingText(words, one).todo).join(' ');
     expect(todo).toMatch(/21222 has no keys.*start 21221 with its files/);
     expect(todo).not.toContain('SENTINEL FAILOVER');
-    return found.flatMap(({ mend }) => mend.map(({ on, argv }) => `${on}> ${argv.join(' ')}`));
+    return found.flatMap(({ commands }) => commands.map(({ on, argv }) => `${on}> ${argv.join(' ')}`));
   };
   expect(adviceFor(text)).toEqual(['21222> CONFIG SET replica-priority 0']);
   expect(adviceFor(text.replaceAll(/(?<=slave_priority:|slave-priority\n)100/g, '0'))).toEqual([]);

@@ -1,6 +1,6 @@
 // What to do about a finding, how urgent it is, and where its commands are typed.
 // Boundary: a finding whose remedy is always the same text has no steps of its own. That text is in its row of audit/texts.
-import type { Finding, FindingType, LostMaster, Severity, Step } from '../findings/types';
+import type { Finding, FindingType, LostMaster, Severity, CommandStep } from '../findings/types';
 import type { Symptom } from '../read/topology';
 import type { Cli } from '../verdict/step';
 import { usualCli } from '../verdict/cli';
@@ -12,9 +12,9 @@ import type { Advice, AdviceStep, Steps } from './steps';
 
 type Advisers = { readonly [Type in FindingType]?: (finding: Finding<Type>, cli: Cli) => Advice | Steps };
 
-function majority(of: 'host' | 'zone', mend: readonly Step[]): Steps {
-  if (mend.length === 0) return [['spreadMasters', of]];
-  return [mend.every(({ argv }) => argv[1] === 'FAILOVER') ? ['failOverElsewhere', of] : 'runFix'];
+function majority(of: 'host' | 'zone', commands: readonly CommandStep[]): Steps {
+  if (commands.length === 0) return [['spreadMasters', of]];
+  return [commands.every(({ argv }) => argv[1] === 'FAILOVER') ? ['failOverElsewhere', of] : 'runFix'];
 }
 
 const advisers = {
@@ -26,27 +26,27 @@ const advisers = {
   slotMigration,
   ...servers,
   replicaDown: ({ replicas }) => [['startReplicas', replicas], 'upgradeFirst', 'checkIfRunning'],
-  cutOff: ({ mend }) => [mend.length > 0 ? 'meetAtNewAddresses' : 'checkBusPorts'],
-  outOfMemory: ({ mend }) => [['freeMemory', mend.length > 0], 'rewriteConfig'],
+  cutOff: ({ commands }) => [commands.length > 0 ? 'meetAtNewAddresses' : 'checkBusPorts'],
+  outOfMemory: ({ commands }) => [['freeMemory', commands.length > 0], 'rewriteConfig'],
   quorum: ({ sentinels }) => [sentinels > 1 ? 'setQuorum' : 'keepQuorum'],
-  sentinelDown: ({ sentinels, mend }) => [
+  sentinelDown: ({ sentinels, commands }) => [
     ['startSentinels', sentinels],
-    mend.length > 0 ? ['forgetSentinels', sentinels] : 'doNotReset',
+    commands.length > 0 ? ['forgetSentinels', sentinels] : 'doNotReset',
   ],
-  sentinelsDiffer({ what, mend }) {
-    if (what === 'quorum') return [mend.length > 0 ? 'setQuorumEverywhere' : 'askWhenAcquainted'];
+  sentinelsDiffer({ what, commands }) {
+    if (what === 'quorum') return [commands.length > 0 ? 'setQuorumEverywhere' : 'askWhenAcquainted'];
     return [what === 'master' ? 'compareSentinels' : 'matchDownAfter'];
   },
-  sameHost: ({ shards, mend }) => [
-    mend.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'host', shards.length],
+  sameHost: ({ shards, commands }) => [
+    commands.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'host', shards.length],
   ],
-  sameZone: ({ shards, mend }) => [
-    mend.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'zone', shards.length],
+  sameZone: ({ shards, commands }) => [
+    commands.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'zone', shards.length],
   ],
-  hostMajority: ({ mend }) => majority('host', mend),
-  zoneMajority: ({ mend }) => majority('zone', mend),
-  replicasTogether: ({ of, mend }) => [mend.length > 0 ? 'runFix' : ['addReplicasOutside', of]],
-  sentinelsTogether: ({ of, mend }) => [['spreadSentinels', of, mend.length > 0]],
+  hostMajority: ({ commands }) => majority('host', commands),
+  zoneMajority: ({ commands }) => majority('zone', commands),
+  replicasTogether: ({ of, commands }) => [commands.length > 0 ? 'runFix' : ['addReplicasOutside', of]],
+  sentinelsTogether: ({ of, commands }) => [['spreadSentinels', of, commands.length > 0]],
 } satisfies Advisers;
 
 /** The findings whose remedy is a list of steps. */
@@ -98,7 +98,9 @@ export const urgencyOf = (finding: Finding): Urgency =>
     : finding.severity;
 
 /** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
-export function promptOf({ argv: [program, verb] }: Step): 'shell' | 'everySentinel' | 'sentinel' | 'server' {
+export function promptOf({
+  argv: [program, verb],
+}: CommandStep): 'shell' | 'everySentinel' | 'sentinel' | 'server' {
   if (program === 'redis-cli' || program === 'valkey-cli' || program === 'kubectl') return 'shell';
   if (program !== 'SENTINEL') return 'server';
   return verb === 'SET' || verb === 'RESET' ? 'everySentinel' : 'sentinel';

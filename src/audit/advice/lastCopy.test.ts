@@ -41,7 +41,7 @@ test.each([
   expect(line).toMatch(/deletes.*SAVE/);
   expect(line).not.toContain('guess');
   const findings = findingsOf(model);
-  expect(findings[0]).toMatchObject({ type: 'reportedDown', severity: 'down', mend: [] });
+  expect(findings[0]).toMatchObject({ type: 'reportedDown', severity: 'down', commands: [] });
   expect(findings.filter(({ type }) => type === 'unsynced' || type === 'cannotCopy')).toEqual([]);
   for (const language of [words, korean])
     expect(findings.map((one) => findingText(language, one).todo).join()).toContain(promotion);

@@ -84,7 +84,7 @@ export function failedMaster(finding: Finding<'failedMaster'>, cli: Cli): Advice
 }
 
 export function masterDown(finding: Finding<'masterDown'>): Advice {
-  const { master, replicas, neverSynced, mend, recovery, files, cannotForce, handsOver } = finding;
+  const { master, replicas, neverSynced, commands, recovery, files, cannotForce, handsOver } = finding;
   if (handsOver !== undefined)
     return {
       todo: [['abortHandover', master, handsOver]],
@@ -97,11 +97,11 @@ export function masterDown(finding: Finding<'masterDown'>): Advice {
     neverSynced.length > 0 && !heir && ['countKeys', neverSynced],
     neverSynced.length > 0 && !heir && ['otherwiseStart', master],
   );
-  const isManual = mend.length === 0;
+  const isManual = commands.length === 0;
   const cautions = steps(
     !isManual && notOnValkey(finding.sentinelsTold),
-    mend.length > 1 && 'waitForPriority',
-    mend.length > 1 && 'priorityMayBeUnseen',
+    commands.length > 1 && 'waitForPriority',
+    commands.length > 1 && 'priorityMayBeUnseen',
   );
   if (recovery && promotesFirst(recovery))
     return {

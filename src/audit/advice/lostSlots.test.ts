@@ -16,7 +16,7 @@ function advice(text: string) {
   return {
     /** The verdict's remedy and that of the first finding. */
     both: [yours.remedyNow(audit), ...found.slice(0, 1).map((one) => findingText(words, one).todo)],
-    commands: found.flatMap(({ mend }) => mend.map(({ argv }) => argv.join(' '))),
+    commands: found.flatMap(({ commands }) => commands.map(({ argv }) => argv.join(' '))),
     fix: [fix.summary(plan), ...plan.missing.map(fix.missing)].join(' '),
   };
 }

@@ -35,7 +35,7 @@ function advice(model: Model, type: string) {
   const found = findingsOf(model).filter((one) => one.type === type);
   expect(found.flatMap((one) => wrongIn(findingText(korean, one).todo, 'ko'))).toEqual([]);
   const todo = found.map((one) => findingText(findings, one).todo).join(' ');
-  return { todo, mend: found.flatMap(({ mend }) => mend) };
+  return { todo, commands: found.flatMap(({ commands }) => commands) };
 }
 
 test('[R27] the fix hands no shard back to an older replica', () => {
@@ -57,7 +57,7 @@ test('an older replica stays barred from failovers', () => {
   const model = cluster(SPREAD, (one) => ({ ...olderReplicas(one), settings }));
   expect(advice(model, 'noFailover')).toEqual({
     todo: expect.stringMatching(/Upgrade them first/),
-    mend: [],
+    commands: [],
   });
   expect(planFix(model).steps).toEqual([]);
 });
@@ -88,6 +88,6 @@ test('a sentinel that knows no other one yet is not told to lower its quorum to 
     watchedMaster('shop', '10.0.0.1', { 'num-other-sentinels': 0 }),
     watchedReplica('10.0.0.2', '10.0.0.1'),
   );
-  expect(advice(model, 'quorum')).toEqual({ todo: expect.stringMatching(/^Keep the quorum/), mend: [] });
+  expect(advice(model, 'quorum')).toEqual({ todo: expect.stringMatching(/^Keep the quorum/), commands: [] });
   expect(planFix(model).steps).toEqual([]);
 });

@@ -31,7 +31,7 @@ ${id('c')} 10.0.0.3:6379@16379 master - 0 1 3 connected 10923-16383`;
   test.each([[[others, own]], [[own, others]]])('gets its slots back if it runs with its keys', (texts) => {
     const { remedy, found } = audited(...texts);
     expect(remedy).toContain('10.0.0.1 runs alone and has keys');
-    expect(found[0]?.mend.map(({ argv }) => argv.join(' '))).toEqual([
+    expect(found[0]?.commands.map(({ argv }) => argv.join(' '))).toEqual([
       `redis-cli --cluster call 10.0.0.2:6379 CLUSTER FORGET ${id('a')}`,
       'CLUSTER ADDSLOTSRANGE 0 3299 3301 5460',
       'CLUSTER SET-CONFIG-EPOCH 4',

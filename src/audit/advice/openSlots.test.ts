@@ -28,7 +28,7 @@ const view = (own: number, marks = ''): string =>
 function advice(...texts: readonly string[]) {
   const moves = findingsOf(audited(...texts).model).filter((one) => one.type === 'openSlots');
   for (const move of moves) expect(wrongIn(findingText(korean, move).todo, 'ko')).toEqual([]);
-  const steps = moves.flatMap(({ mend }) => mend);
+  const steps = moves.flatMap(({ commands }) => commands);
   return {
     moves: moves.map(({ from, to, successor }) => [from, to, successor]),
     commands: steps.map(({ on, argv }) => `${on}> ${argv.join(' ')}`),
@@ -65,7 +65,7 @@ test('where two masters import the slot, all keys go to the one to which clients
 
 test('--cluster fix is not given for slots without an owner while another one is half moved', () => {
   const found = findingsOf(audited(view(1, LEAVING).replace('0-5460', '0-5000')).model);
-  expect(found[0]).toMatchObject({ type: 'unownedSlots', hasOpenSlots: true, mend: [] });
+  expect(found[0]).toMatchObject({ type: 'unownedSlots', hasOpenSlots: true, commands: [] });
 });
 
 test('after a failover of the source, keys can be missing now, and the others move from its heir', () => {
@@ -136,7 +136,7 @@ test.each([
 test.each([VALKEY, 'Valkey server v=7.2.5 sha=00000000:0'])('advice names valkey-cli after "%s"', (sign) => {
   const { todo } = advice(sign, view(2, COMING));
   const audit = audited(sign, view(1).replace('0-5460', '0-5000'));
-  const steps = findingsOf(audit.model).flatMap(({ mend }) => mend);
+  const steps = findingsOf(audit.model).flatMap(({ commands }) => commands);
   expect(steps.map((step) => [step.argv[0], promptOf(step)])).toContainEqual(['valkey-cli', 'shell']);
   expect(todo).not.toContain('redis-cli');
   expect(yours.remedyNow(audit)).toMatch(/^valkey-cli --cluster fix/);

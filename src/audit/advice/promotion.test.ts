@@ -24,7 +24,7 @@ const noKeys = (host: number): string => `10.0.0.${host}:7000> DBSIZE\n(integer)
 
 function adviceOn(...texts: readonly string[]) {
   const [finding] = findingsOf(modelOf(read(texts.join('\n'))) as Model);
-  const commands = finding?.mend.map(({ address, argv }) => `${address} ${argv.join(' ')}`);
+  const commands = finding?.commands.map(({ address, argv }) => `${address} ${argv.join(' ')}`);
   return { commands, todo: finding && findingText(words, finding).todo };
 }
 

@@ -25,14 +25,14 @@ function beforeAsking(finding: LostMaster, { command, needsVotes }: PromotionChe
 }
 
 function withEmptyReplicas(finding: LostMaster, { command, replicas, mayHoldCopy }: PromotionCheck): Advice {
-  const { master, mend } = finding;
+  const { master, commands } = finding;
   const recovery = steps(
     mayHoldCopy && ['copyDump', mayHoldCopy],
     mayHoldCopy ? 'otherwiseFirst' : 'first',
     restore(finding, false),
     command.startsWith('SENTINEL') ? ['startEmpty', master] : ['promoteEmpty', replicas[0] ?? '', command],
   );
-  if (mend.length === 0) return { todo: [['haveNoKeys', replicas], ...recovery] };
+  if (commands.length === 0) return { todo: [['haveNoKeys', replicas], ...recovery] };
   return {
     todo: [
       ['haveNoKeys', replicas],

@@ -35,7 +35,14 @@ export const twoMasters = (
     ['giveUpMaster', alone],
   );
 
-export function noReplica({ down, left, mend, replaced, oldIds, mayTakeBack }: Finding<'noReplica'>): Steps {
+export function noReplica({
+  down,
+  left,
+  commands,
+  replaced,
+  oldIds,
+  mayTakeBack,
+}: Finding<'noReplica'>): Steps {
   const needsServers = left.length > 0 && down.length === 0;
   return steps(
     down.length > 0 && ['start', down],
@@ -43,19 +50,19 @@ export function noReplica({ down, left, mend, replaced, oldIds, mayTakeBack }: F
     replaced && ['startReplaced', replaced],
     (down.length > 0 || replaced) && 'upgradeFirst',
     mayTakeBack && 'dropImportMark',
-    mend.length > 0 && ['moveSpareServers', replaced !== undefined],
+    commands.length > 0 && ['moveSpareServers', replaced !== undefined],
     needsServers && (replaced ? 'addReplicaIfMissing' : ['addReplica', left]),
     needsServers && oldIds && ['joinWithNewId', oldIds],
   );
 }
 
 export function emptyMaster(
-  { master, runs, mend, isAlone, mayTakeBack }: Finding<'emptyMaster'>,
+  { master, runs, commands, isAlone, mayTakeBack }: Finding<'emptyMaster'>,
   cli: Cli,
 ): Steps {
   if (isAlone) return ['joinLoneNode'];
   if (!runs) return steps(['startOrForget', master], 'upgradeFirst', mayTakeBack && 'dropImportMark');
-  return [mend.length > 0 ? 'makeReplica' : ['rebalance', cli]];
+  return [commands.length > 0 ? 'makeReplica' : ['rebalance', cli]];
 }
 
 export const unsynced = ({ replicas, areOlder, isCluster }: Finding<'unsynced'>): Steps =>
@@ -63,9 +70,9 @@ export const unsynced = ({ replicas, areOlder, isCluster }: Finding<'unsynced'>)
     ? steps(['upgradeUnsynced', replicas], !isCluster && 'barUntilSynced')
     : [['waitForLink', replicas]];
 
-export function unfitReplica({ replica, master, why, mend }: Finding<'unfitReplica'>): Steps {
+export function unfitReplica({ replica, master, why, commands }: Finding<'unfitReplica'>): Steps {
   if (why !== 'noSlots') return [['replicateIfUnchanged', replica, why === 'ofReplica']];
-  return [mend.length > 0 ? 'copyOwnerOfSlots' : ['giveSlots', master ?? '']];
+  return [commands.length > 0 ? 'copyOwnerOfSlots' : ['giveSlots', master ?? '']];
 }
 
 export function cannotCopy({ servers, masters, why }: Finding<'cannotCopy'>): Steps {

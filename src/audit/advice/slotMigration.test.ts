@@ -39,7 +39,7 @@ test.each(cases)('%s: each form of the list is read, and tells the version', (ve
 test.each(cases)('%s: its target is not made a replica, and no fix is planned', (version) => {
   const { nodes, running } = recorded(version);
   const moves = (...texts: readonly string[]) =>
-    said(...texts).flatMap(({ mend }) => mend.filter(({ argv }) => argv[1] === 'REPLICATE'));
+    said(...texts).flatMap(({ commands }) => commands.filter(({ argv }) => argv[1] === 'REPLICATE'));
   expect(moves(nodes)).not.toEqual([]);
   expect(moves(nodes, running)).toEqual([]);
   expect(planFix(audited(nodes, running).model).outcome).toBe('openSlot');
@@ -70,7 +70,7 @@ test.each([
 ])('a field counts it: %j', (info, question) => {
   const { nodes } = recorded('valkey-9.1');
   const found = said(nodes, '127.0.0.1:21110> INFO', info);
-  expect(found.flatMap(({ mend }) => mend.map(({ argv }) => argv.join(' ')))).toContain(question);
+  expect(found.flatMap(({ commands }) => commands.map(({ argv }) => argv.join(' ')))).toContain(question);
   expect(found.find(({ type }) => type === 'emptyMaster')?.todo).toMatch(/Let the slot migration end/);
   expect(found.filter(({ severity }) => severity === 'down')).toEqual([]);
   expect(titles(nodes, info.replace(/:(?:\d+|slot_\w+)$/m, ':0'))).toEqual([]);

@@ -25,26 +25,26 @@ export function withoutHeir({ holders = [], down = [] }: Survivors, cli: Cli, ha
 }
 
 export function lostAddress(finding: Finding<'lostAddress'>, cli: Cli): Steps {
-  const { master, replicas, mend } = finding;
+  const { master, replicas, commands } = finding;
   const [heir] = replicas;
-  if (heir === undefined) return withoutHeir(finding, cli, mend.length > 0);
+  if (heir === undefined) return withoutHeir(finding, cli, commands.length > 0);
   if (finding.isForgotten) return [['saveOnlyCopy', replicas, cli]];
   if (finding.mayBeEmpty) return [['checkHeirHasKeys', master, heir]];
-  return mend.length > 0 ? [['promote', heir], 'removeOldId'] : [['forceAfterVoters', heir]];
+  return commands.length > 0 ? [['promote', heir], 'removeOldId'] : [['forceAfterVoters', heir]];
 }
 
 export function unownedSlots(finding: Finding<'unownedSlots'>, cli: Cli): Steps {
   if (finding.stranded) return [['saveOnlyCopy', finding.stranded, cli]];
   if (finding.unreachable.length > 0) return [['bringBackMasters', finding.unreachable, cli]];
   if (finding.hasOpenSlots) return [['addSlotsByHand', cli]];
-  return finding.mend.length > 0
+  return finding.commands.length > 0
     ? ['checkOtherNode', ['saveBeforeFix', cli], 'meetOrAssign']
     : ['askForOwner'];
 }
 
 export function openSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
-  const { slots, from, to, others = [], drained, successor, newOwner, unreachable, mend } = move;
-  if (successor === undefined && mend.length === 0 && unreachable.length > 0)
+  const { slots, from, to, others = [], drained, successor, newOwner, unreachable, commands } = move;
+  if (successor === undefined && commands.length === 0 && unreachable.length > 0)
     return { todo: [[move.areSlotless ? 'clearSlotless' : 'bringBackMasters', unreachable, cli]] };
   const slot = slots[0]?.[0] ?? 0;
   const close = steps(move.stranded === 'stale' && ['closeImport', slot, [to, ...others], from]);
@@ -62,7 +62,7 @@ export function openSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
   }
   if (move.isLeftover) return { todo: [['removeMarks', from]] };
   if (successor === null) return { todo: [['startOldTarget', to], 'reopenMove'] };
-  if (!newOwner && move.gone && mend.length > 0) return { todo: ['leaveWithOtherSide', 'reopenMove'] };
+  if (!newOwner && move.gone && commands.length > 0) return { todo: ['leaveWithOtherSide', 'reopenMove'] };
   if (!newOwner) return { todo: ['askEveryMaster', ['fixMayDelete', cli]] };
   return {
     todo: steps(

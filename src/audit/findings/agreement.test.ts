@@ -6,7 +6,7 @@ import type { Model } from '../verdict';
 import { damagedClusters, groups } from '../fix/testdata/placements';
 import { sampleNamed, samples } from '../testdata/private';
 import { findingsOf } from './findings';
-import { mendOf, typesOf } from '../testdata/findingsSample';
+import { commandsOf, typesOf } from '../testdata/findingsSample';
 
 const findingsIn = (start: string) => findingsOf(sampleNamed(start).model);
 
@@ -57,19 +57,21 @@ test('two suspected masters of three are down for good', () => {
   expect(findingsIn('01')).toMatchObject([{ why: 'noMajority' }, { why: 'noMajority' }]);
 });
 
-test('a shard on one host is mended by a swap of two replicas', () => {
-  expect(mendOf(findingsIn('12'), 'sameHost')).toEqual([
+test('a shard on one host is fixed by a swap of two replicas', () => {
+  expect(commandsOf(findingsIn('12'), 'sameHost')).toEqual([
     expect.stringMatching(/^13-7001> CLUSTER REPLICATE 9414449c/),
     expect.stringMatching(/^12-7001> CLUSTER REPLICATE 8b319430/),
   ]);
 });
 
 test('an old id at the address of a running server is to be forgotten', () => {
-  expect(mendOf(findingsIn('19'), 'oldId')).toEqual([expect.stringMatching(/CLUSTER FORGET [\da-f]{40}$/)]);
+  expect(commandsOf(findingsIn('19'), 'oldId')).toEqual([
+    expect.stringMatching(/CLUSTER FORGET [\da-f]{40}$/),
+  ]);
 });
 
 test('a managed service gets no commands, and no advice on votes', () => {
   const findings = findingsIn('managed-one-shard');
   expect(typesOf(findings)).not.toContain('fewMasters');
-  expect(findings.flatMap(({ mend }) => mend)).toEqual([]);
+  expect(findings.flatMap(({ commands }) => commands)).toEqual([]);
 });

@@ -4,10 +4,10 @@ import { isAboutVersion, obstaclesOf } from '../verdict/copying';
 import type { Obstacle } from '../verdict/copying';
 import type { Finding } from './types';
 import { heirsOf, mastersOf, namesOf } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 export function obstaclesIn(
-  { model, reported }: Facts,
+  { model, reported }: RuleFacts,
   replica: string,
   master: string,
 ): readonly Obstacle[] {
@@ -15,7 +15,7 @@ export function obstaclesIn(
   return copy && source ? obstaclesOf(model, copy, source) : [];
 }
 
-export const mayBeOlder = (facts: Facts, replica: string, master: string): boolean =>
+export const mayBeOlder = (facts: RuleFacts, replica: string, master: string): boolean =>
   obstaclesIn(facts, replica, master).some(isAboutVersion);
 
 export const cannotCopy: Rule = (facts) => {
@@ -37,8 +37,8 @@ export const cannotCopy: Rule = (facts) => {
       // Newer replicas are the usual middle of an upgrade.
       const severity = why === 'version' && !areReplicas ? 'hint' : 'risk';
       const argv = ['CONFIG', 'SET', 'masterauth', '<password>'];
-      const mend = why === 'masterauth' ? servers.map((on) => ({ on, argv })) : [];
-      return [{ type: 'cannotCopy', severity, servers, masters, why, mend }];
+      const commands = why === 'masterauth' ? servers.map((on) => ({ on, argv })) : [];
+      return [{ type: 'cannotCopy', severity, servers, masters, why, commands }];
     }),
   );
 };

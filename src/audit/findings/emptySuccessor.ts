@@ -1,5 +1,5 @@
 // The finding for a master without keys beside a stopped server, and the remedies that have to wait for it.
-// Boundary: audit/emptySuccessors.ts finds such masters.
+// Boundary: verdict/emptySuccessors.ts finds such masters.
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
 import type { Finding, FindingType } from './types';
 import type { Rule } from './rules';
@@ -10,10 +10,10 @@ export const emptySuccessors: Rule = ({ model, layout, isCluster }) =>
     severity: 'risk',
     ...found,
     isCluster,
-    mend: [],
+    commands: [],
   }));
 
-/** Their remedies start a stopped server, or restart the master. */
+/** The remedies of these findings start a stopped server, or restart the master. */
 const starting: ReadonlySet<FindingType> = new Set<FindingType>([
   'noReplica',
   'replicaDown',
@@ -25,5 +25,5 @@ const starting: ReadonlySet<FindingType> = new Set<FindingType>([
 
 export const afterEmptySuccessor = (found: readonly Finding[]): readonly Finding[] =>
   found.some(({ type }) => type === 'emptySuccessor')
-    ? found.map((one) => (starting.has(one.type) ? { ...one, mend: [], awaitsLastCopy: true } : one))
+    ? found.map((one) => (starting.has(one.type) ? { ...one, commands: [], awaitsLastCopy: true } : one))
     : found;

@@ -5,7 +5,7 @@ import type { Finding, FindingType } from './findings';
 import {
   cluster,
   master,
-  mendOf,
+  commandsOf,
   replica,
   sixNodes,
   thirds,
@@ -22,8 +22,8 @@ const one = <Type extends FindingType>(
   reported: Topology,
   zones: Zones = {},
 ): Finding | undefined => findingsIn(reported, zones).find((finding) => finding.type === type);
-const mend = (type: FindingType, reported: Topology, zones: Zones = {}): readonly string[] =>
-  mendOf(findingsIn(reported, zones), type);
+const commands = (type: FindingType, reported: Topology, zones: Zones = {}): readonly string[] =>
+  commandsOf(findingsIn(reported, zones), type);
 const barred = { 'cluster-replica-no-failover': 'yes' };
 const failed: Partial<Server> = { state: 'fail' };
 
@@ -43,12 +43,12 @@ describe('a failed master', () => {
   test('is to be replaced by the replica with the most data', () => {
     const reported = sixNodes(dead, replica('r1', 'm1', { offset: 5 }), replica('r4', 'm1', { offset: 7 }));
     expect(one('failedMaster', reported)).toMatchObject({ why: 'oldData', replicas: ['r4', 'r1'] });
-    expect(mend('failedMaster', reported)).toEqual(['r4> CLUSTER FAILOVER FORCE']);
+    expect(commands('failedMaster', reported)).toEqual(['r4> CLUSTER FAILOVER FORCE']);
     expect(findingsIn(reported, {}, { stuck: '' })).toMatchObject([{ why: 'soon' }]);
   });
   test('needs a running replica', () => {
     const reported = sixNodes(dead, replica('r1', 'm1', failed));
-    expect(one('failedMaster', reported)).toMatchObject({ why: 'noReplica', mend: [] });
+    expect(one('failedMaster', reported)).toMatchObject({ why: 'noReplica', commands: [] });
   });
   test('cannot be voted on when the majority is suspected: then only TAKEOVER helps', () => {
     const reported = sixNodes(
@@ -56,7 +56,7 @@ describe('a failed master', () => {
       master('m2', [thirds[1]], { state: 'fail?' }),
     );
     expect(one('failedMaster', reported)).toMatchObject({ why: 'noMajority' });
-    expect(mend('failedMaster', reported)).toEqual([
+    expect(commands('failedMaster', reported)).toEqual([
       'r1> DBSIZE',
       'r1> INFO replication',
       'r2> DBSIZE',
@@ -66,7 +66,7 @@ describe('a failed master', () => {
   });
   test('that is only suspected is not replaced by force, and is a hint if a person knows that it runs', () => {
     const reported = sixNodes(master('m1', [thirds[0]], { state: 'fail?' }));
-    expect(findingsIn(reported)).toMatchObject([{ type: 'failedMaster', why: 'suspected', mend: [] }]);
+    expect(findingsIn(reported)).toMatchObject([{ type: 'failedMaster', why: 'suspected', commands: [] }]);
     expect(findingsIn(reported, {}, { suspected: '' })).toMatchObject([
       { type: 'suspected', severity: 'hint' },
     ]);
@@ -81,9 +81,9 @@ describe('slots', () => {
   test('that no master owns are for redis-cli, which must reach all masters', () => {
     const reported = sixNodes(master('m1', [[0, 5000]]));
     expect(one('unownedSlots', reported)).toMatchObject({ slots: [[5001, 5460]] });
-    expect(mend('unownedSlots', reported)).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
+    expect(commands('unownedSlots', reported)).toEqual(['$> redis-cli --cluster fix 10.0.0.1:6379']);
     const without = sixNodes(master('m1', [[0, 5000]]), master('m4', [], failed));
-    expect(one('unownedSlots', without)).toMatchObject({ unreachable: ['m4'], mend: [] });
+    expect(one('unownedSlots', without)).toMatchObject({ unreachable: ['m4'], commands: [] });
   });
   test('that two masters claim go to the greater config epoch', () => {
     const reported = sixNodes(master('m1', [[0, 5470]], { epoch: 3 }));
@@ -104,7 +104,7 @@ describe('slots', () => {
     const from = master('m1', [thirds[0]], { migrating: [{ slot: 7, other: 'm2' }] });
     const to = master('m2', [thirds[1]], { importing: [7, 8].map((slot) => ({ slot, other: 'm1' })) });
     expect(one('openSlots', sixNodes(from, to))).toMatchObject({ slots: [[7, 8]], from: 'm1', to: 'm2' });
-    expect(mend('openSlots', sixNodes(from, to))).toEqual([
+    expect(commands('openSlots', sixNodes(from, to))).toEqual([
       'm1> CLUSTER SETSLOT 8 MIGRATING #m2',
       'm1> CLUSTER GETKEYSINSLOT 7 100',
       'm1> MIGRATE 10.0.0.2 6379 "" 0 5000 REPLACE KEYS <keys>',
@@ -112,7 +112,7 @@ describe('slots', () => {
   });
   test('are closed if they are open towards a server that is gone', () => {
     const reported = sixNodes(master('m1', [thirds[0]], { migrating: [{ slot: 7, other: '#gone' }] }));
-    expect(mend('openSlots', reported)).toEqual(['m1> CLUSTER SETSLOT 7 STABLE']);
+    expect(commands('openSlots', reported)).toEqual(['m1> CLUSTER SETSLOT 7 STABLE']);
   });
 });
 
@@ -120,7 +120,7 @@ describe('masters and replicas', () => {
   test('a master without a replica gets one that is not missed', () => {
     const reported = sixNodes(replica('r1', 'm2'));
     expect(one('noReplica', reported)).toMatchObject({ masters: ['m1'], left: [] });
-    expect(mend('noReplica', reported, threeZones)).toEqual(['r1> CLUSTER REPLICATE #m1']);
+    expect(commands('noReplica', reported, threeZones)).toEqual(['r1> CLUSTER REPLICATE #m1']);
   });
   test('no master loses its only replica to another', () => {
     const reported = sixNodes(replica('r1', 'm1', failed));
@@ -128,7 +128,7 @@ describe('masters and replicas', () => {
       masters: ['m1'],
       down: ['r1'],
       left: ['m1'],
-      mend: [],
+      commands: [],
     });
   });
   test('a replica of a failed master stays: it has the only copy', () => {
@@ -137,7 +137,7 @@ describe('masters and replicas', () => {
       replica('r4', 'm1'),
       replica('r2', 'm2', failed),
     );
-    expect(mend('noReplica', reported)).toEqual([]);
+    expect(commands('noReplica', reported)).toEqual([]);
   });
   test('one or two masters cannot replace each other', () => {
     const two = cluster(
@@ -151,14 +151,14 @@ describe('masters and replicas', () => {
   test('a replica is no use to an unknown master, an empty one, or a replica', () => {
     const unfit = (reported: Topology): unknown =>
       findingsIn(reported).find((f) => f.type === 'unfitReplica');
-    expect(unfit(sixNodes(replica('r4', null)))).toMatchObject({ why: 'noMaster', mend: [] });
+    expect(unfit(sixNodes(replica('r4', null)))).toMatchObject({ why: 'noMaster', commands: [] });
     expect(unfit(sixNodes(replica('r4', 'r1')))).toMatchObject({ why: 'ofReplica' });
     expect(unfit(sixNodes(replica('r4', 'm4'), master('m4', [], failed)))).toMatchObject({ why: 'noSlots' });
   });
   test('a replica that may not take over is a risk if it is the only one', () => {
     const alone = sixNodes(replica('r1', 'm1', { settings: barred }));
     expect(findingsIn(alone)).toMatchObject([{ type: 'noFailover', severity: 'risk', masters: ['m1'] }]);
-    expect(mend('noFailover', alone)).toEqual(['r1> CONFIG SET cluster-replica-no-failover no']);
+    expect(commands('noFailover', alone)).toEqual(['r1> CONFIG SET cluster-replica-no-failover no']);
   });
   test('beside another one it is a hint, unless that one is lost with the zone of the master', () => {
     const second = sixNodes(replica('r4', 'm1', { settings: barred }));
@@ -176,16 +176,16 @@ describe('masters and replicas', () => {
       {
         type: 'outOfMemory',
         severity: 'down',
-        mend: [{ on: 'm1', argv: ['CONFIG', 'SET', 'maxmemory', '5000000'] }],
+        commands: [{ on: 'm1', argv: ['CONFIG', 'SET', 'maxmemory', '5000000'] }],
       },
       { type: 'outOfMemory', severity: 'risk', servers: ['r2'] },
     ]);
   });
   test('a master without slots can be a replica, but not if the cluster lacks a third vote', () => {
-    expect(mend('emptyMaster', sixNodes(master('m4')))).toEqual(['m4> CLUSTER REPLICATE #m1']);
+    expect(commands('emptyMaster', sixNodes(master('m4')))).toEqual(['m4> CLUSTER REPLICATE #m1']);
     const two = cluster(master('m1', [[0, 8191]]), master('m2', [[8192, 16383]]), master('m3'));
     expect(found(two)).toEqual(['fewMasters', 'noReplica', 'emptyMaster']);
-    expect(mend('emptyMaster', two)).toEqual([]);
+    expect(commands('emptyMaster', two)).toEqual([]);
   });
   test('servers that the others only half know', () => {
     const strays = [
@@ -194,7 +194,7 @@ describe('masters and replicas', () => {
       master('y', [], { state: 'handshake' }),
     ];
     expect(found(sixNodes(...strays))).toEqual(['replicaDown', 'leftover', 'handshake']);
-    expect(mend('leftover', sixNodes(...strays))).toEqual([
+    expect(commands('leftover', sixNodes(...strays))).toEqual([
       '$> redis-cli --cluster call 10.0.0.1:6379 CLUSTER FORGET #x',
     ]);
   });
@@ -206,7 +206,7 @@ describe('zones', () => {
     expect(one('sameZone', sixNodes(), near)).toMatchObject({
       shards: [{ master: 'm1', replicas: ['r1'], place: 'a' }],
     });
-    expect(mend('sameZone', sixNodes(), near)).toEqual([
+    expect(commands('sameZone', sixNodes(), near)).toEqual([
       'r1> CLUSTER REPLICATE #m2',
       'r2> CLUSTER REPLICATE #m1',
     ]);
@@ -222,7 +222,7 @@ describe('zones', () => {
       settings: { 'min-replicas-to-write': '1', 'cluster-allow-replica-migration': 'no' },
     };
     expect(findingsIn(reported, { ...threeZones, q1: 'b', q2: 'a', q3: 'b' })).toMatchObject([
-      { type: 'replicasTogether', place: 'b', masters: ['m1'], mend: [] },
+      { type: 'replicasTogether', place: 'b', masters: ['m1'], commands: [] },
     ]);
   });
   test('one replica elsewhere is enough', () => {
@@ -236,8 +236,8 @@ describe('zones', () => {
       left: 1,
       needed: 2,
     });
-    expect(mend('zoneMajority', sixNodes(), heavy)).toEqual(['r1> CLUSTER FAILOVER']);
-    expect(mend('zoneMajority', sixNodes(), { ...heavy, m3: 'b', r2: 'b' })).toEqual([]);
+    expect(commands('zoneMajority', sixNodes(), heavy)).toEqual(['r1> CLUSTER FAILOVER']);
+    expect(commands('zoneMajority', sixNodes(), { ...heavy, m3: 'b', r2: 'b' })).toEqual([]);
   });
   test('half of the masters is too many, and a master without slots does not count', () => {
     const halves = cluster(

@@ -18,8 +18,8 @@ import { cutOff } from './partition';
 import * as placement from './placement';
 import { withPromotionChecked } from './promotion';
 import * as replicas from './replicas';
-import { factsOf } from './rules';
-import type { Facts, Rule } from './rules';
+import { ruleFactsOf } from './rules';
+import type { RuleFacts, Rule } from './rules';
 import * as sentinels from './sentinels';
 import * as servers from './servers';
 import * as settings from './settings';
@@ -77,7 +77,7 @@ const rules: readonly Rule[] = [
   settings.eviction,
 ];
 
-type Pass = (found: readonly Finding[], facts: Facts) => readonly Finding[];
+type Pass = (found: readonly Finding[], facts: RuleFacts) => readonly Finding[];
 
 /** In order, for servers that no provider runs. */
 const ownPasses: readonly Pass[] = [
@@ -104,7 +104,7 @@ const passesFor = ({ topology: { managed } }: Model): readonly Pass[] => [
 const severities: readonly Severity[] = ['down', 'risk', 'hint'];
 
 export function findingsOf(model: Model): readonly Finding[] {
-  const facts = factsOf(model);
+  const facts = ruleFactsOf(model);
   // A failover, or a restart of the old master or of a sentinel, could demote the master that works.
   if (failoverUnderWay(model.topology) ?? promotionIn(model.topology)) return masters.symptom(facts);
   // The replicas of the real master would seem to be missing.
@@ -115,14 +115,14 @@ export function findingsOf(model: Model): readonly Finding[] {
   return passesFor(model).reduce<readonly Finding[]>((all, pass) => pass(all, facts), found);
 }
 
-function lastCopyFirst(found: readonly Finding[], facts: Facts): readonly Finding[] {
+function lastCopyFirst(found: readonly Finding[], facts: RuleFacts): readonly Finding[] {
   const lastCopy = lastCopyIn(facts.model.topology);
   return lastCopy
     ? [...masters.symptom(facts).slice(0, 1), ...besideLastCopy(found, lastCopy, facts)]
     : found;
 }
 
-function withVersionsAndAddresses(found: readonly Finding[], facts: Facts): readonly Finding[] {
+function withVersionsAndAddresses(found: readonly Finding[], facts: RuleFacts): readonly Finding[] {
   const { model } = facts;
   const [cli, differ, sentinelsTold] = [cliOf(model), isMixed(model), sentinelsToldIn(model.topology)];
   return found.map((one) => ({
@@ -130,7 +130,7 @@ function withVersionsAndAddresses(found: readonly Finding[], facts: Facts): read
     ...(differ && isAttaching(one) && { isMixed: true as const }),
     ...(one.type === 'masterDown' && sentinelsTold !== 'none' && { sentinelsTold }),
     ...(cli !== usualCli && { cli }),
-    mend: one.mend.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
+    commands: one.commands.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
   }));
 }
 
@@ -150,12 +150,12 @@ const attaching: ReadonlySet<FindingType> = new Set<FindingType>([
 const isAttaching = (one: Finding): boolean =>
   one.type === 'fewerThanMinReplicas' ||
   one.type === 'noSpareReplica' ||
-  (one.mend.length === 0 &&
+  (one.commands.length === 0 &&
     (attaching.has(one.type) ||
       (one.type === 'emptyMaster' && one.runs) ||
       ('symptom' in one && one.symptom.kind === 'loneNode')));
 
-function addressFor({ model, reported }: Facts, name: string | null): { readonly address?: string } {
+function addressFor({ model, reported }: RuleFacts, name: string | null): { readonly address?: string } {
   const server = reported.get(name ?? '');
   if (!server) return sentinelAddress(model.topology, name);
   const ip = server.ip || server.hostname;
@@ -192,7 +192,7 @@ function afterRepair(found: readonly Finding[]): readonly Finding[] {
   // To start such a master may be the repair, so nothing must say to wait with it.
   return found
     .filter((one) => one.type !== 'emptyMaster' || one.runs)
-    .map((one) => (one.severity !== 'down' && waits(one) ? { ...one, mend: [], isDeferred: true } : one));
+    .map((one) => (one.severity !== 'down' && waits(one) ? { ...one, commands: [], isDeferred: true } : one));
 }
 
 /** All lost masters share one recovery, so the first one that needs a takeover gives the reason for the others, too. */
@@ -217,7 +217,11 @@ function loneNodesOnce(found: readonly Finding[]): readonly Finding[] {
     one === hint
       ? []
       : one === lone
-        ? { ...one, mend: hint.mend, ...(hint.awaitsUpgrade && { awaitsUpgrade: hint.awaitsUpgrade }) }
+        ? {
+            ...one,
+            commands: hint.commands,
+            ...(hint.awaitsUpgrade && { awaitsUpgrade: hint.awaitsUpgrade }),
+          }
         : one,
   );
 }
@@ -241,8 +245,8 @@ const anywhere: ReadonlySet<FindingType> = new Set<FindingType>([
 
 /** A provider refuses CONFIG SET and the commands that change a cluster. */
 const ofProvider = (found: readonly Finding[], provider: ManagedService): readonly Finding[] => [
-  { type: 'managed', severity: 'hint', service: provider, mend: [] },
+  { type: 'managed', severity: 'hint', service: provider, commands: [] },
   ...found
     .filter(({ type, severity }) => severity === 'down' || anywhere.has(type))
-    .map((finding) => (finding.type === 'eviction' ? finding : { ...finding, mend: [], provider })),
+    .map((finding) => (finding.type === 'eviction' ? finding : { ...finding, commands: [], provider })),
 ];

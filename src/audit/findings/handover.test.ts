@@ -24,7 +24,7 @@ function modelFor(text: string) {
 
 test('if its heir is gone, FAILOVER ABORT is the repair', () => {
   const [first] = findingsOf(modelFor(stuck('connected_slaves:0')));
-  expect(first).toMatchObject({ type: 'masterDown', mend: [{ argv: ['FAILOVER', 'ABORT'] }] });
+  expect(first).toMatchObject({ type: 'masterDown', commands: [{ argv: ['FAILOVER', 'ABORT'] }] });
 });
 
 const WATCHED = `$ redis-cli -p 26379 sentinel masters\n${'name mymaster ip 10.0.0.1 port 6379 runid a flags master role-reported slave num-slaves 1 num-other-sentinels 2 quorum 2'.replaceAll(' ', '\n')}`;

@@ -2,9 +2,9 @@
 // Boundary: read/lastCopy.ts finds these replicas. A remedy waits unless it is known to leave them and their link alone.
 import type { Finding, FindingType } from './types';
 import type { Symptom } from '../read/topology';
-import type { Facts } from './rules';
+import type { RuleFacts } from './rules';
 
-/** Their remedies only look, or concern sentinels or other shards: the shard of the last copy has a running master and replica. */
+/** The remedies of these findings only look, or concern sentinels or other shards: the shard of the last copy has a running master and replica. */
 const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
   'emptyReplica',
   'failedMaster',
@@ -25,7 +25,7 @@ const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
 export function besideLastCopy(
   found: readonly Finding[],
   warning: Symptom,
-  { layout: { masterOf } }: Facts,
+  { layout: { masterOf } }: RuleFacts,
 ): readonly Finding[] {
   const holders = warning.name.split(', ');
   const emptied = new Set(holders.map((name) => masterOf.get(name)));
@@ -35,13 +35,13 @@ export function besideLastCopy(
     if (one.type === 'replicaDown') return one.replicas.every(isElsewhere);
     // The promotion needs a priority above 0, and an empty replica must keep its 0.
     if (one.type === 'priorityZero') return one.replicas.every((name) => holders.includes(name));
-    if (one.type === 'noReplica' || one.type === 'sentinelDown') return one.mend.length === 0;
+    if (one.type === 'noReplica' || one.type === 'sentinelDown') return one.commands.length === 0;
     return one.type === 'unexplained' ? one.symptom.kind === 'noQuorum' : harmless.has(one.type);
   };
   return found.flatMap((one): readonly Finding[] => {
     if ('symptom' in one && one.symptom === warning) return [];
     if (one.type === 'cannotCopy' && !one.servers.every(isElsewhere)) return [];
-    if (one.type !== 'unsynced') return [isSafe(one) ? one : { ...one, mend: [], awaitsLastCopy: true }];
+    if (one.type !== 'unsynced') return [isSafe(one) ? one : { ...one, commands: [], awaitsLastCopy: true }];
     const [replicas, masters] = [one.replicas.filter(isElsewhere), one.masters.filter(isElsewhere)];
     return replicas.length > 0 ? [{ ...one, replicas, masters }] : [];
   });

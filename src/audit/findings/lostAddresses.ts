@@ -1,12 +1,12 @@
 // The rule about a master whose id no process has any more, and how its slots get back to a server with their keys.
 // Source: cluster.c 7.0.15; the repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
 import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../verdict/keyHolders';
-import type { Finding, Step } from './types';
+import type { Finding, CommandStep } from './types';
 import { rangesOf } from '../read/ranges';
 import type { Range, Server } from '../read/topology';
 import { deadMasters } from './masters';
 import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 /** After RESET HARD or the loss of nodes.conf, the process has another id. Redis never declares the old id failed. */
 export const lostAddresses: Rule = (facts) =>
@@ -25,18 +25,18 @@ export const lostAddresses: Rule = (facts) =>
           slots,
           replicas,
           isForgotten: true,
-          mend: [],
+          commands: [],
           ...failed,
         };
       // The old id goes later, as a leftover: forgetting it before the election has ended would stop the election.
       const mayBeEmpty = facts.model.mayBeEmpty.includes(replicas[0] ?? '');
       const heirs = canElect(facts) && !mayBeEmpty ? replicas.slice(0, 1) : [];
-      const mend = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
-      const found = { master: name, slots, replicas, mend, ...(mayBeEmpty && { mayBeEmpty }) };
+      const commands = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
+      const found = { master: name, slots, replicas, commands, ...(mayBeEmpty && { mayBeEmpty }) };
       return { type: 'lostAddress', severity: 'down', ...found, ...failed };
     });
 
-function withoutReplica(facts: Facts, master: string, slots: readonly Range[]): Finding<'lostAddress'> {
+function withoutReplica(facts: RuleFacts, master: string, slots: readonly Range[]): Finding<'lostAddress'> {
   const holders = keyHoldersOf(facts.model.topology, master);
   const down = namesOf(facts.layout.replicas.get(master) ?? []);
   const found = {
@@ -45,7 +45,7 @@ function withoutReplica(facts: Facts, master: string, slots: readonly Range[]): 
     replicas: [],
     holders: namesOf(holders),
     down,
-    mend: giveBack(facts, master, holders),
+    commands: giveBack(facts, master, holders),
   };
   return { type: 'lostAddress', severity: 'down', ...found };
 }
@@ -54,7 +54,11 @@ const slotsIn = (ranges: readonly Range[]): readonly number[] =>
   ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
 
 /** With epoch 0, the holder would lose the slots to the old id as soon as it met a node that still knows that id. */
-function giveBack(facts: Facts, master: string, [holder, ...others]: readonly Server[]): readonly Step[] {
+function giveBack(
+  facts: RuleFacts,
+  master: string,
+  [holder, ...others]: readonly Server[],
+): readonly CommandStep[] {
   const { id, slots = [] } = facts.reported.get(master) ?? {};
   const join = holder ? meet(facts, holder.name) : [];
   const isOnly =

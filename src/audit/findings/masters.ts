@@ -8,15 +8,15 @@ import { isIdGone } from '../verdict/keyHolders';
 import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../verdict/inferredSlots';
 import { canForceLate, canTakeOver } from '../verdict/layout';
 import { recoveryOf, replicaFilesOf } from '../verdict/recovery';
-import type { Finding, Step, Stuck } from './types';
+import type { Finding, CommandStep, Stuck } from './types';
 import type { Symptom } from '../read/topology';
 import { canElect, heirsOf, measureOf, namesOf } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
-export const deadMasters = ({ layout, runs }: Facts): readonly PlacedServer[] =>
+export const deadMasters = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => !runs(name));
 
-function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[]): Stuck {
+function whyStuck(facts: RuleFacts, master: string, replicas: readonly PlacedServer[]): Stuck {
   const { config, stuck, neverSynced, topology } = facts.model;
   if (topology.managed) return 'managed';
   if (replicas.length === 0) return 'noReplica';
@@ -29,13 +29,13 @@ function whyStuck(facts: Facts, master: string, replicas: readonly PlacedServer[
     : 'forbidden';
 }
 
-function filesOf({ layout }: Facts, name: string) {
+function filesOf({ layout }: RuleFacts, name: string) {
   const files = replicaFilesOf(layout).find(({ master }) => master === name);
   return files && { files };
 }
 
 /** Such a shard is repaired first: once a majority votes again, the replica with less data may win. */
-function areUneven(facts: Facts, master: string): boolean {
+function areUneven(facts: RuleFacts, master: string): boolean {
   const replicas = namesOf(heirsOf(facts, master));
   return new Set(replicas.flatMap((name) => measureOf(facts, replicas)(name) ?? [])).size > 1;
 }
@@ -53,11 +53,12 @@ export const failedMasters: Rule = (facts) =>
       const why = whyStuck(facts, name, replicas);
       // FORCE asks for votes. TAKEOVER does not, so it is for clusters that have none to give.
       const argv = ['CLUSTER', 'FAILOVER', why === 'noMajority' ? 'TAKEOVER' : 'FORCE'];
-      const mend = why === 'suspected' ? [] : replicas.slice(0, 1).map((heir) => ({ on: heir.name, argv }));
+      const commands =
+        why === 'suspected' ? [] : replicas.slice(0, 1).map((heir) => ({ on: heir.name, argv }));
       const known = areSlotsGuessed(facts.model, name) ? [] : slots;
-      const found = { master: name, slots: known, replicas: namesOf(replicas), why, mend };
+      const found = { master: name, slots: known, replicas: namesOf(replicas), why, commands };
       const addresses = possibleAddressesOf(facts.model.topology, name);
-      const mayBeEmpty = mend.some(({ on }) => facts.model.mayBeEmpty.includes(on));
+      const mayBeEmpty = commands.some(({ on }) => facts.model.mayBeEmpty.includes(on));
       return {
         type: 'failedMaster',
         severity: 'down',
@@ -65,7 +66,7 @@ export const failedMasters: Rule = (facts) =>
         ...(addresses.length > 0 && { addresses }),
         recovery: recoveryOf(facts.layout, [], name),
         ...filesOf(facts, name),
-        ...(mayBeEmpty && { mayBeEmpty, mend: [] }),
+        ...(mayBeEmpty && { mayBeEmpty, commands: [] }),
       };
     });
 
@@ -84,16 +85,19 @@ export const masterDown: Rule = (facts) =>
     const handsOver = namesOf(all).find((one) => facts.reported.get(one)?.refusal === 'handover');
     if (handsOver !== undefined) {
       const abort = { on: handsOver, argv: ['FAILOVER', 'ABORT'] };
-      return { type: 'masterDown', severity: 'down', ...found, handsOver, mend: [abort] };
+      return { type: 'masterDown', severity: 'down', ...found, handsOver, commands: [abort] };
     }
-    const mend = forceFailover(facts, replicas);
-    if (mend.length > 0 && !canForceLate(facts.layout))
-      return { type: 'masterDown', severity: 'down', ...found, cannotForce: true, mend: [] };
-    return { type: 'masterDown', severity: 'down', ...found, mend };
+    const commands = forceFailover(facts, replicas);
+    if (commands.length > 0 && !canForceLate(facts.layout))
+      return { type: 'masterDown', severity: 'down', ...found, cannotForce: true, commands: [] };
+    return { type: 'masterDown', severity: 'down', ...found, commands };
   });
 
 /** One sentinel needs no vote for this. Without any, a person must first be sure that the master is dead. */
-function forceFailover({ model, layout, runs }: Facts, replicas: readonly PlacedServer[]): readonly Step[] {
+function forceFailover(
+  { model, layout, runs }: RuleFacts,
+  replicas: readonly PlacedServer[],
+): readonly CommandStep[] {
   const { watched } = model.topology;
   // Sentinels refuse a replica whose data is too old, whatever its priority.
   const heir = replicas.find(({ name }) => !model.stuck.includes(name));
@@ -112,7 +116,7 @@ function forceFailover({ model, layout, runs }: Facts, replicas: readonly Placed
 }
 
 /** Running masters that take writes for the same keys. The verdict names them only if nothing else is down. */
-export function rivalsIn({ model }: Facts): readonly string[] {
+export function rivalsIn({ model }: RuleFacts): readonly string[] {
   const symptoms = model.topology.symptoms.filter(({ kind }) => kind === 'sameMaster');
   const serving = { ...model, topology: { ...model.topology, symptoms } };
   const verdict = verdictOf(serving, { rule: 'served', bare: [], isGuarded: true }, []);
@@ -148,7 +152,7 @@ export const twoMasters: Rule = (facts) => {
     ...(demoted.length > 0 && { demoted }),
     ...(fullest && { fullest: fullest.name }),
   };
-  return [{ type: 'twoMasters', severity: 'down', masters, alone, ...known, mend: [] }];
+  return [{ type: 'twoMasters', severity: 'down', masters, alone, ...known, commands: [] }];
 };
 
 /** No other finding says what these do, so they are listed whatever the verdict is. */
@@ -165,7 +169,7 @@ const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
   'log',
 ] as const);
 
-const closeImports = ({ kind, sign, name }: Symptom): readonly Step[] =>
+const closeImports = ({ kind, sign, name }: Symptom): readonly CommandStep[] =>
   kind === 'staleImport'
     ? sign.split(', ').map((slot) => ({ on: name, argv: ['CLUSTER', 'SETSLOT', slot, 'STABLE'] }))
     : [];
@@ -178,12 +182,12 @@ export const symptom: Rule = ({ verdict, model }) => {
     .filter((one, i) => all.findIndex(({ kind, sign }) => kind === one.kind && sign === one.sign) === i)
     .map((one) =>
       first.includes(one) && verdict.type === 'reportedDown'
-        ? { type: 'reportedDown', severity: 'down', symptom: one, mend: closeImports(one) }
+        ? { type: 'reportedDown', severity: 'down', symptom: one, commands: closeImports(one) }
         : {
             type: 'unexplained',
             severity: one.kind === 'loadingReplica' ? 'hint' : 'risk',
             symptom: one,
-            mend: [],
+            commands: [],
           },
     );
 };
@@ -212,7 +216,7 @@ export const refusesWrites: Rule = ({ model, layout }) =>
         .filter((name) => cause !== 'noReplicas' || (areMasters && !layout.short.includes(name)));
       const severity = areMasters ? 'down' : 'risk';
       return servers.length > 0
-        ? [{ type: 'refusesWrites', severity, servers, cause, areMasters, mend: [] }]
+        ? [{ type: 'refusesWrites', severity, servers, cause, areMasters, commands: [] }]
         : [];
     }),
   );
@@ -223,7 +227,7 @@ export const outOfMemory: Rule = ({ model, layout, reported }) =>
     const servers = model.refusing
       .filter(({ name, cause }) => cause === 'outOfMemory' && layout.serving.has(name) === areMasters)
       .map(({ name }) => name);
-    const mend = servers.flatMap((on) => {
+    const commands = servers.flatMap((on) => {
       const limit = reported.get(on)?.settings['maxmemory'] ?? model.topology.settings['maxmemory'] ?? '';
       const used =
         (reported.get(on)?.usage ?? reported.get(layout.masterOf.get(on) ?? '')?.usage)?.memory ?? 0;
@@ -231,11 +235,11 @@ export const outOfMemory: Rule = ({ model, layout, reported }) =>
       return /^[1-9]\d{0,14}$/.test(limit) ? [{ on, argv: ['CONFIG', 'SET', 'maxmemory', more] }] : [];
     });
     const severity = areMasters ? 'down' : 'risk';
-    return servers.length > 0 ? [{ type: 'outOfMemory', severity, servers, areMasters, mend }] : [];
+    return servers.length > 0 ? [{ type: 'outOfMemory', severity, servers, areMasters, commands }] : [];
   });
 
 /** Without any one of them, the others are no majority. */
 export const fewMasters: Rule = ({ isCluster, model, layout: { voters, need } }) =>
   isCluster && voters.size > 0 && voters.size - 1 < need && !mayMissMasters(model.topology)
-    ? [{ type: 'fewMasters', severity: 'risk', masters: [...voters], mend: [] }]
+    ? [{ type: 'fewMasters', severity: 'risk', masters: [...voters], commands: [] }]
     : [];

@@ -1,9 +1,9 @@
 // The rule about atomic slot migrations, and which remedies wait while one runs.
-// Source: src/engine/SPEC.md (A). Boundary: the words are in src/i18n.
+// Source: src/engine/SPEC.md (A). Boundary: the words are in audit/texts.
 import { lacksAtomicMigration } from '../verdict/copying';
 import type { Finding } from './types';
 import { underWayIn } from '../read/migration';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 const questions = {
   source: ['CLUSTER', 'GETSLOTMIGRATIONS'],
@@ -15,14 +15,14 @@ export const slotMigrations: Rule = ({ model, runs, reported }) =>
     const { starter, from, to, state } = migration;
     const ends = starter === 'source' ? [from, to] : [to, from];
     const on = ends.find((name) => name !== null && runs(name)) ?? null;
-    const mend = state === 'failed' ? [] : [{ on, argv: questions[starter] }];
+    const commands = state === 'failed' ? [] : [{ on, argv: questions[starter] }];
     const source = reported.get(from ?? '');
     const isHopeless = state === 'retrying' && source !== undefined && lacksAtomicMigration(model, source);
-    const tooOld = isHopeless && ({ isSourceTooOld: true, mend: [] } as const);
-    return { type: 'slotMigration', severity: 'hint', ...migration, mend, ...tooOld };
+    const tooOld = isHopeless && ({ isSourceTooOld: true, commands: [] } as const);
+    return { type: 'slotMigration', severity: 'hint', ...migration, commands, ...tooOld };
   });
 
-/** Their remedies change a role or a slot, or restart a server. That ends a migration, or is refused during one. */
+/** The remedies of these findings change a role or a slot, or restart a server. That ends a migration, or is refused during one. */
 const disturbs = (one: Finding): boolean =>
   one.type === 'openSlots' ||
   one.type === 'fewMasters' ||
@@ -31,7 +31,7 @@ const disturbs = (one: Finding): boolean =>
   (one.type === 'cannotCopy' && one.why === 'version');
 
 /** A master that is being given its first slots has a use, and so have its replicas. */
-export function besideMigrations(found: readonly Finding[], { model }: Facts): readonly Finding[] {
+export function besideMigrations(found: readonly Finding[], { model }: RuleFacts): readonly Finding[] {
   const running = underWayIn(model.topology);
   if (running.length === 0) return found;
   const isOfTarget = (one: Finding): boolean =>
@@ -39,6 +39,6 @@ export function besideMigrations(found: readonly Finding[], { model }: Facts): r
     running.some(({ to }) => to === one.master);
   return found.flatMap((one): readonly Finding[] => {
     if (one.severity === 'down' || !disturbs(one)) return [one];
-    return isOfTarget(one) ? [] : [{ ...one, mend: [], awaitsMigration: true }];
+    return isOfTarget(one) ? [] : [{ ...one, commands: [], awaitsMigration: true }];
   });
 }

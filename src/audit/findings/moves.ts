@@ -1,19 +1,19 @@
 // The rule about slots that are half moved, and how to end or undo each move without losing keys.
-// Source: src/engine/SPEC.md (M, R27), and each order tried on real clusters. Boundary: the words are in src/i18n.
+// Source: src/engine/SPEC.md (M, R27), and each order tried on real clusters. Boundary: the words are in audit/texts.
 import { canRestore } from '../verdict/copying';
 import { traitsIn } from '../verdict/layout';
-import type { Finding, Step } from './types';
+import type { Finding, CommandStep } from './types';
 import { rangesOf } from '../read/ranges';
 import { ownersAmong, reportedSlotsOf, strandedSlotsOf } from '../read/strandedKeys';
 import type { OwnerOf } from '../read/strandedKeys';
 import type { Server } from '../read/topology';
 import { namesOf } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 import { byRedisCli } from './slots';
 
 type Ending = Pick<
   Finding<'openSlots'>,
-  'successor' | 'mend' | 'newOwner' | 'isUndone' | 'isLeftover' | 'drained'
+  'successor' | 'commands' | 'newOwner' | 'isUndone' | 'isLeftover' | 'drained'
 >;
 
 interface Move {
@@ -32,7 +32,7 @@ interface OpenSlot extends Pick<Move, 'from' | 'stranded'> {
 }
 
 /** A node shows its own marks only, so a move is known from either side. Keys come from the owner, whoever a mark names. */
-function openMoves(facts: Facts, ownerOf: OwnerOf): readonly Move[] {
+function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
   const {
     model: { topology },
     runs,
@@ -73,7 +73,7 @@ function openMoves(facts: Facts, ownerOf: OwnerOf): readonly Move[] {
 }
 
 /** Slots that are in the same state, and so get the same commands. A target that is gone counts only if it is the only one. */
-function inMoves(facts: Facts, open: readonly OpenSlot[], ownerOf: OwnerOf): readonly Move[] {
+function inMoves(facts: RuleFacts, open: readonly OpenSlot[], ownerOf: OwnerOf): readonly Move[] {
   const moves = new Map<string, Move>();
   for (const { slot, from, targets, stranded } of open) {
     const [to = targets[0] ?? '', ...others] = targets.filter((name) => targetOf(facts, from, name));
@@ -85,11 +85,11 @@ function inMoves(facts: Facts, open: readonly OpenSlot[], ownerOf: OwnerOf): rea
   return [...moves.values()];
 }
 
-const sideOf = ({ reported }: Facts, name: string): Server | undefined =>
+const sideOf = ({ reported }: RuleFacts, name: string): Server | undefined =>
   reported.get(name)?.state === 'noaddr' ? undefined : reported.get(name);
 
 /** One that copies the source now has dropped the keys that it had got. */
-const targetOf = (facts: Facts, from: string, name: string): Server | undefined =>
+const targetOf = (facts: RuleFacts, from: string, name: string): Server | undefined =>
   sideOf(facts, name)?.master === from ? undefined : sideOf(facts, name);
 
 export const openSlots: Rule = (facts) => {
@@ -97,20 +97,20 @@ export const openSlots: Rule = (facts) => {
   return openMoves(facts, ownerOf).map((move) => findingOf(facts, move, ownerOf));
 };
 
-function findingOf(facts: Facts, move: Move, ownerOf: OwnerOf): Finding {
+function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
   const { from, to, others, slots, stranded } = move;
   const { reported, now, runs } = facts;
   const [source, target] = [sideOf(facts, from), targetOf(facts, from, to)];
   const gone = !source || !target;
   // The source still owns the slots. If there is no other side, it need not wait for it any more.
-  const mend = source && !target && runs(from) ? slots.map((slot) => stable(source, slot)) : [];
+  const commands = source && !target && runs(from) ? slots.map((slot) => stable(source, slot)) : [];
   const { unreachable } = byRedisCli(facts);
   const isMissing = stranded !== undefined && now.rule === 'served';
   const isDown = isMissing || (now.rule === 'openSlot' && slots.includes(now.slot));
   const areSlotless =
     now.rule === 'served' &&
     unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
-  const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, mend };
+  const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, commands };
   const { config } = facts.model;
   const isReplicated =
     config.servers.every(
@@ -133,32 +133,33 @@ function findingOf(facts: Facts, move: Move, ownerOf: OwnerOf): Finding {
 
 /** Another master than the source has the slots, so the source has given up their keys. Only marks are left. */
 function leftoverOf(
-  { reported, runs }: Facts,
+  { reported, runs }: RuleFacts,
   { from, to, slots }: Move,
   ownerOf: OwnerOf,
 ): Ending | undefined {
   if (slots.some((slot) => [undefined, from].includes(ownerOf(slot)?.name))) return undefined;
-  const marked = (name: string, how: 'importing' | 'migrating', slot: number): readonly Step[] => {
+  const marked = (name: string, how: 'importing' | 'migrating', slot: number): readonly CommandStep[] => {
     const server = reported.get(name);
     return server && runs(name) && server[how].some((mark) => mark.slot === slot)
       ? [stable(server, slot)]
       : [];
   };
-  const mend = [...new Set(slots)].flatMap((slot) => [
+  const commands = [...new Set(slots)].flatMap((slot) => [
     ...marked(from, 'migrating', slot),
     ...(ownerOf(slot)?.name === to ? marked(to, 'importing', slot) : []),
   ]);
-  return mend.length > 0 ? { isLeftover: true, mend } : undefined;
+  return commands.length > 0 ? { isLeftover: true, commands } : undefined;
 }
 
 /** By hand, if all ends run. The keys that had moved to a replaced target are on its successor. */
-function endOfMove(facts: Facts, source: Server, move: Move, ownerOf: OwnerOf): Ending | undefined {
+function endOfMove(facts: RuleFacts, source: Server, move: Move, ownerOf: OwnerOf): Ending | undefined {
   const { model, now, reported, runs } = facts;
   const { to, others, slots, stranded } = move;
   const targets = [to, ...others].flatMap((name) => reported.get(name) ?? []);
   const [target] = targets;
   if (!target || slots.some((slot) => ownerOf(slot) !== source)) return undefined;
-  if (target.master === null && !runs(to) && target.slots.length === 0) return { successor: null, mend: [] };
+  if (target.master === null && !runs(to) && target.slots.length === 0)
+    return { successor: null, commands: [] };
   const heads = [...new Set(targets.flatMap(({ name, master }) => reported.get(master ?? name) ?? []))];
   // Beside a dead master, the commands need a cluster that serves, and ends that agree about the owner.
   const doAgree = model.topology.symptoms.every(({ kind }) => kind !== 'disagreement');
@@ -178,8 +179,13 @@ function endOfMove(facts: Facts, source: Server, move: Move, ownerOf: OwnerOf): 
 const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
 
 /** The marks that no text shows at the master itself. */
-function openings(source: Server, target: Server, slots: readonly number[]): readonly Step[] {
-  const open = (slot: number, on: Server, how: 'importing' | 'migrating', to: Server): readonly Step[] =>
+function openings(source: Server, target: Server, slots: readonly number[]): readonly CommandStep[] {
+  const open = (
+    slot: number,
+    on: Server,
+    how: 'importing' | 'migrating',
+    to: Server,
+  ): readonly CommandStep[] =>
     on[how].some((mark) => mark.slot === slot && mark.other === to.name && !mark.isAtReplica)
       ? []
       : [{ on: on.name, argv: ['CLUSTER', 'SETSLOT', String(slot), how.toUpperCase(), idOf(to)] }];
@@ -197,7 +203,7 @@ function byHand(source: Server, target: Server, others: readonly Server[], slots
   const first = slots.reduce((a, b) => Math.min(a, b));
   return {
     newOwner: { name: target.name, id: idOf(target) },
-    mend: [
+    commands: [
       ...openings(source, target, slots),
       ...importsOf(source, others, first),
       ...others.flatMap((other) => transfer(other, target, first)),
@@ -208,7 +214,7 @@ function byHand(source: Server, target: Server, others: readonly Server[], slots
 }
 
 /** A master may send the keys of another's slot only while it imports that slot. Redis 8 does not even list them otherwise. */
-const importsOf = (source: Server, targets: readonly Server[], slot: number): readonly Step[] =>
+const importsOf = (source: Server, targets: readonly Server[], slot: number): readonly CommandStep[] =>
   targets.flatMap((target) => openings(source, target, [slot]).filter(({ on }) => on === target.name));
 
 /**
@@ -218,10 +224,15 @@ const importsOf = (source: Server, targets: readonly Server[], slot: number): re
 function undo(source: Server, targets: readonly Server[], slots: readonly number[]): Ending {
   const first = slots.reduce((a, b) => Math.min(a, b));
   const back = targets.flatMap((target) => transfer(target, source, first));
-  return { isUndone: true, mend: [...importsOf(source, targets, first), stable(source, first), ...back] };
+  return { isUndone: true, commands: [...importsOf(source, targets, first), stable(source, first), ...back] };
 }
 
-function transfer(from: Server, to: Server, slot: number, ...options: readonly string[]): readonly Step[] {
+function transfer(
+  from: Server,
+  to: Server,
+  slot: number,
+  ...options: readonly string[]
+): readonly CommandStep[] {
   const place = [to.ip || (to.hostname ?? 'HOST'), String(to.port || 'PORT')];
   return [
     { on: from.name, argv: ['CLUSTER', 'GETKEYSINSLOT', String(slot), '100'] },
@@ -229,7 +240,7 @@ function transfer(from: Server, to: Server, slot: number, ...options: readonly s
   ];
 }
 
-const stable = ({ name }: Server, slot: number): Step => ({
+const stable = ({ name }: Server, slot: number): CommandStep => ({
   on: name,
   argv: ['CLUSTER', 'SETSLOT', String(slot), 'STABLE'],
 });

@@ -6,12 +6,12 @@ import { judge, stops, votesNeeded } from '../verdict/judge';
 import type { Layout } from '../verdict/layout';
 import type { Finding } from './types';
 import { heirsOf, mastersOf, namesOf, stepsOfFix } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 const placeOf = { host: hostOf, zone: ({ zone }: PlacedServer) => zone };
 
 /** Those on one host are not listed again for their zone. */
-function wholeShards(facts: Facts, of: 'host' | 'zone') {
+function wholeShards(facts: RuleFacts, of: 'host' | 'zone') {
   return mastersOf(facts).flatMap((master) => {
     const replicas = heirsOf(facts, master.name);
     const isAllIn = (what: typeof of): boolean =>
@@ -27,8 +27,11 @@ export const samePlace: Rule = (facts) =>
   (['host', 'zone'] as const).flatMap((of): readonly Finding[] => {
     const shards = wholeShards(facts, of);
     if (shards.length === 0) return [];
-    const mend = stepsOfFix(facts, (layout) => wholeShards({ ...facts, layout }, of).length < shards.length);
-    return [{ type: of === 'host' ? 'sameHost' : 'sameZone', severity: 'risk', shards, mend }];
+    const commands = stepsOfFix(
+      facts,
+      (layout) => wholeShards({ ...facts, layout }, of).length < shards.length,
+    );
+    return [{ type: of === 'host' ? 'sameHost' : 'sameZone', severity: 'risk', shards, commands }];
   });
 
 const survives =
@@ -42,7 +45,7 @@ export const majority: Rule = (facts) =>
     if (ruling.rule !== 'noMajority' || ruling.voters !== 'masters' || facts.layout.voters.size < 3)
       return [];
     const { masters, have: left, need: needed } = ruling;
-    const found = { place, masters, left, needed, mend: stepsOfFix(facts, survives(names)) };
+    const found = { place, masters, left, needed, commands: stepsOfFix(facts, survives(names)) };
     return [{ type: of === 'host' ? 'hostMajority' : 'zoneMajority', severity: 'risk', ...found }];
   });
 
@@ -53,7 +56,7 @@ export const replicasTogether: Rule = (facts) =>
     const shards = names.map((name) => facts.layout.masterOf.get(name) ?? name);
     const masters = ruling.masters.filter((name) => shards.indexOf(name) !== shards.lastIndexOf(name));
     if (masters.length === 0) return [];
-    const found = { of, place, masters, needed: ruling.need, mend: stepsOfFix(facts, survives(names)) };
+    const found = { of, place, masters, needed: ruling.need, commands: stepsOfFix(facts, survives(names)) };
     return [{ type: 'replicasTogether', severity: 'risk', ...found }];
   });
 
@@ -67,8 +70,8 @@ export const sentinelsTogether: Rule = (facts) => {
     const together = names.filter((name) => voters.has(name)).length;
     const master = names.find((name) => serving.has(name)) ?? null;
     if (running - together >= needed || (master === null && together < 2)) return [];
-    const mend = master === null ? [] : stepsOfFix(facts, survives(names));
-    const found = { of, place, master, together, left: running - together, needed, mend };
+    const commands = master === null ? [] : stepsOfFix(facts, survives(names));
+    const found = { of, place, master, together, left: running - together, needed, commands };
     return [{ type: 'sentinelsTogether', severity: master === null ? 'hint' : 'risk', ...found }];
   });
 };

@@ -1,14 +1,14 @@
 // Every finding that advises a promotion passes here. It keeps its command only if the texts show that the replica has data, and
-// the most of its master's running replicas. Boundary: masters.ts says which command fits; the words are in src/i18n.
+// the most of its master's running replicas. Boundary: masters.ts says which command fits; the words are in audit/texts.
 import type { PlacedServer } from '../../engine/servers';
 import { showsData } from '../verdict/health';
 import { firstChoices } from '../verdict/heirs';
 import { directiveOf } from '../verdict/layout';
-import type { Finding, LostMaster, PromotionCheck, Step } from './types';
+import type { Finding, LostMaster, PromotionCheck, CommandStep } from './types';
 import type { Server } from '../read/topology';
 import { mayBeOlder } from './copies';
 import { canElect, heirsOf, measureOf, namesOf } from './rules';
-import type { Facts } from './rules';
+import type { RuleFacts } from './rules';
 
 /** A replica that lacks more bytes than this, or half of all, is far behind. */
 const FAR_BYTES = 1024 * 1024;
@@ -17,26 +17,26 @@ const isLost = (one: Finding): one is LostMaster =>
   one.type === 'failedMaster' || one.type === 'lostAddress' || one.type === 'masterDown';
 
 /** Null if the finding advises none. */
-function commandOf(finding: LostMaster, facts: Facts): string | null {
+function commandOf(finding: LostMaster, facts: RuleFacts): string | null {
   if (finding.replicas.length === 0 || (finding.type === 'masterDown' && finding.handsOver)) return null;
-  const step = finding.mend.find(({ argv }) => argv[1] === 'FAILOVER');
+  const step = finding.commands.find(({ argv }) => argv[1] === 'FAILOVER');
   if (step) return step.argv.join(' ');
   if (finding.type === 'masterDown') return 'REPLICAOF NO ONE';
   const waitsForVotes =
     finding.type === 'lostAddress' && !finding.mayBeEmpty && !finding.isForgotten && !canElect(facts);
-  return waitsForVotes && finding.mend.length === 0 ? 'CLUSTER FAILOVER FORCE' : null;
+  return waitsForVotes && finding.commands.length === 0 ? 'CLUSTER FAILOVER FORCE' : null;
 }
 
 const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys === 0;
 
 /** R27. A dead master may have been the first server to be upgraded. A replica whose link is up has read its last copy. */
-function mayHoldCopyOf(facts: Facts, replica: string, master: string): boolean {
+function mayHoldCopyOf(facts: RuleFacts, replica: string, master: string): boolean {
   const [copy, source] = [facts.reported.get(replica), facts.reported.get(master)];
   if ((copy?.usage?.keys ?? 0) > 0 || (copy?.link === 'up' && copy.version !== null)) return false;
   return mayBeOlder(facts, replica, master) || (isEmpty(copy) && !(copy?.version && source?.version));
 }
 
-function isProven(facts: Facts, heir: string, rivals: readonly string[], master: string): boolean {
+function isProven(facts: RuleFacts, heir: string, rivals: readonly string[], master: string): boolean {
   const { reported } = facts;
   const measure = measureOf(facts, rivals);
   const { offset = null } = reported.get(heir) ?? {};
@@ -53,7 +53,7 @@ function isProven(facts: Facts, heir: string, rivals: readonly string[], master:
 
 /** By priority first, and then by offset. */
 function choiceOfSentinels(
-  { layout, reported }: Facts,
+  { layout, reported }: RuleFacts,
   running: readonly PlacedServer[],
 ): string | undefined {
   const first = firstChoices(running, layout);
@@ -62,18 +62,21 @@ function choiceOfSentinels(
   return (first.length > 0 ? first : restarted).toSorted((a, b) => offsetOf(b) - offsetOf(a))[0]?.name;
 }
 
-const questions = (on: string): readonly Step[] => [
+const questions = (on: string): readonly CommandStep[] => [
   { on, argv: ['DBSIZE'] },
   { on, argv: ['INFO', 'replication'] },
 ];
 
 /** Sentinels would promote these empty replicas by themselves, and the master would copy one when it returns. */
-const barSteps = ({ layout: { config } }: Facts, empty: readonly PlacedServer[]): readonly Step[] =>
+const barSteps = (
+  { layout: { config } }: RuleFacts,
+  empty: readonly PlacedServer[],
+): readonly CommandStep[] =>
   empty
     .filter((one) => config.deployment === 'sentinel' && directiveOf(one, config, 'replica-priority') !== '0')
     .map(({ name }) => ({ on: name, argv: ['CONFIG', 'SET', 'replica-priority', '0'] }));
 
-export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
+export function withPromotionChecked(finding: Finding, facts: RuleFacts): Finding {
   if (!isLost(finding)) return finding;
   const command = commandOf(finding, facts);
   if (command === null) return finding;
@@ -94,5 +97,5 @@ export function withPromotionChecked(finding: Finding, facts: Facts): Finding {
     masterOffset: facts.reported.get(master)?.offset || null,
     needsVotes: finding.type === 'lostAddress' && !canElect(facts),
   };
-  return { ...finding, check, mend: areEmpty ? barSteps(facts, running) : replicas.flatMap(questions) };
+  return { ...finding, check, commands: areEmpty ? barSteps(facts, running) : replicas.flatMap(questions) };
 }

@@ -6,7 +6,7 @@ import {
   checksOf,
   cluster,
   master,
-  mendOf,
+  commandsOf,
   replica,
   sixNodes,
   thirds,
@@ -35,7 +35,7 @@ test('02 three masters, one replica: it cannot be given to another without a los
     master('208', [second]),
   ];
   expect(findingsIn(cluster(...nodes))).toMatchObject([
-    { type: 'noReplica', masters: ['18', '17'], down: [], left: ['18', '17'], mend: [] },
+    { type: 'noReplica', masters: ['18', '17'], down: [], left: ['18', '17'], commands: [] },
   ]);
 });
 
@@ -72,8 +72,8 @@ test('05 a failover during a reshard: some slots stay with the failed master, an
     master('8000', [[225, 5460]]),
   ];
   expect(findingsIn(cluster(...nodes))).toMatchObject([
-    { type: 'failedMaster', master: '8001', slots: [[182, 224]], why: 'noReplica', mend: [] },
-    { type: 'noReplica', masters: ['8004'], left: ['8004'], mend: [] },
+    { type: 'failedMaster', master: '8001', slots: [[182, 224]], why: 'noReplica', commands: [] },
+    { type: 'noReplica', masters: ['8004'], left: ['8004'], commands: [] },
   ]);
 });
 
@@ -91,14 +91,14 @@ test('06 a lost shard blocks redis-cli, so the open slots must wait, and so does
   const found = findingsIn(cluster(...nodes));
   const unreachable = ['17602'];
   expect(found).toMatchObject([
-    { type: 'failedMaster', master: '17602', why: 'noReplica', mend: [] },
-    { type: 'noReplica', masters: ['17600', '17601'], mend: [] },
-    { type: 'openSlots', slots: [[93, 93]], from: '17600', to: '17601', unreachable, mend: [] },
-    { type: 'openSlots', slots: [[5461, 5461]], from: '17601', to: '17600', unreachable, mend: [] },
+    { type: 'failedMaster', master: '17602', why: 'noReplica', commands: [] },
+    { type: 'noReplica', masters: ['17600', '17601'], commands: [] },
+    { type: 'openSlots', slots: [[93, 93]], from: '17600', to: '17601', unreachable, commands: [] },
+    { type: 'openSlots', slots: [[5461, 5461]], from: '17601', to: '17600', unreachable, commands: [] },
     { type: 'emptyMaster', master: '17603', runs: true },
     { type: 'handshake', servers: ['17699'] },
   ]);
-  expect(mendOf(found, 'emptyMaster')).toEqual([]);
+  expect(commandsOf(found, 'emptyMaster')).toEqual([]);
 });
 
 test('07 a master after RESET HARD: its slots are lost, although CLUSTER INFO says ok', () => {
@@ -125,8 +125,8 @@ test('10 CLUSTER SHARDS after a failover: the old master is away, so the new one
     master('34', [third], { offset: 490 }),
   ];
   expect(findingsIn({ ...cluster(...nodes), read: ['CLUSTER SHARDS'] })).toMatchObject([
-    { type: 'noReplica', masters: ['34'], left: ['34'], mend: [] },
-    { type: 'emptyMaster', master: '232', runs: false, mend: [] },
+    { type: 'noReplica', masters: ['34'], left: ['34'], commands: [] },
+    { type: 'emptyMaster', master: '232', runs: false, commands: [] },
   ]);
 });
 
@@ -140,7 +140,7 @@ test('13 INFO replication of one master: without the other server’s, only the 
     read: ['INFO'],
     servers: [master('master', [], { offset: 0, ip: '' })],
   });
-  expect(findingsIn(reported)).toMatchObject([{ type: 'noReplica', masters: ['master'], mend: [] }]);
+  expect(findingsIn(reported)).toMatchObject([{ type: 'noReplica', masters: ['master'], commands: [] }]);
 });
 
 test('14 SENTINEL MASTER: the master is down, and no replica is known', () => {
@@ -158,7 +158,7 @@ test('14 SENTINEL MASTER: the master is down, and no replica is known', () => {
       parallelSyncs: 1,
     },
   });
-  expect(findingsIn(reported)).toMatchObject([{ type: 'masterDown', replicas: [], mend: [] }]);
+  expect(findingsIn(reported)).toMatchObject([{ type: 'masterDown', replicas: [], commands: [] }]);
 });
 
 test('16 SENTINEL SENTINELS: one other sentinel, and it is down', () => {

@@ -7,12 +7,12 @@ import { judge } from '../verdict/judge';
 import type { Ruling } from '../verdict/judge';
 import { canTakeOver, minReplicasOf, traitsIn } from '../verdict/layout';
 import { lastCopyIn } from '../verdict/symptoms';
-import type { Finding, Step, Unfit } from './types';
+import type { Finding, CommandStep, Unfit } from './types';
 import type { Server } from '../read/topology';
 import { mayBeOlder, obstaclesIn } from './copies';
 import { rivalsIn } from './masters';
 import { configure, heirsOf, isAssumed, mastersOf, namesOf, stepsOfFix } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 export const noReplica: Rule = (facts) => {
   const { layout, isCluster, runs } = facts;
@@ -21,7 +21,7 @@ export const noReplica: Rule = (facts) => {
   if (masters.length === 0 || isSplit || isAssumed(facts, 'replicas')) return [];
   const down = masters.flatMap((name) => namesOf(layout.replicas.get(name) ?? []));
   let left = masters;
-  const mend = stepsOfFix(facts, ({ replicas, masterOf }) => {
+  const commands = stepsOfFix(facts, ({ replicas, masterOf }) => {
     left = masters.filter(
       (name) => !masterOf.has(name) && !replicas.get(name)?.some((one) => runs(one.name)),
     );
@@ -35,7 +35,7 @@ export const noReplica: Rule = (facts) => {
     masters,
     down,
     left,
-    mend,
+    commands,
     ...(replaced.length > 0 && { replaced }),
     ...(oldIds.length > 0 && { oldIds }),
     ...takingBack(facts, replaced),
@@ -43,11 +43,11 @@ export const noReplica: Rule = (facts) => {
   return [{ type: 'noReplica', severity: 'risk', ...found }];
 };
 
-export const takingBack = ({ model }: Facts, dead: readonly string[]) =>
+export const takingBack = ({ model }: RuleFacts, dead: readonly string[]) =>
   dead.some((name) => traitsIn(model.config, name).replicatesOpenSlots) && ({ mayTakeBack: true } as const);
 
 /** Dead masters without slots. A successor has a later config epoch than the master that it has replaced. */
-function replacedBy({ model, layout, reported, runs, isCluster }: Facts, masters: readonly string[]) {
+function replacedBy({ model, layout, reported, runs, isCluster }: RuleFacts, masters: readonly string[]) {
   const latest = Math.max(...masters.map((name) => reported.get(name)?.epoch ?? Infinity));
   return namesOf(isCluster ? model.config.servers : []).filter((name) => {
     const { role, state, epoch } = reported.get(name) ?? {};
@@ -57,7 +57,7 @@ function replacedBy({ model, layout, reported, runs, isCluster }: Facts, masters
 }
 
 /** The running replicas that `test` holds for, and whether a master, host or zone is then lost for good. */
-function barred(facts: Facts, test: (replica: PlacedServer) => boolean) {
+function barred(facts: RuleFacts, test: (replica: PlacedServer) => boolean) {
   const { model, places } = facts;
   const shards = namesOf(mastersOf(facts)).map((name) => ({ name, heirs: heirsOf(facts, name) }));
   const replicas = namesOf(shards.flatMap(({ heirs }) => heirs.filter(test)));
@@ -81,16 +81,16 @@ export const noFailover: Rule = (facts) => {
       !canTakeOver(one, model.config) && !model.unsynced.includes(one.name) && one.unlinked !== 'never',
   );
   if (found.replicas.length === 0 || model.config.deployment === 'replication') return [];
-  const mend = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
+  const commands = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
   // Such a replica drops its data for a copy that it cannot read, and only this setting keeps it from being promoted then.
   const older = found.replicas.filter((name) =>
     mayBeOlder(facts, name, facts.layout.masterOf.get(name) ?? ''),
   );
-  const waits = older.length > 0 && !lastCopyIn(model.topology) && { mend: [], awaitsUpgrade: older };
-  return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, mend, ...waits }];
+  const waits = older.length > 0 && !lastCopyIn(model.topology) && { commands: [], awaitsUpgrade: older };
+  return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, commands, ...waits }];
 };
 
-const isEmptyAndStands = ({ model, isCluster }: Facts, replica: PlacedServer): boolean =>
+const isEmptyAndStands = ({ model, isCluster }: RuleFacts, replica: PlacedServer): boolean =>
   isCluster && model.emptyReplicas.includes(replica.name) && canTakeOver(replica, model.config);
 
 export const emptyReplicas: Rule = (facts) =>
@@ -101,13 +101,13 @@ export const emptyReplicas: Rule = (facts) =>
       replica,
       master,
       isOlder: obstaclesIn(facts, replica, master).includes('version'),
-      mend: [{ on: replica, argv: ['CONFIG', 'SET', 'cluster-replica-no-failover', 'yes'] }],
+      commands: [{ on: replica, argv: ['CONFIG', 'SET', 'cluster-replica-no-failover', 'yes'] }],
     })),
   );
 
 export const unsynced: Rule = (facts) => [...outOfSync(facts, true), ...outOfSync(facts, false)];
 
-function outOfSync(facts: Facts, areOlder: boolean): readonly Finding[] {
+function outOfSync(facts: RuleFacts, areOlder: boolean): readonly Finding[] {
   const isOlder = ({ name, master }: PlacedServer): boolean =>
     obstaclesIn(facts, name, master ?? '').includes('version');
   const found = barred(
@@ -120,23 +120,25 @@ function outOfSync(facts: Facts, areOlder: boolean): readonly Finding[] {
   const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));
   const promoted = heirs.length > 0 && ({ heirs, severity: 'risk' } as const);
   const older = areOlder && ({ areOlder, severity: 'risk', isCluster: facts.isCluster } as const);
-  return found.replicas.length > 0 ? [{ type: 'unsynced', ...found, ...promoted, ...older, mend: [] }] : [];
+  return found.replicas.length > 0
+    ? [{ type: 'unsynced', ...found, ...promoted, ...older, commands: [] }]
+    : [];
 }
 
 const MIN_REPLICAS = 'min-replicas-to-write';
 
 /** On the servers of these shards that ask for more; on all at once if all do. */
-function lowerMinReplicas(facts: Facts, masters: readonly string[], to: number): readonly Step[] {
+function lowerMinReplicas(facts: RuleFacts, masters: readonly string[], to: number): readonly CommandStep[] {
   const { model, layout } = facts;
   const asking = model.config.servers.filter((one) => minReplicasOf(one, model.config) > to);
   const members = asking.filter(({ name }) => masters.includes(layout.masterOf.get(name) ?? name));
   return configure(facts, MIN_REPLICAS, String(to), namesOf(members));
 }
 
-const inSync = (facts: Facts, master: string): readonly PlacedServer[] =>
+const inSync = (facts: RuleFacts, master: string): readonly PlacedServer[] =>
   heirsOf(facts, master).filter(({ name }) => !facts.model.unsynced.includes(name));
 
-const isShort = (facts: Facts, master: PlacedServer): boolean =>
+const isShort = (facts: RuleFacts, master: PlacedServer): boolean =>
   inSync(facts, master.name).length < minReplicasOf(master, facts.model.config);
 
 export const fewerThanMinReplicas: Rule = (facts) => {
@@ -145,15 +147,15 @@ export const fewerThanMinReplicas: Rule = (facts) => {
   const masters = namesOf(short);
   const needed = Math.max(...short.map((master) => minReplicasOf(master, facts.model.config)));
   const running = Math.min(...masters.map((name) => inSync(facts, name).length));
-  const mend = lowerMinReplicas(facts, masters, running);
-  return [{ type: 'fewerThanMinReplicas', severity: 'down', masters, needed, running, mend }];
+  const commands = lowerMinReplicas(facts, masters, running);
+  return [{ type: 'fewerThanMinReplicas', severity: 'down', masters, needed, running, commands }];
 };
 
 /** Only a hint where a spare replica of another master may move over. */
 export const noSpareReplica: Rule = (facts) => [...tightShards(facts, false), ...tightShards(facts, true)];
 
 /** `isOfHeirs`: a replica asks for more than its master does. */
-function tightShards(facts: Facts, isOfHeirs: boolean): readonly Finding[] {
+function tightShards(facts: RuleFacts, isOfHeirs: boolean): readonly Finding[] {
   const { model, layout } = facts;
   const tight = mastersOf(facts).flatMap((master) => {
     const members = [master, ...inSync(facts, master.name)];
@@ -170,11 +172,11 @@ function tightShards(facts: Facts, isOfHeirs: boolean): readonly Finding[] {
     members.some(({ name }) => !['open', 'served'].includes(judge(layout, [name]).rule)),
   );
   const needed = Math.max(...tight.map((shard) => shard.needed));
-  const mend = lowerMinReplicas(facts, masters, Math.min(...tight.map(({ spare }) => spare)));
+  const commands = lowerMinReplicas(facts, masters, Math.min(...tight.map(({ spare }) => spare)));
   const heirs = namesOf(
     tight.flatMap(({ members }) => members).filter((one) => minReplicasOf(one, model.config) === needed),
   );
-  const found = { masters, needed, mend, ...(isOfHeirs && { heirs }) };
+  const found = { masters, needed, commands, ...(isOfHeirs && { heirs }) };
   return [{ type: 'noSpareReplica', severity: stops ? 'risk' : 'hint', ...found }];
 }
 
@@ -184,12 +186,12 @@ export const unfitReplicas: Rule = (facts) =>
     const isRunning = role === 'replica' && state !== 'handshake' && facts.runs(name);
     const why = facts.isCluster && isRunning ? unfit(facts, replica) : null;
     if (why === null) return [];
-    const remedy = why === 'noSlots' ? employ(facts, name) : { mend: [] };
+    const remedy = why === 'noSlots' ? useOf(facts, name) : { commands: [] };
     const severity = why === 'noMaster' ? 'risk' : 'hint';
     return [{ type: 'unfitReplica', severity, replica: name, master, why, ...remedy }];
   });
 
-function unfit({ reported, layout }: Facts, replica: Server): Unfit | null {
+function unfit({ reported, layout }: RuleFacts, replica: Server): Unfit | null {
   const master = reported.get(replica.master ?? '');
   if (!master) return 'noMaster';
   if (master.role === 'replica') return 'ofReplica';
@@ -197,12 +199,12 @@ function unfit({ reported, layout }: Facts, replica: Server): Unfit | null {
 }
 
 /** A server without a use goes where the fix wants it, or where the fewest replicas are. Beside one or two masters, it should get slots. */
-export function employ(facts: Facts, name: string): Pick<Finding, 'mend' | 'awaitsUpgrade'> {
+export function useOf(facts: RuleFacts, name: string): Pick<Finding, 'commands' | 'awaitsUpgrade'> {
   const { layout, reported, runs, fix } = facts;
   const masters = namesOf(mastersOf(facts));
   if (runs(name) && masters.length > 0 && masters.every((one) => mayBeOlder(facts, name, one)))
-    return { mend: [], awaitsUpgrade: [name] };
-  if (!runs(name) || layout.voters.size < 3 || heirsOf(facts, name).length > 0) return { mend: [] };
+    return { commands: [], awaitsUpgrade: [name] };
+  if (!runs(name) || layout.voters.size < 3 || heirsOf(facts, name).length > 0) return { commands: [] };
   const countOf = (master: string): number =>
     layout.replicas.get(master)?.filter((one) => runs(one.name)).length ?? 0;
   const planned = fix().steps.flatMap((step) =>
@@ -212,8 +214,8 @@ export function employ(facts: Facts, name: string): Pick<Finding, 'mend' | 'awai
     ...planned.filter((one) => layout.serving.has(one)),
     ...masters.toSorted((a, b) => countOf(a) - countOf(b)),
   ].filter((one) => obstaclesIn(facts, name, one).length === 0);
-  if (master === undefined) return { mend: [] };
+  if (master === undefined) return { commands: [] };
   return {
-    mend: [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }],
+    commands: [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }],
   };
 }

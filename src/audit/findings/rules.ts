@@ -1,8 +1,8 @@
 // What every rule asks of a model: who runs, who can take over, what the fix would change, and how a command reaches all servers.
-// Boundary: whether a loss stops anything is decided in analysis/audit, never here. The rules are in the files beside this one.
+// Boundary: whether a loss stops anything is decided in audit/verdict, never here. The rules are in the files beside this one.
 import type { PlacedServer } from '../../engine/servers';
 import { verdictOf } from '../verdict/audit';
-import type { Verdict } from '../verdict/audit';
+import type { AuditVerdict } from '../verdict/audit';
 import type { AssumptionKey } from '../verdict/assumptions';
 import { planFix } from '../fix';
 import type { Fix } from '../fix';
@@ -13,15 +13,15 @@ import type { Ruling } from '../verdict/judge';
 import { directiveOf, layoutOf } from '../verdict/layout';
 import type { Layout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
-import type { Finding, Step } from './types';
+import type { Finding, CommandStep } from './types';
 import type { Names, Server } from '../read/topology';
 
-export interface Facts {
+export interface RuleFacts {
   readonly model: Model;
   readonly layout: Layout;
   readonly now: Ruling;
   /** Without regard to losses. */
-  readonly verdict: Verdict;
+  readonly verdict: AuditVerdict;
   readonly isCluster: boolean;
   /** What the texts say about each server, by name. */
   readonly reported: ReadonlyMap<string, Server>;
@@ -32,9 +32,9 @@ export interface Facts {
   readonly fix: () => Fix;
 }
 
-export type Rule = (facts: Facts) => readonly Finding[];
+export type Rule = (facts: RuleFacts) => readonly Finding[];
 
-export function factsOf(model: Model): Facts {
+export function ruleFactsOf(model: Model): RuleFacts {
   const layout = layoutOf(model);
   const now = judge(layout);
   const dead = new Set(model.dead);
@@ -59,15 +59,15 @@ export const namesOf = (servers: readonly { readonly name: string }[]): Names =>
   servers.map(({ name }) => name);
 
 /** A finding says nothing about a value that was only filled in. */
-export const isAssumed = ({ model }: Facts, key: AssumptionKey): boolean =>
+export const isAssumed = ({ model }: RuleFacts, key: AssumptionKey): boolean =>
   model.assumptions.some((one) => one.key === key && !one.isAnswered);
 
 /** The running masters to which clients write. */
-export const mastersOf = ({ layout, runs }: Facts): readonly PlacedServer[] =>
+export const mastersOf = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => runs(name));
 
 /** An append-only file brings the keys back, but no offset. Beside such a replica, only the numbers of keys compare. */
-export function measureOf({ layout, reported }: Facts, replicas: Names): (name: string) => number | null {
+export function measureOf({ layout, reported }: RuleFacts, replicas: Names): (name: string) => number | null {
   const hasLostOffset = (name: string): boolean =>
     layout.neverSynced.includes(name) &&
     !layout.mayBeEmpty.includes(name) &&
@@ -77,8 +77,8 @@ export function measureOf({ layout, reported }: Facts, replicas: Names): (name: 
     : (name) => reported.get(name)?.offset ?? null;
 }
 
-/** Its running replicas, the one with the most data first. */
-export function heirsOf(facts: Facts, master: string): readonly PlacedServer[] {
+/** The master's running replicas, the one with the most data first. */
+export function heirsOf(facts: RuleFacts, master: string): readonly PlacedServer[] {
   const { layout, runs } = facts;
   const running = (layout.replicas.get(master) ?? []).filter(({ name }) => runs(name));
   const measure = measureOf(facts, namesOf(running));
@@ -92,25 +92,34 @@ export function heirsOf(facts: Facts, master: string): readonly PlacedServer[] {
 }
 
 /** Whether enough masters or sentinels run to agree on a failover. */
-export const canElect = ({ layout: { voters, need }, runs }: Facts): boolean =>
+export const canElect = ({ layout: { voters, need }, runs }: RuleFacts): boolean =>
   [...voters].filter(runs).length >= need;
 
-/** The steps of the fix, if `isMended` holds after them. */
-export function stepsOfFix({ fix }: Facts, isMended: (after: Layout) => boolean): readonly Step[] {
+/** The steps of the fix, if `isFixed` holds after them. */
+export function stepsOfFix({ fix }: RuleFacts, isFixed: (after: Layout) => boolean): readonly CommandStep[] {
   const { steps, after } = fix();
-  return steps.length > 0 && isMended(layoutOf(after)) ? steps.map(({ on, argv }) => ({ on, argv })) : [];
+  return steps.length > 0 && isFixed(layoutOf(after)) ? steps.map(({ on, argv }) => ({ on, argv })) : [];
 }
 
 /** `redis-cli --cluster …` asks one server, and finds the others through it. */
-export function toCluster({ model, runs }: Facts, command: string, ...rest: Names): readonly Step[] {
+export function toCluster(
+  { model, runs }: RuleFacts,
+  command: string,
+  ...rest: Names
+): readonly CommandStep[] {
   const running = model.topology.servers.filter(({ name, state }) => runs(name) && state === 'ok');
-  const door = running.find(({ ip }) => ip !== '') ?? running.find(({ hostname }) => hostname !== null);
-  const address = door ? `${door.ip || door.hostname}:${door.port}` : 'HOST:PORT';
+  const contact = running.find(({ ip }) => ip !== '') ?? running.find(({ hostname }) => hostname !== null);
+  const address = contact ? `${contact.ip || contact.hostname}:${contact.port}` : 'HOST:PORT';
   return [{ on: null, argv: ['redis-cli', '--cluster', command, address, ...rest] }];
 }
 
 /** The same setting on these servers, or on all. */
-export function configure(facts: Facts, name: string, value: string, servers?: Names): readonly Step[] {
+export function configure(
+  facts: RuleFacts,
+  name: string,
+  value: string,
+  servers?: Names,
+): readonly CommandStep[] {
   const { model, layout, runs, isCluster } = facts;
   const argv = ['CONFIG', 'SET', name, value];
   const all = namesOf(model.config.servers).filter(
@@ -123,12 +132,12 @@ export function configure(facts: Facts, name: string, value: string, servers?: N
 }
 
 /** Joins a lone node to a running master. */
-export function meet({ layout, reported, runs }: Facts, on: string): readonly Step[] {
-  const door = [...layout.serving.keys()]
+export function meet({ layout, reported, runs }: RuleFacts, on: string): readonly CommandStep[] {
+  const contact = [...layout.serving.keys()]
     .filter((name) => name !== on && runs(name))
     .map((name) => reported.get(name))
     .find((one) => one?.ip);
-  if (!door) return [];
-  const ports = [door.port, door.busPort].filter((port) => port !== null).map(String);
-  return [{ on, argv: ['CLUSTER', 'MEET', door.ip, ...ports] }];
+  if (!contact) return [];
+  const ports = [contact.port, contact.busPort].filter((port) => port !== null).map(String);
+  return [{ on, argv: ['CLUSTER', 'MEET', contact.ip, ...ports] }];
 }

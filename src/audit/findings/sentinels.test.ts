@@ -1,7 +1,7 @@
 // Rules about plain replication and sentinels: the smallest deployment that shows each, and one that does not.
 import { describe, expect, test } from 'vitest';
 import { findingsIn } from '../testdata/findingsIn';
-import { master, mendOf, replica, topology, typesOf } from '../testdata/findingsSample';
+import { master, commandsOf, replica, topology, typesOf } from '../testdata/findingsSample';
 import type { Sentinel, Topology, Watched } from '../read/topology';
 import type { Zones } from '../read/zones';
 
@@ -19,7 +19,7 @@ describe('plain replication', () => {
   });
   test('with two masters loses writes', () => {
     expect(findingsIn(plain(...pair, master('c')))).toMatchObject([
-      { type: 'twoMasters', masters: ['a', 'c'], alone: ['c'], mend: [] },
+      { type: 'twoMasters', masters: ['a', 'c'], alone: ['c'], commands: [] },
       { type: 'noSentinels' },
     ]);
   });
@@ -69,7 +69,7 @@ describe('sentinels', () => {
     const withQuorum = (quorum: number): Topology => watching({ watched: { ...watched, quorum } });
     expect(findingsIn(withQuorum(4))).toMatchObject([{ type: 'quorum', severity: 'risk' }]);
     expect(findingsIn(withQuorum(3))).toMatchObject([{ type: 'quorum', severity: 'hint' }]);
-    expect(mendOf(findingsIn(withQuorum(4)), 'quorum')).toEqual(['$> SENTINEL SET mymaster quorum 2']);
+    expect(commandsOf(findingsIn(withQuorum(4)), 'quorum')).toEqual(['$> SENTINEL SET mymaster quorum 2']);
   });
   test('must not all go with one host or zone', () => {
     const beside = sentinels('10.0.0.1', '10.0.0.1').map((one, i) => ({ ...one, port: one.port + i }));
@@ -94,13 +94,13 @@ describe('sentinels', () => {
     });
     expect(findingsIn(reported, {}, { stuck: 'b' })).toMatchObject([
       { type: 'masterDown', check: { command: 'REPLICAOF NO ONE' } },
-      { type: 'sentinelDown', mend: [] },
+      { type: 'sentinelDown', commands: [] },
     ]);
   });
   test('can be asked to replace a master', () => {
     const reported = watching({
       servers: [master('a', [], { state: 'fail' }), replica('b', 'a', { offset: 900 })],
     });
-    expect(mendOf(findingsIn(reported), 'masterDown')).toEqual(['s1> SENTINEL FAILOVER mymaster']);
+    expect(commandsOf(findingsIn(reported), 'masterDown')).toEqual(['s1> SENTINEL FAILOVER mymaster']);
   });
 });

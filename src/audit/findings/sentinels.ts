@@ -3,23 +3,23 @@
 import { majorityOf, mayReset } from '../fix/group';
 import { votesNeeded } from '../verdict/judge';
 import { sentinelAddress, sentinelName } from '../verdict/members';
-import type { Step } from './types';
+import type { CommandStep } from './types';
 import { heirsOf, isAssumed, mastersOf, namesOf } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 /** Null if no text counts them. */
-const countOf = (facts: Facts): number | null =>
+const countOf = (facts: RuleFacts): number | null =>
   facts.model.config.deployment !== 'sentinel' || isAssumed(facts, 'sentinels')
     ? null
     : facts.layout.voters.size;
 
-const setting = ({ model: { topology } }: Facts, name: string, value: number): readonly Step[] =>
+const setting = ({ model: { topology } }: RuleFacts, name: string, value: number): readonly CommandStep[] =>
   topology.watched
     ? [{ on: null, argv: ['SENTINEL', 'SET', topology.watched.name, name, String(value)] }]
     : [];
 
 /** A sentinel that has just begun to watch knows no other one. With a quorum of 1, it would fail over on its own. */
-const toMajority = (facts: Facts): readonly Step[] =>
+const toMajority = (facts: RuleFacts): readonly CommandStep[] =>
   facts.layout.voters.size > 1 ? setting(facts, 'quorum', majorityOf(facts.layout.voters.size)) : [];
 
 export const quorum: Rule = (facts) => {
@@ -28,24 +28,24 @@ export const quorum: Rule = (facts) => {
   if (sentinels === null || quorum <= majorityOf(sentinels)) return [];
   const running = [...voters].filter(facts.runs).length;
   const never = quorum > running;
-  const mend = toMajority(facts);
-  return [{ type: 'quorum', severity: never ? 'risk' : 'hint', quorum, sentinels, running, mend }];
+  const commands = toMajority(facts);
+  return [{ type: 'quorum', severity: never ? 'risk' : 'hint', quorum, sentinels, running, commands }];
 };
 
 export const howMany: Rule = (facts) => {
   const sentinels = countOf(facts);
   if (sentinels === null) return [];
-  if (sentinels < 3) return [{ type: 'fewSentinels', severity: 'risk', sentinels, mend: [] }];
+  if (sentinels < 3) return [{ type: 'fewSentinels', severity: 'risk', sentinels, commands: [] }];
   const isEven = sentinels % 2 === 0 && [...facts.layout.voters].every(facts.runs);
-  return isEven ? [{ type: 'evenSentinels', severity: 'hint', sentinels, mend: [] }] : [];
+  return isEven ? [{ type: 'evenSentinels', severity: 'hint', sentinels, commands: [] }] : [];
 };
 
 export const noSentinels: Rule = (facts) =>
   namesOf(facts.model.config.deployment === 'replication' ? mastersOf(facts) : [])
     .filter((master) => heirsOf(facts, master).length > 0)
-    .map((master) => ({ type: 'noSentinels', severity: 'risk', master, mend: [] }));
+    .map((master) => ({ type: 'noSentinels', severity: 'risk', master, commands: [] }));
 
-const labelOf = ({ model }: Facts, name: string): string =>
+const labelOf = ({ model }: RuleFacts, name: string): string =>
   sentinelAddress(model.topology, name).address ?? name;
 
 export const sentinelDown: Rule = (facts) => {
@@ -55,13 +55,13 @@ export const sentinelDown: Rule = (facts) => {
   if (dead.length === 0) return [];
   const { watched } = model.topology;
   const running = all.filter(runs);
-  const mend =
+  const commands =
     watched && (verdict.type === 'survives' || verdict.type === 'fatal') && mayReset(model, layout)
       ? running.map((on) => ({ on, argv: ['SENTINEL', 'RESET', watched.name] }))
       : [];
   const sentinels = dead.map((name) => labelOf(facts, name));
   const needed = votesNeeded(layout, new Set(model.dead));
-  return [{ type: 'sentinelDown', severity: 'risk', sentinels, left: running.length, needed, mend }];
+  return [{ type: 'sentinelDown', severity: 'risk', sentinels, left: running.length, needed, commands }];
 };
 
 export const abstaining: Rule = (facts) => {
@@ -72,13 +72,13 @@ export const abstaining: Rule = (facts) => {
   const votes = { left: [...layout.voters].filter(runs).length, needed: layout.need };
   return [...new Set(found.map(({ why }) => why))].map((why) => {
     const sentinels = found.filter((one) => one.why === why).map(({ name }) => labelOf(facts, name));
-    return { type: 'sentinelAbstains', severity: 'risk', why, sentinels, ...votes, mend: [] };
+    return { type: 'sentinelAbstains', severity: 'risk', why, sentinels, ...votes, commands: [] };
   });
 };
 
 export const unreached: Rule = ({ now }) =>
   now.rule === 'unreached'
-    ? now.masters.map((master) => ({ type: 'masterUnreached', severity: 'down', master, mend: [] }))
+    ? now.masters.map((master) => ({ type: 'masterUnreached', severity: 'down', master, commands: [] }))
     : [];
 
 export const differing: Rule = (facts) => {
@@ -89,14 +89,14 @@ export const differing: Rule = (facts) => {
   );
   const isWhole = own.length > 0 && own.length === topology.sentinels.length;
   const found = [
-    { what: 'master', severity: 'risk', values: masters, mend: [] },
+    { what: 'master', severity: 'risk', values: masters, commands: [] },
     {
       what: 'quorum',
       severity: 'risk',
       values: isWhole ? own : quorums.map(String),
-      mend: toMajority(facts),
+      commands: toMajority(facts),
     },
-    { what: 'down-after-milliseconds', severity: 'hint', values: downAfterMs.map(String), mend: [] },
+    { what: 'down-after-milliseconds', severity: 'hint', values: downAfterMs.map(String), commands: [] },
   ] as const;
   return found.filter(({ values }) => values.length > 1).map((one) => ({ type: 'sentinelsDiffer', ...one }));
 };
@@ -107,5 +107,7 @@ export const downAfter: Rule = (facts) => {
   const { deployment, 'down-after-milliseconds': longest } = facts.model.config;
   const ms = facts.model.topology.watched?.differing?.downAfterMs[0] ?? longest;
   if (deployment !== 'sentinel' || ms >= shortestDownAfterMs) return [];
-  return [{ type: 'downAfter', severity: 'risk', ms, mend: setting(facts, 'down-after-milliseconds', 5000) }];
+  return [
+    { type: 'downAfter', severity: 'risk', ms, commands: setting(facts, 'down-after-milliseconds', 5000) },
+  ];
 };

@@ -2,18 +2,18 @@
 // Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
 import type { Finding } from './types';
 import type { Server } from '../read/topology';
-import { employ, takingBack } from './replicas';
+import { useOf, takingBack } from './replicas';
 import { heirsOf, meet, namesOf, toCluster } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 
 /** Those that the model has left out. */
-const straysOf = ({ model, reported }: Facts): readonly Server[] =>
+const straysOf = ({ model, reported }: RuleFacts): readonly Server[] =>
   model.ignored.flatMap(({ what, name }) => (what === 'server' && reported.get(name)) || []);
 
 const isSuspect = (server?: Server): boolean => server?.state === 'fail?' || server?.state === 'unreachable';
 
 /** redis-cli --cluster check could not connect to it, and so prints neither its role nor its slots. */
-const isUnconnected = ({ model, reported }: Facts, name: string): boolean =>
+const isUnconnected = ({ model, reported }: RuleFacts, name: string): boolean =>
   reported.get(name)?.state === 'unreachable' && model.topology.read.includes('cluster check');
 
 /** One node holds them down. A master that counts as dead has a finding of its own. */
@@ -25,13 +25,13 @@ export const suspected: Rule = (facts) => {
   const asked = servers.filter((name) => !reported.get(name)?.isPodDown);
   return (['suspected', 'unconnected'] as const).flatMap((type): readonly Finding[] => {
     const some = asked.filter((name) => isUnconnected(facts, name) === (type === 'unconnected'));
-    return some.length === 0 ? [] : [{ type, severity: 'hint', servers: some, mend: [] }];
+    return some.length === 0 ? [] : [{ type, severity: 'hint', servers: some, commands: [] }];
   });
 };
 
 export const podsDown: Rule = ({ model }) => {
   const servers = namesOf(model.topology.servers.filter(({ isPodDown }) => isPodDown));
-  return servers.length === 0 ? [] : [{ type: 'podDown', severity: 'risk', servers, mend: [] }];
+  return servers.length === 0 ? [] : [{ type: 'podDown', severity: 'risk', servers, commands: [] }];
 };
 
 /** Only those beside which another replica runs: else their master has no replica, and that is said there. */
@@ -41,12 +41,12 @@ export const replicasDown: Rule = (facts) => {
     .filter(([name, master]) => !runs(name) && heirsOf(facts, master).length > 0)
     .map(([name]) => name)
     .filter((name) => !isCluster || !isSuspect(reported.get(name)));
-  return replicas.length === 0 ? [] : [{ type: 'replicaDown', severity: 'hint', replicas, mend: [] }];
+  return replicas.length === 0 ? [] : [{ type: 'replicaDown', severity: 'hint', replicas, commands: [] }];
 };
 
 export const handshakes: Rule = ({ model }) => {
   const servers = namesOf(model.topology.servers.filter(({ state }) => state === 'handshake'));
-  return servers.length === 0 ? [] : [{ type: 'handshake', severity: 'hint', servers, mend: [] }];
+  return servers.length === 0 ? [] : [{ type: 'handshake', severity: 'hint', servers, commands: [] }];
 };
 
 /** Every node must forget them within a minute, or gossip brings them back. */
@@ -58,15 +58,15 @@ export const leftovers: Rule = (facts) =>
         !isUnconnected(facts, name) &&
         (state === 'noaddr') === (type === 'leftover'),
     );
-    const mend = strays.flatMap(({ id }) =>
+    const commands = strays.flatMap(({ id }) =>
       id === null ? [] : toCluster(facts, 'call', 'CLUSTER', 'FORGET', id),
     );
     const servers = strays.map(({ name, ip, port }) => (type === 'oldId' && ip ? `${ip}:${port}` : name));
-    return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], mend }];
+    return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], commands }];
   });
 
 /** Keys may have moved to it already. */
-const isTarget = ({ model }: Facts, { name, importing }: Server): boolean =>
+const isTarget = ({ model }: RuleFacts, { name, importing }: Server): boolean =>
   importing.length > 0 ||
   model.topology.servers.some(({ migrating }) => migrating.some(({ other }) => other === name));
 
@@ -78,9 +78,9 @@ export const emptyMasters: Rule = (facts) =>
     const isAlone = facts.model.topology.symptoms.some(
       ({ kind, name }) => kind === 'loneNode' && name === master,
     );
-    const use = employ(facts, master);
-    const mend = [...(isAlone && !use.awaitsUpgrade ? meet(facts, master) : []), ...use.mend];
-    const found = { master, runs: facts.runs(master), ...use, mend, ...(isAlone && { isAlone }) };
+    const use = useOf(facts, master);
+    const commands = [...(isAlone && !use.awaitsUpgrade ? meet(facts, master) : []), ...use.commands];
+    const found = { master, runs: facts.runs(master), ...use, commands, ...(isAlone && { isAlone }) };
     return [
       { type: 'emptyMaster', severity: 'hint', ...found, ...takingBack(facts, found.runs ? [] : [master]) },
     ];

@@ -1,7 +1,7 @@
 // Rules about the settings of a cluster: the smallest deployment that shows each, and one that does not.
 import { describe, expect, test } from 'vitest';
 import { findingsIn } from '../testdata/findingsIn';
-import { master, mendOf, sixNodes, typesOf } from '../testdata/findingsSample';
+import { master, commandsOf, sixNodes, typesOf } from '../testdata/findingsSample';
 import type { Topology } from '../read/topology';
 import type { Zones } from '../read/zones';
 
@@ -42,7 +42,7 @@ describe('settings of a cluster', () => {
   });
   test('are changed on all nodes at once', () => {
     const reported = { ...sixNodes(), settings: { appendonly: 'no', save: '' } };
-    expect(mendOf(findingsIn(reported), 'noPersistence')).toEqual([
+    expect(commandsOf(findingsIn(reported), 'noPersistence')).toEqual([
       '$> redis-cli --cluster call 10.0.0.1:6379 CONFIG SET appendonly yes',
     ]);
   });

@@ -1,12 +1,12 @@
 // Rules about redis.conf: settings that turn a small fault into a large one. Only values that were reported or answered are judged.
 // Source: redis.conf and cluster.c of 7.0.15.
 import { configure } from './rules';
-import type { Facts, Rule } from './rules';
+import type { RuleFacts, Rule } from './rules';
 import type { Server } from '../read/topology';
 
-/** Its own value, else the one that no text says whose it is, else a person's answer. */
+/** The server's own value, else the one that no text says whose it is, else a person's answer. */
 function settingOf(
-  { model }: Facts,
+  { model }: RuleFacts,
   { settings }: Pick<Server, 'settings'>,
   name: string,
 ): string | undefined {
@@ -15,12 +15,12 @@ function settingOf(
 }
 
 /** Of all servers. A value that one has is set on all: the others may not have printed theirs. */
-const valuesOf = (facts: Facts, name: string): readonly string[] =>
+const valuesOf = (facts: RuleFacts, name: string): readonly string[] =>
   facts.isCluster
     ? facts.model.topology.servers.flatMap((server) => settingOf(facts, server, name) ?? [])
     : [];
 
-function leastOf(facts: Facts, name: string): number | null {
+function leastOf(facts: RuleFacts, name: string): number | null {
   const numbers = valuesOf(facts, name).filter((text) => /^\d+$/.test(text));
   return numbers.length > 0 ? Math.min(...numbers.map(Number)) : null;
 }
@@ -33,7 +33,9 @@ export const noPersistence: Rule = (facts) => {
   const bare = topology.servers.filter(keepsNothing).map(({ name }) => name);
   if (!isAnswered && bare.length === 0) return [];
   const some = bare.length > 0 && bare.length < topology.servers.length && { servers: bare };
-  return [{ type: 'noPersistence', severity: 'risk', ...some, mend: configure(facts, 'appendonly', 'yes') }];
+  return [
+    { type: 'noPersistence', severity: 'risk', ...some, commands: configure(facts, 'appendonly', 'yes') },
+  ];
 };
 
 export const eviction: Rule = (facts) => {
@@ -43,7 +45,7 @@ export const eviction: Rule = (facts) => {
     .map((server) => settingOf(facts, server, 'maxmemory-policy') ?? 'noeviction')
     .find((each) => each !== 'noeviction');
   if (policy === undefined || refusing.some(({ cause }) => cause === 'outOfMemory')) return [];
-  return [{ type: 'eviction', severity: 'hint', policy, mend: [] }];
+  return [{ type: 'eviction', severity: 'hint', policy, commands: [] }];
 };
 
 const shortestTimeoutMs = 1000; // A slow command, a fork or a pause of the machine easily takes that long.
@@ -54,7 +56,7 @@ export const nodeTimeout: Rule = (facts) => {
   const ms = leastOf(facts, name);
   if (ms === null || ms >= shortestTimeoutMs) return [];
   return [
-    { type: 'nodeTimeout', severity: 'risk', ms, mend: configure(facts, name, String(defaultTimeoutMs)) },
+    { type: 'nodeTimeout', severity: 'risk', ms, commands: configure(facts, name, String(defaultTimeoutMs)) },
   ];
 };
 
@@ -70,15 +72,15 @@ export const validityFactor: Rule = (facts) => {
   const pingMs = 1000 * (leastOf(facts, 'repl-ping-replica-period') ?? 10);
   const ageMs = factor === 0 ? null : pingMs + (factor + 1) * timeoutMs;
   if (ageMs !== null && ageMs >= 6 * timeoutMs) return [];
-  const mend = configure(facts, name, '10');
-  return [{ type: 'validityFactor', severity: ageMs === null ? 'hint' : 'risk', factor, ageMs, mend }];
+  const commands = configure(facts, name, '10');
+  return [{ type: 'validityFactor', severity: ageMs === null ? 'hint' : 'risk', factor, ageMs, commands }];
 };
 
 const hintIfYes =
   (type: 'fullCoverage' | 'readsWhenDown', name: string): Rule =>
   (facts) =>
     valuesOf(facts, name).includes('yes')
-      ? [{ type, severity: 'hint', mend: configure(facts, name, 'no') }]
+      ? [{ type, severity: 'hint', commands: configure(facts, name, 'no') }]
       : [];
 
 export const fullCoverage = hintIfYes('fullCoverage', 'cluster-require-full-coverage');

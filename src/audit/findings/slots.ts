@@ -4,11 +4,10 @@ import { mayHaveOwners } from '../verdict/assumptions';
 import { strandedIn } from '../verdict/keyHolders';
 import type { Finding } from './types';
 import type { Range, Server } from '../read/topology';
+import { SLOTS } from '../read/slotOwners';
 import { rivalsIn } from './masters';
 import { namesOf, toCluster } from './rules';
-import type { Facts, Rule } from './rules';
-
-const slotCount = 16_384;
+import type { RuleFacts, Rule } from './rules';
 
 interface Claim<Master> {
   readonly master: Master;
@@ -32,27 +31,27 @@ export const unownedSlots: Rule = (facts) => {
     if (first > next) slots.push([next, first - 1]);
     next = Math.max(next, last + 1);
   }
-  if (next < slotCount) slots.push([next, slotCount - 1]);
+  if (next < SLOTS) slots.push([next, SLOTS - 1]);
   const found = byRedisCli(facts);
   const stranded = strandedIn(facts.model);
   if (stranded.length > 0)
-    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, stranded, mend: [] }];
-  const mend = mayHaveOwners(facts.model) ? [] : found.mend;
+    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, stranded, commands: [] }];
+  const commands = mayHaveOwners(facts.model) ? [] : found.commands;
   const isOpen = ({ migrating, importing }: Server): boolean => migrating.length + importing.length > 0;
-  if (mend.length > 0 && facts.model.topology.servers.some(isOpen))
-    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, hasOpenSlots: true, mend: [] }];
-  return [{ type: 'unownedSlots', severity: 'down', slots, ...found, mend }];
+  if (commands.length > 0 && facts.model.topology.servers.some(isOpen))
+    return [{ type: 'unownedSlots', severity: 'down', slots, ...found, hasOpenSlots: true, commands: [] }];
+  return [{ type: 'unownedSlots', severity: 'down', slots, ...found, commands }];
 };
 
 /** redis-cli fixes slots only while it reaches every master, also those without slots. */
-export function byRedisCli(facts: Facts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'mend'> {
+export function byRedisCli(facts: RuleFacts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'commands'> {
   const { topology } = facts.model;
   const isAway = ({ name, role, state }: Server): boolean =>
     role === 'master' &&
     state !== 'handshake' &&
     (!facts.runs(name) || state === 'noaddr' || state === 'fail');
   const unreachable = namesOf(topology.servers.filter(isAway));
-  return { unreachable, mend: unreachable.length === 0 ? toCluster(facts, 'fix') : [] };
+  return { unreachable, commands: unreachable.length === 0 ? toCluster(facts, 'fix') : [] };
 }
 
 /** Masters that hear each other settle this at once, so no command is needed but the link. */
@@ -76,6 +75,6 @@ export const twoOwners: Rule = (facts) => {
     slots,
     masters: [one.name, two.name],
     loser: one.epoch === two.epoch ? null : (one.epoch ?? 0) < (two.epoch ?? 0) ? one.name : two.name,
-    mend: [],
+    commands: [],
   }));
 };

@@ -2,11 +2,11 @@
 // Boundary: types only. The rules are beside it, the words in audit/texts.
 import type { Obstacle } from '../verdict/copying';
 import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
-import type { Cli, Step } from '../verdict/step';
+import type { Cli, CommandStep } from '../verdict/step';
 import type { Migration } from '../read/migration';
 import type { Abstention, ManagedService, Names, Range, Refusal, Symptom } from '../read/topology';
 
-export type { Cli, Step };
+export type { Cli, CommandStep };
 
 /** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
 export type Severity = 'down' | 'risk' | 'hint';
@@ -50,7 +50,7 @@ export interface FindingData {
     readonly why: Stuck;
     readonly recovery?: Recovery | null;
     readonly files?: ReplicaFiles;
-    /** It is known only by its id, and is at one of these. */
+    /** The master is known only by its id, and is at one of these. */
     readonly addresses?: Names;
     /** Even the best replica has never synced. */
     readonly mayBeEmpty?: true;
@@ -127,22 +127,22 @@ export interface FindingData {
     /** The former master, which was handing over to this one with FAILOVER. */
     readonly handsOver?: string;
   };
-  /** They run, and reach no majority of the masters. */
+  /** `servers` run, and reach no majority of the masters. */
   readonly cutOff: { readonly servers: Names };
   /** Servers outside a cluster. */
   readonly twoMasters: {
     readonly masters: Names;
-    /** They have no replica, and nothing suggests that they have the most keys. */
+    /** These masters have no replica, and nothing suggests that they have the most keys. */
     readonly alone: Names;
     /** Of those whose keys a text counts. */
     readonly keyCounts?: readonly { readonly name: string; readonly keys: number }[];
-    /** They may have keys, and running sentinels name another master. */
+    /** These masters may have keys, and running sentinels name another master. */
     readonly demoted?: Names;
     /** The one of `demoted` with the most keys, if it has more than the sentinels' master. */
     readonly fullest?: string;
   };
   readonly fewMasters: { readonly masters: Names };
-  /** `down`: their replicas that do not run. `left`: masters that still have no replica after the mend. */
+  /** `down`: their replicas that do not run. `left`: masters that still have no replica after the commands. */
   readonly noReplica: {
     readonly masters: Names;
     readonly down: Names;
@@ -163,7 +163,7 @@ export interface FindingData {
     readonly areOlder?: true;
     readonly isCluster?: boolean;
   };
-  /** It has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
+  /** `replica` has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
   readonly emptyReplica: { readonly replica: string; readonly master: string; readonly isOlder: boolean };
   /** A running master with few or no keys. `stopped` would copy it. */
   readonly emptySuccessor: { readonly master: string; readonly stopped: Names; readonly isCluster: boolean };
@@ -252,9 +252,9 @@ export interface FindingData {
   };
   readonly sentinelsDiffer: {
     readonly what: 'master' | 'quorum' | 'down-after-milliseconds';
-    readonly values: readonly string[];
+    readonly values: Names;
   };
-  /** It runs, and the sentinels flag it as down. */
+  /** `master` runs, and the sentinels flag it as down. */
   readonly masterUnreached: { readonly master: string };
   readonly downAfter: { readonly ms: number };
 }
@@ -265,7 +265,7 @@ export interface PromotionCheck {
   readonly replicas: Names;
   /** All are known to have no keys, so there is nothing to ask. */
   readonly areEmpty: boolean;
-  /** Their dump.rdb may be a full copy that they could not read. */
+  /** The dump.rdb of these replicas may be a full copy that they could not read. */
   readonly mayHoldCopy?: Names;
   readonly masterOffset: number | null;
   /** Too few masters run for the command to work. */
@@ -279,13 +279,13 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly type: T;
     readonly severity: Severity;
     /**
-     * Fits the deployment as it was read: after one finding is mended, read again. Empty if no command mends it without harm;
+     * The commands fit the deployment as it was read: after one finding is fixed, read again. Empty if no command fixes it without harm;
      * the text then says what to do.
      */
-    readonly mend: readonly Step[];
-    /** The provider in whose console this is mended. It has no commands then. */
+    readonly commands: readonly CommandStep[];
+    /** The provider in whose console this is fixed. The finding has no commands then. */
     readonly provider?: ManagedService;
-    /** Its remedy must wait until nothing is failing. It has no commands then. */
+    /** The remedy must wait until nothing is failing. The finding has no commands then. */
     readonly isDeferred?: true;
     /** The same, until the last copy of the data is safe. */
     readonly awaitsLastCopy?: true;
@@ -293,13 +293,13 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly awaitsMigration?: true;
     /** The same, until these servers are known not to be older than their masters. */
     readonly awaitsUpgrade?: Names;
-    /** Its remedy adds or attaches a server, or moves slots, and the versions differ. */
+    /** The remedy adds or attaches a server, or moves slots, and the versions differ. */
     readonly isMixed?: true;
     /** The client that its texts name, if it is not redis-cli. */
     readonly cli?: Cli;
     /** Of a dead master, if a sentinel has told its version. */
     readonly sentinelsTold?: SentinelsTold;
-    /** Its commands only ask; the promotion depends on the answers. */
+    /** The commands only ask; the promotion depends on the answers. */
     readonly check?: PromotionCheck;
   } & FindingData[T];
 }[Type];

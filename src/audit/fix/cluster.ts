@@ -7,7 +7,7 @@ import { groupBy, placesIn } from './domains';
 import type { Domains, FailureDomain } from './domains';
 import type { FixStep, Missing } from './fix';
 import { draftOf, shortfall } from './shards';
-import type { Draft } from './shards';
+import type { FixDraft } from './shards';
 import { spreadMasters } from './spreadMasters';
 import { spreadReplicas } from './spreadReplicas';
 
@@ -27,7 +27,7 @@ export function clusterPlans(
   guarded: ReadonlySet<FailureDomain>,
 ): readonly (readonly FixStep[])[] {
   const start = draftOf(model, layout, domains, guarded);
-  const copy = (): Draft => ({
+  const copy = (): FixDraft => ({
     ...start,
     shards: start.shards.map((shard) => ({ ...shard })),
     idle: new Set(start.idle),
@@ -67,7 +67,7 @@ export function missingInCluster(model: Model, layout: Layout, domains: Domains)
 }
 
 /** Counts the places for masters: no domain may hold more than `mostMasters`, or than it has servers. */
-function missingVotes({ shards, idle, mostMasters }: Draft): readonly Missing[] {
+function missingVotes({ shards, idle, mostMasters }: FixDraft): readonly Missing[] {
   const masters = Math.max(shards.length, FEWEST_MASTERS);
   const most = Math.max(mostMasters, 1);
   const more: readonly Missing[] =

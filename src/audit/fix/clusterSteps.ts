@@ -4,18 +4,22 @@ import type { Model } from '../verdict/model';
 import { allowStep } from './commands';
 import type { FixStep } from './fix';
 import { harmOf, move, promote, WRITES_STOP } from './shards';
-import type { Draft, Node, Shard } from './shards';
+import type { FixDraft, DraftNode, DraftShard } from './shards';
 import { mastersByDomain } from './spreadMasters';
 import type { Failover } from './spreadMasters';
 
 interface Move {
-  readonly node: Node;
-  readonly from: Shard | null;
-  readonly to: Shard;
+  readonly node: DraftNode;
+  readonly from: DraftShard | null;
+  readonly to: DraftShard;
 }
 
 /** `draft` is the cluster as it is, and is changed into `goal`. Null if writes would stop on the way. */
-export function clusterSteps(model: Model, draft: Draft, goal: readonly Shard[]): readonly FixStep[] | null {
+export function clusterSteps(
+  model: Model,
+  draft: FixDraft,
+  goal: readonly DraftShard[],
+): readonly FixStep[] | null {
   const ids = new Map(model.topology.servers.map(({ name, id }) => [name, id]));
   const steps: FixStep[] = goal.flatMap(toAllow).map(({ name }) => allowStep(model, name));
   const failovers = new Map(
@@ -25,7 +29,7 @@ export function clusterSteps(model: Model, draft: Draft, goal: readonly Shard[])
     }),
   );
   const moves = movesTo(model, draft, goal);
-  let orphan: Shard | null = null;
+  let orphan: DraftShard | null = null;
   while (failovers.size + moves.size > 0) {
     const refill: Move | undefined = orphan ? nextMove(draft, moves, orphan) : undefined;
     const failover: Failover | undefined = refill
@@ -34,7 +38,7 @@ export function clusterSteps(model: Model, draft: Draft, goal: readonly Shard[])
     const next: Move | undefined = refill ?? (failover ? undefined : nextMove(draft, moves, null));
     if (next) {
       const { node, to } = next;
-      const from: Shard | null = next.from;
+      const from: DraftShard | null = next.from;
       move(draft, node, from, to);
       moves.delete(next);
       orphan = from?.replicas.length === 0 ? from : null;
@@ -59,7 +63,7 @@ export function clusterSteps(model: Model, draft: Draft, goal: readonly Shard[])
 }
 
 /** One replica outside the master's domains must be allowed to take over. */
-function toAllow({ master, replicas }: Shard): readonly Node[] {
+function toAllow({ master, replicas }: DraftShard): readonly DraftNode[] {
   for (const domain of master.domains.toReversed()) {
     const outside = replicas.filter(({ domains }) => !domains.includes(domain));
     if (outside.length > 0) return outside.some(({ canTakeOver }) => canTakeOver) ? [] : outside.slice(0, 1);
@@ -67,8 +71,8 @@ function toAllow({ master, replicas }: Shard): readonly Node[] {
   return [];
 }
 
-function movesTo({ config }: Model, { shards, idle }: Draft, goal: readonly Shard[]): Set<Move> {
-  const membersOf = ({ master, replicas }: Shard): readonly Node[] => [master, ...replicas];
+function movesTo({ config }: Model, { shards, idle }: FixDraft, goal: readonly DraftShard[]): Set<Move> {
+  const membersOf = ({ master, replicas }: DraftShard): readonly DraftNode[] => [master, ...replicas];
   const [now, then] = [shards, goal].map(
     (all) => new Map(all.flatMap((one, index) => membersOf(one).map(({ name }) => [name, shards[index]]))),
   );
@@ -85,8 +89,8 @@ function movesTo({ config }: Model, { shards, idle }: Draft, goal: readonly Shar
 
 /** A failover into a domain that is full waits until another one has made room. */
 function nextFailover(
-  draft: Draft,
-  failovers: ReadonlyMap<Shard, Node>,
+  draft: FixDraft,
+  failovers: ReadonlyMap<DraftShard, DraftNode>,
   isForced: boolean,
 ): Failover | undefined {
   const ready = [...failovers].filter(([shard, replica]) => shard.replicas.includes(replica));
@@ -97,7 +101,7 @@ function nextFailover(
 }
 
 /** The move that takes the least from a shard, so that a shard gets a replica before it gives one. */
-function nextMove(draft: Draft, moves: ReadonlySet<Move>, to: Shard | null): Move | undefined {
+function nextMove(draft: FixDraft, moves: ReadonlySet<Move>, to: DraftShard | null): Move | undefined {
   const ready = [...moves].filter((one) => one.node !== one.from?.master);
   const refilled = new Set(ready.map((one) => one.to));
   let [found, least]: [Move | undefined, number] = [undefined, WRITES_STOP / 2];

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Server } from '../read';
 import { findingsOf } from '../findings/findings';
 import { modelIn } from '../testdata/findingsIn';
-import { mendOf } from '../testdata/findingsSample';
+import { commandsOf } from '../testdata/findingsSample';
 import { hideNames } from '../verdict/hideNames';
 import { planFix } from './planFix';
 import { clusterIn } from './testdata/placements';
@@ -38,7 +38,7 @@ test('a master without masterauth is not demoted, also under hidden names', () =
     settings: { requirepass: '***', masterauth: isMaster(name) ? '' : '***' },
   }));
   expect(planFix(model)).toMatchObject({ outcome: 'blocked', steps: [], missing: [{ why: 'masterauth' }] });
-  expect(mendOf(findingsOf(model), 'cannotCopy')).toContain('m1> CONFIG SET masterauth <password>');
+  expect(commandsOf(findingsOf(model), 'cannotCopy')).toContain('m1> CONFIG SET masterauth <password>');
   expect(planFix(modelIn(hideNames(model.topology, model.answers).topology)).outcome).toBe('blocked');
 });
 

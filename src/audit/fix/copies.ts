@@ -7,7 +7,7 @@ import type { FixStep, Missing } from './fix';
 export interface Copy {
   readonly replica: string;
   readonly master: string;
-  /** Its master before the step; null if it was a master. */
+  /** The replica's master before the step; null if it was a master. */
   readonly before: string | null;
 }
 

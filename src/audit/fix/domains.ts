@@ -4,13 +4,13 @@ import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
 import { judge, stops } from '../verdict/judge';
 import { layoutOf } from '../verdict/layout';
-import type { Deployment } from '../verdict/model';
+import type { DeploymentState } from '../verdict/model';
 import type { Domain } from './fix';
 
 export interface FailureDomain extends Domain {
-  /** Its place in the list of all. */
+  /** The domain's place in the list of all. */
   readonly index: number;
-  /** Its running processes. */
+  /** The domain's running processes. */
   readonly names: readonly string[];
 }
 
@@ -28,7 +28,7 @@ const nameIn = {
 };
 
 /** A host with one process is the same loss as that process, so it is left out. */
-export function failureDomains({ config, dead }: Deployment): Domains {
+export function failureDomains({ config, dead }: DeploymentState): Domains {
   const gone = new Set(dead);
   const running = config.servers.filter(({ name }) => !gone.has(name));
   const all: FailureDomain[] = [];
@@ -43,7 +43,7 @@ export function failureDomains({ config, dead }: Deployment): Domains {
   return { all, around };
 }
 
-export function fatalDomains(deployment: Deployment, { all }: Domains): ReadonlySet<FailureDomain> {
+export function fatalDomains(deployment: DeploymentState, { all }: Domains): ReadonlySet<FailureDomain> {
   const layout = layoutOf(deployment);
   return new Set(all.filter(({ names }) => stops(judge(layout, names))));
 }

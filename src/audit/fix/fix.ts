@@ -1,6 +1,6 @@
 // A fix as data: its commands, the deployment after them, and what no command can replace.
-// Boundary: types only. The words are in src/i18n, the script in src/export.
-import type { Step } from '../verdict/step';
+// Boundary: types only. The words are in audit/texts, the script in script/.
+import type { CommandStep } from '../verdict/step';
 import type { Obstacle } from '../verdict/copying';
 import type { Loss } from '../verdict/losses';
 import type { Model } from '../verdict/model';
@@ -34,7 +34,7 @@ export interface Fix {
 }
 
 /** Where no text has a node's id, `argv` has `<id of NAME>`. */
-export type FixStep = Step &
+export type FixStep = CommandStep &
   (
     | { readonly type: 'failover'; readonly on: string; readonly master: string }
     /** `waits` is false if this leaves a master without a replica: the next step gives it one, and is sent at once. */

@@ -1,4 +1,4 @@
-// What src/analysis/audit/fix exports: the commands after which no single server, host or zone stops a deployment.
+// What this folder exports: the commands after which no single server, host or zone stops a deployment.
 export { copiesOf } from './copies';
 export type { Domain, Fix, FixStep, Missing } from './fix';
 export { planFix } from './planFix';

@@ -3,26 +3,26 @@
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
 import { move } from './shards';
-import type { Draft, Node, Shard } from './shards';
+import type { FixDraft, DraftNode, DraftShard } from './shards';
 
 /** A server outside every guarded domain is a place of its own. */
-type Place = FailureDomain | Node;
-const placeOf = (node: Node): Place => node.top ?? node;
+type Place = FailureDomain | DraftNode;
+const placeOf = (node: DraftNode): Place => node.top ?? node;
 
 interface Quota {
-  readonly shard: Shard;
+  readonly shard: DraftShard;
   readonly most: number;
   /** How many servers it gets from each place, its master included. */
   readonly counts: Map<Place, number>;
 }
 
 /** Changes nothing if there are too few servers. */
-export function reshape(draft: Draft): void {
-  const membersOf = ({ master, replicas }: Shard): readonly Node[] => [master, ...replicas];
+export function reshape(draft: FixDraft): void {
+  const membersOf = ({ master, replicas }: DraftShard): readonly DraftNode[] => [master, ...replicas];
   const nodes = [...draft.idle, ...draft.shards.flatMap(membersOf)];
   const survivors = 1 + Math.max(...nodes.map(({ minReplicas }) => minReplicas));
   const free = new Map([...groupBy(nodes, placeOf)].map(([place, { length }]) => [place, length]));
-  const peakOf = (shard: Shard): number =>
+  const peakOf = (shard: DraftShard): number =>
     Math.min(
       survivors,
       Math.max(...[...groupBy(membersOf(shard), placeOf).values()].map(({ length }) => length)),
@@ -76,8 +76,11 @@ function augment(quota: Quota, all: readonly Quota[], free: Map<Place, number>, 
 }
 
 /** Servers beyond a quota stay where they are, unless another shard needs them. */
-function carryOut(draft: Draft, quotas: readonly Quota[]): void {
-  const spare: { node: Node; from: Shard | null }[] = [...draft.idle].map((node) => ({ node, from: null }));
+function carryOut(draft: FixDraft, quotas: readonly Quota[]): void {
+  const spare: { node: DraftNode; from: DraftShard | null }[] = [...draft.idle].map((node) => ({
+    node,
+    from: null,
+  }));
   for (const quota of quotas)
     for (const node of [quota.shard.master, ...quota.shard.replicas]) {
       const count = countIn(quota, placeOf(node));

@@ -5,9 +5,9 @@ import type { Layout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
 import type { Domains, FailureDomain } from './domains';
 
-export interface Node {
+export interface DraftNode {
   readonly name: string;
-  /** Its domains whose loss the plan must survive, the smallest first. */
+  /** The node's domains whose loss the plan must survive, the smallest first. */
   readonly domains: readonly FailureDomain[];
   /** The largest of them. */
   readonly top: FailureDomain | undefined;
@@ -15,19 +15,19 @@ export interface Node {
   readonly canTakeOver: boolean;
 }
 
-export interface Shard {
-  master: Node;
-  replicas: readonly Node[];
+export interface DraftShard {
+  master: DraftNode;
+  replicas: readonly DraftNode[];
 }
 
-export interface Draft {
-  readonly shards: readonly Shard[];
+export interface FixDraft {
+  readonly shards: readonly DraftShard[];
   /** Masters without slots, and their replicas. */
-  readonly idle: Set<Node>;
+  readonly idle: Set<DraftNode>;
   /** The most masters that may be lost at once. */
   readonly mostMasters: number;
   /** 0 if the shard takes writes after the loss of any one domain. */
-  readonly risk: (master: Node, replicas: readonly Node[]) => number;
+  readonly risk: (master: DraftNode, replicas: readonly DraftNode[]) => number;
 }
 
 /** Servers that are dead, not in sync or out of memory are neither moved, nor promoted, nor relied on. */
@@ -35,7 +35,7 @@ export const unusableIn = ({ dead, unsynced, stuck, refusing }: Layout): Readonl
   new Set([...dead, ...unsynced, ...stuck, ...refusing.map(({ name }) => name)]);
 
 /** How many servers a shard lacks after the loss of a domain. */
-export function shortfall({ master, replicas }: Shard, domain: FailureDomain): number {
+export function shortfall({ master, replicas }: DraftShard, domain: FailureDomain): number {
   const left = [master, ...replicas].filter(({ domains }) => !domains.includes(domain));
   const next = left[0] === master ? [master] : left;
   return Math.max(0, Math.max(0, ...next.map(({ minReplicas }) => minReplicas)) + 1 - left.length);
@@ -50,10 +50,10 @@ export function draftOf(
   layout: Layout,
   { all, around }: Domains,
   guarded: ReadonlySet<FailureDomain>,
-): Draft {
+): FixDraft {
   const { config, serving, voters, need } = layout;
   const unusable = unusableIn(layout);
-  const nodes = new Map<string, Node>();
+  const nodes = new Map<string, DraftNode>();
   for (const server of config.servers) {
     const domains = (around.get(server.name) ?? []).filter((domain) => guarded.has(domain));
     if (unusable.has(server.name)) continue;
@@ -65,7 +65,7 @@ export function draftOf(
       canTakeOver: canTakeOver(server, config),
     });
   }
-  const replicasOf = (master: string): readonly Node[] =>
+  const replicasOf = (master: string): readonly DraftNode[] =>
     (layout.replicas.get(master) ?? []).flatMap(({ name }) => nodes.get(name) ?? []);
   const shards = [...serving.keys()].flatMap((name) => {
     const master = nodes.get(name);
@@ -80,7 +80,7 @@ export function draftOf(
 }
 
 /** The weighted sum of all shortfalls. It is asked a million times for a large cluster, so it counts in one array. */
-function riskWith(domainCount: number): Draft['risk'] {
+function riskWith(domainCount: number): FixDraft['risk'] {
   const counts = new Int32Array(domainCount);
   return (master, replicas) => {
     let sum = replicas.length < master.minReplicas ? WRITES_STOP : 0;
@@ -90,7 +90,7 @@ function riskWith(domainCount: number): Draft['risk'] {
       ofSuccessor = Math.max(ofSuccessor, minReplicas);
       for (const { index } of domains) counts[index] = (counts[index] ?? 0) + 1;
     }
-    const add = ({ domains }: Node, needed: number): void => {
+    const add = ({ domains }: DraftNode, needed: number): void => {
       for (const { index, of } of domains) {
         const lost = counts[index] ?? 0;
         if (lost > 0) sum += weights[of] * Math.max(0, needed + lost - replicas.length);
@@ -103,21 +103,21 @@ function riskWith(domainCount: number): Draft['risk'] {
   };
 }
 
-export const without = (nodes: readonly Node[], node: Node): readonly Node[] =>
+export const without = (nodes: readonly DraftNode[], node: DraftNode): readonly DraftNode[] =>
   nodes.filter((one) => one !== node);
 
 /** `from` is null for an idle server. */
-export function move({ idle }: Draft, node: Node, from: Shard | null, to: Shard): void {
+export function move({ idle }: FixDraft, node: DraftNode, from: DraftShard | null, to: DraftShard): void {
   if (from) from.replicas = without(from.replicas, node);
   else idle.delete(node);
   to.replicas = [...to.replicas, node];
 }
 
-export function promote(shard: Shard, replica: Node): void {
+export function promote(shard: DraftShard, replica: DraftNode): void {
   shard.replicas = [...without(shard.replicas, replica), shard.master];
   shard.master = replica;
 }
 
 /** What it costs a shard to give this replica away. */
-export const harmOf = ({ risk }: Draft, shard: Shard | null, replica: Node): number =>
+export const harmOf = ({ risk }: FixDraft, shard: DraftShard | null, replica: DraftNode): number =>
   shard ? risk(shard.master, without(shard.replicas, replica)) - risk(shard.master, shard.replicas) : 0;

@@ -3,18 +3,18 @@
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
 import { harmOf, move, promote, without } from './shards';
-import type { Draft, Node, Shard } from './shards';
+import type { FixDraft, DraftNode, DraftShard } from './shards';
 
 type Top = FailureDomain | undefined;
-export type Failover = readonly [shard: Shard, replica: Node];
+export type Failover = readonly [shard: DraftShard, replica: DraftNode];
 
 /** A longer chain of failovers has more steps than fetching a replica from elsewhere. */
 const LONGEST_CHAIN = 3;
 
-export const mastersByDomain = ({ shards }: Draft): ReadonlyMap<Top, readonly Shard[]> =>
+export const mastersByDomain = ({ shards }: FixDraft): ReadonlyMap<Top, readonly DraftShard[]> =>
   groupBy(shards, ({ master }) => master.top);
 
-export function spreadMasters(draft: Draft): void {
+export function spreadMasters(draft: FixDraft): void {
   if (draft.mostMasters === 0) return;
   for (const top of mastersByDomain(draft).keys())
     while (relieve(draft, top)) {
@@ -22,11 +22,11 @@ export function spreadMasters(draft: Draft): void {
     }
 }
 
-function relieve(draft: Draft, top: Top): boolean {
+function relieve(draft: FixDraft, top: Top): boolean {
   const masters = mastersByDomain(draft);
   const here = masters.get(top) ?? [];
   if (!top || here.length <= draft.mostMasters) return false;
-  const hasRoom = (node: Node): boolean =>
+  const hasRoom = (node: DraftNode): boolean =>
     !node.top || (masters.get(node.top)?.length ?? 0) < draft.mostMasters;
   const chain = chainFrom(top, masters, hasRoom);
   for (const [shard, replica] of chain ?? []) promote(shard, replica);
@@ -34,13 +34,14 @@ function relieve(draft: Draft, top: Top): boolean {
 }
 
 /** A replica that was barred on purpose, or whose zone is unknown, is the last choice. */
-const rankOf = ({ canTakeOver, top }: Node): number => 2 * Number(!canTakeOver) + Number(top?.of !== 'zone');
+const rankOf = ({ canTakeOver, top }: DraftNode): number =>
+  2 * Number(!canTakeOver) + Number(top?.of !== 'zone');
 
 /** The fewest failovers that pass one master on to a domain with room. */
 function chainFrom(
   start: Top,
-  masters: ReadonlyMap<Top, readonly Shard[]>,
-  hasRoom: (node: Node) => boolean,
+  masters: ReadonlyMap<Top, readonly DraftShard[]>,
+  hasRoom: (node: DraftNode) => boolean,
 ): readonly Failover[] | null {
   const chains = new Map<Top, readonly Failover[]>([[start, []]]);
   for (const [top, chain] of chains) {
@@ -58,8 +59,12 @@ function chainFrom(
 }
 
 /** No replica of these shards is in a domain with room, so one is moved there first. */
-function fetchMaster(draft: Draft, shards: readonly Shard[], hasRoom: (node: Node) => boolean): boolean {
-  const riskOf = ({ master, replicas }: Shard): number => draft.risk(master, replicas);
+function fetchMaster(
+  draft: FixDraft,
+  shards: readonly DraftShard[],
+  hasRoom: (node: DraftNode) => boolean,
+): boolean {
+  const riskOf = ({ master, replicas }: DraftShard): number => draft.risk(master, replicas);
   const offers = [
     ...[...draft.idle].map((node) => ({ node, from: null })),
     ...draft.shards.flatMap((from) => from.replicas.map((node) => ({ node, from }))),
@@ -70,7 +75,7 @@ function fetchMaster(draft: Draft, shards: readonly Shard[], hasRoom: (node: Nod
   if (!offer) return false;
   const { node, from } = offer;
   // The shard that needs a replica anyway, or whose own replica can fill the gap.
-  const riskAfterSwap = ({ replicas: [first] }: Shard): number =>
+  const riskAfterSwap = ({ replicas: [first] }: DraftShard): number =>
     from ? draft.risk(from.master, [...without(from.replicas, node), ...(first ? [first] : [])]) : 0;
   const [to] = shards.toSorted((a, b) => riskOf(b) - riskOf(a) || riskAfterSwap(a) - riskAfterSwap(b));
   if (!to) return false;

@@ -3,12 +3,12 @@
 import { groupBy } from './domains';
 import { reshape } from './reshape';
 import { harmOf, move, without } from './shards';
-import type { Draft, Node, Shard } from './shards';
+import type { FixDraft, DraftNode, DraftShard } from './shards';
 
 interface Offer {
-  readonly node: Node;
+  readonly node: DraftNode;
   /** Null for an idle server. */
-  readonly from: Shard | null;
+  readonly from: DraftShard | null;
   readonly harm: number;
   /** Offers of one kind are interchangeable. */
   readonly kind: string;
@@ -17,11 +17,11 @@ interface Offer {
 /** Servers in one domain do the same for a shard, so a few from different domains stand for all. */
 const KINDS = 4;
 
-type Moves = readonly (readonly [Offer, to: Shard])[];
+type Moves = readonly (readonly [Offer, to: DraftShard])[];
 
-export function spreadReplicas(draft: Draft): void {
-  const offers = new Map<Node, Offer>();
-  const list = (from: Shard | null): void => {
+export function spreadReplicas(draft: FixDraft): void {
+  const offers = new Map<DraftNode, Offer>();
+  const list = (from: DraftShard | null): void => {
     const shape = from ? shapeOf(from) : '';
     for (const node of from?.replicas ?? draft.idle) {
       const harm = harmOf(draft, from, node);
@@ -29,7 +29,7 @@ export function spreadReplicas(draft: Draft): void {
     }
   };
   [null, ...draft.shards].forEach(list);
-  const isAtRisk = ({ master, replicas }: Shard): boolean => draft.risk(master, replicas) > 0;
+  const isAtRisk = ({ master, replicas }: DraftShard): boolean => draft.risk(master, replicas) > 0;
   for (let hasMoved = true; hasMoved;) {
     hasMoved = false;
     // What has not helped one shard does not help a like one in the same round.
@@ -56,15 +56,15 @@ export function spreadReplicas(draft: Draft): void {
   if (draft.shards.some(isAtRisk)) reshape(draft);
 }
 
-const shapeOf = ({ master, replicas }: Shard): string =>
+const shapeOf = ({ master, replicas }: DraftShard): string =>
   [master, ...replicas].map(({ top }) => top?.index).join();
 
 /** One or two moves that lower the risk of the whole cluster. */
-function improve(draft: Draft, shard: Shard, offers: readonly Offer[]): Moves {
+function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): Moves {
   const { risk } = draft;
   const { master, replicas } = shard;
   const before = risk(master, replicas);
-  const gainOf = (node: Node): number => before - risk(master, [...replicas, node]);
+  const gainOf = (node: DraftNode): number => before - risk(master, [...replicas, node]);
   const helpful = offers
     .filter(({ from }) => from !== shard)
     .map((offer) => ({ offer, gain: gainOf(offer.node) }))

@@ -6,7 +6,7 @@ import type { Merged } from './merge';
 import { withInfos } from './owners';
 import { podFinder } from './placement';
 import { allOf, isIp } from './sighting';
-import type { Finding, Sighting } from './sighting';
+import type { Scanned, Sighting } from './sighting';
 
 export interface Changes {
   readonly hasChanged: boolean;
@@ -15,8 +15,8 @@ export interface Changes {
 }
 
 /** `found` is of both texts, and the later one begins at `firstLine`. */
-export function changesIn(findings: readonly Finding[], firstLine: number): Changes {
-  const found = withHeadings(findings);
+export function changesIn(items: readonly Scanned[], firstLine: number): Changes {
+  const found = withHeadings(items);
   const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
   const { sightings, find } = merge(withInfos(found, findPod).sightings);
   const stated = sightings.filter(({ seen }) => seen.role !== null);
@@ -81,7 +81,7 @@ function hasOtherMaster(
 }
 
 /** By CLUSTER INFO, or by a table of pods. */
-function hasOtherSummary(found: readonly Finding[], firstLine: number, hasFailedOwner: boolean): boolean {
+function hasOtherSummary(found: readonly Scanned[], firstLine: number, hasFailedOwner: boolean): boolean {
   const states = [
     ...allOf(found, 'info').map(({ info: { line, fields } }) => ({
       line,

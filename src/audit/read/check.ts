@@ -3,7 +3,7 @@
 import type { Line } from './lines';
 import { readAddress } from './nodeLine';
 import { isLocal, sighting, toRange } from './sighting';
-import type { Finding, Sighting, Taken } from './sighting';
+import type { Scanned, Sighting, Taken } from './sighting';
 import { slotsWithoutOwner } from './slotOwners';
 import type { Range } from './topology';
 
@@ -58,9 +58,9 @@ export function readCheck(lines: readonly Line[], at: number): Taken | null {
   };
 }
 
-function serversIn(block: readonly Line[]): { servers: readonly Sighting[]; unread: readonly Finding[] } {
+function serversIn(block: readonly Line[]): { servers: readonly Sighting[]; unread: readonly Scanned[] } {
   const servers = new Map<string, Sighting>();
-  const unread: Finding[] = [];
+  const unread: Scanned[] = [];
   const hasPlan = block.some(({ text }) => text.startsWith('Performing hash'));
   let current = '';
   for (const { number: line, text } of block) {
@@ -139,6 +139,6 @@ function withSilent(servers: readonly Sighting[], block: readonly Line[]) {
   const unplaced = address || masters.size === 0 ? [] : [...addresses.keys()];
   return {
     all: [...servers, ...silent.map((one) => ({ ...one, ...place, slots: slots.length > 0 ? slots : null }))],
-    unplaced: unplaced.map((name): Finding => ({ type: 'ignored', fact: { what: 'server', name } })),
+    unplaced: unplaced.map((name): Scanned => ({ type: 'ignored', fact: { what: 'server', name } })),
   };
 }

@@ -10,7 +10,7 @@ import {
   mayBeParameter,
 } from './replyNames';
 import { isSentinelOption, readSentinelConf } from './sentinelConf';
-import type { Directive, Finding, Taken } from './sighting';
+import type { Directive, Scanned, Taken } from './sighting';
 import { ownerIn } from './title';
 
 /** `port` and `dir` may be of any program. One of the first directives has to be Redis's own. */
@@ -86,9 +86,9 @@ export function readConfFile(lines: readonly Line[], at: number): Taken | null {
 const isTitle = (comment: string): boolean =>
   !/^[# ]*sentinel [a-z]/.test(comment) && ownerIn(comment) !== null;
 
-function ofServer(directives: readonly Directive[]): readonly Finding[] {
+function ofServer(directives: readonly Directive[]): readonly Scanned[] {
   const settings = new Map<string, string>();
-  const found: Finding[] = [{ type: 'source', source: 'redis.conf' }];
+  const found: Scanned[] = [{ type: 'source', source: 'redis.conf' }];
   for (const directive of directives) {
     const name = usualName(directive.name);
     const value = directive.args.join(' ');

@@ -2,7 +2,7 @@
 // Source: the replies and log messages of Redis 7.0.15. Boundary: a sign is in the words of Redis alone, since it is never hidden.
 import { isLogLine } from './damage';
 import type { Line } from './lines';
-import type { Finding } from './sighting';
+import type { Scanned } from './sighting';
 import type { Symptom, Watched } from './topology';
 
 const LOOKED_AT = 500;
@@ -71,7 +71,7 @@ export const errorReplies = (lines: readonly Line[], watched: Watched | null): r
   });
 
 /** An error reply that is a symptom has been read. */
-export function withoutReported(found: readonly Finding[], lines: readonly Line[]): readonly Finding[] {
+export function withoutReported(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
   const reported = new Set(errorReplies(lines, null).map(({ line }) => line));
   return found.filter((one) => one.type !== 'unread' || one.why !== 'error' || !reported.has(one.line));
 }

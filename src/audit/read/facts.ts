@@ -7,11 +7,11 @@ import type { Merged } from './merge';
 import { markOf } from './owners';
 import type { Recalled } from './recalled';
 import { allOf, toPort } from './sighting';
-import type { Finding, Info, Owner, Sighting } from './sighting';
+import type { Scanned, Info, Owner, Sighting } from './sighting';
 import type { IgnoredFact, Settings } from './topology';
 import { listedMaster, namedMaster } from './untitled';
 
-export interface Facts {
+export interface ServerFacts {
   /** The server behind a prompt, also where only its other outputs tell. */
   readonly ofOwner: Locate;
   /** In the order of the servers. */
@@ -24,12 +24,12 @@ export interface Facts {
   readonly contrary: readonly number[];
 }
 
-export function factsOf(
-  found: readonly Finding[],
+export function serverFactsOf(
+  found: readonly Scanned[],
   merged: Merged,
   locate: Locate,
   recalled: readonly Recalled[],
-): Facts {
+): ServerFacts {
   const infos = allOf(found, 'info').map(({ info }) => info);
   const { ofInfo, ofOwner } = serversOf(infos, merged, locate);
   const downFor = new Map(
@@ -87,7 +87,7 @@ const joinFacts = (known: OwnFacts, seen: OwnFacts): OwnFacts => ({
 });
 
 /** By `file` or `reply`, and the index of the server or `all`. */
-function printedSettings(found: readonly Finding[], locate: Locate) {
+function printedSettings(found: readonly Scanned[], locate: Locate) {
   const printed = new Map<string, Record<string, string>>();
   const contrary: number[] = [];
   for (const { line, owner, settings, isFile } of allOf(found, 'settings')) {

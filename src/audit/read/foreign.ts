@@ -4,19 +4,18 @@ import { replicasIn } from './info';
 import type { Merged } from './merge';
 import { markOf } from './owners';
 import { allOf } from './sighting';
-import type { Finding, Info, Sighting } from './sighting';
+import type { Scanned, Info, Sighting } from './sighting';
 import type { Locate } from './directory';
+import { SLOTS } from './slotOwners';
 import type { NoTopology } from './topology';
 
 type Second = Extract<NoTopology, { why: 'twoDeployments' }>;
-
-const SLOTS = 16_384;
 
 const second = (pair: Second['pair'], line: number | undefined): Second | null =>
   line === undefined ? null : { why: 'twoDeployments', pair, line };
 
 export const secondDeploymentIn = (
-  found: readonly Finding[],
+  found: readonly Scanned[],
   merged: Merged,
   locate: Locate,
 ): Second | null =>
@@ -27,7 +26,7 @@ export const secondDeploymentIn = (
     : second('groups', secondGroupLine(found, merged));
 
 /** Sentinels watch no cluster. */
-function sentinelLine(found: readonly Finding[]): number | undefined {
+function sentinelLine(found: readonly Scanned[]): number | undefined {
   const first = found.findIndex(
     (one) => one.type === 'watched' || (one.type === 'source' && /^sentinel/i.test(one.source)),
   );
@@ -37,7 +36,7 @@ function sentinelLine(found: readonly Finding[]): number | undefined {
 }
 
 /** A node of the list may have been started without cluster-enabled. Providers hide their shards behind a 0. */
-function standaloneLine(found: readonly Finding[], locate: Locate): number | undefined {
+function standaloneLine(found: readonly Scanned[], locate: Locate): number | undefined {
   const owners = allOf(found, 'server').filter(({ seen }) => seen.slots?.length);
   if (new Set(owners.map(({ seen }) => seen.id)).size < 2) return undefined;
   return allOf(found, 'info').find(
@@ -49,7 +48,7 @@ const slotsIn = ({ slots }: Sighting): number =>
   (slots ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /** Outputs of any format, also with no line between them: each gives away all slots, and their masters have nothing in common. */
-function secondClusterLine(found: readonly Finding[]): number | undefined {
+function secondClusterLine(found: readonly Scanned[]): number | undefined {
   const nodes = allOf(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : seen));
   const ids = new Set(nodes.map(({ id }) => id));
   const addresses = new Set(nodes.map(({ host, port }) => `${host} ${port}`));
@@ -65,7 +64,7 @@ function secondClusterLine(found: readonly Finding[]): number | undefined {
 
 /** Two running masters, each with replicas, and no text names a server of both or a history that they share. */
 function secondGroupLine(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   { servers, sightings, find }: Merged,
 ): number | undefined {
   const above = servers.map((_, index) => index);
@@ -100,7 +99,7 @@ const historiesOf = ({ fields }: Info): readonly string[] =>
     .flatMap((name) => fields.get(name) ?? [])
     .filter((id) => /[^0]/.test(id));
 
-/** Its own server, or one of its group. */
+/** The server that printed the INFO, or one of its group. */
 const serverOf = (info: Info, find: Merged['find']): number | undefined =>
   [
     { runId: markOf(info) },

@@ -1,5 +1,5 @@
 // What the settings outside the model mean for a topology: replicas that cannot be promoted, and symptoms.
-// Boundary: puts blockedCommands.ts and riskySettings.ts together. audit/symptoms.ts says what each kind does to the verdict.
+// Boundary: puts blockedCommands.ts and riskySettings.ts together. verdict/symptoms.ts says what each kind does to the verdict.
 import { blockedCommands, isUnpromotable } from './blockedCommands';
 import type { Access } from './blockedCommands';
 import type { Locate } from './directory';
@@ -7,12 +7,12 @@ import type { Line } from './lines';
 import { configuredIn, isOfSentinelPort, sentinelFilesIn } from './ownSettings';
 import { riskySentinelSettings, riskyServerSettings } from './riskySettings';
 import { allOf } from './sighting';
-import type { Finding, Info } from './sighting';
+import type { Scanned, Info } from './sighting';
 import type { Symptom, Topology } from './topology';
 
 interface Evidence {
   readonly lines: readonly Line[];
-  readonly found: readonly Finding[];
+  readonly found: readonly Scanned[];
   readonly locate: Locate;
   /** The index of the server of each INFO. */
   readonly infos: ReadonlyMap<Info, number>;

@@ -4,7 +4,7 @@ import { isPrompt } from './damage';
 import { isSection } from './info';
 import { isOfSentinel } from './infoFacts';
 import { isLocal } from './sighting';
-import type { Finding, Owner } from './sighting';
+import type { Scanned, Owner } from './sighting';
 import { ownerIn } from './title';
 
 interface Heading {
@@ -22,7 +22,7 @@ const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|dbsize$|cat 
 /** What redis-cli and kubectl print between a command line and its output. */
 const notice = /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
 
-/** It stands between a heading and its output. */
+/** Such a line stands between a heading and its output. */
 export const isAside = (text: string): boolean => isSection(text) || notice.test(text);
 
 function headingOf(text: string, above: Heading): Heading {
@@ -37,49 +37,49 @@ function headingOf(text: string, above: Heading): Heading {
   return { title, owner: title && isSamePort ? title : owner, command };
 }
 
-export function withHeadings(findings: readonly Finding[]): readonly Finding[] {
+export function withHeadings(items: readonly Scanned[]): readonly Scanned[] {
   let heading = none;
   let hasRole = false;
   const ownerOf = (wanted: RegExp): Owner | null =>
     heading.command === '' || wanted.test(heading.command) ? heading.owner : null;
-  return findings.flatMap((finding): readonly Finding[] => {
-    if (finding.type === 'heading') {
+  return items.flatMap((item): readonly Scanned[] => {
+    if (item.type === 'heading') {
       const before = heading;
-      heading = headingOf(finding.text, heading);
+      heading = headingOf(item.text, heading);
       hasRole &&= heading.owner === before.owner;
       return heading.owner ? [{ type: 'named', host: heading.owner.host }] : [];
     }
     // A reply may look like a file.
     const isReply = /^config get/i.test(heading.command);
-    if (finding.type === 'source' && finding.source === 'redis.conf' && isReply)
+    if (item.type === 'source' && item.source === 'redis.conf' && isReply)
       return [{ type: 'source', source: 'CONFIG GET' }];
-    if (finding.type === 'settings')
-      return [{ ...finding, owner: ownerOf(/conf/i), isFile: finding.isFile && !isReply }];
-    if (finding.type === 'unknownCommand' || finding.type === 'keyCount')
-      return [{ ...finding, owner: heading.owner }];
-    if (finding.type === 'info') {
+    if (item.type === 'settings')
+      return [{ ...item, owner: ownerOf(/conf/i), isFile: item.isFile && !isReply }];
+    if (item.type === 'unknownCommand' || item.type === 'keyCount')
+      return [{ ...item, owner: heading.owner }];
+    if (item.type === 'info') {
       // A second server's INFO follows without a title of its own.
-      if (hasRole && finding.info.fields.has('role')) heading = none;
-      hasRole ||= finding.info.fields.has('role');
+      if (hasRole && item.info.fields.has('role')) heading = none;
+      hasRole ||= item.info.fields.has('role');
       return [
         {
           type: 'info',
-          info: { ...finding.info, owner: ownerOf(isOfSentinel(finding.info) ? /info|sentinel/i : /info/i) },
+          info: { ...item.info, owner: ownerOf(isOfSentinel(item.info) ? /info|sentinel/i : /info/i) },
         },
       ];
     }
-    if (finding.type === 'watched')
+    if (item.type === 'watched')
       return [
         {
-          ...finding,
+          ...item,
           owner: ownerOf(/sentinel|info/i),
           isOfAll: /^sentinel (?:masters|primaries)/i.test(heading.command),
         },
       ];
     const group = /^sentinel (?:replicas|slaves|sentinels) "?([^\s"]+)/i.exec(heading.command)?.[1] ?? null;
-    if (finding.type === 'sentinel') return [{ ...finding, group: finding.group ?? group }];
-    if (finding.type !== 'server') return [finding];
-    const { seen } = finding;
+    if (item.type === 'sentinel') return [{ ...item, group: item.group ?? group }];
+    if (item.type !== 'server') return [item];
+    const { seen } = item;
     return [{ type: 'server', seen: { ...seen, group: seen.group ?? group, askedAs: heading.owner } }];
   });
 }

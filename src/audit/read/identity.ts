@@ -5,10 +5,10 @@ import { isOfMaster } from './infoFacts';
 import { merge } from './merge';
 import type { Merged } from './merge';
 import { markOf } from './owners';
-import { allOf, firstLabel, isIp, toCount } from './sighting';
-import type { Finding, Info, Place, Sighting } from './sighting';
+import { allOf, firstLabel, isIp, isSame, toCount } from './sighting';
+import type { Scanned, Info, Sighting } from './sighting';
 import type { Symptom } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 /** A server that the texts take for a master. */
 interface Master {
@@ -26,14 +26,13 @@ interface Master {
 
 const MOST_MASTERS = 10;
 
-const isSame = (one: Place, other: Place): boolean => one.host === other.host && one.port === other.port;
 const isSaved = ({ sightings }: Master): boolean => sightings.every((seen) => seen.isSaved);
 const runs = ({ server }: Master): boolean => server.state === 'ok';
 const differ = <Value>(one: Value | undefined, other: Value | undefined): boolean =>
   one !== undefined && other !== undefined && one !== other;
 
 /** The group with one address for each master. */
-export function withOneAddress(found: readonly Finding[], read: Group): Group {
+export function withOneAddress(found: readonly Scanned[], read: ServerGroup): ServerGroup {
   let group = withSidesJoined(found, withoutOldMaster(read));
   for (let left = MOST_MASTERS; left > 0; left--) {
     const merged = merge(group.sightings);
@@ -47,7 +46,7 @@ export function withOneAddress(found: readonly Finding[], read: Group): Group {
 }
 
 /** Two machines each run a master and a sentinel, and these sentinels name different addresses: each that of its own side. */
-function withSidesJoined(found: readonly Finding[], group: Group): Group {
+function withSidesJoined(found: readonly Scanned[], group: ServerGroup): ServerGroup {
   const sidesIn = (merged: Merged) =>
     pairsOf(found, merged).filter(
       ([one, other]) =>
@@ -72,7 +71,7 @@ function withSidesJoined(found: readonly Finding[], group: Group): Group {
 }
 
 /** A running master that may be one of the others. */
-export function unprovenMasters(found: readonly Finding[], merged: Merged): readonly Symptom[] {
+export function unprovenMasters(found: readonly Scanned[], merged: Merged): readonly Symptom[] {
   const pairs = pairsOf(found, merged).filter(([one, other]) => runs(one) && runs(other));
   const isProven = ([one, other]: readonly [Master, Master]): boolean =>
     !isSaved(one) && !isSaved(other) && areDifferent(one, other);
@@ -83,7 +82,7 @@ export function unprovenMasters(found: readonly Finding[], merged: Merged): read
 }
 
 /** A reply counts before a file: sentinel.conf may have the master of before a failover, or the name that was typed into it. */
-function withoutOldMaster(group: Group): Group {
+function withoutOldMaster(group: ServerGroup): ServerGroup {
   const { master, watches, sightings } = group;
   if (!master || watches.every(({ self }) => self !== null)) return group;
   const isOutdated = (seen: Sighting): boolean =>
@@ -98,7 +97,7 @@ function withoutOldMaster(group: Group): Group {
 
 /** Each two masters, in both orders. */
 function pairsOf(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   { servers, sightings, find }: Merged,
 ): readonly (readonly [Master, Master])[] {
   const heads = [...servers.entries()].filter(([, { role }]) => role !== 'replica');
@@ -150,7 +149,7 @@ function areDifferent(one: Master, other: Master): boolean {
 }
 
 /** `one` is `other` under a name, or without an address. */
-function isAlias(one: Master, other: Master, group: Group): boolean {
+function isAlias(one: Master, other: Master, group: ServerGroup): boolean {
   if (ipOf(one) || other.server.host === '' || areDifferent(one, other)) return false;
   const isSameName = labelOf(one) !== undefined && labelOf(one) === labelOf(other);
   if (isSameName || (one.history !== undefined && one.history === other.history)) return true;

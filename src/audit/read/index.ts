@@ -6,22 +6,4 @@ export { withLaterText } from './supersede';
 export { withoutSecrets } from './secrets';
 export { readTopology } from './readTopology';
 export { emptyServer, sources } from './topology';
-export type {
-  IgnoredFact,
-  ManagedService,
-  NoTopology,
-  OpenSlot,
-  Partition,
-  Placement,
-  Range,
-  Refusal,
-  Sentinel,
-  Server,
-  Settings,
-  SourceName,
-  Symptom,
-  Topology,
-  UnreadLine,
-  UnreadReason,
-  Watched,
-} from './topology';
+export type * from './topology';

@@ -2,7 +2,7 @@
 // Boundary: the fields. Which server that is, headings.ts and owners.ts find out.
 import type { Line } from './lines';
 import { sighting, toCount, toPort } from './sighting';
-import type { Finding, Info, Taken } from './sighting';
+import type { Scanned, Info, Taken } from './sighting';
 import type { Server, Watched } from './topology';
 
 /** The names without an underscore that a block may begin with. */
@@ -57,9 +57,9 @@ export function readInfo(lines: readonly Line[], at: number): Taken | null {
 
 const ofCluster = /^(?:total_)?cluster_(?!enabled|connections)/;
 
-function findingsIn(info: Info): readonly Finding[] {
+function findingsIn(info: Info): readonly Scanned[] {
   const names = [...info.fields.keys()];
-  const found: Finding[] = [];
+  const found: Scanned[] = [];
   if (names.some((name) => !ofCluster.test(name))) found.push({ type: 'source', source: 'INFO' });
   if (names.some((name) => /^cluster_(?:state|slots_|known|size|current|my)/.test(name))) {
     found.push({ type: 'source', source: 'CLUSTER INFO' }, { type: 'cluster' });
@@ -70,8 +70,8 @@ function findingsIn(info: Info): readonly Finding[] {
 }
 
 /** A sentinel's own INFO: master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3 */
-const watchedIn = ({ line, fields }: Info): readonly Finding[] =>
-  [...fields].flatMap(([field, value]): readonly Finding[] => {
+const watchedIn = ({ line, fields }: Info): readonly Scanned[] =>
+  [...fields].flatMap(([field, value]): readonly Scanned[] => {
     if (!/^master\d+$/.test(field)) return [];
     const parts = partsOf(value);
     const name = parts.get('name') ?? '';

@@ -1,9 +1,9 @@
 // Replicas that hold the last copy of the data: their link is down, and their master runs without it. A full sync would delete it.
 // Boundary: only by the key counts of both servers, from INFO keyspace or DBSIZE.
-import type { Facts } from './facts';
+import type { ServerFacts } from './facts';
 import { keysIn } from './memory';
 import { allOf, toCount } from './sighting';
-import type { Finding, Info } from './sighting';
+import type { Scanned, Info } from './sighting';
 import type { Server, Symptom, Topology } from './topology';
 
 /** The master may have been asked this much later than its replica. */
@@ -25,13 +25,13 @@ interface Data {
   readonly isWhole: boolean;
 }
 
-type Placed = Pick<Facts, 'infos' | 'ofOwner'>;
+type Placed = Pick<ServerFacts, 'infos' | 'ofOwner'>;
 
 /** One symptom names them all. Its sign is the command that promotes one. */
 export function lastCopiesIn(
   { deployment, servers, watched }: Pick<Topology, 'deployment' | 'servers' | 'watched'>,
   placed: Placed,
-  found: readonly Finding[],
+  found: readonly Scanned[],
 ): readonly Symptom[] {
   const data = dataIn(placed, found);
   const own = new Map(servers.map(({ name }, index) => [name, data.get(index)]));
@@ -53,7 +53,7 @@ export function lastCopiesIn(
 export function withKeyCounts(
   { deployment, servers }: Pick<Topology, 'deployment' | 'servers'>,
   placed: Placed,
-  found: readonly Finding[],
+  found: readonly Scanned[],
 ): readonly Server[] {
   const data = dataIn(placed, found);
   const hasRivals = servers.filter(({ role }) => role === 'master').length > 1;
@@ -68,7 +68,7 @@ export function withKeyCounts(
 }
 
 /** By the index of the server. Of two counts, the later one holds. */
-function dataIn({ infos, ofOwner }: Placed, found: readonly Finding[]): ReadonlyMap<number, Data> {
+function dataIn({ infos, ofOwner }: Placed, found: readonly Scanned[]): ReadonlyMap<number, Data> {
   const data = new Map<number, Data>();
   const outputs = [...allOf(found, 'info').map(({ info }) => info), ...allOf(found, 'keyCount')];
   for (const output of outputs.toSorted((a, b) => a.line - b.line)) {

@@ -21,7 +21,7 @@ export function withMissingLinks(
     const isListed = ({ ip, hostname, port }: Server, among = listed): boolean =>
       among.some((one) => one.port === port && (one.host === ip || one.host === hostname));
     if (replicas.length > connected) for (const one of replicas) if (!isListed(one)) missing.add(one);
-    // Its own INFO may still call the link up. Under another address, it is known only if all of them lag.
+    // A replica's own INFO may still call the link up. Under another address, it is known only if all of them lag.
     const lagging = listed.filter(({ isLagging }) => isLagging);
     const doAllLag = lagging.length > 0 && lagging.length === connected;
     for (const one of replicas) if (doAllLag || isListed(one, lagging)) missing.add(one);

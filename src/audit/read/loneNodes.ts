@@ -1,6 +1,6 @@
 // Nodes that know no other node and have no slots, beside a cluster: new ones, or ones that have lost their nodes.conf.
-// Their cluster_state:fail and their counts are about themselves. Boundary: audit/symptoms.ts says what that does to the verdict.
-import type { View } from './clusterViews';
+// The cluster_state:fail and the counts of such nodes are about themselves. Boundary: verdict/symptoms.ts says what that does to the verdict.
+import type { ClusterView } from './clusterViews';
 import type { Info } from './sighting';
 import type { Server, Symptom } from './topology';
 
@@ -13,7 +13,7 @@ export const isOfLoneNode = ({ fields }: Info, servers: readonly Server[]): bool
 
 /** By its CLUSTER NODES. If there is only a CLUSTER INFO, the name is that of the prompt. */
 export function loneNodesIn(
-  views: readonly View[],
+  views: readonly ClusterView[],
   infos: readonly Info[],
   servers: readonly Server[],
 ): readonly Symptom[] {

@@ -1,7 +1,7 @@
 // Whether a provider runs the servers, by its domain, its bus port, or what its INFO says.
 // Boundary: evidence that self-hosted servers do not have. A virtual machine's name at the same provider is none.
 import { allOf } from './sighting';
-import type { Finding, Sighting } from './sighting';
+import type { Scanned, Sighting } from './sighting';
 import type { ManagedService } from './topology';
 
 /** ElastiCache and MemoryDB both use it. */
@@ -18,7 +18,7 @@ const signs: readonly (readonly [ManagedService, RegExp])[] = [
   ['Redis Enterprise', /\.(?:redislabs\.com|redis-cloud\.com|rlrcp\.com|db\.redis\.io)$|^rlec_version /i],
 ];
 
-export function managedBy(found: readonly Finding[], servers: readonly Sighting[]): ManagedService | null {
+export function managedBy(found: readonly Scanned[], servers: readonly Sighting[]): ManagedService | null {
   const evidence = [
     ...servers.flatMap(({ host, hostname }) => [host, hostname ?? '']),
     ...allOf(found, 'named').map(({ host }) => host),

@@ -1,18 +1,18 @@
 // Addresses that a person has masked. <host-0> and x.x.x.11 still tell machines apart, and become host names.
 // Boundary: where one mask stands for several servers, each gets a mask of its own. No Topology shows a mask.
 import { isMask } from './sighting';
-import type { Finding, Info, Place, Sighting } from './sighting';
+import type { Scanned, Info, HostAndPort, Sighting } from './sighting';
 
 const listedHost = /(?<=^ip=|^(?!ip=))[^,]*/;
 const isListing = (name: string): boolean => /^slave\d+$/.test(name);
 
 /** Something that two servers at one address cannot have in common. */
-type Claim = readonly [place: Place, kind: string, value: string | null];
+type Claim = readonly [place: HostAndPort, kind: string, value: string | null];
 
-function claimsIn(finding: Finding): readonly Claim[] {
-  if (finding.type === 'sentinel') return [[finding, 'sentinel', finding.runId]];
-  if (finding.type === 'server') {
-    const { seen } = finding;
+function claimsIn(item: Scanned): readonly Claim[] {
+  if (item.type === 'sentinel') return [[item, 'sentinel', item.runId]];
+  if (item.type === 'server') {
+    const { seen } = item;
     const kind = seen.id ? 'id' : seen.runId ? 'run' : 'line';
     const identity = seen.id ?? seen.runId ?? (seen.role === 'replica' ? String(seen.line) : null);
     return [
@@ -20,8 +20,8 @@ function claimsIn(finding: Finding): readonly Claim[] {
       [seen, 'role', seen.role],
     ];
   }
-  if (finding.type !== 'info') return [];
-  const { fields } = finding.info;
+  if (item.type !== 'info') return [];
+  const { fields } = item.info;
   const master = { host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) };
   const listed = [...fields].flatMap(([name, value]): readonly Claim[] => {
     if (!isListing(name)) return [];
@@ -59,11 +59,11 @@ function renamerOf(claims: readonly Claim[]): Rename {
   };
 }
 
-export function withoutMasks(found: readonly Finding[]): readonly Finding[] {
+export function withoutMasks(found: readonly Scanned[]): readonly Scanned[] {
   const claims = found.flatMap(claimsIn).filter(([{ host }]) => isMask(host));
   if (claims.length === 0) return found;
   const rename = renamerOf(claims);
-  const first = found.find((finding) => finding.type === 'watched')?.watched.name;
+  const first = found.find((item) => item.type === 'watched')?.watched.name;
   const masterOf = (group: string | null): string => (group === null || group === first ? 'master' : group);
   const numbers = new Map<string, number>();
   const whoIs = ({ id, role, runId, line, group }: Sighting): string => {
@@ -72,16 +72,18 @@ export function withoutMasks(found: readonly Finding[]): readonly Finding[] {
     numbers.set(key, numbers.get(key) ?? numbers.size);
     return `slave${numbers.get(key)}`;
   };
-  const moved = <T extends Place>(place: T, who: string): T => ({ ...place, host: rename(place.host, who) });
-  return found.map((finding): Finding => {
-    if (finding.type === 'info') return { type: 'info', info: infoWithout(finding.info, rename) };
-    if (finding.type === 'sentinel') return moved(finding, 'sentinel');
-    if (finding.type === 'pod')
-      return { ...finding, pod: { ...finding.pod, ip: rename(finding.pod.ip, 'pod') } };
-    if (finding.type === 'watched')
-      return { ...finding, master: finding.master && moved(finding.master, masterOf(finding.watched.name)) };
-    if (finding.type !== 'server') return finding;
-    const { seen } = finding;
+  const moved = <T extends HostAndPort>(place: T, who: string): T => ({
+    ...place,
+    host: rename(place.host, who),
+  });
+  return found.map((item): Scanned => {
+    if (item.type === 'info') return { type: 'info', info: infoWithout(item.info, rename) };
+    if (item.type === 'sentinel') return moved(item, 'sentinel');
+    if (item.type === 'pod') return { ...item, pod: { ...item.pod, ip: rename(item.pod.ip, 'pod') } };
+    if (item.type === 'watched')
+      return { ...item, master: item.master && moved(item.master, masterOf(item.watched.name)) };
+    if (item.type !== 'server') return item;
+    const { seen } = item;
     const master =
       seen.master && 'host' in seen.master ? moved(seen.master, masterOf(seen.group)) : seen.master;
     const hostname = isMask(seen.hostname ?? '') ? null : seen.hostname;

@@ -40,7 +40,7 @@ export function evictsNothing(info: Info): boolean {
     : Number(fields.get('current_eviction_exceeded_time')) > 0;
 }
 
-/** It is full, does not refuse writes for sure, and no text shows a key that it could evict. */
+/** The server is full, does not refuse writes for sure, and no text shows a key that it could evict. */
 export const mayEvictNothing = (info: Info): boolean =>
   isVolatile(info) &&
   fullness(info) >= FULL &&

@@ -4,7 +4,7 @@ import type { Migration } from './migration';
 import type { Range, Server } from './topology';
 import type { Line } from './lines';
 import { allOf, isId, toCount, toRange } from './sighting';
-import type { Finding, Info, Taken } from './sighting';
+import type { Scanned, Info, Taken } from './sighting';
 import { wordsIn } from './words';
 import type { Word } from './words';
 
@@ -28,7 +28,7 @@ export function readMigrations(lines: readonly Line[], at: number): Taken | null
   const near = lines.slice(at, at + MOST_LINES);
   if (!near.some((line) => /\boperation\b/.test(line.text.slice(0, LOOKED_AT)))) return null;
   const words = wordsIn(near).flatMap(inTwo);
-  const found: Finding[] = [];
+  const found: Scanned[] = [];
   let next = 0;
   // JSON and CSV have all records in one line.
   while (words[next]?.source === lines[at]) {
@@ -76,7 +76,7 @@ const endings: ReadonlyMap<string, 'done' | 'cancelled' | 'failed'> = new Map([
   ['failed', 'failed'],
 ]);
 
-function findingsOf(fields: ReadonlyMap<string, string>, line: number): readonly Finding[] {
+function findingsOf(fields: ReadonlyMap<string, string>, line: number): readonly Scanned[] {
   const [id = '', operation = '', state] = [
     fields.get('name') ?? fields.get('id'),
     fields.get('operation'),
@@ -109,10 +109,10 @@ function starterIn({ fields }: Info): Migration['starter'] | null {
   return signs.some(counts) || fields.get('paused_reason')?.startsWith('slot_migration') ? 'source' : null;
 }
 
-type Task = Extract<Finding, { type: 'migration' }>['task'];
+type Task = Extract<Scanned, { type: 'migration' }>['task'];
 
 /** Both ends list a task. The one that has begun it decides whether it goes on, and of two texts the later one counts. */
-function latestOf(found: readonly Finding[]): readonly Task[] {
+function latestOf(found: readonly Scanned[]): readonly Task[] {
   const tasks = new Map<string, Task>();
   for (const { task } of allOf(found, 'migration')) {
     const known = tasks.get(task.id) ?? task;
@@ -124,7 +124,7 @@ function latestOf(found: readonly Finding[]): readonly Task[] {
 
 /** Those that run, and those that have failed and were not made up for. */
 export function migrationsIn(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   servers: readonly Server[],
 ): { readonly migrations?: readonly Migration[] } {
   const byId = new Map(servers.map((server) => [server.id, server]));

@@ -5,7 +5,7 @@ import { EMPTY_CELL } from './lines';
 import type { Line } from './lines';
 import { fitsAt, mayBeginAt, readNodeLine } from './nodeLine';
 import { allOf } from './sighting';
-import type { Finding, SeenOpenSlot, Taken } from './sighting';
+import type { Scanned, SeenOpenSlot, Taken } from './sighting';
 
 /** Logs put a time and a name in front, and some clients `txt:`. */
 const PREFIX = 300;
@@ -17,7 +17,7 @@ const isLastLine = (text: string): boolean => text.startsWith('vars currentEpoch
 
 export function readNodes(lines: readonly Line[], at: number): Taken | null {
   if (startsAt(lines, at) === null && !isLastLine(lines[at]?.text ?? '')) return null;
-  const found: Finding[] = [];
+  const found: Scanned[] = [];
   let isFile = /nodes[\w-]{0,20}\.conf\W*$/.test(lines[at - 1]?.text.slice(-PREFIX) ?? '');
   let next = at;
   for (let line = lines[next]; line; line = lines[next]) {
@@ -40,7 +40,7 @@ export function readNodes(lines: readonly Line[], at: number): Taken | null {
 }
 
 /** M8. A Valkey replica prints its master's open slots on its own line. */
-function withMarksAtMaster(found: readonly Finding[]): readonly Finding[] {
+function withMarksAtMaster(found: readonly Scanned[]): readonly Scanned[] {
   const replica = allOf(found, 'server').find(
     ({ seen }) => seen.role === 'replica' && seen.migrating.length + seen.importing.length > 0,
   )?.seen;
@@ -58,9 +58,9 @@ function withMarksAtMaster(found: readonly Finding[]): readonly Finding[] {
 }
 
 /** The file is written when roles or slots change, often before the links are up. So `disconnected` says nothing there. */
-function asSaved(finding: Finding): Finding {
-  if (finding.type !== 'server') return finding;
-  const { seen } = finding;
+function asSaved(item: Scanned): Scanned {
+  if (item.type !== 'server') return item;
+  const { seen } = item;
   return {
     type: 'server',
     seen: { ...seen, isSaved: true, state: seen.state === 'unreachable' ? 'ok' : seen.state },
@@ -92,7 +92,7 @@ function takeNode(lines: readonly Line[], at: number, text: string): Taken {
   }
   const line = lines[at]?.number ?? 0;
   const { seen, why } = readNodeLine(line, words);
-  const found: Finding[] = [];
+  const found: Scanned[] = [];
   if (seen) found.push({ type: 'server', seen });
   if (why) found.push({ type: 'unread', line, why });
   return { next, found };

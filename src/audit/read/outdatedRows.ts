@@ -1,17 +1,17 @@
 // The rows of a kubectl table that a later table replaces.
 // Boundary: finds their lines. supersede.ts takes them out.
-import type { Block } from './scan';
+import type { LineBlock } from './scan';
 import { allOf } from './sighting';
-import type { Finding } from './sighting';
+import type { Scanned } from './sighting';
 
-export const rowsIn = (found: readonly Finding[]): readonly string[] => [
+export const rowsIn = (found: readonly Scanned[]): readonly string[] => [
   ...allOf(found, 'pod').map(({ pod }) => pod.name),
   ...allOf(found, 'kubeNode').map(({ node }) => node.name),
 ];
 
 /** A table may list only some pods or nodes, so it outdates rows. One without hosts or zones leaves those that have them. */
-export function outdatedRows({ found, lines }: Block, later: readonly Finding[]): readonly number[] {
-  const placedIn = (all: readonly Finding[]) =>
+export function outdatedRows({ found, lines }: LineBlock, later: readonly Scanned[]): readonly number[] {
+  const placedIn = (all: readonly Scanned[]) =>
     new Set(
       rowsIn(
         all.filter((one) => (one.type === 'pod' ? one.pod.node : one.type === 'kubeNode' && one.node.zone)),

@@ -2,12 +2,12 @@
 // Boundary: facts.ts gives the model its settings. Here a file without a title is also placed by its `port` and `bind`.
 import type { Locate } from './directory';
 import { allOf, toPort } from './sighting';
-import type { Directive, Finding, Owner } from './sighting';
+import type { Directive, Scanned, Owner } from './sighting';
 import type { Server, Settings, Topology } from './topology';
 
 export interface Configured {
   readonly server: Server;
-  /** Its own, above those of which no text says whose they are. */
+  /** The server's own settings, above those of which no text says whose they are. */
   readonly settings: Settings;
   readonly own: Settings;
   /** A redis.conf is known to be its own. */
@@ -30,7 +30,7 @@ function byAddress({ servers }: Members, { port, bind = '' }: Settings): number 
 
 export function configuredIn(
   known: Members,
-  found: readonly Finding[],
+  found: readonly Scanned[],
   locate: Locate,
 ): readonly Configured[] {
   const texts = allOf(found, 'settings').flatMap((text) => {
@@ -61,7 +61,7 @@ const ofOneMaster = /^(?:monitor|auth-|rename-command|client-reconfig-script|mas
 function hasOwnPassword(
   file: readonly Directive[],
   watched: Members['watched'],
-  found: readonly Finding[],
+  found: readonly Scanned[],
 ): boolean {
   const count = (option: string): number => file.filter(({ name }) => name === option).length;
   const replies = allOf(found, 'watched').filter(
@@ -73,7 +73,7 @@ function hasOwnPassword(
 }
 
 /** For each sentinel.conf, its directives without those about other masters, and without the master's name. */
-export const sentinelFilesIn = ({ watched }: Members, found: readonly Finding[]) =>
+export const sentinelFilesIn = ({ watched }: Members, found: readonly Scanned[]) =>
   allOf(found, 'sentinelFile').map(({ directives }) =>
     directives.flatMap(({ line, name, args }): readonly Directive[] => {
       if (!ofOneMaster.test(name)) return [{ line, name, args }];

@@ -5,18 +5,14 @@ import { replicasIn } from './info';
 import { isOfMaster, linkIn } from './infoFacts';
 import { merge } from './merge';
 import type { FindPod } from './placement';
-import { allOf, isIp, isLocal, sighting, toCount, toPort } from './sighting';
-import type { Finding, Info, Place, Reference, Sighting } from './sighting';
+import { allOf, isIp, isLocal, isSame, keyOf, sighting, toCount, toPort } from './sighting';
+import type { Scanned, Info, HostAndPort, Reference, Sighting } from './sighting';
 import type { IgnoredFact } from './topology';
 import { placesOfUntitled } from './untitled';
 
-const isSame = (one: Place, other: Place): boolean => one.host === other.host && one.port === other.port;
-
-const keyOf = ({ host, port }: Place): string => `${host} ${port}`;
-
 /** All sightings. `strangers`: addresses in an INFO that the table of its cluster does not have. */
 export function withInfos(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   findPod: FindPod,
 ): { readonly sightings: readonly Sighting[]; readonly strangers: readonly IgnoredFact[] } {
   const others = allOf(found, 'server').map(({ seen }) => seen);
@@ -45,7 +41,7 @@ export function withInfos(
 }
 
 /** A title with the IP address of another machine counts even if no node has it. */
-const titledIn = (infos: readonly Info[], known: Known): ReadonlyMap<Info, Place> =>
+const titledIn = (infos: readonly Info[], known: Known): ReadonlyMap<Info, HostAndPort> =>
   new Map(
     infos.flatMap((info) => {
       const title = titleOf(info, known);
@@ -87,8 +83,8 @@ function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: F
 
 /** What the INFOs of one replication history name: a master and its replicas share master_replid. */
 interface History {
-  readonly masters: Place[];
-  replicas: readonly Place[];
+  readonly masters: HostAndPort[];
+  replicas: readonly HostAndPort[];
 }
 
 function historiesOf(infos: readonly Info[]): ReadonlyMap<string, History> {
@@ -111,8 +107,8 @@ const MOST_MASTERS = 10;
 interface Known {
   readonly histories: ReadonlyMap<string, History>;
   /** By the address of a replica that another text lists. */
-  readonly mastersOf: ReadonlyMap<string, Place>;
-  readonly onlyMaster: Place | null;
+  readonly mastersOf: ReadonlyMap<string, HostAndPort>;
+  readonly onlyMaster: HostAndPort | null;
   /** Addresses of masters that a sentinel or a replica reaches. */
   readonly running: ReadonlySet<string>;
   /** Of the replicas that other texts list. */
@@ -120,7 +116,7 @@ interface Known {
   readonly hasSyncedIp: boolean;
   readonly hasIds: boolean;
   /** The address under which other texts know the server of a title. */
-  readonly placeOf: (info: Info) => Place | null;
+  readonly placeOf: (info: Info) => HostAndPort | null;
   /** Every address is of this machine. If not, a prompt such as 127.0.0.1:6379> may be anywhere. */
   readonly isAllLocal: boolean;
 }
@@ -167,19 +163,22 @@ export function markOf(info: Info): string {
   return history === undefined ? `line ${line}` : `history ${history}`;
 }
 
-function masterOf({ fields }: Info): readonly Place[] {
+function masterOf({ fields }: Info): readonly HostAndPort[] {
   const port = toPort(fields.get('master_port'));
   const host = fields.get('master_host') ?? '';
   return port !== null && host !== '' ? [{ host, port }] : [];
 }
 
-function titleOf({ owner, fields }: Info, { isAllLocal }: Known): Place | null {
+function titleOf({ owner, fields }: Info, { isAllLocal }: Known): HostAndPort | null {
   if (!owner || (isLocal(owner.host) && !isAllLocal)) return null;
   return { host: owner.host, port: owner.port ?? toPort(fields.get('tcp_port')) ?? 6379 };
 }
 
-/** Its replicas name it: in an INFO of the same history, or in another text about a replica that it lists. */
-function placeOfMaster(info: Info, { histories, mastersOf, onlyMaster, hasSyncedIp }: Known): Place | null {
+/** A master's replicas name it: in an INFO of the same history, or in another text about a replica that it lists. */
+function placeOfMaster(
+  info: Info,
+  { histories, mastersOf, onlyMaster, hasSyncedIp }: Known,
+): HostAndPort | null {
   const history = histories.get(info.fields.get('master_replid') ?? '');
   const listed = replicasIn(info);
   const named = history?.masters.find((place) => !listed.some((replica) => isSame(replica, place)));
@@ -191,7 +190,7 @@ function placeOfMaster(info: Info, { histories, mastersOf, onlyMaster, hasSynced
 }
 
 /** The master of its history lists one replica with its port, so this is it. */
-function placeOfReplica({ fields }: Info, { histories }: Known): Place | null {
+function placeOfReplica({ fields }: Info, { histories }: Known): HostAndPort | null {
   const all = histories.get(fields.get('master_replid') ?? '')?.replicas ?? [];
   const listed = all.length > 1 ? all.filter(({ port }) => port === toPort(fields.get('tcp_port'))) : all;
   const [only] = listed.length === 1 && fields.get('master_link_status') !== 'down' ? listed : [];

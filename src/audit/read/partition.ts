@@ -1,6 +1,6 @@
 // Nodes of a cluster that run and do not reach each other: a partition, or a restart on new addresses.
 // Source: clusterUpdateState, by which a node that reaches no majority of the masters is down. Boundary: audit/judge.ts rules on it.
-import type { View } from './clusterViews';
+import type { ClusterView } from './clusterViews';
 import type { Merged } from './merge';
 import { setOf } from './placement';
 import { isIp } from './sighting';
@@ -8,7 +8,7 @@ import type { Pod, Sighting } from './sighting';
 import type { NodeAddress, Partition, Server, Symptom } from './topology';
 
 export interface Witnesses {
-  readonly views: readonly View[];
+  readonly views: readonly ClusterView[];
   readonly merged: Merged;
   /** In the order of the merged ones, as are `serverPods`. */
   readonly servers: readonly Server[];
@@ -19,7 +19,7 @@ export interface Witnesses {
 const isMissed = ({ state }: Sighting): boolean =>
   state === 'fail?' || state === 'fail' || state === 'unreachable';
 
-function isCutOff({ nodes }: View): boolean {
+function isCutOff({ nodes }: ClusterView): boolean {
   const masters = nodes.filter(({ slots }) => slots !== null && slots.length > 0);
   return masters.length > 0 && 2 * masters.filter(isMissed).length >= masters.length;
 }

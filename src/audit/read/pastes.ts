@@ -4,7 +4,7 @@ import type { Line } from './lines';
 import { podFinder } from './placement';
 import { blocksIn } from './scan';
 import { allOf, isIp } from './sighting';
-import type { Finding, Pod, Sighting } from './sighting';
+import type { Scanned, Pod, Sighting } from './sighting';
 import type { Earlier, SourceName } from './topology';
 
 export const LATER = '# Pasted later:';
@@ -17,7 +17,7 @@ export const isLasting = (source: SourceName): boolean =>
   source === 'CONFIG GET' || /^kubectl|\.conf$/.test(source);
 
 /** What later parts say about servers. */
-function seenAfter(found: readonly Finding[], lines: readonly Line[]): (line: number) => readonly Sighting[] {
+function seenAfter(found: readonly Scanned[], lines: readonly Line[]): (line: number) => readonly Sighting[] {
   const breaks = lines.filter(({ text }) => isBreak(text)).map(({ number }) => number);
   const all = allOf(found, 'server').flatMap(({ seen }) => (seen.role === null || seen.isSaved ? [] : seen));
   const after = new Map<number, readonly Sighting[]>();
@@ -30,7 +30,7 @@ function seenAfter(found: readonly Finding[], lines: readonly Line[]): (line: nu
 }
 
 /** Pods and nodes that are down in a table, and whose servers run by a later output, count as ready. Their placement stays. */
-export function withLaterHealth(found: readonly Finding[], lines: readonly Line[]): readonly Finding[] {
+export function withLaterHealth(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
   if (!lines.some(({ text }) => isBreak(text))) return found;
   const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
   const later = seenAfter(found, lines);
@@ -55,7 +55,7 @@ export function withLaterHealth(found: readonly Finding[], lines: readonly Line[
 
 /** Nothing if the text was pasted at once. `recalled`: outputs that are gone, and whose replicas still count. */
 export function earlierIn(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   lines: readonly Line[],
   recalled: readonly SourceName[],
 ): { readonly earlier?: Earlier } {

@@ -3,7 +3,7 @@
 import { firstLabel, isMask } from './sighting';
 import type { Pod, Sighting } from './sighting';
 import type { IgnoredFact, Sentinel } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 export type FindPod = (...hosts: readonly (string | null)[]) => Pod | undefined;
 
@@ -41,7 +41,7 @@ export const setOf = ({ name }: Pod): string => name.replace(/-[^-]*$/, '');
 export function podsOfSentinels(
   sentinels: readonly Sentinel[],
   pods: readonly Pod[],
-  { watches }: Group,
+  { watches }: ServerGroup,
 ): readonly (Pod | undefined)[] {
   const find = podFinder(pods);
   const listed = sentinels.map(({ ip }) => find(ip));

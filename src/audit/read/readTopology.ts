@@ -4,8 +4,8 @@ import { otherClusterIn, viewsIn } from './clusterViews';
 import { directoryOf } from './directory';
 import type { Locate } from './directory';
 import { withoutReported } from './errors';
-import { factsOf } from './facts';
-import type { Facts } from './facts';
+import { serverFactsOf } from './facts';
+import type { ServerFacts } from './facts';
 import { secondDeploymentIn } from './foreign';
 import { withHazards } from './hazards';
 import { unprovenMasters, withOneAddress } from './identity';
@@ -28,13 +28,13 @@ import { recalledIn, recalledReplicas } from './recalled';
 import { withRefusals } from './refusals';
 import { mergeWithRefused } from './refusedReplicas';
 import { withReplicasOnce } from './replicaAliases';
-import { findingsIn } from './scan';
+import { scanLines } from './scan';
 import { hideSecrets } from './secrets';
 import { loneLeaders, sentinelsOf, whetherHeard } from './sentinelList';
 import { withViews } from './sentinelViews';
 import { nameServers } from './serverNames';
 import { allOf, isIp, isMask } from './sighting';
-import type { Finding, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
+import type { Scanned, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
 import { strandedKeysIn } from './strandedKeys';
 import { disagreementsIn, staleViewsIn, withRepairedViews } from './staleViews';
 import { failedConnections, symptomsOf } from './symptoms';
@@ -49,7 +49,7 @@ import type {
 } from './topology';
 import { isUsed, namedVersions, versionSignIn, withImages } from './versionSigns';
 import { chooseGroup, failoverOrPromotion } from './watched';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 import { withReadOnly, withReportedRole } from './watchedReplica';
 
 const LONGEST_TEXT = 16 * 1024 * 1024;
@@ -63,7 +63,7 @@ export function readTopology(text: string): Topology | NoTopology {
   const clean = cleanLines(text);
   if (!clean) return { why: 'tooLong', limit: MOST_LINES };
   const lines = hideSecrets(clean);
-  const found = withLaterHealth(findingsIn(lines), lines);
+  const found = withLaterHealth(scanLines(lines), lines);
   const line = otherClusterIn(found);
   if (line !== undefined) return { why: 'twoClusters', line };
   if (found.some(({ type }) => type === 'source')) return withStaleViews(found, lines);
@@ -73,7 +73,7 @@ export function readTopology(text: string): Topology | NoTopology {
 }
 
 /** A stale view explains the counts in its CLUSTER INFO, and comes before the symptoms that it causes. */
-function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+function withStaleViews(found: readonly Scanned[], lines: readonly Line[]): Topology | NoTopology {
   const stale = staleViewsIn(found);
   const topology = topologyOf(withRepairedViews(found, stale), lines);
   if ('why' in topology) return topology;
@@ -89,14 +89,14 @@ function withStaleViews(found: readonly Finding[], lines: readonly Line[]): Topo
   };
 }
 
-const podsIn = (found: readonly Finding[]): readonly Pod[] =>
+const podsIn = (found: readonly Scanned[]): readonly Pod[] =>
   onNodes(
     allOf(found, 'pod').map(({ pod }) => pod),
     allOf(found, 'kubeNode').map(({ node }) => node),
   );
 
 /** Which processes the texts mean. Aliases are joined first, so that nothing is counted twice. */
-function identify(found: readonly Finding[], lines: readonly Line[]) {
+function identify(found: readonly Scanned[], lines: readonly Line[]) {
   const pods = podsIn(found);
   const findPod = podFinder(pods);
   const { sightings, strangers } = withInfos(found, findPod);
@@ -113,7 +113,7 @@ function identify(found: readonly Finding[], lines: readonly Line[]) {
 /** What the texts say about each of these processes. */
 function describe(identified: ReturnType<typeof identify>, locate: Locate) {
   const { found, lines, pods, findPod, group, recalled, sentinels, merged } = identified;
-  const facts = factsOf(found, merged, locate, recalled);
+  const facts = serverFactsOf(found, merged, locate, recalled);
   const serverPods = podsOfServers(merged, findPod, deploymentOf(found) === 'sentinel');
   const sentinelPods = podsOfSentinels(sentinels, pods, group);
   const silent = new Set(failedConnections(lines).map(locate));
@@ -196,7 +196,7 @@ function draftOf(reading: Reading): Topology {
   };
 }
 
-function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology | NoTopology {
+function topologyOf(found: readonly Scanned[], lines: readonly Line[]): Topology | NoTopology {
   const identified = identify(found, lines);
   const { merged, findPod } = identified;
   const count = merged.servers.length;
@@ -211,7 +211,7 @@ function topologyOf(found: readonly Finding[], lines: readonly Line[]): Topology
 }
 
 /** A failed connection shows that a process is dead, or is a symptom. */
-function withoutUsed(found: readonly Finding[], lines: readonly Line[]): readonly Finding[] {
+function withoutUsed(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
   const failed = new Set(failedConnections(lines).map(({ line }) => line));
   return withoutReported(found, lines).filter((one) => one.type !== 'unread' || !failed.has(one.line));
 }
@@ -246,7 +246,7 @@ function podsOfServers(merged: Merged, findPod: FindPod, isWatched: boolean): re
   );
 }
 
-const ignoredIn = (found: readonly Finding[]): readonly IgnoredFact[] =>
+const ignoredIn = (found: readonly Scanned[]): readonly IgnoredFact[] =>
   allOf(found, 'ignored').map(({ fact }) => fact);
 
 const eachOnce = (facts: readonly IgnoredFact[]): readonly IgnoredFact[] => [
@@ -255,7 +255,7 @@ const eachOnce = (facts: readonly IgnoredFact[]): readonly IgnoredFact[] => [
 
 /** A sentinel.conf may be from before a failover: then the server that it names says whose replica it is now. */
 function watchedMaster(
-  { master, watches }: Group,
+  { master, watches }: ServerGroup,
   { find }: Merged,
   servers: readonly Server[],
 ): string | null {
@@ -266,7 +266,7 @@ function watchedMaster(
 
 function unreadLines(
   lines: readonly Line[],
-  found: readonly Finding[],
+  found: readonly Scanned[],
   contrary: readonly number[],
 ): readonly UnreadLine[] {
   const reasons = new Map<number, UnreadReason>(contrary.map((line) => [line, 'twice']));
@@ -281,19 +281,18 @@ function unreadLines(
   return unread;
 }
 
-function deploymentOf(found: readonly Finding[]): Topology['deployment'] {
-  const isCluster = (finding: Finding): boolean =>
-    finding.type === 'cluster' ||
-    (finding.type === 'settings' && finding.settings['cluster-enabled'] === 'yes');
+function deploymentOf(found: readonly Scanned[]): Topology['deployment'] {
+  const isCluster = (item: Scanned): boolean =>
+    item.type === 'cluster' || (item.type === 'settings' && item.settings['cluster-enabled'] === 'yes');
   if (found.some(isCluster)) return 'cluster';
-  const isSentinel = (finding: Finding): boolean =>
-    finding.type === 'watched' || (finding.type === 'source' && /^sentinel/i.test(finding.source));
+  const isSentinel = (item: Scanned): boolean =>
+    item.type === 'watched' || (item.type === 'source' && /^sentinel/i.test(item.source));
   return found.some(isSentinel) ? 'sentinel' : 'replication';
 }
 
 function serversOf(
   { servers, find }: Merged,
-  facts: Facts,
+  facts: ServerFacts,
   pods: readonly (Pod | undefined)[],
   silent: ReadonlySet<number | undefined>,
 ): readonly Server[] {

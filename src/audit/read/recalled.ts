@@ -3,15 +3,15 @@
 import type { Line } from './lines';
 import { merge } from './merge';
 import { allOf, sighting } from './sighting';
-import type { Finding, Place } from './sighting';
-import type { Group } from './watched';
+import type { Scanned, HostAndPort } from './sighting';
+import type { ServerGroup } from './watched';
 import type { Server, Settings, SourceName } from './topology';
 
 export interface Recalled {
   readonly line: number;
   readonly source: SourceName;
   /** Null if no text had its address. */
-  readonly place: Place | null;
+  readonly place: HostAndPort | null;
   readonly settings: Settings;
 }
 
@@ -58,8 +58,8 @@ export const recalledIn = (lines: readonly Line[]): readonly Recalled[] =>
 /** Sentinels keep their replicas through a failover. So those that they count, and that no text lists, are the recalled ones. */
 export function recalledReplicas(
   recalled: readonly Recalled[],
-  found: readonly Finding[],
-  { watched, master, sightings }: Group,
+  found: readonly Scanned[],
+  { watched, master, sightings }: ServerGroup,
 ) {
   const isListed = allOf(found, 'source').some(({ source }) => source === 'SENTINEL replicas');
   if (recalled.length === 0 || isListed || !master) return { sightings: [], sources: [] };

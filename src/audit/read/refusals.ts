@@ -1,6 +1,6 @@
 // Which servers refuse writes, and which replicas would once they are promoted and get the clients of their master.
 // Boundary: infoFacts.ts reads one INFO; here it meets the server's settings, and those of its master.
-import type { Facts } from './facts';
+import type { ServerFacts } from './facts';
 import { refusalIn, usageIn } from './infoFacts';
 import { keyspaceJoiner } from './memory';
 import { isLocal, toCount } from './sighting';
@@ -9,7 +9,7 @@ import type { Refusal, Server, Settings } from './topology';
 
 export function withRefusals(
   servers: readonly Server[],
-  { infos, shared }: Facts,
+  { infos, shared }: ServerFacts,
   allInfos: readonly Info[],
 ): readonly Server[] {
   const withKeyspace = keyspaceJoiner(allInfos);

@@ -6,13 +6,13 @@ import { merge } from './merge';
 import type { Merged } from './merge';
 import type { FindPod } from './placement';
 import { isIp, isLocal, sighting } from './sighting';
-import type { Place, Sighting } from './sighting';
+import type { HostAndPort, Sighting } from './sighting';
 import { failedConnections } from './symptoms';
 import type { Sentinel } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 interface Known {
-  readonly group: Group;
+  readonly group: ServerGroup;
   readonly lines: readonly Line[];
   readonly sentinels: readonly Sentinel[];
   readonly findPod: FindPod;
@@ -33,13 +33,13 @@ function refusedReplicas(
   if (!watched?.replicas || !master || ignored.length > 0) return [];
   if (!servers.every(({ host }) => isIp(host))) return [];
   const locate = directoryOf(servers, findPod);
-  const isSentinel = ({ host, port }: Place): boolean =>
+  const isSentinel = ({ host, port }: HostAndPort): boolean =>
     sentinels.some((one) => one.ip === host && one.port === port);
   const strange = failedConnections(lines).filter(
     (place) => locate(place) === undefined && !isSentinel(place),
   );
   const places = [...new Map(strange.map((place) => [`${place.host} ${place.port}`, place])).values()];
-  const fits = ({ host, port }: Place): boolean =>
+  const fits = ({ host, port }: HostAndPort): boolean =>
     isIp(host) &&
     isLocal(host) === isLocal(master.host) &&
     (sentinels.every(({ ip }) => ip !== '') || servers.some((one) => one.port === port));

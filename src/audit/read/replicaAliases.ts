@@ -5,15 +5,15 @@ import { merge } from './merge';
 import type { Merged } from './merge';
 import type { FindPod } from './placement';
 import { allOf, firstLabel, isIp, isMask } from './sighting';
-import type { Finding, Sighting } from './sighting';
+import type { Scanned, Sighting } from './sighting';
 import type { Symptom } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 interface Replica {
   readonly index: number;
   readonly server: Sighting;
   readonly master: number | undefined;
-  /** Its own, or that of its pod. */
+  /** The replica's own IP, or that of its pod. */
   readonly ip: string | undefined;
   readonly runId: string | undefined;
   /** The INFOs that have it, by their first line, and the sentinels' list. No list has a server twice. */
@@ -26,10 +26,10 @@ type Pair = readonly [alias: Replica, other: Replica];
 const MOST_REPLICAS = 100;
 
 export function withReplicasOnce(
-  found: readonly Finding[],
-  group: Group,
+  found: readonly Scanned[],
+  group: ServerGroup,
   findPod: FindPod,
-): { readonly group: Group; readonly guesses: readonly Symptom[] } {
+): { readonly group: ServerGroup; readonly guesses: readonly Symptom[] } {
   if (found.some(({ type }) => type === 'cluster')) return { group, guesses: [] };
   const merged = merge(group.sightings);
   const replicas = replicasOf(merged, findPod);
@@ -106,7 +106,7 @@ function disjoint(pairs: readonly Pair[]): readonly Pair[] {
 }
 
 /** The most replicas that one text counts. */
-function countIn(found: readonly Finding[], { watched }: Group): number | null {
+function countIn(found: readonly Scanned[], { watched }: ServerGroup): number | null {
   const listed = allOf(found, 'info').map(({ info }) => replicasIn(info).length);
   return listed.reduce((most, count) => Math.max(most, count), watched?.replicas ?? 0) || null;
 }

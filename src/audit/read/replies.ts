@@ -7,14 +7,14 @@ import type { Line } from './lines';
 import { readMasterAddress, readRole } from './role';
 import { readSentinel } from './sentinel';
 import { readShard, readSlots } from './shards';
-import type { Finding, Taken } from './sighting';
+import type { Scanned, Taken } from './sighting';
 import { ownerIn } from './title';
 import { wordsIn } from './words';
 import type { Word } from './words';
 
-export function readReplies(lines: readonly Line[], prompt: string): readonly Finding[] {
+export function readReplies(lines: readonly Line[], prompt: string): readonly Scanned[] {
   const words = wordsIn(lines);
-  const found: Finding[] = [];
+  const found: Scanned[] = [];
   const isConfig = /\bconfig get\b/i.test(prompt);
   let loose: Line | null = null;
   for (let at = 0, word = words[at]; word; word = words[at]) {
@@ -24,19 +24,19 @@ export function readReplies(lines: readonly Line[], prompt: string): readonly Fi
       loose = word.source;
       found.push(looseLine(loose), ...unknownCommandIn(loose));
     }
-    for (const finding of taken?.found ?? []) found.push(finding);
+    for (const item of taken?.found ?? []) found.push(item);
     at = taken?.next ?? at + 1;
   }
   return found;
 }
 
-function looseLine({ number: line, text }: Line): Finding {
+function looseLine({ number: line, text }: Line): Scanned {
   if (isErrorReply(text)) return { type: 'unread', line, why: 'error' };
   const why = damageIn(text) ?? (isProse(text) || ownerIn(text) ? null : 'unknown');
   return why ? { type: 'unread', line, why } : { type: 'heading', text };
 }
 
-function unknownCommandIn({ number: line, text }: Line): readonly Finding[] {
+function unknownCommandIn({ number: line, text }: Line): readonly Scanned[] {
   const command = /\bERR unknown command ['`"](\w{1,20})['`"]/.exec(text.slice(0, 500))?.[1]?.toLowerCase();
   return command ? [{ type: 'unknownCommand', line, command, owner: null }] : [];
 }

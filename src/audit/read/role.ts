@@ -15,7 +15,7 @@ function ofMaster(words: readonly Word[], at: number) {
   let next = at + 2;
   for (; isAddress(words, next) && toCount(textAt(words, next + 2)) !== null; next += 3) {
     const [ip, port, offset] = words.slice(next, next + 3).map(({ text }) => text);
-    // It lists only replicas that are online.
+    // ROLE lists only replicas that are online.
     fields.set(`slave${fields.size - 2}`, `ip=${ip},port=${port},state=online,offset=${offset}`);
   }
   return { next, fields: fields.set('connected_slaves', String(fields.size - 2)) };

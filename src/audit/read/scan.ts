@@ -16,22 +16,22 @@ import { readPods } from './pods';
 import { readReplies } from './replies';
 import { withPromotedMasters } from './sentinelFailover';
 import { readEmptyList } from './sentinelViews';
-import type { Finding, Taken } from './sighting';
+import type { Scanned, Taken } from './sighting';
 import { withSilentMasters } from './silentMasters';
 
 /** Lines that one reader has taken together. */
-export interface Block {
+export interface LineBlock {
   readonly lines: readonly Line[];
-  readonly found: readonly Finding[];
+  readonly found: readonly Scanned[];
 }
 
-export function findingsIn(lines: readonly Line[]): readonly Finding[] {
+export function scanLines(lines: readonly Line[]): readonly Scanned[] {
   const found = blocksIn(lines).flatMap((block) => block.found);
   return withPromotedMasters(withoutMasks(withLatestViews(withSilentMasters(withHeadings(found)))));
 }
 
-export function blocksIn(lines: readonly Line[]): readonly Block[] {
-  const blocks: Block[] = [];
+export function blocksIn(lines: readonly Line[]): readonly LineBlock[] {
+  const blocks: LineBlock[] = [];
   let others: Line[] = [];
   let prompt = '';
   const endList = (): void => {

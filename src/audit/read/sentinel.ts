@@ -3,7 +3,7 @@
 import { readPairs } from './pairs';
 import { isDashed, isSentinelName, isRelevantParameter } from './replyNames';
 import { isHost, sighting, toCount, toPort } from './sighting';
-import type { Finding, Sighting, Taken } from './sighting';
+import type { Scanned, Sighting, Taken } from './sighting';
 import type { Server, Settings } from './topology';
 import type { Word } from './words';
 
@@ -30,7 +30,7 @@ interface Record {
   readonly port: number;
 }
 
-function findingsOf({ line, fields, flags, host, port }: Record): readonly Finding[] {
+function findingsOf({ line, fields, flags, host, port }: Record): readonly Scanned[] {
   const runId = fields.get('runid') || null;
   if (flags.includes('sentinel')) {
     const isDown = flags.includes('s_down') || flags.includes('o_down');
@@ -80,7 +80,7 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Findi
   // -1000 is the -1 of a replica whose link has never been up.
   const linkDownMs = link !== 'down' ? null : downTime === '-1000' ? -1000 : toCount(downTime);
   const own = { master, offset, link, settings, ...(linkDownMs ? { linkDownMs } : {}) } as const;
-  const found: Finding[] = [
+  const found: Scanned[] = [
     { type: 'source', source: 'SENTINEL replicas' },
     { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own, ...failoverFlagOf(flags) }) },
   ];

@@ -3,7 +3,7 @@
 import { unknownWatch } from './info';
 import { isDashed } from './replyNames';
 import { isHost, sighting, toCount, toPort } from './sighting';
-import type { Directive, Finding, Place } from './sighting';
+import type { Directive, Scanned, HostAndPort } from './sighting';
 
 const SENTINEL_PORT = 26_379;
 
@@ -17,10 +17,10 @@ const ofGroup =
   /^(?:monitor|known-(?:replica|slave|sentinel)|down-after-milliseconds|failover-timeout|parallel-syncs|config-epoch)$/;
 const ofSentinel = /^(?:port|myid|announce-(?:ip|port))$/;
 
-export function readSentinelConf(directives: readonly Directive[]): readonly Finding[] {
+export function readSentinelConf(directives: readonly Directive[]): readonly Scanned[] {
   const groups = new Map<string, Directive[]>();
   const own = new Map<string, string>();
-  const ignored: Finding[] = [];
+  const ignored: Scanned[] = [];
   for (const { line, name, args } of directives) {
     const [option = '', first = '', ...values] = name === 'sentinel' ? args : [name, ...args];
     if (ofGroup.test(option)) {
@@ -38,7 +38,7 @@ export function readSentinelConf(directives: readonly Directive[]): readonly Fin
   return [{ type: 'source', source: 'sentinel.conf' }, ...watched, ...ignored, file];
 }
 
-function placeIn({ args: [host = '', port] }: Directive): Place | null {
+function placeIn({ args: [host = '', port] }: Directive): HostAndPort | null {
   const number = toPort(port);
   return isHost(host) && number !== null ? { host, port: number } : null;
 }
@@ -47,7 +47,7 @@ function findingsOf(
   group: string,
   lines: readonly Directive[],
   own: ReadonlyMap<string, string>,
-): readonly Finding[] {
+): readonly Scanned[] {
   const all = (option: string) => lines.filter(({ name }) => name === option);
   const count = (option: string, at = 0) => toCount(all(option).at(-1)?.args[at]);
   const [monitor] = all('monitor');
@@ -70,7 +70,7 @@ function findingsOf(
     port: toPort(own.get('announce-port')) || (toPort(own.get('port')) ?? SENTINEL_PORT),
   };
   const epoch = count('config-epoch');
-  const listed = lines.flatMap((directive): readonly Finding[] => {
+  const listed = lines.flatMap((directive): readonly Scanned[] => {
     const { line, name, args } = directive;
     if (name !== 'monitor' && !name.startsWith('known-')) return [];
     const place = placeIn(directive);

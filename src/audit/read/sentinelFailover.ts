@@ -1,19 +1,19 @@
 // The sentinel that leads a failover lists the old master until all replicas are reconfigured, and gives clients the new one.
 // Source: sentinel.c 7.0.15, sentinelGetCurrentMasterAddress. Boundary: findings in, findings out.
 import { allOf } from './sighting';
-import type { Finding, Place, Sighting } from './sighting';
+import type { Scanned, HostAndPort, Sighting } from './sighting';
 import type { Symptom } from './topology';
 
-type Watch = Extract<Finding, { type: 'watched' }>;
+type Watch = Extract<Scanned, { type: 'watched' }>;
 
-const isAt = (one: Sighting['master'], place: Place | null): boolean =>
+const isAt = (one: Sighting['master'], place: HostAndPort | null): boolean =>
   one !== null && 'host' in one && one.host === place?.host && one.port === place.port;
 
 const isOf = (seen: Sighting, { watched, master }: Watch): boolean =>
   seen.group === null ? isAt(seen.master, master) : seen.group === watched.name;
 
 /** The replies as they will be after +switch-master, where a running replica has been promoted. */
-export function withPromotedMasters(found: readonly Finding[]): readonly Finding[] {
+export function withPromotedMasters(found: readonly Scanned[]): readonly Scanned[] {
   let all = found;
   for (const watch of allOf(found, 'watched')) {
     if (watch.failoverState !== 'reconf_slaves' && watch.failoverState !== 'update_config') continue;
@@ -25,7 +25,7 @@ export function withPromotedMasters(found: readonly Finding[]): readonly Finding
   return all;
 }
 
-function switched(one: Finding, leader: Watch, { host, port }: Place): Finding {
+function switched(one: Scanned, leader: Watch, { host, port }: HostAndPort): Scanned {
   const master = { host, port };
   if (one.type === 'watched') {
     const isOld = one.watched.name === leader.watched.name && isAt(one.master, leader.master);

@@ -2,25 +2,24 @@
 // Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
 import { usableIn } from './errors';
 import type { Line } from './lines';
-import { allOf, firstLabel, isIp, isLocal, isMask } from './sighting';
-import type { Finding, Place } from './sighting';
+import { allOf, firstLabel, isIp, isLocal, isMask, keyOf } from './sighting';
+import type { Scanned, HostAndPort } from './sighting';
 import { failedConnections } from './symptoms';
 import type { Sentinel, Symptom, Topology } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 const MOST_UNLISTED = 99;
-const keyOf = ({ host, port }: Place): string => `${host} ${port}`;
 
 export function sentinelsOf(
-  found: readonly Finding[],
-  group: Group,
+  found: readonly Scanned[],
+  group: ServerGroup,
   lines: readonly Line[],
 ): readonly Sentinel[] {
   const { watched, watches } = group;
   const all = allOf(found, 'sentinel').filter(
     (one) => !watched || (one.group ?? watched.name) === watched.name,
   );
-  const listed = new Map<string, Place & { readonly isDown: boolean }>();
+  const listed = new Map<string, HostAndPort & { readonly isDown: boolean }>();
   for (const { host, port, runId, line, isDown } of all) {
     const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
     listed.set(key, { host, port, isDown: isDown || listed.get(key)?.isDown === true });
@@ -78,8 +77,8 @@ const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;
 const LOOKED_AT = 500;
 
 /** The addresses that a command for sentinels could not connect to, and that have answered nothing. */
-function refusingIn(lines: readonly Line[], { watches }: Group): readonly Place[] {
-  const hasAnswered = ({ host, port }: Place): boolean =>
+function refusingIn(lines: readonly Line[], { watches }: ServerGroup): readonly HostAndPort[] {
+  const hasAnswered = ({ host, port }: HostAndPort): boolean =>
     watches.some(({ owner }) => owner?.host === host && (owner.port ?? port) === port);
   const replies = lines.filter((_, at) =>
     sentinelCommand.test(lines[at - 1]?.text.slice(0, LOOKED_AT) ?? ''),
@@ -88,10 +87,10 @@ function refusingIn(lines: readonly Line[], { watches }: Group): readonly Place[
   return [...places.values()].filter((place) => !hasAnswered(place));
 }
 
-type Watches = Group['watches'];
+type Watches = ServerGroup['watches'];
 
 /** One reply of each sentinel that a prompt tells from the others. A name, an IP and 127.0.0.1 may be the same one. */
-function askedIn({ watches }: Group): Watches {
+function askedIn({ watches }: ServerGroup): Watches {
   const kinds = new Map<string, Map<string, Watches[number]>>();
   for (const watch of watches) {
     const { owner, self, sentinels } = watch;
@@ -108,21 +107,21 @@ function askedIn({ watches }: Group): Watches {
 }
 
 /** The replies of sentinels that know no other one, although another one has answered. */
-export function loneIn(group: Group): Watches {
+export function loneIn(group: ServerGroup): Watches {
   const asked = askedIn(group);
   return asked.length > 1 ? asked.filter(({ sentinels }) => sentinels === 1) : [];
 }
 
 /** With a quorum of 1, each of them is its own majority, and may promote another replica. */
-export const loneLeaders = (group: Group): readonly Symptom[] =>
+export const loneLeaders = (group: ServerGroup): readonly Symptom[] =>
   group.watched?.quorum === 1 && loneIn(group).length > 0
     ? [{ kind: 'loneSentinels', line: 1, sign: '', name: '' }]
     : [];
 
 /** A sentinel goes on counting dead ones, so its count alone does not show that the others run. Nor does an empty list. */
 export function whetherHeard(
-  { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Finding[] },
-  group: Group,
+  { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Scanned[] },
+  group: ServerGroup,
   sentinels: readonly Sentinel[],
 ): Pick<Topology, 'areSentinelsHeard'> {
   const count = sentinels.filter(({ isDown }) => !isDown).length;

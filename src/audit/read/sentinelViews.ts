@@ -1,16 +1,16 @@
 // Each sentinel has its own settings and its own view. This keeps where they differ, and finds those that do not vote.
-// Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are; analysis/audit says what follows.
+// Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are; audit/verdict says what follows.
 import { isOfSentinel } from './infoFacts';
 import type { Line } from './lines';
 import type { Merged } from './merge';
 import { loneIn } from './sentinelList';
 import { allOf, isIp, isLocal, toCount } from './sighting';
-import type { Finding, Info, Owner, Taken } from './sighting';
+import type { Scanned, Info, Owner, Taken } from './sighting';
 import type { Abstention, Sentinel, Server, Topology } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 type Views = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
-type Watch = Group['watches'][number];
+type Watch = ServerGroup['watches'][number];
 
 /** Five of the hello messages that a sentinel sends every 2 s for each master that it watches. */
 const SILENT_MS = 10_000;
@@ -27,7 +27,7 @@ export function readEmptyList(lines: readonly Line[], at: number): Taken | null 
   return { next: at + 1, found: [{ type: 'info', info }] };
 }
 
-function knowsNoOther(name: string): readonly Finding[] {
+function knowsNoOther(name: string): readonly Scanned[] {
   const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null, parallelSyncs: null };
   const watched = { name, master: null, replicas: null, ...settings };
   return [
@@ -36,7 +36,7 @@ function knowsNoOther(name: string): readonly Finding[] {
   ];
 }
 
-export function withViews(read: Views, found: readonly Finding[], group: Group, merged: Merged): Views {
+export function withViews(read: Views, found: readonly Scanned[], group: ServerGroup, merged: Merged): Views {
   const { servers, sentinels, watched } = read;
   if (!watched) return read;
   const whose = ({ self, owner }: Watch): number => indexOf(sentinels, self?.host ? self : owner);
@@ -124,7 +124,7 @@ function abstentionIn({ fields }: Info, name: string): Abstention | null {
 
 /** By the index of the sentinel. `watching` have printed this master. */
 function abstentionsIn(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   sentinels: readonly Sentinel[],
   name: string,
   watching: ReadonlySet<number>,

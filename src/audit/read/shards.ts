@@ -4,7 +4,7 @@ import { afterGaps, readPairs } from './pairs';
 import { withoutRepeats } from './ranges';
 import { isRecordName, isRelevantParameter } from './replyNames';
 import { isHost, isId, sighting, toCount, toPort, toRange } from './sighting';
-import type { Finding, Sighting, Taken } from './sighting';
+import type { Scanned, Sighting, Taken } from './sighting';
 import type { Range, Server } from './topology';
 import type { Word } from './words';
 
@@ -27,7 +27,7 @@ export function readShard(words: readonly Word[], at: number): Taken | null {
   // A replaced master stays online until it is marked as failed. Its successor has got at least as far.
   const online = masters.filter(({ state }) => state === 'ok');
   const owner = online.toSorted((a, b) => (b.offset ?? 0) - (a.offset ?? 0))[0] ?? masters[0];
-  const found: Finding[] = nodes.map((node) => {
+  const found: Scanned[] = nodes.map((node) => {
     const master = node.role === 'replica' && owner?.id ? { id: owner.id } : null;
     const slots = hasSlots ? (node === owner ? (ranges ?? []) : []) : null;
     // A replica with offset 0 is called loading, also if its master has never written anything.
@@ -116,7 +116,7 @@ export function readSlots(words: readonly Word[], at: number): Taken | null {
     next = entry.next;
   }
   if (servers.size === 0) return null;
-  const found = [...servers.values()].map(({ seen, slots }): Finding => {
+  const found = [...servers.values()].map(({ seen, slots }): Scanned => {
     return { type: 'server', seen: { ...seen, slots: slots.toSorted(([one], [other]) => one - other) } };
   });
   return { next, found: [{ type: 'source', source: 'CLUSTER SLOTS' }, { type: 'cluster' }, ...found] };

@@ -4,12 +4,15 @@ import type { Migration } from './migration';
 import type { IgnoredFact, Range, Server, Settings, SourceName, UnreadReason, Watched } from './topology';
 
 /** A server as a text refers to it: by its node id, by the run id of its process, or by its address. */
-export type Reference = { readonly id: string } | { readonly runId: string } | Place;
+export type Reference = { readonly id: string } | { readonly runId: string } | HostAndPort;
 
-export interface Place {
+export interface HostAndPort {
   readonly host: string;
   readonly port: number;
 }
+
+export const keyOf = ({ host, port }: HostAndPort): string => `${host} ${port}`;
+export const isSame = (one: HostAndPort, other: HostAndPort): boolean => keyOf(one) === keyOf(other);
 
 /** Null stands for what the text does not say. */
 export interface Sighting {
@@ -73,7 +76,7 @@ export interface Info {
   /** From a title or prompt above. */
   readonly owner: Owner | null;
   readonly fields: ReadonlyMap<string, string>;
-  /** It has the heading of the keyspace, below which an empty server prints nothing. */
+  /** The INFO has the heading of the keyspace, below which an empty server prints nothing. */
   readonly hasKeyspace?: true;
 }
 
@@ -106,11 +109,11 @@ export interface Directive {
   readonly args: readonly string[];
 }
 
-export type Finding =
+export type Scanned =
   | { readonly type: 'source'; readonly source: SourceName }
   | { readonly type: 'server'; readonly seen: Sighting }
   | { readonly type: 'info'; readonly info: Info }
-  | (Place & {
+  | (HostAndPort & {
       readonly type: 'sentinel';
       readonly line: number;
       readonly runId: string | null;
@@ -122,13 +125,13 @@ export type Finding =
   | {
       readonly type: 'watched';
       readonly watched: Watched;
-      readonly master: Place | null;
+      readonly master: HostAndPort | null;
       readonly epoch: number | null;
       /** How many watch this master, with the one that was asked. */
       readonly sentinels: number | null;
       readonly owner: Owner | null;
       /** The sentinel's own address, as far as its file has it. Null in a reply. */
-      readonly self: Place | null;
+      readonly self: HostAndPort | null;
       /** The reply lists all masters of this sentinel. */
       readonly isOfAll?: boolean;
       readonly downForMs?: number | null;
@@ -182,13 +185,13 @@ export type Finding =
   | { readonly type: 'log' }
   | { readonly type: 'unread'; readonly line: number; readonly why: UnreadReason };
 
-export const allOf = <Type extends Finding['type']>(found: readonly Finding[], type: Type) =>
-  found.filter((finding): finding is Extract<Finding, { type: Type }> => finding.type === type);
+export const allOf = <Type extends Scanned['type']>(found: readonly Scanned[], type: Type) =>
+  found.filter((item): item is Extract<Scanned, { type: Type }> => item.type === type);
 
 /** What a reader took: the findings, and the index of the first line or word after them. */
 export interface Taken {
   readonly next: number;
-  readonly found: readonly Finding[];
+  readonly found: readonly Scanned[];
 }
 
 const nothingKnown = {

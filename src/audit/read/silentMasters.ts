@@ -2,9 +2,9 @@
 // Boundary: pairs them where the INFO of a replica names its master, or where one of each is left. It never guesses.
 import { readAddress } from './nodeLine';
 import { allOf } from './sighting';
-import type { Finding } from './sighting';
+import type { Scanned } from './sighting';
 
-export function withSilentMasters(found: readonly Finding[]): readonly Finding[] {
+export function withSilentMasters(found: readonly Scanned[]): readonly Scanned[] {
   const free = new Set(
     allOf(found, 'ignored').flatMap(({ fact }) => (fact.what === 'server' ? fact.name : [])),
   );
@@ -29,7 +29,7 @@ export function withSilentMasters(found: readonly Finding[]): readonly Finding[]
       pair(master.id, `${fields.get('master_host')}:${fields.get('master_port')}`);
   }
   if (silent.size === 1 && free.size === 1) pair([...silent].join(), [...free].join());
-  return found.flatMap((one): readonly Finding[] => {
+  return found.flatMap((one): readonly Scanned[] => {
     if (one.type === 'ignored' && one.fact.what === 'server') return free.has(one.fact.name) ? [one] : [];
     if (one.type !== 'server') return [one];
     const address = readAddress(addresses.get(one.seen.id ?? '') ?? '');

@@ -1,10 +1,10 @@
 // Nodes whose own CLUSTER NODES gives a slot to another owner than the other nodes do, or to none.
 // Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by which each node
-// decides from its own table whether it serves. Boundary: audit/symptoms.ts says what that does to the verdict.
+// decides from its own table whether it serves. Boundary: verdict/symptoms.ts says what that does to the verdict.
 import { viewsIn } from './clusterViews';
-import type { View } from './clusterViews';
+import type { ClusterView } from './clusterViews';
 import type { Line } from './lines';
-import type { Finding, Sighting } from './sighting';
+import type { Scanned, Sighting } from './sighting';
 import { NOBODY, SLOTS, slotsOf } from './slotOwners';
 import type { Server, Symptom } from './topology';
 
@@ -16,7 +16,7 @@ interface StaleSlot {
 }
 
 export interface StaleView {
-  readonly view: View;
+  readonly view: ClusterView;
   readonly slots: readonly StaleSlot[];
 }
 
@@ -31,7 +31,7 @@ function ownersIn(nodes: readonly Sighting[]): Int32Array {
 const epochOf = (seen: Sighting | undefined): number => seen?.epoch ?? 0;
 
 /** For each slot, the running master with the latest epoch that any view gives it to. A master knows best what it has. */
-function runningOwners(views: readonly View[]): readonly (Sighting | undefined)[] {
+function runningOwners(views: readonly ClusterView[]): readonly (Sighting | undefined)[] {
   const all = views.flatMap(({ nodes }) => nodes);
   const failed = new Set(all.flatMap(({ id, state }) => (state === 'fail' ? id : [])));
   const asked = new Set(views.map(({ own }) => own.id));
@@ -42,7 +42,7 @@ function runningOwners(views: readonly View[]): readonly (Sighting | undefined)[
 }
 
 /** A failed master has no replica and only slots that this node imports, and a later master has the slots next to them. */
-function guessedImports({ own, nodes }: View, owners: Int32Array): readonly StaleSlot[] {
+function guessedImports({ own, nodes }: ClusterView, owners: Int32Array): readonly StaleSlot[] {
   const imported = new Set(own.importing.map(({ slot }) => slot));
   return nodes.flatMap(({ id, state, slots, epoch }): readonly StaleSlot[] => {
     if (state !== 'fail' || !slots) return [];
@@ -62,7 +62,7 @@ function guessedImports({ own, nodes }: View, owners: Int32Array): readonly Stal
 }
 
 function kindOf(
-  { own }: View,
+  { own }: ClusterView,
   slot: number,
   owner: Sighting | undefined,
   heir: Sighting,
@@ -75,12 +75,12 @@ function kindOf(
 }
 
 /** The node has forgotten that master, or its output was cut off. Its own line alone, as from grep, shows nothing. */
-function kindWithoutLine({ own, nodes }: View, isDown: boolean): readonly Symptom['kind'][] {
+function kindWithoutLine({ own, nodes }: ClusterView, isDown: boolean): readonly Symptom['kind'][] {
   if (nodes.length === 1 || !own.slots?.length) return [];
   return [isDown ? 'forgottenMaster' : 'unlistedMaster'];
 }
 
-export function staleViewsIn(found: readonly Finding[]): readonly StaleView[] {
+export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
   const views = viewsIn(found);
   if (views.length === 0) return [];
   const running = runningOwners(views);
@@ -112,14 +112,14 @@ export function staleViewsIn(found: readonly Finding[]): readonly StaleView[] {
 }
 
 /** Only the importing node shows this, so the later view of another node does not outdate it. */
-export const hasStaleImport = (found: readonly Finding[]): boolean =>
+export const hasStaleImport = (found: readonly Scanned[]): boolean =>
   staleViewsIn(found).some(({ slots }) => slots.some(({ kind }) => kind === 'staleImport'));
 
 /** The texts as they would be after the repair, so that the order of the views does not decide who has a slot. */
 export function withRepairedViews(
-  found: readonly Finding[],
+  found: readonly Scanned[],
   stale: readonly StaleView[],
-): readonly Finding[] {
+): readonly Scanned[] {
   const repaired = new Map<Sighting, Sighting>();
   for (const { view, slots } of stale) {
     const owners = ownersIn(view.nodes);

@@ -2,7 +2,7 @@
 // Boundary: text in, text out. Within one text the order of outputs says little; between two pastes it is known.
 import { changesIn } from './changes';
 import { viewsIn } from './clusterViews';
-import type { View } from './clusterViews';
+import type { ClusterView } from './clusterViews';
 import { isAside } from './headings';
 import { cleanLines } from './lines';
 import type { Line } from './lines';
@@ -10,18 +10,18 @@ import { outdatedRows, rowsIn } from './outdatedRows';
 import { CHANGED, isBreak, isLasting, LATER, withoutEmptyParts } from './pastes';
 import { recalledLines } from './recalled';
 import { blocksIn } from './scan';
-import type { Block } from './scan';
+import type { LineBlock } from './scan';
 import { allOf, isLocal } from './sighting';
-import type { Finding, Info } from './sighting';
+import type { Scanned, Info } from './sighting';
 import { hasStaleImport } from './staleViews';
 import { ownerIn } from './title';
 import { readTopology } from './readTopology';
 import type { Server, SourceName } from './topology';
 
-interface Output extends Block {
+interface Output extends LineBlock {
   readonly sources: readonly SourceName[];
   /** The prompt or title above. */
-  readonly heading: Block | null;
+  readonly heading: LineBlock | null;
   /** The address in it; '' if it has none, or one that every server has. */
   readonly owner: string;
 }
@@ -34,7 +34,7 @@ const clusterLists: ReadonlySet<SourceName> = new Set([
   'redis-cli --cluster info',
 ]);
 
-function addressIn(heading: Block | null): string {
+function addressIn(heading: LineBlock | null): string {
   const owner = heading && ownerIn(heading.lines[0]?.text ?? '');
   if (!owner || (isLocal(owner.host) && [null, 6379, 26_379].includes(owner.port))) return '';
   return `${owner.host} ${owner.port ?? 6379}`;
@@ -42,7 +42,7 @@ function addressIn(heading: Block | null): string {
 
 function outputsIn(text: string): readonly Output[] {
   const outputs: Output[] = [];
-  let heading: Block | null = null;
+  let heading: LineBlock | null = null;
   let asides: readonly Line[] = [];
   for (const block of blocksIn(cleanLines(text) ?? [])) {
     const { found, lines } = block;
@@ -60,14 +60,14 @@ function outputsIn(text: string): readonly Output[] {
   return outputs;
 }
 
-const foundIn = (outputs: readonly Block[]): readonly Finding[] => outputs.flatMap(({ found }) => found);
+const foundIn = (outputs: readonly LineBlock[]): readonly Scanned[] => outputs.flatMap(({ found }) => found);
 
 const textOf = (outputs: readonly Output[]): string =>
   outputs
     .flatMap(({ heading, lines }) => [...(heading?.lines ?? []), ...lines].map(({ text }) => text))
     .join('\n');
 
-const slotsIn = (found: readonly Finding[]): number =>
+const slotsIn = (found: readonly Scanned[]): number =>
   [...new Map(allOf(found, 'server').flatMap(({ seen }) => seen.slots ?? []))].reduce(
     (sum, [first, last]) => sum + last - first + 1,
     0,
@@ -76,11 +76,11 @@ const slotsIn = (found: readonly Finding[]): number =>
 /** A script asks one node after the other within this time. */
 const SAME_INSTANT_MS = 3000;
 
-const clockOf = (views: readonly View[]): number =>
+const clockOf = (views: readonly ClusterView[]): number =>
   views.flatMap(({ nodes }) => nodes).reduce((most, { heardAtMs = 0 }) => Math.max(most, heardAtMs), 0);
 
 /** The view of another node at the same instant. Or one suspects the other, and both are needed to tell a partition from a death. */
-function isSecondOpinion(earlier: readonly Finding[], later: readonly Finding[]): boolean {
+function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[]): boolean {
   const [before, after] = [viewsIn(earlier), viewsIn(later)];
   if (before.some(({ own }) => after.some((view) => view.own.id === own.id))) return false;
   if (clockOf(before) > 0 && Math.abs(clockOf(after) - clockOf(before)) < SAME_INSTANT_MS) return true;
@@ -129,7 +129,7 @@ function isOutdated(old: Output, source: SourceName, later: readonly Output[]): 
   if (source.startsWith('SENTINEL')) return alike.some((one) => outdatesReply(one, old));
   const own = alike.filter(({ owner }) => owner === old.owner);
   if (source === 'CONFIG GET') {
-    const namesIn = (found: readonly Finding[]) =>
+    const namesIn = (found: readonly Scanned[]) =>
       allOf(found, 'settings').flatMap(({ settings }) => Object.keys(settings));
     const names = new Set(namesIn(foundIn(own)));
     return names.size > 0 && namesIn(old.found).every((name) => names.has(name));

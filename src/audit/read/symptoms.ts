@@ -1,5 +1,5 @@
 // Signs of trouble that the servers of a topology do not show: error replies, counts that disagree, pods that do not run.
-// Boundary: what a server's state already tells is no symptom. audit/symptoms.ts says what each kind does to the verdict.
+// Boundary: what a server's state already tells is no symptom. verdict/symptoms.ts says what each kind does to the verdict.
 import { viewsIn } from './clusterViews';
 import type { Locate } from './directory';
 import { errorReplies, loggedTrouble } from './errors';
@@ -9,7 +9,7 @@ import { isOfLoneNode, loneNodesIn } from './loneNodes';
 import { keyspaceJoiner, mayEvictNothing } from './memory';
 import { setOf } from './placement';
 import { allOf, isLocal, toCount } from './sighting';
-import type { Finding, Info, Place, Pod } from './sighting';
+import type { Scanned, Info, HostAndPort, Pod } from './sighting';
 import type { Symptom, Topology } from './topology';
 
 const LOOKED_AT = 500;
@@ -19,7 +19,7 @@ type Known = Omit<Topology, 'symptoms'>;
 
 export interface Evidence {
   readonly lines: readonly Line[];
-  readonly found: readonly Finding[];
+  readonly found: readonly Scanned[];
   /** INFOs of which no text says whose they are. */
   readonly unplaced: readonly Info[];
   /** In the order of the servers, then of the sentinels. */
@@ -85,7 +85,7 @@ function inClusterInfo(info: Info, { servers, read }: Known, lone: number): read
 /** Sentinels and cluster nodes hand these addresses to clients. If all are of one machine, so may the clients be. */
 function loopbacks(
   { deployment, servers, sentinels, watched }: Known,
-  found: readonly Finding[],
+  found: readonly Scanned[],
 ): readonly Symptom[] {
   if (deployment === 'replication') return [];
   const running = servers.filter(({ state }) => state === 'ok');
@@ -151,17 +151,19 @@ const noConnection =
   /(?:Could not connect to (?:Redis|Valkey) at|Error \d+ connecting to|connect E[A-Z]{5,12}|dial tcp) \[?([\w.:-]{1,255})\]?:(\d{1,5})\b/;
 
 /** The addresses that redis-cli or a client library could not connect to. */
-export const failedConnections = (lines: readonly Line[]): readonly (Place & { readonly line: number })[] =>
+export const failedConnections = (
+  lines: readonly Line[],
+): readonly (HostAndPort & { readonly line: number })[] =>
   lines.flatMap(({ number, text }) => {
     const [, host, port] = noConnection.exec(text.slice(0, LOOKED_AT)) ?? [];
     return host === undefined ? [] : [{ host, port: Number(port), line: number }];
   });
 
 function unanswered({ servers, sentinels, read }: Known, { lines, locate }: Evidence): readonly Symptom[] {
-  const isKnownDown = (place: Place): boolean =>
+  const isKnownDown = (place: HostAndPort): boolean =>
     (servers[locate(place) ?? -1]?.state ?? 'ok') !== 'ok' ||
     sentinels.some(({ ip, port, isDown }) => isDown && ip === place.host && port === place.port);
-  const kindOf = (place: Place): Symptom['kind'] =>
+  const kindOf = (place: HostAndPort): Symptom['kind'] =>
     read.includes('CLUSTER NODES') && locate(place) !== undefined ? 'clientCutOff' : 'noConnection';
   return failedConnections(lines)
     .filter((place) => !isKnownDown(place))
@@ -201,7 +203,7 @@ function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evid
 }
 
 /** One stands for all. Its own INFO, or its master's, settles it. */
-function loadingReplicas({ servers }: Known, found: readonly Finding[]): readonly Symptom[] {
+function loadingReplicas({ servers }: Known, found: readonly Scanned[]): readonly Symptom[] {
   const unknown = new Map(servers.flatMap(({ id, name, link }) => (link === null ? [[id, name]] : [])));
   const seen = allOf(found, 'server').find((one) => one.seen.mayBeLoading && unknown.has(one.seen.id))?.seen;
   return seen
@@ -209,7 +211,7 @@ function loadingReplicas({ servers }: Known, found: readonly Finding[]): readonl
     : [];
 }
 
-function otherMasters({ ignored }: Known, found: readonly Finding[]): readonly Symptom[] {
+function otherMasters({ ignored }: Known, found: readonly Scanned[]): readonly Symptom[] {
   const others = new Set(ignored.flatMap(({ what, name }) => (what === 'master' ? name : [])));
   return allOf(found, 'server').flatMap(({ seen: { role, state, group, line } }): readonly Symptom[] =>
     role === 'master' && state !== 'ok' && group !== null && others.has(group)
@@ -219,7 +221,7 @@ function otherMasters({ ignored }: Known, found: readonly Finding[]): readonly S
 }
 
 /** A node's table has its own line, and that of each master that it names: a master that it has forgotten is `-`. */
-function missingLines({ servers, read }: Known, found: readonly Finding[]): readonly Symptom[] {
+function missingLines({ servers, read }: Known, found: readonly Scanned[]): readonly Symptom[] {
   if (!read.includes('CLUSTER NODES') && !read.includes('nodes.conf')) return [];
   const ids = new Set(servers.map(({ id }) => id));
   const names = new Map(servers.map(({ id, name }) => [id, name]));

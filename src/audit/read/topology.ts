@@ -138,7 +138,7 @@ export interface Server extends Placement {
   readonly epoch: number | null;
   /** `fail?` = suspected by the server that was asked. `noaddr`, `handshake` as in CLUSTER NODES. `unreachable` = no more is known. */
   readonly state: 'ok' | 'fail?' | 'fail' | 'noaddr' | 'handshake' | 'unreachable';
-  /** It has the state `fail` and is flagged `noaddr`, too: no process has its id any more. */
+  /** The server has the state `fail` and is flagged `noaddr`, too: no process has its id any more. */
   readonly hasNoAddress?: true;
   /** One node names its master, and another does not know that master. */
   readonly isMasterForgotten?: true;
@@ -155,7 +155,7 @@ export interface Server extends Placement {
   readonly linkDownSeconds: number | null;
   /** kubectl shows that its pod does not run, or that the pod's node is not ready. */
   readonly isPodDown: boolean;
-  /** Its own: from CONFIG GET below its prompt, from the flag `nofailover`, from `slave_priority` and the like. */
+  /** The server's own: from CONFIG GET below its prompt, from the flag `nofailover`, from `slave_priority` and the like. */
   readonly settings: Settings;
   /** Such as `Redis 7.2.4` or `Valkey 9.1.0`, by its INFO or its image. If no text tells whose INFO it is, all servers have its version. */
   readonly version: string | null;
@@ -307,7 +307,7 @@ export interface Sentinel extends Placement {
   readonly ip: string;
   readonly port: number;
   readonly isDown: boolean;
-  /** Its own, if the sentinels differ in it and a text says whose it is. */
+  /** The sentinel's own, if the sentinels differ in it and a text says whose it is. */
   readonly quorum?: number;
   readonly downAfterMs?: number;
   /** How many sentinels it knows, itself included. Only if one is down, and a text says whose count it is. */
@@ -338,7 +338,7 @@ export interface Watched {
   readonly isReconfiguring?: boolean;
   /** The longest `s-down-time` of the master. */
   readonly downForMs?: number;
-  /** They flag the master as down, although its own INFO is among the texts. */
+  /** The sentinels flag the master as down, although its own INFO is among the texts. */
   readonly isUnreached?: boolean;
   /** Only if they differ in one of these. Each value once, numbers in rising order. */
   readonly differing?: {

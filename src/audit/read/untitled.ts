@@ -4,7 +4,7 @@ import { replicasIn } from './info';
 import { isOfMaster, linkIn } from './infoFacts';
 import type { Merged } from './merge';
 import { toPort } from './sighting';
-import type { Info, Place, Sighting } from './sighting';
+import type { Info, HostAndPort, Sighting } from './sighting';
 
 /** The listed server that a replica's INFO names as its master. */
 export const namedMaster = ({ fields }: Info, { servers, find }: Merged): Sighting | undefined =>
@@ -13,7 +13,7 @@ export const namedMaster = ({ fields }: Info, { servers, find }: Merged): Sighti
 export const listedMaster = (seen: Sighting | undefined, { servers, find }: Merged): Sighting | undefined =>
   seen?.master ? servers[find(seen.master) ?? -1] : undefined;
 
-const serverAt = ({ host, port }: Place, { servers, find }: Merged): Sighting | undefined =>
+const serverAt = ({ host, port }: HostAndPort, { servers, find }: Merged): Sighting | undefined =>
   servers[find({ host, port }) ?? -1];
 
 /** Beyond this, people use a script, which writes titles. Each INFO is compared with each node and each other INFO. */
@@ -22,9 +22,9 @@ const MOST_INFOS = 300;
 /** `titled`: the address of each INFO whose title has told it. */
 export function placesOfUntitled(
   infos: readonly Info[],
-  titled: ReadonlyMap<Info, Place>,
+  titled: ReadonlyMap<Info, HostAndPort>,
   table: Merged,
-): ReadonlyMap<Info, Place> {
+): ReadonlyMap<Info, HostAndPort> {
   const untitled = infos.filter((info) => !titled.has(info) && info.fields.get('cluster_enabled') !== '0');
   if (untitled.length > MOST_INFOS) return new Map();
   const connected = new Set(

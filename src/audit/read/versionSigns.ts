@@ -6,7 +6,7 @@ import type { Locate } from './directory';
 import { isOfSentinel, versionIn } from './infoFacts';
 import type { Line } from './lines';
 import { allOf } from './sighting';
-import type { Finding } from './sighting';
+import type { Scanned } from './sighting';
 import type { Server, SourceName, Topology, UnreadLine, VersionSign } from './topology';
 
 const LONGEST = 400;
@@ -60,7 +60,7 @@ export const isUsed = ({ line, why }: UnreadLine, named: readonly Named[]): bool
   why === 'unknown' && named.some((one) => one.line === line);
 
 /** A parameter that 7.0 lacks. Its product is known if only one has it. */
-function signOfSettings(found: readonly Finding[]): VersionSign | null {
+function signOfSettings(found: readonly Scanned[]): VersionSign | null {
   const names = new Set(allOf(found, 'settings').flatMap(({ settings }) => Object.keys(settings)));
   const newer = [...names]
     .map(versionsWith)
@@ -71,7 +71,7 @@ function signOfSettings(found: readonly Finding[]): VersionSign | null {
 }
 
 /** INFOs that neither a run id nor a prompt tells apart count as one. */
-function releasesOfSentinels(found: readonly Finding[]): readonly string[] {
+function releasesOfSentinels(found: readonly Scanned[]): readonly string[] {
   const told = allOf(found, 'info').flatMap(({ info }) => {
     const release = isOfSentinel(info) && versionIn(info);
     return release
@@ -84,7 +84,7 @@ function releasesOfSentinels(found: readonly Finding[]): readonly string[] {
 /** For the servers whose own version is unknown. The surest sign wins, and of several images the first. */
 export function versionSignIn(
   lines: readonly Line[],
-  found: readonly Finding[],
+  found: readonly Scanned[],
   named: readonly Named[],
 ): Pick<Topology, 'versionSign' | 'sentinelReleases' | 'unreadFormat'> {
   const has = (pattern: RegExp): boolean => lines.some(({ text }) => pattern.test(text.slice(0, LONGEST)));

@@ -4,15 +4,15 @@ import { merge } from './merge';
 import type { Merged } from './merge';
 import { failoverIn } from './sentinelFailover';
 import { allOf } from './sighting';
-import type { Finding, Place, Sighting } from './sighting';
+import type { Scanned, HostAndPort, Sighting } from './sighting';
 import type { IgnoredFact, Symptom, Topology, Watched } from './topology';
 
-type Watch = Extract<Finding, { type: 'watched' }>;
+type Watch = Extract<Scanned, { type: 'watched' }>;
 
-export interface Group {
+export interface ServerGroup {
   /** Without the name of its master, which is not known yet. */
   readonly watched: Watched | null;
-  readonly master: Place | null;
+  readonly master: HostAndPort | null;
   /** What the sentinels say about this master, the latest word first. */
   readonly watches: readonly Watch[];
   readonly sightings: readonly Sighting[];
@@ -25,7 +25,7 @@ export interface Group {
 const latestFirst = (one: Watch, other: Watch): number =>
   Number(one.self !== null) - Number(other.self !== null) || (other.epoch ?? 0) - (one.epoch ?? 0);
 
-export function chooseGroup(found: readonly Finding[], all: readonly Sighting[]): Group {
+export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[]): ServerGroup {
   const byName = new Map<string, Watch[]>();
   for (const watch of allOf(found, 'watched').toSorted(latestFirst)) {
     const watches = byName.get(watch.watched.name) ?? [];
@@ -73,7 +73,7 @@ const LONGEST_CHAIN = 10;
 /** For each sighting, the name under which the sentinels watch its server or that one's master. */
 function groupsOf(
   all: readonly Sighting[],
-  masters: ReadonlyMap<string, Place | null>,
+  masters: ReadonlyMap<string, HostAndPort | null>,
 ): readonly (string | null)[] {
   const { servers, sightings, find } = merge(all);
   const named = new Map([...masters].map(([name, place]) => [place ? find(place) : undefined, name]));
@@ -104,7 +104,7 @@ function joinWatches(name: string, watches: readonly Watch[]): Watched {
 
 /** During a failover, a replica that has become a master is the work of the sentinels. */
 export function failoverOrPromotion(
-  group: Group,
+  group: ServerGroup,
   known: Pick<Topology, 'servers' | 'watched'>,
   merged: Merged,
 ): readonly Symptom[] {
@@ -112,7 +112,7 @@ export function failoverOrPromotion(
   return failover.length > 0 ? failover : promotedIn(known, merged);
 }
 
-/** Their master is dead, and one of its replicas, or a server that has replicas, says that it is a master. */
+/** The sentinels' master is dead, and one of its replicas, or a server that has replicas, says that it is a master. */
 function promotedIn(
   { servers, watched }: Pick<Topology, 'servers' | 'watched'>,
   { sightings }: Merged,

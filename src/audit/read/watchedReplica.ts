@@ -2,10 +2,10 @@
 // Source: sentinelCheckSubjectivelyDown in sentinel.c 7.0.15. Boundary: only if all replies name that server.
 import { merge } from './merge';
 import type { Topology } from './topology';
-import type { Group } from './watched';
+import type { ServerGroup } from './watched';
 
 /** The sentinels' word on its role and state gives way to its own. */
-export function withReportedRole(group: Group): Group {
+export function withReportedRole(group: ServerGroup): ServerGroup {
   const replies = group.watches.filter(({ self }) => self === null);
   if (!group.master || replies.length === 0) return group;
   const { sightings, find } = merge(group.sightings);
@@ -26,7 +26,7 @@ export function withReportedRole(group: Group): Group {
 export const withReadOnly = (
   servers: Topology['servers'],
   name: string | null,
-  { isReplica }: Group,
+  { isReplica }: ServerGroup,
 ): Topology['servers'] =>
   servers.map((one) =>
     isReplica && one.name === name && one.refusal !== 'handover'

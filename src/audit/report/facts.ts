@@ -1,11 +1,11 @@
-// All that a report says of a pasted deployment, from its audit and the runs so far. Boundary: the words come from src/i18n.
+// All that a report says of a pasted deployment, from its audit and the runs so far. Boundary: the words come from audit/texts.
 import { auditOf, rulesOf, stops } from '../verdict';
 import type { Answers, Audit } from '../verdict';
 import { HIDDEN } from '../verdict/hideNames';
 import { planFix } from '../fix';
 import { endOf, endOfRestart, losesData } from '../trials/result';
 import { findingsOf } from '../findings/findings';
-import type { Step } from '../findings/findings';
+import type { CommandStep } from '../findings/findings';
 import type { AuditTexts } from '../texts';
 import { findingText, noFindingsText } from '../texts/findings';
 import { restartResultOf, resultOf, verdictNow } from '../trials/rows';
@@ -17,7 +17,7 @@ import type { ReportAssumption, ReportCommand, ReportData, ReportFix, ReportLoss
 
 type Words = Pick<AuditTexts, 'yours' | 'findings'>;
 
-const commandLine = ({ findings }: Pick<Words, 'findings'>, step: Step): ReportCommand => [
+const commandLine = ({ findings }: Pick<Words, 'findings'>, step: CommandStep): ReportCommand => [
   findings.where(step),
   step.argv.join(' '),
 ];
@@ -43,7 +43,7 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
     findings: findingsOf(model).map((finding) => ({
       ...findingText(words.findings, finding),
       severity: urgencyOf(finding),
-      commands: finding.mend.map((step) => commandLine(words, step)),
+      commands: finding.commands.map((step) => commandLine(words, step)),
     })),
     noFindings: noFindingsText(words.findings, audit.isPlaced),
     assumptions: assumptionsOf(audit, words),

@@ -1,5 +1,5 @@
 // What had to be assumed about a pasted deployment, for the comments of its compose.yaml.
-// Boundary: src/i18n has the sentences, and compose.ts the file.
+// Boundary: audit/texts has the sentences, and compose.ts the file.
 import { assumedSettingsOf, hideNames, modelOf, namesIn } from '../verdict';
 import type { Assumption, AssumptionKey, Model } from '../verdict';
 import type { Config } from '../../engine/config';

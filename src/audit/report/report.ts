@@ -1,7 +1,7 @@
 // A report about a deployment, as Markdown and as a page: verdict, losses, fix, findings, assumptions, and how to run it again.
 // Boundary: arranges texts that the caller has; document.ts is what both forms are made of, and facts.ts fills it.
 import type { ReportTexts } from '../texts/report';
-import type { End } from '../trials/result';
+import type { LossEnd } from '../trials/result';
 import type { Block, Document, Tone } from '../../export/document';
 import { htmlOf } from '../../export/html';
 import { markdownOf } from '../../export/markdown';
@@ -10,7 +10,7 @@ import type { Urgency } from '../advice/findings';
 export interface ReportData {
   /** The verdict. */
   readonly title: string;
-  /** Its reason, and what limits it. */
+  /** The verdict's reason, and what limits it. */
   readonly lead: readonly string[];
   /** As the reader writes it. */
   readonly date: string;
@@ -62,7 +62,7 @@ export interface ReportFinding {
 }
 
 export interface ReportLoss {
-  readonly end: End;
+  readonly end: LossEnd;
   readonly what: string;
   /** With its metrics. */
   readonly happens: string;
@@ -108,7 +108,7 @@ const severe: Readonly<Record<Urgency, Tone>> = {
   risk: 'warning',
   hint: 'plain',
 };
-const ending: Readonly<Record<End, Tone>> = {
+const ending: Readonly<Record<LossEnd, Tone>> = {
   down: 'bad',
   lost: 'bad',
   back: 'warning',

@@ -1,6 +1,6 @@
 // Small deployments for tests: servers by name, with only what matters said.
 // Boundary: tests import this, nothing else does.
-import type { Finding, Step } from '../findings/types';
+import type { Finding, CommandStep } from '../findings/types';
 import { emptyServer } from '../read/topology';
 import type { Range, Server, Topology } from '../read/topology';
 
@@ -65,10 +65,10 @@ export const threeZones = { m1: 'a', m2: 'b', m3: 'c', r1: 'b', r2: 'c', r3: 'a'
 
 export const typesOf = (found: readonly Finding[]): readonly string[] => found.map(({ type }) => type);
 
-export const stepText = ({ on, argv }: Step): string => `${on ?? '$'}> ${argv.join(' ')}`;
+export const stepText = ({ on, argv }: CommandStep): string => `${on ?? '$'}> ${argv.join(' ')}`;
 /** The promotions that wait for a check: `r1, r2? CLUSTER FAILOVER FORCE`. */
 export const checksOf = (found: readonly Finding[]): readonly string[] =>
   found.flatMap(({ check }) => (check ? `${check.replicas.join(', ')}? ${check.command}` : []));
 /** `r1> CLUSTER FAILOVER`; `$>` is a shell, or every sentinel. */
-export const mendOf = (found: readonly Finding[], type: string): readonly string[] =>
-  found.filter((one) => one.type === type).flatMap(({ mend }) => mend.map(stepText));
+export const commandsOf = (found: readonly Finding[], type: string): readonly string[] =>
+  found.filter((one) => one.type === type).flatMap(({ commands }) => commands.map(stepText));

@@ -16,7 +16,7 @@ export const incident = (name: string): string => file(`incidents/${name}.txt`).
 export function advised(text: string) {
   const audit = audited(text);
   const findings = findingsOf(audit.model);
-  const commands = findings.flatMap(({ mend }) => mend.map(({ argv }) => argv.join(' ')));
+  const commands = findings.flatMap(({ commands }) => commands.map(({ argv }) => argv.join(' ')));
   const todos = findings.map((one) => findingText(en.findings, one).todo);
   return {
     ...audit,

@@ -81,7 +81,7 @@ describe('a pod with a server and a sentinel, of which one has crashed', () => {
     const { verdict, line, model } = audited(watching(2), ...texts, ...pods(crashed));
     expect(verdict.type).toBe('unexplained');
     expect(line).toContain(`A container of pod cache-${crashed} is down`);
-    expect(findingsOf(model).flatMap(({ mend }) => mend.map(({ argv }) => argv[1]))).not.toContain(
+    expect(findingsOf(model).flatMap(({ commands }) => commands.map(({ argv }) => argv[1]))).not.toContain(
       'FAILOVER',
     );
   });

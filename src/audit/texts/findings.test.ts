@@ -174,13 +174,13 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
 };
 
 const severity: Severity = 'risk';
-const mends = [
+const commandLists = [
   [],
   [{ on: 'n4', argv: ['CLUSTER', 'FAILOVER'] }],
   [{ on: 'n4', argv: ['CLUSTER', 'REPLICATE'] }],
 ];
 const all = Object.entries(samples).flatMap(([type, data]) =>
-  data.flatMap((one) => mends.map((mend) => ({ type, severity, mend, ...one }) as Finding)),
+  data.flatMap((one) => commandLists.map((commands) => ({ type, severity, commands, ...one }) as Finding)),
 );
 
 test.each([
@@ -261,7 +261,7 @@ test.each([
     severity: 'risk',
     servers: ['n4'],
     why: 'version',
-    mend: [],
+    commands: [],
   } as const;
   expect(findingText(english, { ...finding, masters }).todo).toContain(advice);
 });

@@ -3,7 +3,7 @@
 import type { Audit } from '../verdict';
 import type { Fix, FixStep, Missing } from '../fix';
 import type { Symptom } from '../read/topology';
-import type { Cli, Finding, FindingType, Step } from '../findings/findings';
+import type { Cli, Finding, FindingType, CommandStep } from '../findings/findings';
 import { adviceOn, waitingStep } from '../advice/findings';
 import type { AdvisedType, Urgency } from '../advice/findings';
 import type { RowsOf, Steps } from '../advice/steps';
@@ -53,11 +53,11 @@ export interface FindingTexts {
   readonly fix: FixTexts;
   readonly severities: Readonly<Record<Urgency, string>>;
   /** Where a command is typed. */
-  readonly where: (step: Step) => string;
+  readonly where: (step: CommandStep) => string;
   readonly cost: string;
   readonly rule: string;
   readonly todo: string;
-  /** Each mend fits what was read, and changes it. */
+  /** Each remedy fits what was read, and changes it. */
   readonly readAgain: string;
   readonly say: (steps: Steps) => string;
   readonly of: {
@@ -109,42 +109,7 @@ export function findingText(texts: FindingTexts, finding: Finding): FindingText 
 }
 
 /** A part of a language's `of`. */
-export type TextsOf<Type extends FindingType> = Pick<FindingTexts['of'], Type>;
-
-export type PlacementFinding =
-  | 'sameHost'
-  | 'sameZone'
-  | 'hostMajority'
-  | 'zoneMajority'
-  | 'replicasTogether'
-  | 'sentinelsTogether';
-export type SentinelFinding =
-  | 'sentinelDown'
-  | 'sentinelAbstains'
-  | 'sentinelsDiffer'
-  | 'masterUnreached'
-  | 'fewSentinels'
-  | 'evenSentinels';
-export type SettingFinding =
-  | 'fewerThanMinReplicas'
-  | 'noSpareReplica'
-  | 'noPersistence'
-  | 'noFailover'
-  | 'priorityZero'
-  | 'emptyReplica'
-  | 'emptySuccessor'
-  | 'cannotCopy'
-  | 'outOfMemory'
-  | 'refusesWrites'
-  | 'reportedDown'
-  | 'unexplained'
-  | 'eviction'
-  | 'nodeTimeout'
-  | 'validityFactor'
-  | 'fullCoverage'
-  | 'readsWhenDown'
-  | 'quorum'
-  | 'downAfter';
+export type FindingRows = Partial<FindingTexts['of']>;
 
 /** For an empty list. `isPlaced` is that of the audit. */
 export function noFindingsText(texts: FindingTexts, { hosts, zones }: Audit['isPlaced']): string {

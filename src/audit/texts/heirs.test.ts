@@ -4,7 +4,7 @@ import { judge } from '../verdict';
 import type { Audit } from '../verdict';
 import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
-import { mendOf } from '../testdata/findingsSample';
+import { commandsOf } from '../testdata/findingsSample';
 import { masterInfo, otherSentinel, replicaInfo, watchedMaster, watchedReplica } from '../testdata/reading';
 import { yours } from './en/yours';
 import { audited } from '../testdata/audited';
@@ -144,7 +144,7 @@ describe('a running master', () => {
   });
 
   test('is advised a maxmemory above the memory in use', () => {
-    const [step] = mendOf(findingsOf(audited(...pair, ofMaster(full)).model), 'outOfMemory');
+    const [step] = commandsOf(findingsOf(audited(...pair, ofMaster(full)).model), 'outOfMemory');
     expect(step).toContain('maxmemory 2500000');
   });
 });

@@ -1,5 +1,5 @@
 // The shape of a language's texts for the report about a deployment.
-import type { End } from '../trials/result';
+import type { LossEnd } from '../trials/result';
 import type { Urgency } from '../advice/findings';
 
 export interface ReportTexts {
@@ -16,7 +16,7 @@ export interface ReportTexts {
   readonly result: string;
   readonly happens: string;
   readonly basis: string;
-  readonly ends: Readonly<Record<End, string>>;
+  readonly ends: Readonly<Record<LossEnd, string>>;
 
   readonly assumptions: string;
   readonly assumed: string;

@@ -13,7 +13,7 @@ function audited(...texts: readonly string[]) {
   const audit = auditedText(...texts);
   const findings = findingsOf(audit.model);
   const todos = findings.map((one) => findingText(words, one).todo);
-  const steps = findings.flatMap(({ severity, mend }) => (severity === 'down' ? mend : []));
+  const steps = findings.flatMap(({ severity, commands }) => (severity === 'down' ? commands : []));
   return { ...audit, steps, advice: [yours.remedyNow(audit), ...todos].join('\n') };
 }
 

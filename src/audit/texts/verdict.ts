@@ -1,7 +1,7 @@
 // The shape of a language's sentences about a pasted deployment: the verdict, the losses, and what had to be assumed.
 // The page, the report and `hashslot audit` say the same ones.
-import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, Verdict } from '../verdict';
-import type { End, LossResult, RestartResult } from '../trials/result';
+import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, AuditVerdict } from '../verdict';
+import type { LossEnd, LossResult, RestartResult } from '../trials/result';
 import type { Summary } from '../../runs/study/summary';
 import type { IgnoredFact } from '../read';
 
@@ -14,7 +14,7 @@ export interface VerdictSentences {
 
 export interface VerdictTexts {
   /** `verdict` may know more than `audit.verdict`; `summary` then has the runs of its loss. */
-  readonly verdict: (audit: Audit, verdict?: Verdict, summary?: Summary | null) => VerdictSentences;
+  readonly verdict: (audit: Audit, verdict?: AuditVerdict, summary?: Summary | null) => VerdictSentences;
   /** What the rules say of the first case of a loss, without a full stop. */
   readonly ifLost: (audit: Audit, loss: Loss) => string;
   /** What cannot be judged because hosts or zones are unknown. '' if all are known. */
@@ -48,7 +48,7 @@ export interface LossTexts {
   /** Real servers under load need a second election more often. */
   readonly splitVotes: string;
   /** Severity without colour. */
-  readonly endings: Readonly<Record<End, string>>;
+  readonly endings: Readonly<Record<LossEnd, string>>;
 }
 
 export interface AssumptionTexts {
@@ -65,7 +65,7 @@ export const areNumbers = (names: readonly string[]): boolean => names.every((na
 /** A loss of data takes the headline from “survives”. Other verdicts keep theirs, and the line goes on with it. */
 export function withDataLoss(
   { title, line }: VerdictSentences,
-  { type }: Verdict,
+  { type }: AuditVerdict,
   loss: VerdictSentences | false,
 ): VerdictSentences {
   if (!loss) return { title, line };
@@ -96,7 +96,7 @@ export const namesakesOf = (
   nameOf: (loss: Loss) => string,
 ): readonly Loss[] => among.filter((other) => other.of === loss.of && nameOf(other) === nameOf(loss));
 
-/** Whether it is one process with the name of a host that has a row of its own. */
+/** Whether the loss is one process with the name of a host that has a row of its own. */
 export const isNamedLikeHost = ({ of, cases }: Loss, among: readonly Loss[]): boolean =>
   (of === 'master' || of === 'replica') &&
   cases.length <= 2 &&

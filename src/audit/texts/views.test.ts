@@ -15,7 +15,7 @@ function audited(...texts: readonly string[]) {
   if ('why' in model) throw new Error(model.why);
   const audit = auditOf(model);
   const findings = findingsOf(model);
-  const commands = findings.flatMap(({ mend }) => mend.map(({ argv }) => argv.join(' ')));
+  const commands = findings.flatMap(({ commands }) => commands.map(({ argv }) => argv.join(' ')));
   const todos = findings.map((one) => findingText(words, one).todo);
   const advice = [yours.remedyNow(audit), ...todos, ...commands].join('\n');
   return { ...audit, ...yours.verdict(audit), topology: model.topology, commands, advice };

@@ -3,9 +3,9 @@
 import { auditOf, hideNames, modelOf } from '../verdict';
 import type { Summary } from '../../runs/study/summary';
 import { rowsOf } from './rows';
-import type { Judged, LossRow, Question, Trial } from './rows';
+import type { Judged, LossRow, LossQuestion, Trial } from './rows';
 
-export function withoutNames({ audit, rows, summaries }: Judged, question: Question): Judged {
+export function withoutNames({ audit, rows, summaries }: Judged, question: LossQuestion): Judged {
   const { topology, answers } = hideNames(audit.model.topology, audit.model.answers);
   const model = modelOf(topology, answers);
   if ('why' in model) throw new Error('a deployment has no model once its names are hidden');

@@ -1,5 +1,5 @@
 // What a loss does to a deployment: the rules say it, and trials measure what they leave open.
-// Boundary: data and how it ends. The caller runs the trials, and src/i18n has the words.
+// Boundary: data and how it ends. The caller runs the trials, and audit/texts has the words.
 import { applies, crashOf, partitionOf, partitionsOf, stops } from '../verdict';
 import type { Fault, Layout, Loss, Model, RollingRestart, Ruling, Scenario } from '../verdict';
 import { directiveOf, minReplicasOf } from '../verdict/layout';
@@ -24,7 +24,7 @@ export interface RestartResult extends Pick<
 }
 
 /** down: until a person acts, or until the partition heals. lost: a master's data is gone, or a replica's for good. back: by itself. unknown: a provider's rules decide. */
-export type End = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
+export type LossEnd = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
 
 /** The trials that a loss needs. Sentinels that are cut off can promote a replica although the master runs. */
 export function trialsOf(
@@ -50,7 +50,7 @@ export function lastsUntilHealed({ config }: Model, { outage: { median } }: Summ
   return median === null || (median > 0 && median >= leastMs * 1000);
 }
 
-export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }: LossResult): End {
+export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }: LossResult): LossEnd {
   if (!applies(model, ruling)) return 'unknown';
   if (ruling.rule === 'emptyHeir') return 'lost';
   if (stops(ruling) || summary?.stuck || inside?.stuck) return 'down';
@@ -62,7 +62,7 @@ export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }
 export const losesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
   emptiesMaster && summary?.lost.worst !== 0;
 
-export function endOfRestart(result: RestartResult): End {
+export function endOfRestart(result: RestartResult): LossEnd {
   const { summary, canLoseWrites } = result;
   if (losesData(result) || result.needCopies) return 'lost';
   if (summary === null) return 'back';

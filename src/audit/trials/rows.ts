@@ -1,7 +1,7 @@
 // The rows about a pasted deployment, each with the transcripts that measure it, and their results from the runs so far.
 // Boundary: runs nothing. Rows that need the same transcript share its runs.
 import { chosenLoss, rollingRestartOf, rulesOf, stops, verdictOf } from '../verdict';
-import type { Audit, Fault, Loss, Model, RollingRestart, Scenario, Verdict } from '../verdict';
+import type { Audit, Fault, Loss, Model, RollingRestart, Scenario, AuditVerdict } from '../verdict';
 import { trialsOf } from './result';
 import type { LossResult, RestartResult } from './result';
 import type { Summary } from '../../runs/study/summary';
@@ -39,14 +39,14 @@ export interface RestartRow {
   readonly changed: Trial<RollingRestart> | null;
 }
 
-export interface Rows {
+export interface LossRows {
   readonly losses: readonly LossRow[];
   readonly restarts: readonly RestartRow[];
   /** The verdict follows these, whichever fault is shown. */
   readonly crashes: readonly LossRow[];
 }
 
-export interface Question {
+export interface LossQuestion {
   readonly fault: Fault;
   /** Servers that a person wants to lose together. */
   readonly chosen: readonly string[];
@@ -61,11 +61,11 @@ export type Summaries = ReadonlyMap<string, Summary>;
 
 export interface Judged {
   readonly audit: Audit;
-  readonly rows: Rows;
+  readonly rows: LossRows;
   readonly summaries: Summaries;
 }
 
-export const usualQuestion: Question = { fault: 'crash', chosen: [], timeoutMs: null };
+export const usualQuestion: LossQuestion = { fault: 'crash', chosen: [], timeoutMs: null };
 
 const trialOf = <S extends Scenario>(scenario: S): Trial<S> => ({
   scenario,
@@ -126,7 +126,7 @@ function restartsOf({ model, now }: Audit, other: Model | null): readonly Restar
   });
 }
 
-export function rowsOf(audit: Audit, question: Question = usualQuestion): Rows {
+export function rowsOf(audit: Audit, question: LossQuestion = usualQuestion): LossRows {
   const { fault, chosen, timeoutMs, version } = question;
   const { model, layout, now } = audit;
   const timed = timeoutMs === null ? null : withTimeout(model, timeoutMs);
@@ -150,7 +150,7 @@ const RUNS = 200;
 const RESTART_RUNS = 20;
 
 /** How often each transcript is to be run. Those of the rows in sight come first. */
-export function wantedRuns({ losses, restarts, crashes }: Rows): ReadonlyMap<string, number> {
+export function wantedRuns({ losses, restarts, crashes }: LossRows): ReadonlyMap<string, number> {
   const sides = [...losses, ...losses.flatMap(({ changed }) => changed ?? []), ...crashes];
   return new Map([
     ...sides.flatMap(({ outside, inside }) =>
@@ -191,9 +191,9 @@ export function restartResultOf({ failoverFirst, trial }: RestartRow, summaries:
 /** The verdict by the rules and the runs so far, with the runs of its loss. */
 export function verdictNow(
   { model, now, losses }: Audit,
-  { crashes }: Rows,
+  { crashes }: LossRows,
   summaries: Summaries,
-): { readonly verdict: Verdict; readonly summary: Summary | null } {
+): { readonly verdict: AuditVerdict; readonly summary: Summary | null } {
   const measured = new Map(crashes.map((row) => [row.loss, resultOf(row, summaries).summary]));
   const verdict = verdictOf(
     model,

@@ -1,10 +1,10 @@
 // What the pasted texts leave open, the value that is used instead, and the command that would tell.
-// Boundary: types, and the list that grows while a model is built. The words are in src/i18n.
+// Boundary: types, and the list that grows while a model is built. The words are in audit/texts.
 import { parseRelease } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Topology } from '../read';
 import type { VersionSign } from '../read/topology';
-import type { Step } from './step';
+import type { CommandStep } from './step';
 
 /** A person's own values, by the key of an assumption. `host:NAME` and `zone:NAME` place one server; '' means unknown. */
 export type Answers = Readonly<Record<string, string>>;
@@ -85,14 +85,14 @@ export type AssumptionKey =
   | 'release';
 
 /** How a person can change the value. `servers`: any of `names`. `none`: only by pasting more. */
-export type Input =
+export type AnswerInput =
   | { readonly type: 'servers' | 'yesNo' | 'version' | 'pattern' | 'none' }
   | { readonly type: 'number'; readonly min: number; readonly max: number };
 
 export interface Assumption {
   readonly key: AssumptionKey;
   readonly value: string;
-  readonly input: Input;
+  readonly input: AnswerInput;
   /** The servers that it is about; empty if it is about all. */
   readonly names: readonly string[];
   /** The value is a person's own. */
@@ -112,14 +112,14 @@ export interface Assumption {
   /** Other likely values. If one of them changes the verdict, the gap decides it. */
   readonly alternatives: readonly string[];
   /** The command whose output fills the gap. `on` is null for any server, or for a shell. */
-  readonly ask: Step | null;
+  readonly ask: CommandStep | null;
 }
 
 /** An answer that is not valid, or that no assumption has the key of. */
 export interface WrongAnswer {
   readonly key: string;
   readonly value: string;
-  readonly input: Input | null;
+  readonly input: AnswerInput | null;
 }
 
 type Gap = Pick<Assumption, 'key' | 'value'> & Partial<Omit<Assumption, 'isAnswered'>>;
@@ -196,7 +196,10 @@ export const withoutStandIn = (all: readonly Assumption[], standIn?: string): re
     return names.length > 0 ? { ...one, names, ask } : [];
   });
 
-export const command = (line: string, on: string | null = null): Step => ({ on, argv: line.split(' ') });
+export const command = (line: string, on: string | null = null): CommandStep => ({
+  on,
+  argv: line.split(' '),
+});
 
 /** Slots without an owner may only seem so: the text is a saved file, leaves out dead servers, or is of a node that is joining. */
 export const mayHaveOwners = (model: {

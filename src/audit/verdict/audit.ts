@@ -1,7 +1,7 @@
 // The verdict on a model: how it is now, else the smallest loss that stops it; and the gaps that could change that.
 // Boundary: rules only, so it is there at once. scenarios.ts plans the trials that measure the rest.
 import type { ManagedService, Symptom } from '../read';
-import type { Step } from './step';
+import type { CommandStep } from './step';
 import { isStaleView } from '../read/topology';
 import type { Assumption } from './assumptions';
 import { judge, stops } from './judge';
@@ -15,7 +15,7 @@ import type { Model } from './model';
 import { emptiedByRestart } from './scenarios';
 import { failoverUnderWay, lastCopyIn, promotionIn, symptomIn } from './symptoms';
 
-export type Verdict =
+export type AuditVerdict =
   /** Some keys cannot be written, and that lasts until a person acts. */
   | { readonly type: 'downNow'; readonly ruling: Ruling }
   /** Some keys cannot be written, and a replica should end that by itself. */
@@ -39,7 +39,7 @@ export interface Audit {
   readonly model: Model;
   readonly layout: Layout;
   readonly now: Ruling;
-  readonly verdict: Verdict;
+  readonly verdict: AuditVerdict;
   /** Empty while it is down until a person acts: every loss would end the same way. */
   readonly losses: readonly Loss[];
   /** Masters that lose all their data in a rolling restart. Empty unless it serves, and by the rules of Redis. */
@@ -49,7 +49,7 @@ export interface Audit {
   /** Unanswered assumptions with a likely other value that changes the verdict, and guesses that only a text can replace. Guesses come first. */
   readonly deciding: readonly Assumption[];
   /** The commands that fill these gaps, each once. */
-  readonly asks: readonly Step[];
+  readonly asks: readonly CommandStep[];
 }
 
 export function auditOf(model: Model): Audit {
@@ -82,7 +82,7 @@ export function verdictOf(
   now: Ruling,
   losses: readonly Loss[],
   isFatal = (loss: Loss): boolean => stops(loss.ruling),
-): Verdict {
+): AuditVerdict {
   const urgent = failoverUnderWay(topology) ?? promotionIn(topology) ?? lastCopyIn(topology);
   if (urgent) return { type: 'reportedDown', symptom: urgent };
   if (now.rule === 'unreached') return { type: 'unreached', ruling: now };

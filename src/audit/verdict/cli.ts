@@ -2,7 +2,7 @@
 import type { Config } from '../../engine';
 import { traitsOf, versions } from '../../engine/versions';
 import type { Topology } from '../read';
-import type { Cli, Step } from './step';
+import type { Cli, CommandStep } from './step';
 import { releaseIn } from './releases';
 
 export const usualCli: Cli = 'redis-cli';
@@ -17,5 +17,5 @@ export function cliOf({ config, topology }: { readonly config: Config; readonly 
   return `${(named ?? traitsOf(config)).programPrefix}-cli`;
 }
 
-export const stepWithCli = (step: Step, cli: Cli): Step =>
+export const stepWithCli = (step: CommandStep, cli: Cli): CommandStep =>
   step.argv[0] === 'redis-cli' ? { ...step, argv: [cli, ...step.argv.slice(1)] } : step;

@@ -8,11 +8,11 @@ import type { Model } from './model';
 export const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 
 /** The lines below a comment that says what they stand for. Nothing without lines. */
-const explained = (comment: string, lines: readonly string[]): readonly string[] =>
+const explained = (comment: string, lines: Names): Names =>
   lines.length > 0 ? [`# ${comment}`, ...lines] : [];
 
 /** `later` are dead, but left running here. */
-export function damageOf(model: Model, later: Names = []): readonly string[] {
+export function damageOf(model: Model, later: Names = []): Names {
   const { config, noAddress, unsynced, moves } = model;
   const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master ?? '';
   const waiting = barredIn(model).filter((name) => later.includes(masterOf(name)));
@@ -22,7 +22,7 @@ export function damageOf(model: Model, later: Names = []): readonly string[] {
     ...explained('A reset stands in for sentinels that do not know these dead ones.', [
       ...forgotten.map((name) => `kill ${name}`),
       ...model.notCounting.map((name) => `node ${name} SENTINEL RESET mymaster`),
-      // They find the replicas again in the master's next INFO, at most 10 s later.
+      // The sentinels find the replicas again in the master's next INFO, at most 10 s later.
       ...(forgotten.length > 0 ? [wait(12_000)] : []),
     ]),
     ...explained(
@@ -69,7 +69,7 @@ export function agedIn({ config, topology }: Model): Names {
 }
 
 /** What the list of servers has in the place of something else. */
-function remarksOn(model: Model): readonly string[] {
+function remarksOn(model: Model): Names {
   const { config, topology, moves } = model;
   const roles = new Map(topology.servers.map(({ name, role }) => [name, role]));
   const changed = config.servers.filter(
@@ -101,10 +101,10 @@ export const isolatedIn = ({ topology, abstaining }: Model): Names =>
 export const cutOffIn = ({ partition }: Model): Names =>
   partition && !partition.isTotal && partition.addresses.length === 0 ? partition.cutOff : [];
 
-function cutsOf(model: Model): readonly string[] {
+function cutsOf(model: Model): Names {
   const all = model.config.servers.map(({ name }) => name);
   const sentinels = all.filter(isSentinelName);
-  const cut = (side: Names, among: Names): readonly string[] => {
+  const cut = (side: Names, among: Names): Names => {
     const [inside, outside] = [
       among.filter((one) => side.includes(one)),
       among.filter((one) => !side.includes(one)),
@@ -144,7 +144,7 @@ const agelessIn = ({ config, stuck }: Model): Names =>
 
 const VALIDITY = 'cluster-replica-validity-factor';
 
-function sentinelCommands(model: Model): readonly string[] {
+function sentinelCommands(model: Model): Names {
   const { config, dead, stopped, abstaining, quorums, downAfters } = model;
   const isolated = isolatedIn(model);
   const set = (option: 'quorum' | 'down-after-milliseconds', values: ReadonlyMap<string, number>) =>

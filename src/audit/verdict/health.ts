@@ -1,7 +1,6 @@
 // What is damaged now: who is dead, which replicas cannot take over, which slots are being moved.
 // Source: the flags of CLUSTER NODES and of SENTINEL's replies. Boundary: judge.ts says what follows from it.
-import type { Partition, Refusal, Server, SourceName, Topology } from '../read';
-import type { Names } from '../read/topology';
+import type { Names, Partition, Refusal, Server, SourceName, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { possibleAddressesOf } from './inferredSlots';

@@ -55,7 +55,7 @@ export function judgeHeirs(
 
 /**
  * Sentinels read the -1 of a replica that has never synced as a link that has just broken, so they do not pass it over.
- * It wins by a lower priority, or for want of another: at the same priority, the larger offset wins.
+ * Such a replica wins by a lower priority, or for want of another: at the same priority, the larger offset wins.
  */
 export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Config): readonly string[] {
   if (config.deployment !== 'sentinel') return [];

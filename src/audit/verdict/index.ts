@@ -1,8 +1,8 @@
 // What this folder exports: the model of a pasted deployment, the verdict on it, and the trials of its losses.
 export { namesIn } from './assumptions';
-export type { Answers, Assumption, AssumptionKey, Input, WrongAnswer } from './assumptions';
+export type { Answers, Assumption, AssumptionKey, AnswerInput, WrongAnswer } from './assumptions';
 export { auditOf, verdictOf } from './audit';
-export type { Audit, Verdict } from './audit';
+export type { Audit, AuditVerdict } from './audit';
 export { damageOf } from './damage';
 export { hideNames } from './hideNames';
 export { judge, stops } from './judge';
@@ -12,7 +12,7 @@ export type { Layout } from './layout';
 export { chosenLoss, domainsOf, lossesOf } from './losses';
 export type { Loss, LossCase, Role } from './losses';
 export { assumedSettingsOf, modelOf } from './model';
-export type { Deployment, Model, NoModel } from './model';
+export type { DeploymentState, Model, NoModel } from './model';
 export { crashOf, faults, partitionOf, partitionsOf, presentOf, rollingRestartOf } from './scenarios';
 export type { Fault, RollingRestart, Scenario } from './scenarios';
 export { timeoutOf } from '../../runs/study/settings';

@@ -2,8 +2,7 @@
 // Boundary: shares the slots that seem unowned among such masters. That is a guess, and members.ts lists it as one.
 import type { Server, SourceName, Topology } from '../read';
 import { rangesOf } from '../read/ranges';
-
-const SLOTS = 16_384;
+import { SLOTS } from '../read/slotOwners';
 
 const listsDeadMasters = (source: SourceName): boolean =>
   /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source);

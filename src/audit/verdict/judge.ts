@@ -36,7 +36,7 @@ export type Ruling =
       readonly masters: Names;
       readonly slots: number;
       readonly all: boolean;
-      /** Its replicas that still run, and what bars each. */
+      /** The running replicas of these masters, and what bars each. */
       readonly barred: readonly { readonly name: string; readonly why: Barrier }[];
     }
   /** Sentinels promote one of `heirs`, which have never synced, or a cluster elects one that is empty. Service returns, without the data. */
@@ -50,7 +50,7 @@ export type Ruling =
       readonly heirs?: Names;
       /** A replica that takes writes may be promoted instead, or a replica of another master may migrate. */
       readonly isChance?: true;
-      /** They lose the replica to a master that is left without any. */
+      /** `masters` lose the replica to a master that is left without any. */
       readonly byMigration?: true;
     }
   /** Flagged `noaddr`: never marked as failed, so never replaced. */

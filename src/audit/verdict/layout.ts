@@ -6,13 +6,12 @@ import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import { traitsOf } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
-import type { Deployment } from './model';
+import type { DeploymentState } from './model';
 import { directiveOf, minReplicasOf } from '../../runs/study/settings';
 import type { Names } from '../read/topology';
+import { SLOTS } from '../read/slotOwners';
 
 export { directiveOf, minReplicasOf };
-
-const SLOTS = 16_384;
 
 export const slotsOf = ({ slots }: PlacedServer): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
@@ -32,7 +31,7 @@ export function canTakeOver(server: PlacedServer, config: Config): boolean {
     : directiveOf(server, config, 'replica-priority') !== '0';
 }
 
-export interface Layout extends Deployment {
+export interface Layout extends DeploymentState {
   /** Masters that vote, or sentinels. */
   readonly voters: ReadonlySet<string>;
   /** Votes that a failover needs. */
@@ -54,7 +53,7 @@ export interface Layout extends Deployment {
 }
 
 /** Made once, so that judging a loss looks only at what is lost: there may be a thousand servers, and a thousand losses. */
-export function layoutOf(deployment: Deployment): Layout {
+export function layoutOf(deployment: DeploymentState): Layout {
   const { config, unsynced } = deployment;
   const isCluster = config.deployment === 'cluster';
   const masters = config.servers.filter(({ name, master }) => master === null && !isSentinelName(name));

@@ -20,12 +20,12 @@ import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
 import { isLeftOut, sentinelVersionOf, versionsOf } from './versions';
 
 /** All that the rules need. */
-export interface Deployment extends Health {
+export interface DeploymentState extends Health {
   /** Each server with its own settings, host and zone. Sentinels are s1, s2 … in the order of the topology. */
   readonly config: Config;
 }
 
-export interface Model extends Deployment {
+export interface Model extends DeploymentState {
   readonly topology: Topology;
   readonly answers: Answers;
   readonly assumptions: readonly Assumption[];
@@ -46,7 +46,7 @@ export type NoModel =
       readonly paste: string;
       /** The one node of the text has no slots and knows no others. */
       readonly isAlone?: true;
-      /** Its memory is full, and it may have no key to evict. */
+      /** The server's memory is full, and it may have no key to evict. */
       readonly isFull?: true;
       readonly partial?: NonNullable<Topology['partial']>;
     }

@@ -15,7 +15,7 @@ interface Known {
   readonly deployment: Topology['deployment'];
   readonly health: Health;
   readonly settings: ModelSettings;
-  /** They may still be promoted, so a cut alone stands in for their lost link. */
+  /** These replicas may still be promoted, so a cut alone stands in for their lost link. */
   readonly brieflyUnlinked: readonly string[];
 }
 

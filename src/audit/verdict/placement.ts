@@ -8,7 +8,7 @@ import type { Answers, Assumptions } from './assumptions';
 import { addressOf, sentinelName } from './members';
 import type { Members } from './members';
 
-export type Place = Pick<PlacedServer, 'ip' | 'port' | 'bus' | 'host' | 'zone'>;
+export type ServerLocation = Pick<PlacedServer, 'ip' | 'port' | 'bus' | 'host' | 'zone'>;
 
 const PORT = 6379;
 const SENTINEL_PORT = 26_379;
@@ -20,7 +20,7 @@ export function placesOf(
   { servers, sentinels }: Members,
   answers: Answers,
   gaps: Assumptions,
-): ReadonlyMap<string, Place> {
+): ReadonlyMap<string, ServerLocation> {
   const pattern = answers['zones'] ?? suggestPattern(topology) ?? '';
   const found = zonesByPattern(topology, pattern) ?? {};
   const processes = [
@@ -38,7 +38,7 @@ export function placesOf(
   const uses = (hostname: string | null): number =>
     processes.filter((one) => one.hostname === hostname).length;
   const taken = new Set<string>();
-  const places = new Map<string, Place>();
+  const places = new Map<string, ServerLocation>();
   // Of two with the same address, the one that runs has it.
   for (const one of processes.toSorted((a, b) => Number(b.state === 'ok') - Number(a.state === 'ok'))) {
     const { name, port, hostname } = one;
@@ -74,7 +74,10 @@ const label = (text: string | null, longest: number): string | null =>
   text?.replace(/[^\w.-]/g, '-').slice(0, longest) || null;
 
 /** What runs on one host is in one zone. */
-function withZonesOfHosts(places: ReadonlyMap<string, Place>, answers: Answers): ReadonlyMap<string, Place> {
+function withZonesOfHosts(
+  places: ReadonlyMap<string, ServerLocation>,
+  answers: Answers,
+): ReadonlyMap<string, ServerLocation> {
   const zones = new Map(
     [...places.values()].flatMap(({ host, ip, zone }) => (zone ? [[host ?? ip, zone]] : [])),
   );

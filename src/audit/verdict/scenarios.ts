@@ -15,7 +15,7 @@ import type { Names } from '../read/topology';
 
 export interface Scenario {
   readonly config: Config;
-  readonly lines: readonly string[];
+  readonly lines: Names;
   /** If not, it has no workload, and its count of lost writes says nothing. */
   readonly canLoseWrites: boolean;
 }
@@ -106,7 +106,7 @@ export function partitionsOf(model: Model, names: Names): Readonly<Record<'insid
   const { config, rate } = model;
   const pending = pendingIn(model);
   // With every server and the client on one side, nothing is cut off.
-  const across = (verb: 'cut' | 'heal', side: Names): readonly string[] =>
+  const across = (verb: 'cut' | 'heal', side: Names): Names =>
     side.length > config.servers.length ? [] : [`${verb} ${side.join(' ')} | *`];
   const withClients = (side: Names): Scenario => ({
     config: { ...config, rate },
@@ -133,7 +133,7 @@ export interface RollingRestart extends Scenario {
   readonly emptiesMaster: boolean;
   /** Servers that come back as replicas of a master whose full copy they cannot read. */
   readonly stranded: Names;
-  /** They need that copy for sure. */
+  /** The stranded servers need that copy for sure. */
   readonly needCopies: boolean;
 }
 
@@ -180,7 +180,7 @@ const restartOf = (
   server: PlacedServer,
   layout: Layout,
   times: Record<'restartMs' | 'rejoinMs', number>,
-): readonly string[] => [
+): Names => [
   `node ${server.name} SHUTDOWN ${handsOverOnExit(server, layout) ? 'FAILOVER ' : ''}wait=no`,
   'run until=exited within=20s',
   wait(times.restartMs),
@@ -242,7 +242,7 @@ export function rollingRestartOf(
   const sentinel = running.find(({ name }) => isSentinelName(name));
   const heirsOf = (master: PlacedServer) =>
     replicasOf(master).filter((one) => !model.unsynced.includes(one.name) && !cannotRead(model, one, master));
-  const handOver = (master: PlacedServer): readonly string[] => {
+  const handOver = (master: PlacedServer): Names => {
     const heirs = heirsOf(master);
     if (config.deployment === 'cluster')
       return heirs[0] ? [`node ${heirs[0].name} CLUSTER FAILOVER`, wait(6000)] : [];

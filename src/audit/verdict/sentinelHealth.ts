@@ -1,7 +1,6 @@
 // What keeps running sentinels from a failover: they do not vote, do not reach the master, or have let too much time pass.
 // Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts says what follows from it.
-import type { Topology } from '../read';
-import type { Names } from '../read/topology';
+import type { Names, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { sentinelName } from './members';

@@ -18,7 +18,7 @@ describe('sentinels', () => {
   test('are not reset while the master is down, and a command names the address of its sentinel', () => {
     const { advice, findings } = advised(incident('reset-advice'));
     expect(advice).not.toContain('SENTINEL RESET');
-    expect(findings.flatMap(({ mend }) => mend.map(words.where))).toEqual(['s3 (127.7.0.2:31112)']);
+    expect(findings.flatMap(({ commands }) => commands.map(words.where))).toEqual(['s3 (127.7.0.2:31112)']);
   });
 
   test('each go by their own quorum', () => {

@@ -4,7 +4,7 @@ import { configFields, isIdleDirective, isParameter, wrongDirective } from '../.
 import type { Version } from '../../engine/versions';
 import type { IgnoredFact, Server, Settings, Topology } from '../read';
 import { command } from './assumptions';
-import type { Assumptions, Input, SettingKey } from './assumptions';
+import type { Assumptions, AnswerInput, SettingKey } from './assumptions';
 import type { Health } from './health';
 import type { Members } from './members';
 import { usableSentinels } from './symptoms';
@@ -21,12 +21,12 @@ export interface ModelSettings {
 
 interface Default {
   readonly value: string;
-  readonly input: Input;
+  readonly input: AnswerInput;
   readonly alternatives?: readonly string[];
 }
 
 const yesNo = { type: 'yesNo' } as const;
-const number = (min: number, max: number): Input => ({ type: 'number', min, max });
+const number = (min: number, max: number): AnswerInput => ({ type: 'number', min, max });
 
 const ofAll = { 'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] } };
 /** INFO shows that it is set, and not to what. */

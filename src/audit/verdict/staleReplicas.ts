@@ -17,7 +17,7 @@ const settingOf = ({ settings }: Server, topology: Topology, name: string): stri
 const timeoutMsOf = (server: Server, topology: Topology): number =>
   Number(settingOf(server, topology, TIMEOUT) ?? 15_000);
 
-/** Its INFO replication would tell no more. */
+/** The replica's INFO replication would tell no more. */
 export const isLinkKnown = ({ link, linkDownSeconds }: Server): boolean =>
   link === 'up' || linkDownSeconds !== null;
 
@@ -81,7 +81,7 @@ const isExplained = (heir: Server, topology: Topology): boolean =>
   settingOf(heir, topology, FACTOR) !== '0' &&
   (heir.linkDownSeconds === -1 || isTooOld(heir, topology));
 
-/** Its link broke so shortly before that the election may still be on its way. */
+/** The replica's link broke so shortly before that the election may still be on its way. */
 function isStanding(heir: Server, topology: Topology): boolean {
   const seconds = heir.linkDownSeconds ?? -1;
   const isTimed = settingOf(heir, topology, TIMEOUT) !== undefined;

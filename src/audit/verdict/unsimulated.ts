@@ -1,6 +1,5 @@
-// What the texts show and the engine cannot imitate. Boundary: data; damage.ts has what it can, and src/i18n the words.
-import type { ManagedService, Refusal } from '../read';
-import type { Names } from '../read/topology';
+// What the texts show and the engine cannot imitate. Boundary: data; damage.ts has what it can, and audit/texts the words.
+import type { ManagedService, Names, Refusal } from '../read';
 import type { Audit } from './audit';
 import { agedIn, barredIn, cutOffIn, isolatedIn } from './damage';
 import { failsOldIds } from './keyHolders';

@@ -133,7 +133,9 @@ test('[M8] a mark that only a replica shows is set at the master before any key 
   const stepsFor = (text: string): string[] =>
     findingsOf(audited(text, { version: 'valkey-9.1' }).model)
       .filter(({ type }) => type === 'openSlots')
-      .flatMap(({ mend }) => mend.flatMap(({ argv }) => (argv[1] === 'SETSLOT' ? (argv[3] ?? []) : [])));
+      .flatMap(({ commands }) =>
+        commands.flatMap(({ argv }) => (argv[1] === 'SETSLOT' ? (argv[3] ?? []) : [])),
+      );
   expect(stepsFor(`${six()}\n\n${atReplica}`)).toEqual(['IMPORTING', 'MIGRATING']);
   expect(stepsFor(`${atReplica}\n\n${six(mark)}`)).toEqual(['IMPORTING']);
 });

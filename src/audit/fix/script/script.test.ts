@@ -10,7 +10,7 @@ import { clusterIn, groupIn } from '../testdata/placements';
 import type { Topology } from '../../read';
 import { fixScript } from './script';
 
-/** It logs its arguments, and answers as a healthy group does unless `cases` say otherwise. It connects to nothing. */
+/** The stand-in logs its arguments, and answers as a healthy group does unless `cases` say otherwise. It connects to nothing. */
 const standIn = (cases: string): string => `
 printf '%s\\n' "$*" >>log
 case "$*" in

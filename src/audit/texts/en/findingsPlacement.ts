@@ -1,7 +1,7 @@
 // English: the findings about hosts and zones.
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { Finding } from '../../findings/findings';
-import type { Description, PlacementFinding, TextsOf } from '../findings';
+import type { Description, FindingRows } from '../findings';
 import { count } from '../../../i18n/en/format';
 import { at, names } from './grammar';
 
@@ -28,7 +28,7 @@ const majority = (
   rule: `Failed masters are replaced with the votes of at least ${needed} masters, and the other ${of}s have ${left === 0 ? 'none' : `only ${left}`}.`,
 });
 
-export const placementFindings: TextsOf<PlacementFinding> = {
+export const placementFindings = {
   sameHost: (finding) => samePlace('host', finding),
   sameZone: (finding) => samePlace('zone', finding),
   hostMajority: (finding) => majority('host', finding),
@@ -46,4 +46,4 @@ export const placementFindings: TextsOf<PlacementFinding> = {
         : `If this ${of} fails, the master is not replaced.`,
     rule: `A failover needs ${count(needed, 'sentinel', 'sentinels')}, and the other ${of}s have ${left === 0 ? 'none' : `only ${left}`}.`,
   }),
-};
+} satisfies FindingRows;

@@ -1,5 +1,5 @@
 // English: findings about sentinels that are too few, do not vote, or disagree.
-import type { SentinelFinding, TextsOf } from '../findings';
+import type { FindingRows } from '../findings';
 import { count } from '../../../i18n/en/format';
 import type { Names } from '../../read/topology';
 import { names, them } from './grammar';
@@ -14,7 +14,7 @@ const monitorAgain =
 const sentinelMajority =
   'The leader of a failover needs the votes of a majority of all known sentinels, and dead ones count.';
 
-export const sentinelFindings: TextsOf<SentinelFinding> = {
+export const sentinelFindings = {
   fewSentinels: ({ sentinels }) => ({
     title: `There ${sentinels === 1 ? 'is only one sentinel' : 'are only two sentinels'}`,
     cost: `If ${sentinels === 1 ? 'it' : 'one of them'} fails, a failed master is not replaced.`,
@@ -74,4 +74,4 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     rule: 'To a sentinel, a server that refuses its password is as down as one that it cannot reach.',
     todo: `Do not restart ${master}. Check auth-pass and auth-user on every sentinel, and the network from there to the servers. If it answers PING with BUSY or MISCONF, repair that. If the texts are of different times, paste them anew.`,
   }),
-};
+} satisfies FindingRows;

@@ -1,12 +1,11 @@
 // English: the findings about settings.
 // The data of each finding is described in src/audit/findings/types.ts.
-import type { SettingFinding, TextsOf } from '../findings';
+import type { FindingRows } from '../findings';
 import { count, number } from '../../../i18n/en/format';
 import { advice } from './advice';
 import { has, names } from './grammar';
-import { lastCopy } from './lastCopy';
 import { refusals } from './refusals';
-import { effects, symptomText } from './symptoms';
+import { effects, lastCopy, symptomText } from './symptoms';
 
 const ms = (n: number): string => (n < 1000 ? `${n} ms` : `${number(n / 1000)} s`);
 const restart = advice.rewriteConfig;
@@ -15,7 +14,7 @@ const barredCost = (masters: readonly string[]): string =>
     ? `If ${masters.length === 1 ? names(masters) : `one of ${names(masters)}`} fails, it is not replaced until a person acts.`
     : 'If a master is lost together with its other replicas, it is not replaced.';
 
-export const settingFindings: TextsOf<SettingFinding> = {
+export const settingFindings = {
   noFailover: ({ replicas, masters }) => ({
     title: `${names(replicas)} may not take over: cluster-replica-no-failover is yes`,
     cost: barredCost(masters),
@@ -77,7 +76,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     cost: 'Some or all requests fail.',
     rule: 'A server’s own report counts, even if the other texts do not show why.',
     todo: symptomText(symptom, cli)[1],
-    ...(symptom.kind === 'lastCopy' && lastCopy(symptom)),
+    ...(symptom.kind === 'lastCopy' && lastCopy),
   }),
   unexplained: ({ symptom, cli }) => ({
     title: symptomText(symptom, cli)[0],
@@ -159,4 +158,4 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: 'A server that does not answer for this long counts as down, even if it is only busy.',
     todo: 'This sets 5 s.',
   }),
-};
+} satisfies FindingRows;

@@ -3,9 +3,9 @@ import type { Symptom } from '../../read';
 import { usualCli } from '../../verdict/cli';
 import type { Cli } from '../../verdict/step';
 import type { SymptomRows } from '../findings';
-import { caseOf } from '../../advice/symptoms';
+import { caseOf, rescueLastCopy } from '../../advice/symptoms';
+import { say } from './advice';
 import { inSafeOrder } from './adviceSlots';
-import { lastCopy } from './lastCopy';
 
 const askTitles = 'Write the address of its server above each INFO, such as === 10.0.0.1:6379 ===.';
 const askInfo = 'Paste INFO from that server, with its prompt.';
@@ -13,6 +13,11 @@ const announceHostname =
   'With cluster-preferred-endpoint-type hostname, every node needs a cluster-announce-hostname. Set one on each, or set the type to ip.';
 const meetMaster =
   'If it has forgotten that master, send it CLUSTER MEET with the master’s address. Do not assign slots anew.';
+
+export const lastCopy = {
+  cost: 'The master has lost all or most of its keys. A replica that reconnects to it deletes its own data within seconds.',
+  rule: 'In a full sync, a replica replaces its data with that of its master, even if the master is empty.',
+};
 
 const noFailover = {
   title: 'A sentinel reports that no failover is possible',
@@ -63,7 +68,7 @@ export const effects: Partial<
 /** The sign is an error, or the field that shows a pause. */
 const refusedWith = (sign: string): string =>
   sign.includes('_') ? `holds back writes (${sign})` : `answers ${sign}`;
-const slots = (sign: string): string => `${/[,–]/.test(sign) ? 'slots' : 'slot'} ${sign}`;
+export const slots = (sign: string): string => `${/[,–]/.test(sign) ? 'slots' : 'slot'} ${sign}`;
 const close = (sign: string, name: string, cli: Cli): string =>
   `CLUSTER SETSLOT ${sign.split(',')[0]} STABLE on ${name}${sign.includes(',') ? ', and the same for the other slots' : ''}. Keys that have moved already stay on ${name}, where clients do not find them. To bring them back, wait until it lists the new owner, and open the move again: SETSLOT IMPORTING on ${name}, MIGRATING on that owner. ${inSafeOrder} Do not use ${cli} --cluster fix: it can delete the keys that have not moved.`;
 const misfit = ({ sign, name }: Symptom): string =>
@@ -165,7 +170,10 @@ const rows: SymptomRows = {
     'Paste all of CLUSTER NODES.',
   ],
   missingSelf: () => ['The line with the flag myself is missing', 'Paste all of CLUSTER NODES.'],
-  lastCopy: (symptom) => [lastCopy(symptom).title, lastCopy(symptom).todo],
+  lastCopy: (symptom) => [
+    `The last copy of the data is on ${symptom.name}: do not reconnect or restart`,
+    say(rescueLastCopy(symptom)),
+  ],
   noEndpoint: () => ['Clients are redirected to “?”, which is no address', announceHostname],
   blockedCommand,
   blockedFix: blockedCommand,
@@ -215,14 +223,3 @@ const rows: SymptomRows = {
 
 /** What the text shows, without a full stop, and how to learn more. */
 export const symptomText = (symptom: Symptom, cli: Cli = usualCli) => rows[caseOf(symptom)](symptom, cli);
-
-/** The verdict, if a master refuses its keys by its own view. */
-export const staleVerdict = (symptom: Symptom, cli: Cli) => ({
-  title: `The keys of ${symptom.name} are down now`,
-  line: `${symptomText(symptom, cli)[0]}. It answers CLUSTERDOWN, even while the other nodes are fine. ${symptomText(symptom, cli)[1]}`,
-});
-
-export const strandedVerdict = (symptom: Symptom, cli: Cli) => ({
-  title: `Keys of ${slots(symptom.sign)} can be missing now`,
-  line: symptomText(symptom, cli).join('. '),
-});

@@ -1,6 +1,6 @@
 // English: the verdict on a pasted deployment.
 import { stops } from '../../verdict';
-import type { Audit, Loss, Ruling, Verdict } from '../../verdict';
+import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
 import { extentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
@@ -10,7 +10,7 @@ import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/en/format';
 import {
   fatalPairs,
-  losesData,
+  promotesEmpty,
   lossesOmitVerdict,
   mayRefuseNow,
   otherPairs,
@@ -23,8 +23,7 @@ import { adviceNow } from '../../advice/losses';
 import { say } from './advice';
 import { counted, few, they } from './grammar';
 import { because, whyOf } from './rulings';
-import { lastCopyVerdict } from './lastCopy';
-import { effects, staleVerdict, strandedVerdict, symptomText } from './symptoms';
+import { effects, lastCopy, slots, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
 const subjectOf = ({ model }: Audit): string =>
@@ -75,7 +74,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const pairs = fatalPairs(audit, loss);
   const others = otherPairs(audit, loss);
   const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
-  if (losesData(loss))
+  if (promotesEmpty(loss))
     return {
       title: `If ${two} fail at once, ${allData(audit)} can be lost`,
       line: sentences(
@@ -146,8 +145,30 @@ const reports: Partial<Record<Symptom['kind'], string>> = {
   writeRefused: 'it refuses writes',
 };
 
-function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
-  const cli = cliOf(audit.model);
+function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
+  const { kind } = symptom;
+  const [shown, todo] = symptomText(symptom, cliOf(audit.model));
+  if (kind === 'lastCopy')
+    return {
+      title: shown,
+      line: `${lastCopy.cost} Run SAVE on the replica and keep the file elsewhere, or promote it first.`,
+    };
+  if (kind === 'strandedKeys')
+    return { title: `Keys of ${slots(symptom.sign)} can be missing now`, line: `${shown}. ${todo}` };
+  if (isStaleView(kind))
+    return {
+      title: `The keys of ${symptom.name} are down now`,
+      line: `${shown}. It answers CLUSTERDOWN, even while the other nodes are fine. ${todo}`,
+    };
+  if (kind === 'noEndpoint' || kind === 'failoverInProgress') return { title: shown, line: todo };
+  if (kind === 'promoted') return { title: shown, line: 'The master that they give to clients is down.' };
+  return {
+    title: `${capital(subjectOf(audit))} reports that ${reports[kind] ?? 'it is down'}`,
+    line: `${shown}, and the rest of the text does not show why.`,
+  };
+}
+
+function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | null): VerdictSentences {
   switch (verdict.type) {
     case 'downNow':
       return downNow(audit, verdict.ruling);
@@ -163,24 +184,11 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
         line: because(audit, verdict.ruling),
       };
     case 'reportedDown':
-      if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
-      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom, cli);
-      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom, cli);
-      if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
-        return { title: symptomText(verdict.symptom, cli)[0], line: symptomText(verdict.symptom, cli)[1] };
-      if (verdict.symptom.kind === 'promoted')
-        return {
-          title: symptomText(verdict.symptom, cli)[0],
-          line: 'The master that they give to clients is down.',
-        };
-      return {
-        title: `${capital(subjectOf(audit))} reports that ${reports[verdict.symptom.kind] ?? 'it is down'}`,
-        line: `${symptomText(verdict.symptom, cli)[0]}, and the rest of the text does not show why.`,
-      };
+      return reportedDown(audit, verdict.symptom);
     case 'unexplained':
       return {
         title: effects[verdict.symptom.kind]?.title ?? 'The text shows trouble that cannot be judged',
-        line: symptomText(verdict.symptom, cli).join('. '),
+        line: symptomText(verdict.symptom, cliOf(audit.model)).join('. '),
       };
     case 'twoMasters':
       return {

@@ -1,7 +1,7 @@
 // Korean: the findings about hosts and zones.
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { Finding } from '../../findings/findings';
-import type { Description, PlacementFinding, TextsOf } from '../findings';
+import type { Description, FindingRows } from '../findings';
 import { josa } from '../../../i18n/josa';
 import { domainWords, names } from './grammar';
 
@@ -26,7 +26,7 @@ const majority = (
   rule: `페일오버에는 마스터 ${needed}대의 표가 필요한데 다른 ${word}에는 ${left === 0 ? '마스터가 없습니다' : `${left}대뿐입니다`}.`,
 });
 
-export const placementFindings: TextsOf<PlacementFinding> = {
+export const placementFindings = {
   sameHost: (finding) => samePlace(domainWords.host, finding),
   sameZone: (finding) => samePlace(domainWords.zone, finding),
   hostMajority: (finding) => majority(domainWords.host, finding),
@@ -44,4 +44,4 @@ export const placementFindings: TextsOf<PlacementFinding> = {
         : `이 ${domainWords[of]}에 장애가 나면 페일오버가 일어나지 않습니다.`,
     rule: `페일오버에는 센티널 ${needed}대가 필요한데 다른 ${domainWords[of]}에는 ${left === 0 ? '센티널이 없습니다' : `${left}대뿐입니다`}.`,
   }),
-};
+} satisfies FindingRows;

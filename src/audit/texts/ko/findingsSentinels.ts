@@ -1,5 +1,5 @@
 // Korean: findings about sentinels that are too few, do not vote, or disagree.
-import type { SentinelFinding, TextsOf } from '../findings';
+import type { FindingRows } from '../findings';
 import { josa } from '../../../i18n/josa';
 import { names } from './grammar';
 
@@ -11,7 +11,7 @@ const monitorAgain =
 const sentinelMajority =
   '페일오버를 진행할 리더는 전체 센티널의 과반수 표를 받아야 하며, 종료된 센티널도 전체 수에 포함됩니다.';
 
-export const sentinelFindings: TextsOf<SentinelFinding> = {
+export const sentinelFindings = {
   fewSentinels: ({ sentinels }) => ({
     title: `센티널 ${sentinels}대뿐`,
     cost: `${sentinels === 1 ? '이 센티널이' : '한 대라도'} 종료되면 마스터에 장애가 나도 페일오버가 일어나지 않습니다.`,
@@ -74,4 +74,4 @@ export const sentinelFindings: TextsOf<SentinelFinding> = {
     rule: '센티널은 인증에 실패한 서버도 연결되지 않는 서버와 똑같이 장애로 판단합니다.',
     todo: `${josa(master, '을/를')} 재시작하지 마세요. 모든 센티널의 auth-pass, auth-user 설정과 서버까지의 네트워크를 확인하세요. PING에 BUSY나 MISCONF 오류가 나오면 그 원인을 해결하세요. 출력 시점이 서로 다르다면 새로 붙여 넣으세요.`,
   }),
-};
+} satisfies FindingRows;

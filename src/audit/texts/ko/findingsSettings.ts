@@ -1,12 +1,11 @@
 // Korean: the findings about settings.
 // The data of each finding is described in src/audit/findings/types.ts.
-import type { SettingFinding, TextsOf } from '../findings';
+import type { FindingRows } from '../findings';
 import { number } from '../../../i18n/ko/format';
 import { advice } from './advice';
 import { names } from './grammar';
-import { lastCopy } from './lastCopy';
 import { refusals } from './refusals';
-import { effects, symptomText } from './symptoms';
+import { effects, lastCopy, symptomText } from './symptoms';
 
 const ms = (n: number): string => (n < 1000 ? `${n}ms` : `${number(n / 1000)}초`);
 const restart = advice.rewriteConfig;
@@ -15,7 +14,7 @@ const barredCost = (masters: readonly string[]): string =>
     ? `${names(masters)}에 장애가 나면 직접 조치할 때까지 페일오버가 일어나지 않습니다.`
     : '마스터와 다른 레플리카에 함께 장애가 나면 페일오버가 일어나지 않습니다.';
 
-export const settingFindings: TextsOf<SettingFinding> = {
+export const settingFindings = {
   noFailover: ({ replicas, masters }) => ({
     title: `${names(replicas)} 자동 승격 꺼짐(cluster-replica-no-failover yes)`,
     cost: barredCost(masters),
@@ -74,7 +73,7 @@ export const settingFindings: TextsOf<SettingFinding> = {
     cost: '요청의 일부 또는 전부가 실패합니다.',
     rule: '다른 출력에 원인이 보이지 않아도 서버가 직접 보고한 상태를 따릅니다.',
     todo: symptomText(symptom, cli)[1],
-    ...(symptom.kind === 'lastCopy' && lastCopy(symptom)),
+    ...(symptom.kind === 'lastCopy' && lastCopy),
   }),
   unexplained: ({ symptom, cli }) => ({
     title: symptomText(symptom, cli)[0],
@@ -156,4 +155,4 @@ export const settingFindings: TextsOf<SettingFinding> = {
     rule: '이 시간 동안 응답하지 않으면 바쁜 서버도 장애로 판단합니다.',
     todo: '아래 명령으로 5초로 바꾸세요.',
   }),
-};
+} satisfies FindingRows;

@@ -3,9 +3,9 @@ import type { Symptom } from '../../read';
 import { usualCli } from '../../verdict/cli';
 import type { Cli } from '../../verdict/step';
 import type { SymptomRows } from '../findings';
-import { caseOf } from '../../advice/symptoms';
+import { caseOf, rescueLastCopy } from '../../advice/symptoms';
+import { say } from './advice';
 import { inSafeOrder } from './adviceSlots';
-import { lastCopy } from './lastCopy';
 
 const askTitles = '각 INFO 위에 === 10.0.0.1:6379 === 형식으로 서버 주소를 적으세요.';
 const askInfo = '그 서버의 INFO 출력을 프롬프트와 함께 붙여 넣으세요.';
@@ -14,6 +14,11 @@ const announceHostname =
   'cluster-preferred-endpoint-type 값이 hostname이면 모든 노드에 cluster-announce-hostname 설정이 필요합니다. 노드마다 설정하거나 값을 ip로 바꾸세요.';
 const meetMaster =
   '그 마스터를 잊은 상태라면 이 노드에서 마스터의 주소로 CLUSTER MEET 명령을 실행하세요. 슬롯을 새로 할당하지 마세요.';
+
+export const lastCopy = {
+  cost: '마스터가 키의 전부 또는 대부분을 잃었습니다. 레플리카가 이 마스터에 다시 연결되면 몇 초 안에 레플리카의 데이터도 지워집니다.',
+  rule: '전체 동기화를 하면 마스터가 비어 있어도 레플리카의 데이터가 마스터의 데이터로 바뀝니다.',
+};
 
 const noFailover = {
   title: '센티널이 페일오버할 수 없다고 응답했습니다',
@@ -159,7 +164,10 @@ const rows: SymptomRows = {
   ],
   missingMaster: ({ name }) => [`${name}의 마스터 줄 누락`, askAll],
   missingSelf: () => ['myself 플래그가 있는 줄 누락', askAll],
-  lastCopy: (symptom) => [lastCopy(symptom).title, lastCopy(symptom).todo],
+  lastCopy: (symptom) => [
+    `데이터의 마지막 사본이 ${symptom.name}에만 있으니 다시 연결하거나 재시작하지 마세요`,
+    say(rescueLastCopy(symptom)),
+  ],
   noEndpoint: () => ['클라이언트가 주소 대신 “?”로 리다이렉트됨', announceHostname],
   blockedCommand,
   blockedFix: blockedCommand,
@@ -209,14 +217,3 @@ const rows: SymptomRows = {
 
 /** What the text shows, as a noun phrase, and how to learn more. */
 export const symptomText = (symptom: Symptom, cli: Cli = usualCli) => rows[caseOf(symptom)](symptom, cli);
-
-/** The verdict, if a master refuses its keys by its own view. */
-export const staleVerdict = (symptom: Symptom, cli: Cli) => ({
-  title: `지금 ${symptom.name}의 키를 사용할 수 없습니다`,
-  line: `${symptomText(symptom, cli)[0]}. 그래서 다른 노드가 정상이어도 이 노드는 CLUSTERDOWN 오류로 응답합니다. ${symptomText(symptom, cli)[1]}`,
-});
-
-export const strandedVerdict = (symptom: Symptom, cli: Cli) => ({
-  title: `지금 ${symptom.sign}번 슬롯의 일부 키가 조회되지 않을 수 있습니다`,
-  line: symptomText(symptom, cli).join('. '),
-});

@@ -1,6 +1,6 @@
 // Korean: the verdict on a pasted deployment.
 import { stops } from '../../verdict';
-import type { Audit, Loss, Ruling, Verdict } from '../../verdict';
+import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
 import { extentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
@@ -11,7 +11,7 @@ import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/ko/format';
 import {
   fatalPairs,
-  losesData,
+  promotesEmpty,
   lossesOmitVerdict,
   mayRefuseNow,
   otherPairs,
@@ -23,8 +23,7 @@ import { adviceNow } from '../../advice/losses';
 import { say } from './advice';
 import { few } from './grammar';
 import { because, kinds, whyOf } from './rulings';
-import { lastCopyVerdict } from './lastCopy';
-import { effects, staleVerdict, strandedVerdict, symptomText } from './symptoms';
+import { effects, lastCopy, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
 const subjectOf = ({ model }: Audit): string =>
@@ -74,11 +73,11 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const pairs = fatalPairs(audit, loss);
   const others = otherPairs(audit, loss);
   const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
-  const otherwise = losesData(loss)
+  const otherwise = promotesEmpty(loss)
     ? `${subjectOf(audit)}가 중단`
     : `빈 레플리카가 승격되어 ${dataOf(audit)}가 모두 유실`;
   return {
-    title: losesData(loss)
+    title: promotesEmpty(loss)
       ? `${two} 나면 ${dataOf(audit)}가 모두 유실될 수 있습니다`
       : `${two} 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
     line: sentences(
@@ -132,8 +131,34 @@ const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
     line: '데이터를 디스크에 저장하지 않도록 설정되어 있습니다.',
   };
 
-function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): VerdictSentences {
-  const cli = cliOf(audit.model);
+function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
+  const { kind } = symptom;
+  const [shown, todo] = symptomText(symptom, cliOf(audit.model));
+  if (kind === 'lastCopy')
+    return {
+      title: shown,
+      line: `${lastCopy.cost} 먼저 레플리카에서 SAVE 명령을 실행해 파일을 다른 곳에 보관하거나 레플리카를 승격하세요.`,
+    };
+  if (kind === 'strandedKeys')
+    return {
+      title: `지금 ${symptom.sign}번 슬롯의 일부 키가 조회되지 않을 수 있습니다`,
+      line: `${shown}. ${todo}`,
+    };
+  if (isStaleView(kind))
+    return {
+      title: `지금 ${symptom.name}의 키를 사용할 수 없습니다`,
+      line: `${shown}. 그래서 다른 노드가 정상이어도 이 노드는 CLUSTERDOWN 오류로 응답합니다. ${todo}`,
+    };
+  if (kind === 'noEndpoint' || kind === 'failoverInProgress') return { title: shown, line: todo };
+  if (kind === 'promoted')
+    return { title: shown, line: '센티널이 클라이언트에 알려 주는 마스터는 장애 상태입니다.' };
+  return {
+    title: reports[kind] ?? '클러스터가 중단 상태라고 응답했습니다',
+    line: `${josa(shown, '이/가')} 있지만 나머지 내용으로는 원인을 알 수 없습니다.`,
+  };
+}
+
+function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | null): VerdictSentences {
   switch (verdict.type) {
     case 'downNow':
       return downNow(audit, verdict.ruling);
@@ -149,24 +174,11 @@ function sentencesOf(audit: Audit, verdict: Verdict, summary: Summary | null): V
         line: because(audit, verdict.ruling),
       };
     case 'reportedDown':
-      if (verdict.symptom.kind === 'lastCopy') return lastCopyVerdict(verdict.symptom);
-      if (verdict.symptom.kind === 'strandedKeys') return strandedVerdict(verdict.symptom, cli);
-      if (isStaleView(verdict.symptom.kind)) return staleVerdict(verdict.symptom, cli);
-      if (verdict.symptom.kind === 'noEndpoint' || verdict.symptom.kind === 'failoverInProgress')
-        return { title: symptomText(verdict.symptom, cli)[0], line: symptomText(verdict.symptom, cli)[1] };
-      if (verdict.symptom.kind === 'promoted')
-        return {
-          title: symptomText(verdict.symptom, cli)[0],
-          line: '센티널이 클라이언트에 알려 주는 마스터는 장애 상태입니다.',
-        };
-      return {
-        title: reports[verdict.symptom.kind] ?? '클러스터가 중단 상태라고 응답했습니다',
-        line: `${josa(symptomText(verdict.symptom, cli)[0], '이/가')} 있지만 나머지 내용으로는 원인을 알 수 없습니다.`,
-      };
+      return reportedDown(audit, verdict.symptom);
     case 'unexplained':
       return {
         title: effects[verdict.symptom.kind]?.title ?? '판단할 수 없는 이상 징후가 있습니다',
-        line: symptomText(verdict.symptom, cli).join('. '),
+        line: symptomText(verdict.symptom, cliOf(audit.model)).join('. '),
       };
     case 'twoMasters':
       return {

@@ -87,8 +87,8 @@ test('a replica of a replica is not counted a second time', () => {
 });
 
 test('a move to a replaced target is opened again with its successor before its keys move', () => {
-  const mend = findingsOf(audit('replaced-target').model)[0]?.mend ?? [];
-  expect(mend.map(({ on, argv }) => `${on} ${argv.slice(0, 4).join(' ')}`)).toEqual([
+  const commands = findingsOf(audit('replaced-target').model)[0]?.commands ?? [];
+  expect(commands.map(({ on, argv }) => `${on} ${argv.slice(0, 4).join(' ')}`)).toEqual([
     '23095 CLUSTER SETSLOT 12706 IMPORTING',
     '23092 CLUSTER SETSLOT 12706 MIGRATING',
     '23092 CLUSTER GETKEYSINSLOT 12706 100',

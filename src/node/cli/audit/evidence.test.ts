@@ -203,7 +203,7 @@ test('a replica that has never synced is not offered as the next master', () => 
   const link = 'master_link_status:down\nmaster_link_down_since_seconds:-1';
   const result = audit(`10.0.0.2:6379> info\nrole:slave\nmaster_host:10.0.0.1\nmaster_port:6379\n${link}\n`);
   expect(result).toMatchObject(saying(1, 'has never synced'));
-  expect(findingsOf(result.model)[0]).toMatchObject({ type: 'masterDown', replicas: [], mend: [] });
+  expect(findingsOf(result.model)[0]).toMatchObject({ type: 'masterDown', replicas: [], commands: [] });
 });
 
 test('nor is it forced to take over in a cluster', () => {
@@ -214,5 +214,5 @@ test('nor is it forced to take over in a cluster', () => {
   const { model } = audit(
     `${failed}${heir}> info\nrole:slave\nmaster_host:10.42.0.2\nmaster_port:6379\n${link}\n`,
   );
-  expect(findingsOf(model)[0]).toMatchObject({ type: 'failedMaster', mayBeEmpty: true, mend: [] });
+  expect(findingsOf(model)[0]).toMatchObject({ type: 'failedMaster', mayBeEmpty: true, commands: [] });
 });

@@ -16,7 +16,7 @@ const sample = (name: string): string =>
 function audit(text: string) {
   const { model } = reportedIn([{ name: 'paste.txt', text }], {});
   const findings = findingsOf(model);
-  const commands = findings.flatMap(({ mend }) => mend.map(({ argv }) => argv.join(' ')));
+  const commands = findings.flatMap(({ commands }) => commands.map(({ argv }) => argv.join(' ')));
   return { ...auditOf(model), findings, commands };
 }
 

@@ -6,7 +6,7 @@ import type { Fix } from '../../../audit/fix';
 import { endOf } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { findingsOf } from '../../../audit/findings/findings';
-import type { Finding, Step } from '../../../audit/findings/findings';
+import type { Finding, CommandStep } from '../../../audit/findings/findings';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../audit/texts/en/findings';
 import { yours } from '../../../audit/texts/en/yours';
@@ -130,7 +130,7 @@ function lossOf(audit: Audit, result: LossResult) {
   };
 }
 
-const commandOf = ({ on, address, mayBeDead, argv }: Step) => ({
+const commandOf = ({ on, address, mayBeDead, argv }: CommandStep) => ({
   on,
   ...(address && { address }),
   ...(mayBeDead && { mayBeDead }),
@@ -139,10 +139,10 @@ const commandOf = ({ on, address, mayBeDead, argv }: Step) => ({
 
 function findingOf(finding: Finding) {
   const { title, cost, todo } = findingText(words, finding);
-  const { type, severity, mend } = finding;
+  const { type, severity, commands } = finding;
   const label = words.severities[urgencyOf(finding)];
   const { afterwards = '' } = findingParts(words, finding);
-  return { type, severity, label, title, text: cost, todo, afterwards, commands: mend.map(commandOf) };
+  return { type, severity, label, title, text: cost, todo, afterwards, commands: commands.map(commandOf) };
 }
 
 const fixOf = (fix: Fix, hasFatalLoss: boolean) => ({

@@ -30,7 +30,7 @@ const neverSynced = `${heir}> info\nrole:slave\nmaster_host:10.42.0.2\nmaster_po
 test('a replica that has never synced does not replace a master without an address', () => {
   const lost = nodes.replace(/10\.42\.0\.2:\S+ master(.*) connected/, ':0@0 master,noaddr$1 disconnected');
   const { findings, said } = audit(lost + neverSynced);
-  expect(findings[0]).toMatchObject({ type: 'lostAddress', mayBeEmpty: true, mend: [] });
+  expect(findings[0]).toMatchObject({ type: 'lostAddress', mayBeEmpty: true, commands: [] });
   expect(said).not.toMatch(/force/i);
 });
 

@@ -1,9 +1,9 @@
 // What a person must know beside any result about their deployment: how it is now, what was guessed, and what was left out.
 // Boundary: lines of text. The sentences are those of the page.
 import { rulesOf, unsimulatedIn } from '../../../audit/verdict';
-import type { Assumption, Audit, Verdict } from '../../../audit/verdict';
+import type { Assumption, Audit, AuditVerdict } from '../../../audit/verdict';
 import type { IgnoredFact } from '../../../audit/read';
-import type { Step } from '../../../audit/findings/types';
+import type { CommandStep } from '../../../audit/findings/types';
 import { yours } from '../../../audit/texts/en/yours';
 import { allowedFor } from './answers';
 import type { Reported } from './read';
@@ -11,7 +11,7 @@ import type { Reported } from './read';
 const MOST_LINES = 5;
 const MOST_NAMES = 6;
 
-export const isTroubledNow = ({ type }: Verdict): boolean =>
+export const isTroubledNow = ({ type }: AuditVerdict): boolean =>
   type === 'downNow' ||
   type === 'failingOver' ||
   type === 'reportedDown' ||
@@ -58,7 +58,7 @@ export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false
 const aboutRules = (one: Assumption): readonly string[] =>
   one.key === 'release' ? [yours.assumption(one)] : [];
 
-export function printStep({ on, address, mayBeDead, argv }: Step): string {
+export function printStep({ on, address, mayBeDead, argv }: CommandStep): string {
   const line = argv.map((word) => word || '""').join(' ');
   if (on === null) return line.startsWith('SENTINEL SET') ? `${line} (on every sentinel)` : line;
   return `${line} (on ${on}${address ? `, ${address}` : ''}${mayBeDead ? ', if it answers' : ''})`;

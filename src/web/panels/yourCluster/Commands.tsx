@@ -1,11 +1,11 @@
 // Commands, each with the place where it is typed; and a button that copies a text.
 import { useState } from 'react';
-import type { Step } from '../../../audit/findings/findings';
+import type { CommandStep } from '../../../audit/findings/findings';
 import { copy } from '../../ui/clipboard';
 import { useAuditWords } from './words';
 
 interface Props {
-  readonly steps: readonly Step[];
+  readonly steps: readonly CommandStep[];
   /** What each of them does. */
   readonly notes?: readonly string[];
 }

@@ -25,13 +25,13 @@ export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: A
               <p>{cost}</p>
               <p className="muted">{rule}</p>
               <Advice text={todo} />
-              <Commands steps={finding.mend} />
+              <Commands steps={finding.commands} />
               {afterwards && <Advice text={afterwards} />}
             </li>
           );
         })}
       </ul>
-      {findings.some(({ mend }) => mend.length > 0) && <p className="muted">{texts.readAgain}</p>}
+      {findings.some(({ commands }) => commands.length > 0) && <p className="muted">{texts.readAgain}</p>}
     </>
   );
 }

@@ -1,13 +1,13 @@
 // The top of the panel for a deployment that is in trouble now: what is wrong, and the commands that end it.
 import { useMemo } from 'react';
-import type { Audit, Verdict } from '../../../audit/verdict';
+import type { Audit, AuditVerdict } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findingParts } from '../../../audit/texts/findings';
 import { useAuditWords } from './words';
 import { Advice } from './Advice';
 import { Commands } from './Commands';
 
-const troubled: readonly Verdict['type'][] = [
+const troubled: readonly AuditVerdict['type'][] = [
   'downNow',
   'failingOver',
   'reportedDown',
@@ -39,7 +39,7 @@ export function NowItem({ audit }: { readonly audit: Audit }) {
             <div key={title} className="yours-more">
               <p>{title}</p>
               <Advice className="yours-small" text={todo} />
-              <Commands steps={finding.mend} />
+              <Commands steps={finding.commands} />
               {afterwards && <Advice className="yours-small" text={afterwards} />}
             </div>
           );

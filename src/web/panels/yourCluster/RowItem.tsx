@@ -1,6 +1,6 @@
 // One row: a dot, a name and a result. Pressed, it shows its details, and the stage marks its servers.
 import type { ReactNode } from 'react';
-import type { End } from '../../../audit/trials/result';
+import type { LossEnd } from '../../../audit/trials/result';
 import { openRow } from './controls';
 import { useYours } from './state';
 import { useAuditWords } from './words';
@@ -8,7 +8,7 @@ import { useAuditWords } from './words';
 interface Props {
   readonly id: string;
   /** Null until it is measured. */
-  readonly end: End | null;
+  readonly end: LossEnd | null;
   readonly name: string;
   readonly result: ReactNode;
   readonly details: ReactNode;

@@ -6,7 +6,7 @@ import type { Outcome } from '../../../runs/study/outcome';
 import { summarise } from '../../../runs/study/summary';
 import { withoutSecrets } from '../../../audit/read';
 import { rowsOf, usualQuestion, wantedRuns } from '../../../audit/trials/rows';
-import type { Question, Summaries } from '../../../audit/trials/rows';
+import type { LossQuestion, Summaries } from '../../../audit/trials/rows';
 import { startStudy } from '../../../worker/study';
 import type { Study } from '../../../worker/study';
 import { turnsOf } from '../../../worker/turns';
@@ -117,7 +117,7 @@ export function answer(key: string, value: string): boolean {
   return true;
 }
 
-export function ask(change: Partial<Question>): void {
+export function ask(change: Partial<LossQuestion>): void {
   const { question, open } = useYours.getState();
   useYours.setState({ question: { ...question, ...change }, open: change.chosen ? 'chosen' : open });
   measure();

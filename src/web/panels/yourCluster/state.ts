@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { Audit } from '../../../audit/verdict';
 import type { PasteEffect } from '../../../audit/texts/yours';
 import { usualQuestion } from '../../../audit/trials/rows';
-import type { Question, Rows, Summaries } from '../../../audit/trials/rows';
+import type { LossQuestion, LossRows, Summaries } from '../../../audit/trials/rows';
 import type { Reading, Refused } from './pasting';
 
 export const tabs = ['losses', 'findings', 'home'] as const;
@@ -32,8 +32,8 @@ export interface Yours {
   /** The field for the text is shown: to replace it, or to add to it. */
   readonly pasting: 'new' | 'more' | null;
   readonly audit: Audit | null;
-  readonly question: Question;
-  readonly rows: Rows;
+  readonly question: LossQuestion;
+  readonly rows: LossRows;
   readonly summaries: Summaries;
   /** The key of the row whose details are shown. */
   readonly open: string | null;
