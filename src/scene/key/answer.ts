@@ -5,7 +5,8 @@ import type { Answer } from '../../i18n/key';
 import { printable, replyText } from '../../i18n/wire';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Known } from '../story/facts';
-import { endOf, isAllServed, kindOf, latestDeed } from './news';
+import { headlineKindOf } from '../story/headline';
+import { endOf, isAllServed, latestDeed } from './news';
 import { cutTo, keyText } from './text';
 
 const REPLY_LETTERS = 90;
@@ -18,8 +19,8 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
   if (!isKeyless && !(view && sent.argv.includes(view.key, 1))) return null;
   const end = endOf(sent, known.notes);
   if (end?.type !== 'reply' || !known.nodes.some(({ name }) => name === end.from)) return null;
-  const kind = isAllServed(known) && kindOf(known);
-  if (!kind) return null;
+  const phase = isAllServed(known) && headlineKindOf(known).phase;
+  if (!phase) return null;
   const { from: node, reply } = end;
   const command = keyText((sent.argv[0] ?? '').replace(/[a-z]/g, (letter) => letter.toUpperCase()));
   if (reply.type === 'error') {
@@ -27,8 +28,8 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
     const type = hasWritten ? 'wrote' : reply.text.startsWith('CROSSSLOT ') ? 'crossSlot' : 'error';
     return { type, node, command, reply: cutTo(printable(reply.text), REPLY_LETTERS) };
   }
-  const isKeyNews = kind === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
-  if (!isKeyless || isKeyNews || (kind !== 'calm' && kind !== 'outcome')) return null;
+  const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
+  if (!isKeyless || isKeyNews || (phase !== 'calm' && phase !== 'outcome')) return null;
   const type = known.run.config.deployment === 'cluster' ? 'anyNode' : 'keyless';
   return { type, node, command, reply: cutTo(replyText(reply), REPLY_LETTERS) };
 }

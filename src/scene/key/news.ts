@@ -1,14 +1,13 @@
 // What there is to say about the followed key, and when it takes the headline or the line below it. Pure; i18n has the words.
 import { isAction } from '../../engine/actions/notes';
-import type { Catalogue, Said, Situation, SlotlessSituation } from '../../i18n';
+import type { Catalogue, Said } from '../../i18n';
 import type { Copy, KeyNews, KeySaid, Spread } from '../../i18n/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
 import { namedKey } from '../namedKey';
 import type { Note } from '../run';
 import { isLoss, isPromotion } from '../story/facts';
 import type { Known } from '../story/facts';
-import { situationOf } from '../story/situation';
-import { slotlessSituationOf } from '../story/slotlessSituation';
+import { headlineKindOf } from '../story/headline';
 import { keyText } from './text';
 import type { Show } from './text';
 
@@ -110,47 +109,6 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   return { type: command && isSet(command) && write.causes.includes(command.n) ? 'set' : 'holds', ...held };
 }
 
-type SituationType = (Situation | SlotlessSituation)['type'];
-type Kind = 'calm' | 'lagging' | 'outcome' | 'lasting';
-
-const all = (kind: Kind, ...types: readonly SituationType[]) => types.map((type) => [type, kind] as const);
-
-/** The situations that leave room for the key. In all others, something is failing. */
-const kinds: ReadonlyMap<SituationType, Kind> = new Map([
-  ...all('calm', 'quiet', 'ready', 'alone', 'copied', 'watched', 'redirected'),
-  ...all('lagging', 'lagging', 'unfed', 'cutLine', 'endangered'),
-  ...all(
-    'outcome',
-    'promoted',
-    'rejoined',
-    'recovered',
-    'handedOver',
-    'switchover',
-    'starting',
-    'back',
-    'follows',
-    'well',
-    'returning',
-    'twoMasters',
-  ),
-  ...all(
-    'lasting',
-    'replicaAway',
-    'replicaCutOff',
-    'serverAway',
-    'sentinelAway',
-    'unwatched',
-    'awaitsCopy',
-    'connecting',
-    'copying',
-    'spare',
-  ),
-  ...all('lasting', 'newcomer', 'drained', 'unsynced', 'staleRead', 'moving', 'migrating', 'openSlot'),
-]);
-
-export const kindOf = (known: Known): Kind | undefined =>
-  kinds.get((known.run.config.deployment === 'cluster' ? situationOf : slotlessSituationOf)(known).type);
-
 export const isAllServed = ({ ring }: Pick<Known, 'ring'>): boolean =>
   ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
 
@@ -185,20 +143,20 @@ function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
 export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadline | null {
   const { notes } = known;
   const news = keyNewsOf(view, notes, show);
-  const kind = news && kindOf(known);
-  if (!news || !kind) return null;
+  const phase = news && headlineKindOf(known).phase;
+  if (!news || !phase) return null;
   const whole = { news, isAside: false };
   const command = latestCommand(notes, view.key);
   const isServed = isAllServed(known);
   if (command && isServed) return endOf(command, notes) ? whole : null;
   if ('lacked' in news && view.missingWrites) {
-    if (kind === 'calm' && isServed) return whole;
+    if (phase === 'calm' && isServed) return whole;
     return isLastIncident(view.missingWrites.endedAt, notes) ? { news, isAside: true } : null;
   }
-  if (kind === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
+  if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
   const isOdd = view.copies.some(({ differs }) => differs === 'value');
   const isUsed = view.write?.value != null || notes.some((note) => isAbout(note, view.key));
-  return isServed && isUsed && (kind === 'calm' || (kind === 'lagging' && isOdd)) ? whole : null;
+  return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && isOdd)) ? whole : null;
 }
 
 /** The table has a text for each type of news, but the compiler cannot follow that. */

@@ -4,6 +4,7 @@ import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
 import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../run';
+import { offerKinds } from './kinds';
 
 /** One action that makes sense now, or several in order. */
 export interface Offer extends Offered {
@@ -41,66 +42,8 @@ export interface ComparedWorld {
   readonly version?: Version;
 }
 
-/** Offers after which data in memory, or all data, is gone. They are red. */
-const grave: ReadonlySet<OfferKind> = new Set(['kill', 'unplug', 'restartEmpty', 'moveBack', 'reboot']);
-export const isGrave = ({ kind }: Offer): boolean => grave.has(kind);
-
-const groups: Readonly<Record<OfferGroup, readonly OfferKind[]>> = {
-  process: [
-    'kill',
-    'restart',
-    'restartAs',
-    'freeze',
-    'thaw',
-    'cutOff',
-    'heal',
-    'healAll',
-    'healLink',
-    'restoreLink',
-    'unpause',
-    'abortFailover',
-    'unlock',
-    'masterauth',
-    'upgrade',
-    'priority',
-    'prefer',
-  ],
-  role: [
-    'repoint',
-    'switchOver',
-    'rewatch',
-    'promote',
-    'promoteUnasked',
-    'promoteUnvoted',
-    'replace',
-    'follow',
-    'detach',
-    'monitor',
-  ],
-  members: [
-    'add',
-    'join',
-    'joinAsReplica',
-    'meet',
-    'fill',
-    'addReplica',
-    'empty',
-    'remove',
-    'forget',
-    'shutDown',
-    'resetSentinel',
-    'rebalance',
-    'repair',
-    'create',
-    'meetAll',
-    'assign',
-    'closeSlots',
-    'finishMove',
-  ],
-  promises: ['wait', 'guard', 'keepNothing', 'keepRdb', 'keepAof', 'memory'],
-  machine: ['unplug', 'restartEmpty', 'processor', 'stallDisk', 'moveBack', 'reboot'],
-};
-export const isIn = (group: OfferGroup, { kind }: Offer): boolean => groups[group].includes(kind);
+export const isGrave = ({ kind }: Offer): boolean => offerKinds[kind].isGrave === true;
+export const isIn = (group: OfferGroup, { kind }: Offer): boolean => offerKinds[kind].group === group;
 
 export interface Details {
   readonly who?: NodeView | string;

@@ -1,9 +1,9 @@
 // All actions that make sense now, as one list. The menu beside a node, the tools and the prompts are views of it.
 // Boundary: pure; judges by what the page knows of the nodes. i18n/offers.ts has the words.
-import type { OfferKind } from '../../i18n/offers';
 import type { NodeView, ServerView } from '../run';
 import { isServer } from '../diagram/servers';
 import { cluster, clusterRoles } from './clusterOffers';
+import { offerKinds, rankOf } from './kinds';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';
 import { hasMaster, isReplica, isUp, micros, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
@@ -13,48 +13,10 @@ import { scalingOffers, stepsOf } from './scaling';
 import { promises } from './promiseOffers';
 import { versionOffers } from './versionOffers';
 
-/** The most wanted first: repairs, then actions that start a story, then the rest. */
-const order: readonly OfferKind[] = [
-  'restart',
-  'thaw',
-  'heal',
-  'healLink',
-  'healAll',
-  'unpause',
-  'abortFailover',
-  'masterauth',
-  'upgrade',
-  'priority',
-  'prefer',
-  'monitor',
-  'repoint',
-  'rewatch',
-  'join',
-  'joinAsReplica',
-  'kill',
-  'replace',
-  'promote',
-  'freeze',
-  'cutOff',
-  'follow',
-  'empty',
-  'remove',
-  'promoteUnasked',
-  'promoteUnvoted',
-  'detach',
-  'add',
-  'rebalance',
-  'repair',
-];
-
 /** If its master is gone, what a replica can do about that comes first. */
 function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number {
   const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, context);
-  return ({ kind }) => {
-    if (isAlone && (kind === 'promote' || kind === 'follow')) return -1;
-    const place = order.indexOf(kind);
-    return place < 0 ? order.length : place;
-  };
+  return ({ kind }) => (isAlone && (kind === 'promote' || kind === 'follow') ? -1 : rankOf(kind));
 }
 
 /** Offers to end and start a process. They are made without looking at any other node. */
@@ -119,16 +81,14 @@ export function offersFor(node: NodeView, context: OfferContext): readonly Offer
   ].toSorted((a, b) => rank(a) - rank(b));
 }
 
-const isUpTo =
-  (last: OfferKind) =>
-  ({ kind }: Offer): boolean =>
-    order.includes(kind) && order.indexOf(kind) <= order.indexOf(last);
-
 /** The offers for a node's menu, one of each kind: repairs, its steps into or out of the deployment, then the other common ones. */
 export function mostWanted(node: NodeView, context: OfferContext, count: number): readonly Offer[] {
-  const common = offersFor(node, context).filter(isUpTo('follow'));
+  const isRepair = ({ kind }: Offer): boolean => offerKinds[kind].wanted === 'first';
+  const common = offersFor(node, context).filter(
+    (one) => isRepair(one) || offerKinds[one.kind].wanted === 'often',
+  );
   const steps = isServer(node) && context.blockers.length === 0 ? stepsOf(node, context) : [];
-  const all = steps.length > 0 ? [...common.filter(isUpTo('monitor')), ...steps, ...common] : common;
+  const all = steps.length > 0 ? [...common.filter(isRepair), ...steps, ...common] : common;
   return all.filter(({ kind }, at) => all.findIndex((other) => other.kind === kind) === at).slice(0, count);
 }
 

@@ -7,6 +7,7 @@ import type { ServerView } from '../run';
 import { isOutside } from './clusterRepairs';
 import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
 import { disputesIn, isReplacedMasterNamed, missesOnlyReplicas, sharesSlots } from './disputes';
+import { offerKinds } from './kinds';
 import {
   actingMaster,
   isMaster,
@@ -369,20 +370,9 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
 export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
   proofs[offer.kind]?.(offer, context) ?? false;
 
-/** They change no role, no vote and no link between members. */
-const inert: ReadonlySet<OfferKind> = new Set([
-  'kill',
-  'add',
-  'addReplica',
-  'wait',
-  'keepNothing',
-  'keepRdb',
-  'keepAof',
-]);
-
 export const isSafe = (offer: Offer, context: OfferContext): boolean =>
   isHarmless(offer, context) &&
-  (inert.has(offer.kind) ||
+  (offerKinds[offer.kind].isInert ||
     addsEmptyServer(offer, context) ||
     !failsOver(context) ||
     leavesSteady(offer, context));

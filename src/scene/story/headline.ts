@@ -2,11 +2,13 @@
 import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from './chapters/gather';
+import { clusterKinds, slotlessKinds } from './kinds';
+import type { HeadlineRow } from './kinds';
 import { labSituationOf } from './lab';
 import type { Known } from './facts';
 import { withLossFirst } from './lossFirst';
 import { withMissingKeys } from './missingKeys';
-import { slotlessSituationOf, slotlessTone } from './slotlessSituation';
+import { slotlessSituationOf } from './slotlessSituation';
 import { situationOf } from './situation';
 import type { Tone } from './tone';
 
@@ -14,14 +16,10 @@ export interface Headline extends Said {
   readonly tone: Tone;
 }
 
-/** These only describe the world. */
-const calm: ReadonlySet<string> = new Set(['quiet', 'alone', 'copied', 'watched']);
-
-/** Whether there is no news, so that a lesson may put its own headline there. */
-export const isCalm = (known: Known): boolean =>
-  calm.has(
-    (known.run.config.deployment === 'cluster' ? situationOf(known) : slotlessSituationOf(known)).type,
-  );
+export const headlineKindOf = (known: Known): HeadlineRow =>
+  known.run.config.deployment === 'cluster'
+    ? clusterKinds[situationOf(known).type]
+    : slotlessKinds[slotlessSituationOf(known).type];
 
 export function headlineOf(known: Known, words: Catalogue): Headline {
   const said = newsOf(withoutIdleHeals(known), words);
@@ -50,13 +48,13 @@ function newsOf(known: Known, words: Catalogue): Headline {
   }
   if (known.run.config.deployment === 'cluster') {
     const situation = situationOf(known);
-    return sentence(words.situations[situation.type], situation, situationTone[situation.type], {
+    return sentence(words.situations[situation.type], situation, clusterKinds[situation.type], {
       known,
       words,
     });
   }
   const situation = slotlessSituationOf(known);
-  return sentence(words.slotless.situations[situation.type], situation, slotlessTone[situation.type], {
+  return sentence(words.slotless.situations[situation.type], situation, slotlessKinds[situation.type], {
     known,
     words,
   });
@@ -68,68 +66,14 @@ function newsOf(known: Known, words: Catalogue): Headline {
 function sentence<S extends Situation | SlotlessSituation>(
   text: (of: never) => Said,
   situation: S,
-  tone: Tone,
+  { tone, reassures }: HeadlineRow,
   { known, words }: { readonly known: Known; readonly words: Catalogue },
 ): Headline {
   const said = (text as (of: S) => Said)(situation);
   // The replica of a node that starts over copies it, and is empty when it takes over.
   if (situation.type === 'reset') return { ...withLossFirst(said, known, words), tone };
-  const amended = withMissingKeys(said, situation, known, words.initialKeys);
+  const amended = withMissingKeys(said, { situation, reassures }, known, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
   return { ...(amended ?? said), tone: isBad && tone === 'agreed' ? 'failed' : tone };
 }
-
-const situationTone: Readonly<Record<Situation['type'], Tone>> = {
-  quiet: 'ink',
-  ready: 'agreed',
-  unformed: 'ink',
-  unowned: 'failed',
-  lagging: 'redirected',
-  unfed: 'ink',
-  cutLine: 'ink',
-  outage: 'failed',
-  unnoticed: 'ink',
-  suspected: 'suspected',
-  failed: 'failed',
-  asksVotes: 'asking',
-  noQuorum: 'failed',
-  noReplica: 'failed',
-  dataTooOld: 'failed',
-  forbidden: 'failed',
-  forgotten: 'failed',
-  retry: 'asking',
-  promoted: 'agreed',
-  returning: 'ink',
-  rejoined: 'agreed',
-  recovered: 'agreed',
-  manualFailover: 'asking',
-  handedOver: 'agreed',
-  moving: 'redirected',
-  migrating: 'redirected',
-  openSlot: 'redirected',
-  astray: 'failed',
-  stranded: 'failed',
-  reset: 'failed',
-  newcomer: 'ink',
-  follows: 'ink',
-  redirected: 'redirected',
-  awaitsCopy: 'ink',
-  copying: 'ink',
-  replicaAway: 'suspected',
-  nobodyLeft: 'failed',
-  newAddresses: 'failed',
-  replicaCutOff: 'failed',
-  minority: 'failed',
-  undecided: 'failed',
-  twoMasters: 'failed',
-  repeatedCopy: 'suspected',
-  unreadableCopy: 'suspected',
-  wrongPassword: 'suspected',
-  doubted: 'suspected',
-  notHandedOver: 'suspected',
-  switchover: 'agreed',
-  drained: 'ink',
-  unsynced: 'ink',
-  clusterDown: 'failed',
-};

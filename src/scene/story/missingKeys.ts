@@ -5,18 +5,9 @@ import type { InitialKeysTexts } from '../../i18n/initialKeys';
 import { hasLoss } from '../../i18n/loss';
 import { costOf } from './facts';
 import type { Known } from './facts';
+import type { HeadlineRow } from './kinds';
 
 type Any = Situation | SlotlessSituation;
-
-/** Their headline speaks of all keys. */
-const whole: ReadonlySet<Any['type']> = new Set(['quiet', 'recovered', 'alone'] as const);
-
-/** Their line says that every key can be used, or that nothing was lost. */
-const reassuring: ReadonlySet<Any['type']> = new Set([
-  ...whole,
-  ...(['moving', 'migrating', 'openSlot', 'doubted', 'unsynced', 'replicaAway', 'cutLine'] as const),
-  ...(['promoted', 'handedOver', 'well', 'back'] as const),
-]);
 
 /** A serving master lacks data that is not lost yet. Acknowledged writes among it would count as at risk. */
 function lackIn(situation: Any, { run, nodes }: Known, texts: InitialKeysTexts): string | null {
@@ -33,11 +24,11 @@ function lackIn(situation: Any, { run, nodes }: Known, texts: InitialKeysTexts):
 /** Null if the sentence stands as it is. */
 export function withMissingKeys(
   said: Said,
-  situation: Any,
+  { situation, reassures }: { readonly situation: Any; readonly reassures: HeadlineRow['reassures'] },
   known: Known,
   texts: InitialKeysTexts,
 ): Said | null {
-  if (!reassuring.has(situation.type) && situation.type !== 'astray') return null;
+  if (!reassures && situation.type !== 'astray') return null;
   const cost = costOf(known);
   // While redis-cli runs, it may be about to move them.
   const holder = known.nodes.find(({ relations }) => relations.stranded && !relations.operated);
@@ -51,7 +42,7 @@ export function withMissingKeys(
   if (gap === null && cost.keysLost === 0) return null;
   const isTold = 'keysLost' in situation && hasLoss(cost);
   return {
-    headline: whole.has(situation.type) || 'overlaps' in situation ? texts.incomplete : said.headline,
+    headline: reassures === 'headline' || 'overlaps' in situation ? texts.incomplete : said.headline,
     line: isTold ? said.line : hasLoss(cost) || gap === null ? texts.lost(cost) : gap,
   };
 }

@@ -5,7 +5,7 @@ import { answerOf, answerText } from '../key/answer';
 import { keyHeadlineOf, withKey } from '../key/news';
 import { showIn } from '../key/text';
 import type { Known } from './facts';
-import { headlineOf, isCalm } from './headline';
+import { headlineKindOf, headlineOf } from './headline';
 import { withLossFirst } from './lossFirst';
 
 interface Besides {
@@ -22,7 +22,10 @@ export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Sa
   const { keyView, ofStep, isScripted, isCompared } = besides;
   const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
   if (answer) return answerText(answer, words);
-  const news = ofStep !== null && isCalm(known) ? { headline: ofStep, line: '' } : headlineOf(known, words);
+  const news =
+    ofStep !== null && headlineKindOf(known).isNoNews
+      ? { headline: ofStep, line: '' }
+      : headlineOf(known, words);
   const usual = isCompared ? withLossFirst(news, known, words) : news;
   const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
   if (!isScripted || found?.news.type !== 'set') return withKey(usual, found, words);

@@ -8,9 +8,9 @@ import type { Known } from './facts';
 import { awaitedCopyOf } from './firstCopy';
 import { alikeAway, detached, groupOf, isUp, leftBehind, namesOf } from './group';
 import type { Group } from './group';
+import { slotlessKinds } from './kinds';
 import { outageOf, strainOf } from './outage';
 import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
-import type { Tone } from './tone';
 import { wrongPasswordOf } from './wrongPassword';
 
 const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
@@ -47,17 +47,8 @@ export function slotlessSituationOf(known: Known): SlotlessSituation {
   return unlessEndangered(calm(group), group);
 }
 
-/** These say that all is well, and have no word for writes at risk. */
-const idle: ReadonlySet<SlotlessSituation['type']> = new Set([
-  'alone',
-  'copied',
-  'awaitsCopy',
-  'watched',
-  'spare',
-] as const);
-
 const unlessEndangered = (situation: SlotlessSituation, { atRisk }: Group): SlotlessSituation =>
-  atRisk > 0 && idle.has(situation.type) ? { type: 'endangered', atRisk } : situation;
+  atRisk > 0 && slotlessKinds[situation.type].yieldsToRisk ? { type: 'endangered', atRisk } : situation;
 
 /** The number of the last such note of a server, or 0. */
 const when = ({ notes }: Group, { name }: ServerView, ...types: readonly Note['type'][]): number =>
@@ -261,51 +252,3 @@ function calm({ master, replicas, run }: Group): SlotlessSituation {
   const chained = replicas.filter(({ master: above }) => above !== node).length;
   return { type: 'copied', node, replicas: replicas.length, chained };
 }
-
-export const slotlessTone: Readonly<Record<SlotlessSituation['type'], Tone>> = {
-  watched: 'ink',
-  unwatched: 'suspected',
-  noPassword: 'suspected',
-  connecting: 'ink',
-  unnoticed: 'failed',
-  sdown: 'suspected',
-  noQuorum: 'suspected',
-  doubted: 'suspected',
-  odown: 'failed',
-  leader: 'asking',
-  leads: 'asking',
-  coordinated: 'asking',
-  tooFew: 'failed',
-  noReplica: 'failed',
-  delayed: 'asking',
-  misdirected: 'failed',
-  sentinelAway: 'suspected',
-  ignored: 'failed',
-  tilt: 'redirected',
-  returning: 'ink',
-  alone: 'ink',
-  copied: 'ink',
-  silent: 'failed',
-  oldAddress: 'failed',
-  noMaster: 'failed',
-  awaitsHeir: 'asking',
-  twoMasters: 'failed',
-  starting: 'ink',
-  back: 'agreed',
-  promoted: 'agreed',
-  follows: 'agreed',
-  staleRead: 'redirected',
-  lagging: 'redirected',
-  unfed: 'redirected',
-  awaitsCopy: 'ink',
-  copying: 'ink',
-  serverAway: 'suspected',
-  spare: 'ink',
-  endangered: 'failed',
-  well: 'agreed',
-  cutLine: 'ink',
-  outage: 'failed',
-  repeatedCopy: 'suspected',
-  unreadableCopy: 'suspected',
-  wrongPassword: 'suspected',
-};

@@ -3,6 +3,7 @@ import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
 import type { ServerView } from '../../run';
 import { awaitedCopyOf } from '../firstCopy';
+import { clusterKinds } from '../kinds';
 import { newLoss } from '../lossFirst';
 import { awayOf, costOf, cutLine, isLoss, isSlow, latest } from '../facts';
 import type { Known } from '../facts';
@@ -114,28 +115,13 @@ export function passing(known: Known): Situation | null {
   return isByPerson ? null : redirected(known, note, true);
 }
 
-/** These say or suggest that no key is missing. */
-const reassuring: ReadonlySet<Situation['type']> = new Set([
-  'moving',
-  'migrating',
-  'openSlot',
-  'drained',
-  'newcomer',
-  'doubted',
-  'unsynced',
-  'awaitsCopy',
-  'replicaAway',
-  'lagging',
-  'recovered',
-] as const);
-
 /** Writes that clients will not find matter more than a cluster that works. */
 export function unlessAstray(situation: Situation, known: Known): Situation {
   const { notes, lost, atRisk } = known;
   const last = latest(notes, 'writeLost', 'slotOpened');
   const wentWithSlot =
     situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
-  return wentWithSlot || (atRisk > 0 && reassuring.has(situation.type))
+  return wentWithSlot || (atRisk > 0 && clusterKinds[situation.type].yieldsToRisk)
     ? { type: 'astray', ...costOf(known) }
     : situation;
 }

@@ -1,0 +1,80 @@
+// One row for each kind of offer: where the page lists it, and how dangerous it is. Pure.
+// Boundary: offers.ts says when an offer is made, and safety.ts whether it is safe at that moment.
+import type { OfferGroup, OfferKind } from '../../i18n/offers';
+
+interface OfferRow {
+  readonly group: OfferGroup;
+  /** A node's menu shows `first` (repairs) and `often`. Lists put these and `seldom` in the order of the rows, and the others last. */
+  readonly wanted?: 'first' | 'often' | 'seldom';
+  /** Data in memory, or all data, is gone afterwards. The button is red. */
+  readonly isGrave?: true;
+  /** The offer does harm on purpose, and its name says so. It needs no warning. */
+  readonly isFault?: true;
+  /** The offer changes no role, no vote and no link between members. */
+  readonly isInert?: true;
+}
+
+export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
+  restart: { group: 'process', wanted: 'first' },
+  thaw: { group: 'process', wanted: 'first' },
+  heal: { group: 'process', wanted: 'first' },
+  healLink: { group: 'process', wanted: 'first' },
+  healAll: { group: 'process', wanted: 'first' },
+  unpause: { group: 'process', wanted: 'first' },
+  abortFailover: { group: 'process', wanted: 'first' },
+  masterauth: { group: 'process', wanted: 'first' },
+  upgrade: { group: 'process', wanted: 'first' },
+  priority: { group: 'process', wanted: 'first' },
+  prefer: { group: 'process', wanted: 'first' },
+  monitor: { group: 'role', wanted: 'first' },
+  repoint: { group: 'role', wanted: 'often' },
+  rewatch: { group: 'role', wanted: 'often' },
+  join: { group: 'members', wanted: 'often' },
+  joinAsReplica: { group: 'members', wanted: 'often' },
+  kill: { group: 'process', wanted: 'often', isGrave: true, isFault: true, isInert: true },
+  replace: { group: 'role', wanted: 'often' },
+  promote: { group: 'role', wanted: 'often' },
+  freeze: { group: 'process', wanted: 'often' },
+  cutOff: { group: 'process', wanted: 'often', isFault: true },
+  follow: { group: 'role', wanted: 'often' },
+  empty: { group: 'members', wanted: 'seldom' },
+  remove: { group: 'members', wanted: 'seldom' },
+  promoteUnasked: { group: 'role', wanted: 'seldom' },
+  promoteUnvoted: { group: 'role', wanted: 'seldom' },
+  detach: { group: 'role', wanted: 'seldom' },
+  add: { group: 'members', wanted: 'seldom', isInert: true },
+  rebalance: { group: 'members', wanted: 'seldom' },
+  repair: { group: 'members', wanted: 'seldom' },
+  restartAs: { group: 'process' },
+  restoreLink: { group: 'process' },
+  unlock: { group: 'process' },
+  switchOver: { group: 'role' },
+  meet: { group: 'members' },
+  fill: { group: 'members' },
+  addReplica: { group: 'members', isInert: true },
+  forget: { group: 'members' },
+  shutDown: { group: 'members' },
+  resetSentinel: { group: 'members' },
+  create: { group: 'members' },
+  meetAll: { group: 'members' },
+  assign: { group: 'members' },
+  closeSlots: { group: 'members' },
+  finishMove: { group: 'members' },
+  wait: { group: 'promises', isInert: true },
+  guard: { group: 'promises' },
+  keepNothing: { group: 'promises', isInert: true },
+  keepRdb: { group: 'promises', isInert: true },
+  keepAof: { group: 'promises', isInert: true },
+  memory: { group: 'promises' },
+  unplug: { group: 'machine', isGrave: true, isFault: true },
+  restartEmpty: { group: 'machine', isGrave: true },
+  processor: { group: 'machine' },
+  stallDisk: { group: 'machine', isFault: true },
+  moveBack: { group: 'machine', isGrave: true },
+  reboot: { group: 'machine', isGrave: true },
+};
+
+const order = Object.keys(offerKinds);
+
+export const rankOf = (kind: OfferKind): number =>
+  offerKinds[kind].wanted ? order.indexOf(kind) : order.length;

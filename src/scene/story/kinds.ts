@@ -1,0 +1,118 @@
+// One row for each kind of headline: its colour, and what may take its place. Pure.
+// Boundary: situation.ts and slotlessSituation.ts say when each is shown, and i18n has the words.
+import type { Situation, SlotlessSituation } from '../../i18n';
+import type { Tone } from './tone';
+
+export interface HeadlineRow {
+  readonly tone: Tone;
+  /** Decides which news of the followed key may be shown. A kind without a phase keeps its whole sentence. */
+  readonly phase?: 'calm' | 'lagging' | 'outcome' | 'lasting';
+  /** The line, or the headline too, says that every key can be used or that nothing was lost. */
+  readonly reassures?: 'line' | 'headline';
+  /** The sentence only describes the world, so a lesson may show its own. */
+  readonly isNoNews?: true;
+  /** While writes are at risk, a sentence about them is shown instead. */
+  readonly yieldsToRisk?: true;
+}
+
+export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
+  quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', isNoNews: true },
+  ready: { tone: 'agreed', phase: 'calm' },
+  unformed: { tone: 'ink' },
+  unowned: { tone: 'failed' },
+  lagging: { tone: 'redirected', phase: 'lagging', yieldsToRisk: true },
+  unfed: { tone: 'ink', phase: 'lagging' },
+  cutLine: { tone: 'ink', phase: 'lagging', reassures: 'line' },
+  outage: { tone: 'failed' },
+  unnoticed: { tone: 'ink' },
+  suspected: { tone: 'suspected' },
+  failed: { tone: 'failed' },
+  asksVotes: { tone: 'asking' },
+  noQuorum: { tone: 'failed' },
+  noReplica: { tone: 'failed' },
+  dataTooOld: { tone: 'failed' },
+  forbidden: { tone: 'failed' },
+  forgotten: { tone: 'failed' },
+  retry: { tone: 'asking' },
+  promoted: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  returning: { tone: 'ink', phase: 'outcome' },
+  rejoined: { tone: 'agreed', phase: 'outcome' },
+  recovered: { tone: 'agreed', phase: 'outcome', reassures: 'headline', yieldsToRisk: true },
+  manualFailover: { tone: 'asking' },
+  handedOver: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  moving: { tone: 'redirected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  migrating: { tone: 'redirected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  openSlot: { tone: 'redirected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  astray: { tone: 'failed' },
+  stranded: { tone: 'failed' },
+  reset: { tone: 'failed' },
+  newcomer: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  follows: { tone: 'ink', phase: 'outcome' },
+  redirected: { tone: 'redirected', phase: 'calm' },
+  awaitsCopy: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  copying: { tone: 'ink', phase: 'lasting' },
+  replicaAway: { tone: 'suspected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  nobodyLeft: { tone: 'failed' },
+  newAddresses: { tone: 'failed' },
+  replicaCutOff: { tone: 'failed', phase: 'lasting' },
+  minority: { tone: 'failed' },
+  undecided: { tone: 'failed' },
+  twoMasters: { tone: 'failed', phase: 'outcome' },
+  repeatedCopy: { tone: 'suspected' },
+  unreadableCopy: { tone: 'suspected' },
+  wrongPassword: { tone: 'suspected' },
+  doubted: { tone: 'suspected', reassures: 'line', yieldsToRisk: true },
+  notHandedOver: { tone: 'suspected' },
+  switchover: { tone: 'agreed', phase: 'outcome' },
+  drained: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  unsynced: { tone: 'ink', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  clusterDown: { tone: 'failed' },
+};
+
+export const slotlessKinds: Readonly<Record<SlotlessSituation['type'], HeadlineRow>> = {
+  watched: { tone: 'ink', phase: 'calm', isNoNews: true, yieldsToRisk: true },
+  unwatched: { tone: 'suspected', phase: 'lasting' },
+  noPassword: { tone: 'suspected' },
+  connecting: { tone: 'ink', phase: 'lasting' },
+  unnoticed: { tone: 'failed' },
+  sdown: { tone: 'suspected' },
+  noQuorum: { tone: 'suspected' },
+  doubted: { tone: 'suspected', reassures: 'line' },
+  odown: { tone: 'failed' },
+  leader: { tone: 'asking' },
+  leads: { tone: 'asking' },
+  coordinated: { tone: 'asking' },
+  tooFew: { tone: 'failed' },
+  noReplica: { tone: 'failed' },
+  delayed: { tone: 'asking' },
+  misdirected: { tone: 'failed' },
+  sentinelAway: { tone: 'suspected', phase: 'lasting' },
+  ignored: { tone: 'failed' },
+  tilt: { tone: 'redirected' },
+  returning: { tone: 'ink', phase: 'outcome' },
+  alone: { tone: 'ink', phase: 'calm', reassures: 'headline', isNoNews: true, yieldsToRisk: true },
+  copied: { tone: 'ink', phase: 'calm', isNoNews: true, yieldsToRisk: true },
+  silent: { tone: 'failed' },
+  oldAddress: { tone: 'failed' },
+  noMaster: { tone: 'failed' },
+  awaitsHeir: { tone: 'asking' },
+  twoMasters: { tone: 'failed', phase: 'outcome' },
+  starting: { tone: 'ink', phase: 'outcome' },
+  back: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  promoted: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  follows: { tone: 'agreed', phase: 'outcome' },
+  staleRead: { tone: 'redirected', phase: 'lasting' },
+  lagging: { tone: 'redirected', phase: 'lagging' },
+  unfed: { tone: 'redirected', phase: 'lagging' },
+  awaitsCopy: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  copying: { tone: 'ink', phase: 'lasting' },
+  serverAway: { tone: 'suspected', phase: 'lasting' },
+  spare: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  endangered: { tone: 'failed', phase: 'lagging' },
+  well: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  cutLine: { tone: 'ink', phase: 'lagging', reassures: 'line' },
+  outage: { tone: 'failed' },
+  repeatedCopy: { tone: 'suspected' },
+  unreadableCopy: { tone: 'suspected' },
+  wrongPassword: { tone: 'suspected' },
+};
