@@ -104,6 +104,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
     'engine/availability',
     'type:engine/record',
     'engine/actions',
+    'engine/actions/notes',
     'engine/survey/facts',
     'type:engine/survey/view',
   ],

@@ -1,6 +1,6 @@
 // A line of several sentences, some of which may be left out. Pure.
 
-export const sentences = (...parts: readonly (string | false | undefined)[]): string =>
+export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 
 const MOST_IN_PARAGRAPH = 3;

@@ -1,4 +1,4 @@
-// What is known of a run at one instant: the input of sentences, offers and the diagram. Boundary: types only.
+// What is known of a run at one instant: the input of sentences, offers and the diagram. Pure.
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
 import type { Cut, NodeView, Outlook, Segment } from '../engine/survey/view';
@@ -48,3 +48,12 @@ export interface RunView {
   readonly notes: readonly Note[];
   readonly strip: Strip;
 }
+
+export const isUp = ({ process }: NodeView): boolean => process === 'up';
+export const namesOf = (nodes: readonly NodeView[]): readonly string[] => nodes.map(({ name }) => name);
+
+/** Clients can write every key. */
+export const isAllWritable = ({ ring }: Pick<RunView, 'ring'>): boolean => ring.every(({ served }) => served);
+/** Clients can read and write every key. */
+export const isAllServed = ({ ring }: Pick<RunView, 'ring'>): boolean =>
+  ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);

@@ -1,5 +1,5 @@
 // Tells notes of actions from all others: actions come from outside the run, and the rest follows from them.
-// Boundary: judges a note by its type alone.
+// Also names the notes of a process that ends or is taken away. Boundary: judges a note by its type alone.
 import type { Note } from '../record';
 import { actionTable } from './fields';
 import type { ActionRow } from './fields';
@@ -19,3 +19,9 @@ export const isAction = ({ type }: Pick<Note, 'type'>): boolean => ofPeople.has(
 export const isFromOutside = (note: Note): boolean => isAction(note) || ofPrograms.has(note.type);
 /** Notes of faults and of their repair: a person takes something away or gives it back. */
 export const isFault = (note: Note): boolean => isAction(note) && !harmless.has(note.type);
+
+export const isProcessEnd = ({ type }: { readonly type: string }): boolean =>
+  type === 'killed' || type === 'unplugged' || type === 'exited';
+/** A process or a link was taken away. After an added server or a changed message there is nothing to recover from. */
+export const isLoss = (note: { readonly type: string }): boolean =>
+  isProcessEnd(note) || note.type === 'frozen' || note.type === 'cut';

@@ -1,5 +1,6 @@
 // The progress of the operator's latest command line, if it moves slots. Source: SPEC O5 to O7, O10; the run's notes.
 // Boundary: what has moved is counted from the notes of the nodes, and what will move from the operator's own plan.
+import { isProcessEnd } from '../actions/notes';
 import { OPERATOR } from '../actions/operator';
 import { serverNamed } from '../checkers/world';
 import { parseRange } from '../operator/nodes';
@@ -112,9 +113,7 @@ function endsOf(during: readonly Note[], n: Note['n']): readonly string[] {
 
 function downEnd(during: readonly Note[], n: Note['n']): DownEnd | null {
   const ends = endsOf(during, n);
-  const down = during.find(
-    ({ type, process }) => ends.includes(process) && ['killed', 'unplugged', 'exited'].includes(type),
-  );
+  const down = during.find((note) => ends.includes(note.process) && isProcessEnd(note));
   return down ? { name: down.process, end: down.process === ends[0] ? 'source' : 'target' } : null;
 }
 

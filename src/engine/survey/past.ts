@@ -1,5 +1,6 @@
 // What an observer remembers because the processes do not: which masters were replaced, where a process was at first,
 // and where a person has written.
+import { isProcessEnd } from '../actions/notes';
 import type { ClientNote } from '../client/notes';
 import { headOf } from '../checkers/staleness';
 import { mastersIn, serversOf } from '../checkers/world';
@@ -37,7 +38,6 @@ export const createPast = (): Past => ({
   writtenAt: new Map(),
 });
 
-const ends: ReadonlySet<string> = new Set(['killed', 'unplugged', 'exited']);
 const newRoles: ReadonlySet<string> = new Set([
   'promoted',
   'becameMaster',
@@ -57,7 +57,7 @@ export function followPast(
   if (isWrite(note) && !isWorkloadName(name)) writtenAt.set(note.by, run.now);
   // Sentinels may choose a server that is a master already, and then there is no promotion.
   if (isSwitch(note) && isDeadMaster(run, note.from)) replaced.add(note.from);
-  if (ends.has(type) && !firstAddresses.has(name)) {
+  if (isProcessEnd(note) && !firstAddresses.has(name)) {
     const process = run.processes.find((each) => each.name === name);
     if (process) firstAddresses.set(name, { ...process.addresses.client });
   }
@@ -65,7 +65,7 @@ export function followPast(
   if (type === 'manualFailoverStarted' || (type === 'electionStarted' && !hasAttempt(run, name)))
     caughtUp.delete(name);
   if (type === 'exited') crashed['how' in note && note.how === 'crash' ? 'add' : 'delete'](name);
-  if (ends.has(type)) {
+  if (isProcessEnd(note)) {
     promoted.delete(name);
     for (const replica of replicasOf(run, name)) outlived.add(replica);
   }

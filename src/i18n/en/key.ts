@@ -1,11 +1,11 @@
 // The followed key, in English.
 import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
+import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, count, list, number } from './format';
 
 const MOST_NAMED = 3;
 
-const join = (...parts: readonly (string | false | null)[]): string => parts.filter(Boolean).join(' ');
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
@@ -25,7 +25,7 @@ const replicas = (names: readonly string[]): string =>
 function spread({ master, others, odd }: Spread): string {
   const who = others.length > MOST_NAMED ? `${others.length} other servers` : list(others);
   const copies = `${who} ${others.length === 1 ? 'has' : 'have'} a copy.`;
-  return join(others.length === 0 ? `Only ${master} has this value.` : copies, odd && has(odd));
+  return sentences(others.length === 0 ? `Only ${master} has this value.` : copies, odd && has(odd));
 }
 
 const entries = (length: number): string => count(length, 'entry', 'entries');
@@ -61,11 +61,14 @@ export const key: KeyTexts = {
   news: {
     set: (held) => ({
       headline: `You set ${held.key} to ${held.value}`,
-      line: join(held.slot !== null && `It belongs to slot ${held.slot}, on ${held.master}.`, spread(held)),
+      line: sentences(
+        held.slot !== null && `It belongs to slot ${held.slot}, on ${held.master}.`,
+        spread(held),
+      ),
     }),
     holds: (held) => ({
       headline: `${held.key} is ${held.value} on ${held.master}`,
-      line: lossOf(held.lacked) ?? join(slotOf(held.slot), spread(held)),
+      line: lossOf(held.lacked) ?? sentences(slotOf(held.slot), spread(held)),
       aside: lossOf(held.lacked, held.key),
     }),
     behind: (held) => ({
@@ -118,7 +121,7 @@ export const key: KeyTexts = {
     }),
     absent: ({ key: name, master, slot, odd, lacked }) => ({
       headline: `${master} has no key ${name}`,
-      line: join(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
+      line: sentences(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
       aside: lossOf(lacked, name),
     }),
   },
@@ -144,7 +147,7 @@ export const key: KeyTexts = {
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `You set ${name} to ${value}`,
-      line: join(
+      line: sentences(
         otherClient !== undefined && otherClientLine(otherClient),
         slotOf(slot),
         `${node} said OK${sentTo.length > 0 ? ` and sent a copy to ${replicas(sentTo)}` : ''}.`,

@@ -2,6 +2,7 @@
 import { hasLoss } from '../loss';
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
+import { sentences } from '../sentences';
 import type { Refused, SituationOf } from '../situation';
 import { count as counted, number } from './format';
 import { outage } from './outages';
@@ -33,7 +34,6 @@ const masters = (n: number): string => some(n, 'master', 'masters');
 
 const USABLE = 'Every key can still be used.';
 
-const sentences = (...parts: readonly string[]): string => parts.filter(Boolean).join(' ');
 const busyWith = (command: string | null): string => (command ? `busy with ${command}` : 'busy');
 
 /** "The cluster refuses all reads and writes." */

@@ -1,12 +1,12 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
 import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
+import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, list, number } from './format';
 
 const MOST_NAMED = 3;
 
-const join = (...parts: readonly (string | false | null)[]): string => parts.filter(Boolean).join(' ');
 const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
@@ -30,7 +30,7 @@ const replicas = (names: readonly string[]): string =>
 
 function spread({ master, others, odd }: Spread): string {
   const who = others.length > MOST_NAMED ? `다른 서버 ${others.length}대` : list(others);
-  return join(
+  return sentences(
     others.length === 0 ? `이 값은 ${master}에만 있습니다.` : `${who}에도 같은 값이 있습니다.`,
     odd && has(odd),
   );
@@ -73,14 +73,14 @@ export const key: KeyTexts = {
   news: {
     set: (held) => ({
       headline: `${held.key} 키에 ${held.value} 값을 저장했습니다`,
-      line: join(
+      line: sentences(
         held.slot !== null && `슬롯 ${held.slot}에 속하며 ${held.master}에 저장됐습니다.`,
         spread(held),
       ),
     }),
     holds: (held) => ({
       headline: `${held.master}의 ${held.key} 키 값은 ${held.value}입니다`,
-      line: lossOf(held.lacked) ?? join(slotOf(held.slot), spread(held)),
+      line: lossOf(held.lacked) ?? sentences(slotOf(held.slot), spread(held)),
       aside: lossOf(held.lacked, held.key),
     }),
     behind: (held) => ({
@@ -130,7 +130,7 @@ export const key: KeyTexts = {
     }),
     absent: ({ key: name, master, slot, odd, lacked }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
-      line: join(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
+      line: sentences(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
       aside: lossOf(lacked, name),
     }),
   },
@@ -156,7 +156,7 @@ export const key: KeyTexts = {
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `${name} 키에 ${value} 값을 저장했습니다`,
-      line: join(
+      line: sentences(
         otherClient !== undefined && otherClientLine(otherClient),
         slotOf(slot),
         `${josa(node, '이/가')} OK로 ${sentTo.length > 0 ? `응답하고 ${replicas(sentTo)}에 값을 보냈습니다` : '응답했습니다'}.`,
@@ -186,7 +186,7 @@ export const key: KeyTexts = {
     }),
     lost: ({ key: name, value, node, isOk, ttl }) => ({
       title: ttl ? `${name} 키의 마지막 쓰기가 유실됐습니다` : `${name} 키에 쓴 값이 유실됐습니다`,
-      line: join(
+      line: sentences(
         `${josa(node, '이/가')} ${replyAs(isOk)} 응답했던 값은 ${value}입니다.`,
         ttl && ttlWords[ttl],
       ),

@@ -3,6 +3,7 @@ import { hasLoss } from '../loss';
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import { josa } from '../josa';
+import { sentences } from '../sentences';
 import type { Refused, SituationOf } from '../situation';
 import { number } from './format';
 import { outage } from './outages';
@@ -28,7 +29,6 @@ const STEADY = '서비스 중단은 없었습니다.';
 
 const USABLE = '모든 키를 읽고 쓸 수 있습니다.';
 
-const sentences = (...parts: readonly string[]): string => parts.filter(Boolean).join(' ');
 const work = (command: string | null): string => (command ? `${command} 명령` : '긴 작업');
 
 /** 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */

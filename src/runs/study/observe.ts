@@ -2,6 +2,7 @@
 // Boundary: watches a run that the caller drives, and changes nothing in it.
 import { answer } from '../../engine';
 import type { OutageCause, Simulation } from '../../engine';
+import { isLoss } from '../../engine/actions/notes';
 import type { Instant, Note } from '../../engine/record';
 import type { Outcome } from './outcome';
 
@@ -14,11 +15,8 @@ export interface Observer {
   outcome(): Outcome;
 }
 
-const losses: ReadonlySet<string> = new Set(['killed', 'unplugged', 'frozen', 'cut', 'exited']);
-
-/** Notes after which some process may think differently of who serves what. */
+/** After a loss and after these notes, some process may think differently of who serves what. */
 const turns: ReadonlySet<string> = new Set([
-  ...losses,
   'thawed',
   'restarted',
   'healed',
@@ -74,13 +72,13 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   };
   return {
     hear({ type, process, at }) {
-      if (!turns.has(type)) return;
+      if (!isLoss({ type }) && !turns.has(type)) return;
       turned = true;
       for (const side of sides) side.delete(process);
       if (type === promotion) elected.push(process);
-      if (losses.has(type)) lostAt ||= at; // servers that are dead from the start are no loss to recover from
+      if (isLoss({ type })) lostAt ||= at; // servers that are dead from the start are no loss to recover from
       if (type === 'clusterDown') down.add(process);
-      else if (type === 'clusterUp' || losses.has(type)) down.delete(process);
+      else if (type === 'clusterUp' || isLoss({ type })) down.delete(process);
     },
     look,
     settledFor: () => (agreedAt === null || cause !== undefined ? -1 : simulation.now - agreedAt),

@@ -4,9 +4,10 @@ import type { Catalogue, Said } from '../../i18n';
 import type { Answer } from '../../i18n/key';
 import { printable, replyText } from '../../i18n/wire';
 import type { KeyView } from '../../worker/key/keyView';
+import { isAllServed } from '../run';
 import type { Known } from '../story/facts';
 import { headlineKindOf } from '../story/headline';
-import { endOf, isAllServed, latestDeed } from './news';
+import { endOf, latestDeed } from './news';
 import { cutTo, keyText } from './text';
 
 const REPLY_LETTERS = 90;

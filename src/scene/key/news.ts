@@ -1,11 +1,12 @@
 // What there is to say about the followed key, and when it takes the headline or the line below it. Pure; i18n has the words.
-import { isAction } from '../../engine/actions/notes';
+import { isAction, isLoss } from '../../engine/actions/notes';
 import type { Catalogue, Said } from '../../i18n';
 import type { Copy, KeyNews, KeySaid, Spread } from '../../i18n/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
 import { namedKey } from '../namedKey';
+import { isAllServed } from '../run';
 import type { Note } from '../run';
-import { isLoss, isPromotion } from '../story/facts';
+import { isPromotion } from '../story/facts';
 import type { Known } from '../story/facts';
 import { headlineKindOf } from '../story/headline';
 import { keyText } from './text';
@@ -108,9 +109,6 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   const command = notes.findLast((note) => isAbout(note, view.key));
   return { type: command && isSet(command) && write.causes.includes(command.n) ? 'set' : 'holds', ...held };
 }
-
-export const isAllServed = ({ ring }: Pick<Known, 'ring'>): boolean =>
-  ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
 
 export interface KeyHeadline {
   readonly news: KeyNews;

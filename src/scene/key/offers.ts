@@ -8,8 +8,9 @@ import { reshardOf, takesAll, whyNoMove } from '../offers/gestures';
 import type { Offer, OfferContext } from '../offers/offer';
 import { lifeOffers } from '../offers/offers';
 import { nextSteps } from '../offers/scaling';
+import { isAllServed } from '../run';
 import type { Note } from '../run';
-import { actingCopy, endOf, isAllServed, latestCommand } from './news';
+import { actingCopy, endOf, latestCommand } from './news';
 import { readCommand } from './typed';
 
 /** The value that the page offers for a key that does not exist. */

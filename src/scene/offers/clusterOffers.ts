@@ -1,4 +1,5 @@
 // Offers for the members of a cluster and their slots, by commands to nodes and by redis-cli --cluster. Pure.
+import { isUp } from '../run';
 import type { ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import {
@@ -9,7 +10,6 @@ import {
   obeys,
   isReplica,
   isStranger,
-  isUp,
   offer,
   operate,
   placeOf,

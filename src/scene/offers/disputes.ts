@@ -1,8 +1,9 @@
 // Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
 // Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
 import { hasSlots } from '../diagram/servers';
+import { isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
-import { actingMaster, isMaster, isPrompt, isUp, serverNamed } from './offer';
+import { actingMaster, isMaster, isPrompt, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 import type { Reach } from './reach';
 

@@ -4,6 +4,7 @@ import type { Action } from '../../engine/record';
 import type { GestureRefusal } from '../../i18n/gestures';
 import type { SlotMove } from '../diagram/boundaries';
 import { hasSlots, isServer } from '../diagram/servers';
+import { isUp } from '../run';
 import type { NodeView, Range, ServerView } from '../run';
 import { canReshard, clusterRoles } from './clusterOffers';
 import {
@@ -12,7 +13,6 @@ import {
   isPrompt,
   isReplica,
   isStranger,
-  isUp,
   operate,
   replicasOf,
   serverNamed,

@@ -1,7 +1,8 @@
 // Whether an offer's actions would leave the other of two compared worlds as it is: refused there, or already done. Pure.
 import type { Action } from '../../engine/record';
-import { isMaster, isReplica, isUp, obeys } from './offer';
+import { isMaster, isReplica, obeys } from './offer';
 import type { Offer, OfferContext } from './offer';
+import { isUp } from '../run';
 import type { NodeView } from '../run';
 
 function isIdleCommand(node: NodeView, argv: readonly string[], { deployment }: OfferContext): boolean {

@@ -1,9 +1,10 @@
 // Which cuts the page suggests healing, and which one first. Pure.
 import { hasSlots } from '../diagram/servers';
+import { isUp } from '../run';
 import type { ServerView } from '../run';
 import { disputesIn } from './disputes';
 import { healLink, reconnection } from './networkOffers';
-import { isUp, offer } from './offer';
+import { offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** A cut that only parts dead processes from the others hinders nothing. */

@@ -1,6 +1,7 @@
 // The page's next suggestions, as offers: what brings service back, then other repairs, then the steps of a server that comes
 // or goes, then the kill of one more master.
 // Boundary: pure. A world's guide only chooses among the offers that the state asks for.
+import { isAllServed, isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { missesOnlyReplicas } from './disputes';
@@ -12,7 +13,6 @@ import {
   isMaster,
   isReached,
   isReplica,
-  isUp,
   obeys,
   replicasOf,
   serverNamed,
@@ -128,7 +128,7 @@ export function nextOffers(
     ...offers,
   ];
   const broken = guided(mendings(context));
-  const isServed = context.ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+  const isServed = isAllServed(context);
   const repairs = withoutIdleSentinels(
     isServed ? broken : withoutIdleReplicas([...guided(curesIn(context)), ...broken], context),
     context,

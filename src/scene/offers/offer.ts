@@ -3,6 +3,7 @@ import type { Action, Duration } from '../../engine/record';
 import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
+import { isUp } from '../run';
 import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../run';
 import { offerKinds } from './kinds';
 
@@ -80,7 +81,6 @@ export function placeOf({ address }: NodeView): readonly [host: string, port: st
 
 // ── Questions about nodes ──────────────────────────────────────────────────────────────────────────────────────
 
-export const isUp = ({ process }: NodeView): boolean => process === 'up';
 export const isMaster = ({ role }: NodeView): boolean => role === 'master';
 export const isReplica = ({ role }: NodeView): boolean => role === 'replica';
 /** A cluster node that knows no other one. */

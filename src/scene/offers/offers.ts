@@ -1,11 +1,12 @@
 // All actions that make sense now, as one list. The menu beside a node, the tools and the prompts are views of it.
 // Boundary: pure; judges by what the page knows of the nodes. i18n/offers.ts has the words.
+import { isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { isServer } from '../diagram/servers';
 import { cluster, clusterRoles } from './clusterOffers';
 import { offerKinds, rankOf } from './kinds';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';
-import { hasMaster, isReplica, isUp, micros, offer } from './offer';
+import { hasMaster, isReplica, micros, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { cuttings, healings, restorings } from './networkOffers';
 import { abortings, logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';

@@ -1,6 +1,6 @@
 // Which processes an offer starts, reconnects or otherwise changes. Pure.
+import { isUp } from '../run';
 import type { NodeView } from '../run';
-import { isUp } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 export interface Reach {

@@ -1,6 +1,7 @@
 // What brings service back, by the cause of the outage; and what else is broken. The gentlest comes first. Pure.
 // Boundary: with a thousand nodes, only a few may be compared with all others.
 import { chainedTo, hasSlots, isRetired } from '../diagram/servers';
+import { isUp } from '../run';
 import type { NodeView, OutageCause, ServerView } from '../run';
 import { cluster, promotions as takeovers } from './clusterOffers';
 import {
@@ -20,7 +21,6 @@ import {
   isMaster,
   isReplica,
   isStranger,
-  isUp,
   obeys,
   replicasOf,
   serverNamed,

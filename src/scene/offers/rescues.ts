@@ -1,11 +1,12 @@
 // Offers that save the last copy of acknowledged writes. Pure.
 // A replica that reaches a master with fewer writes copies it, so the replica must take over before they meet again.
 import { hasSlots } from '../diagram/servers';
+import { isUp } from '../run';
 import type { ServerView } from '../run';
 import { promotions as takeovers } from './clusterOffers';
 import { isOrphan } from './clusterRepairs';
 import { disputesIn } from './disputes';
-import { isMaster, isReplica, isUp, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
+import { isMaster, isReplica, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
 import { revivals } from './repairs';

@@ -3,6 +3,7 @@
 // Boundary: engine/survey/holdings.ts says where the writes are.
 import type { OfferKind } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
+import { isUp } from '../run';
 import type { ServerView } from '../run';
 import { isOutside } from './clusterRepairs';
 import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
@@ -13,7 +14,6 @@ import {
   isMaster,
   isReached,
   isReplica,
-  isUp,
   lacksWritesOf,
   replicasOf,
   serverNamed,

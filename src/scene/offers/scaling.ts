@@ -1,6 +1,7 @@
 // The steps by which a deployment grows and shrinks, as offers: join, take slots or become a replica, drain, leave, shut down.
 // Boundary: pure. Most steps are chosen among the offers of clusterOffers.ts and slotlessOffers.ts.
 import { hasSlots, isDispensable, isRetired } from '../diagram/servers';
+import { isUp } from '../run';
 import type { ServerView } from '../run';
 import { cluster, clusterRoles, newcomerMeetings, sharesOwnersId } from './clusterOffers';
 import { isOutside } from './clusterRepairs';
@@ -10,7 +11,6 @@ import {
   isMaster,
   isReplica,
   isStranger,
-  isUp,
   obeys,
   offer,
   replicasOf,

@@ -1,5 +1,6 @@
 // Repairs of what sentinels will not do by themselves. Pure.
-import { actingMaster, isMaster, isReached, isUp, lacksWritesOf, replicasOf } from './offer';
+import { isUp } from '../run';
+import { actingMaster, isMaster, isReached, lacksWritesOf, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followings, prioritizings, rewatchings } from './slotlessOffers';
 

@@ -1,7 +1,8 @@
 // Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients,
 // a new address, an old version. Pure.
+import { isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
-import { canTalk, isReplica, isUp, obeys, offer, say, serverNamed } from './offer';
+import { canTalk, isReplica, obeys, offer, say, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 const usualClients = '10000'; // Redis's default of maxclients

@@ -1,11 +1,11 @@
 // Offers to change the master in a world without slots: by commands to the servers, or to a sentinel. Pure.
+import { isUp } from '../run';
 import type { SentinelView, ServerView } from '../run';
 import {
   actingMaster,
   canTalk,
   isMaster,
   isReplica,
-  isUp,
   lacksWritesOf,
   obeys,
   offer,

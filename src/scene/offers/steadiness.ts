@@ -1,9 +1,10 @@
 // Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
 // Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
 import { traitsOf } from '../../engine/versions';
+import { isUp } from '../run';
 import type { NodeView } from '../run';
 import { hasSlots } from '../diagram/servers';
-import { isMaster, isPrompt, isUp, replicasOf, serverNamed } from './offer';
+import { isMaster, isPrompt, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 

@@ -1,11 +1,11 @@
 // Why the same faults have ended differently on two versions. Pure; i18n has the words.
 // Boundary: a rule is named only if the notes show it at work in one run and not in the other. Chance gets no sentence.
-import { isFault } from '../../engine/actions/notes';
+import { isFault, isLoss } from '../../engine/actions/notes';
 import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/compare';
 import type { NodeView, Note } from '../run';
-import { isLoss, isTooFarBehind } from './facts';
+import { isTooFarBehind } from './facts';
 import { failoverTime } from './failoverTime';
 
 export interface Compared {

@@ -1,7 +1,9 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
 import type { ClientView } from '../../engine';
+import { isLoss, isProcessEnd } from '../../engine/actions/notes';
 import type { Away, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/situation';
+import { isAllServed, isAllWritable } from '../run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from '../run';
 import { hasSeat } from '../../engine/names';
 
@@ -63,10 +65,6 @@ type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 export const latest = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
   notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
 
-/** Whether something was taken away. After an added server or a changed message there is nothing to recover from. */
-export const isLoss = ({ type }: Note): boolean =>
-  type === 'killed' || type === 'unplugged' || type === 'exited' || type === 'frozen' || type === 'cut';
-
 export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
 
 /** A sentinel gave up a failover, with a replica that had lost its link too long ago. */
@@ -90,7 +88,7 @@ export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
     .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
     .filter(({ from, to }) => from.length + to.length > 0);
   const [widest] = seen.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
-  const served = ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+  const served = isAllServed({ ring });
   if (!widest) return null;
   const lone = nodes.find(({ name, slots }) => {
     if (!served || slots.length === 0) return false;
@@ -105,19 +103,16 @@ export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
 export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Away {
   if (process === 'up') return 'cutOff';
   if (process === 'frozen') return 'frozen';
-  const end = notes.findLast(
-    ({ type, process: who }) =>
-      who === name && (type === 'killed' || type === 'unplugged' || type === 'exited'),
-  );
+  const end = notes.findLast((note) => note.process === name && isProcessEnd(note));
   return end ? (end.type as Away) : 'killed';
 }
 
 export function costOf(known: Known): Cost {
-  const { ring, unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss } = known;
+  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss } = known;
   return {
     unserved,
     outages,
-    ongoing: ring.some(({ served }) => !served),
+    ongoing: !isAllWritable(known),
     lost,
     keysLost,
     atRisk,

@@ -1,15 +1,9 @@
 // How long it took from the fault of a master until another node took over, read from the story. Pure.
+import { isLoss } from '../../engine/actions/notes';
 import type { Note, NoteType } from '../run';
 
-const starts: ReadonlySet<NoteType> = new Set([
-  'killed',
-  'unplugged',
-  'exited',
-  'frozen',
-  'cut',
-  'manualFailoverStarted',
-  'failoverStarted',
-]);
+const isStart = (note: Note): boolean =>
+  isLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';
 /** A master was found to have failed, or a failover was ordered. */
 const decisions: ReadonlySet<NoteType> = new Set([
   'fail',
@@ -30,8 +24,7 @@ export function failoverTime(notes: readonly Note[], from: number): number | nul
     master === null || (note.type === 'cut' ? [...note.from, ...note.to] : [note.process]).includes(master);
   const lastEnd = before.findLastIndex(({ type }) => ends.has(type));
   const start =
-    before.findLast(
-      (note, index) => starts.has(note.type) && hits(note) && (master !== null || index > lastEnd),
-    ) ?? decision;
+    before.findLast((note, index) => isStart(note) && hits(note) && (master !== null || index > lastEnd)) ??
+    decision;
   return start ? end.at - start.at : null;
 }

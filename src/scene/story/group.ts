@@ -1,6 +1,7 @@
 // A world without slots as its situations see it: one acting master, and the servers around it. Pure.
 import type { OutageCause } from '../../engine/survey/view';
 import type { Away } from '../../i18n';
+import { isAllWritable, isUp, namesOf } from '../run';
 import type { NodeView, Note, ServerView } from '../run';
 import { awayOf } from './facts';
 import type { Known } from './facts';
@@ -17,9 +18,6 @@ export interface Group extends Known {
 /** What a client meets at the old master, until it turns to the new one. */
 export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
-export const isUp = ({ process }: NodeView): boolean => process === 'up';
-export const namesOf = (nodes: readonly NodeView[]): readonly string[] => nodes.map(({ name }) => name);
-
 export function groupOf(known: Known): Group | null {
   const { nodes, ring } = known;
   const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
@@ -29,7 +27,7 @@ export function groupOf(known: Known): Group | null {
         ...known,
         master,
         replicas,
-        served: ring.every(({ served }) => served),
+        served: isAllWritable(known),
         readable: ring.every(({ readBlocker }) => !readBlocker),
       }
     : null;

@@ -1,5 +1,6 @@
 // The actions that kept a lost write from its master's replicas: cuts, slow links and stopped replicas. Pure.
 // Boundary: the engine's causes name only what took a copy away. These are read from the notes, so they change no hash.
+import { isProcessEnd } from '../../engine/actions/notes';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { NodeView, Note, RunInfo } from '../run';
 
@@ -13,8 +14,6 @@ type Loss = NoteOf<'writeLost'>;
 
 /** The losses that a copy on a replica would have prevented. */
 const uncopied: readonly Loss['why'][] = ['unreplicated', 'minority', 'copiedOver', 'memoryOnly', 'unsynced'];
-
-const stops = ({ type }: Note): boolean => type === 'killed' || type === 'unplugged' || type === 'exited';
 
 /** What a note does to the way from a master to a replica: it begins or ends a kind of hindrance. */
 function changeOf(note: Note, master: string, replica: string, usual: number): [string, boolean] | null {
@@ -32,7 +31,7 @@ function changeOf(note: Note, master: string, replica: string, usual: number): [
         : null;
     default:
       if (note.process !== replica) return null;
-      if (stops(note) || note.type === 'frozen') return ['process', true];
+      if (isProcessEnd(note) || note.type === 'frozen') return ['process', true];
       return note.type === 'thawed' || note.type === 'restarted' ? ['process', false] : null;
   }
 }
@@ -47,7 +46,7 @@ export function hindrancesOf(loss: Loss, ackedAt: number, { notes, nodes, run }:
     .filter((node) => node.shard === shard || run.config.deployment !== 'cluster')
     .map(({ name }) => name);
   const isEnd = (note: Note): boolean =>
-    (stops(note) && note.process === loss.by) ||
+    (isProcessEnd(note) && note.process === loss.by) ||
     ((note.type === 'promoted' || note.type === 'becameMaster') && group.includes(note.process));
   const end = Math.min(loss.n, notes.find((note) => note.at >= ackedAt && isEnd(note))?.n ?? Infinity);
   const found = new Set<Note>();

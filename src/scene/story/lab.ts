@@ -1,8 +1,8 @@
 // The situations of a lab that is being set up. Null where the sentences of its deployment say what there is to say. Pure.
 import type { LabSituation } from '../../i18n/lab';
+import { isAllWritable, isUp, namesOf } from '../run';
 import type { NodeView } from '../run';
 import type { Known } from './facts';
-import { isUp, namesOf } from './group';
 
 export function labSituationOf(known: Known): LabSituation | null {
   const { run, nodes, sentinels, cuts, atRisk } = known;
@@ -13,7 +13,7 @@ export function labSituationOf(known: Known): LabSituation | null {
   if (!nodes.every(isUp) || cuts.length > 0 || atRisk > 0) return null;
   if (run.config.deployment === 'cluster') return inCluster(known);
   const isApart = nodes.length > 1 && sentinels.length === 0 && nodes.every(({ role }) => role === 'master');
-  const isCalm = known.ring.every(({ served }) => served) && nodes.filter(({ spare }) => !spare).length === 1;
+  const isCalm = isAllWritable(known) && nodes.filter(({ spare }) => !spare).length === 1;
   return isApart && isCalm && known.lost === 0 ? { type: 'apart', nodes: namesOf(nodes) } : null;
 }
 

@@ -1,6 +1,6 @@
 // Lost data as the headline, where a person may see nothing else of a world. What was the headline begins the quiet line. Pure.
+import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue, Said } from '../../i18n';
-import { isLoss } from './facts';
 import type { Known } from './facts';
 
 /** The counts that have grown since the latest fault. Null if none has. */

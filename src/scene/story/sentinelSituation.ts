@@ -2,9 +2,10 @@
 import { isFault } from '../../engine/actions/notes';
 import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
 import type { SlotlessSituation } from '../../i18n';
+import { isUp, namesOf } from '../run';
 import type { SentinelView } from '../run';
 import { awayOf, isTooFarBehind } from './facts';
-import { alikeAway, isUp, leftBehind, namesOf } from './group';
+import { alikeAway, leftBehind } from './group';
 import type { Group } from './group';
 import { outageOf } from './outage';
 

@@ -1,13 +1,14 @@
 // Finds the present situation of a cluster. The first that holds is shown: a failover, then why requests fail, then what has
 // happened, then smaller trouble. Notes only say which of the true things is the news. Pure; i18n has the words.
+import { isLoss } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
+import { isAllServed } from '../run';
 import { calm, passing, trouble, unlessAstray } from './cluster/calm';
 import { failover, withoutCluster } from './cluster/failover';
 import { asked, manualFailover, migrating, moving, newcomer, reset, unowned } from './cluster/operations';
 import { outcome, returning, switchover } from './cluster/outcome';
-import { clusterDown, isAllServed } from './cluster/service';
+import { clusterDown } from './cluster/service';
 import { repeatedCopyOf } from './copyLoop';
-import { latest } from './facts';
 import type { Known } from './facts';
 import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';
@@ -37,7 +38,7 @@ function failing(known: Known): Situation | null {
 function serving(known: Known): Situation {
   const { notes, nodes } = known;
   const isMoveNews =
-    latest(notes, 'slotOpened', 'promoted', 'killed', 'unplugged', 'exited', 'frozen', 'cut')?.type ===
+    notes.findLast((note) => isLoss(note) || note.type === 'promoted' || note.type === 'slotOpened')?.type ===
     'slotOpened';
   return (
     asked(known) ??

@@ -1,12 +1,14 @@
 // Finds the present situation of a world without slots. The first that holds is shown: a failover, what keeps clients from their
 // data, what has changed, smaller trouble, calm. The state decides; notes only say how it came about. Pure; i18n has the words.
+import { isLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
+import { isUp, namesOf } from '../run';
 import type { Note, ServerView } from '../run';
 import { repeatedCopyOf } from './copyLoop';
-import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, isLoss, latest, wasShutOff } from './facts';
+import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, latest, wasShutOff } from './facts';
 import type { Known } from './facts';
 import { awaitedCopyOf } from './firstCopy';
-import { alikeAway, detached, groupOf, isUp, leftBehind, namesOf } from './group';
+import { alikeAway, detached, groupOf, leftBehind } from './group';
 import type { Group } from './group';
 import { slotlessKinds } from './kinds';
 import { outageOf, strainOf } from './outage';

@@ -2,6 +2,7 @@
 // followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
 import type { Flight, Note, ServerMessage, Stored } from '../../engine';
 import { evictionAfter, isWriteLost, storedAt } from '../../engine';
+import { isProcessEnd } from '../../engine/actions/notes';
 import { hasSeat, isTrafficName } from '../../engine/names';
 import { afterNote, afterStart } from './failedScript';
 import { moveOf, takeoverOf, withSent } from './milestones';
@@ -254,7 +255,6 @@ function hearMove(all: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>
   }
 }
 
-const endings: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'exited']);
 const deciding: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'becameMaster', 'loaded']);
 
 const readsValue = /^(?:get|lrange|hgetall|smembers|zrange|xrange|xrevrange)$/i;
@@ -288,7 +288,7 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   if (note.type === 'reply') return hearAnswer(all, note, run);
   if (note.type === 'keysDeleted') return retractSurvival(all, run);
   if (note.type === 'becameReplica') return hearDemotion(all, note);
-  if (endings.has(note.type)) return hearEnd(all, note, run);
+  if (isProcessEnd(note)) return hearEnd(all, note, run);
   const isReply = note.type === 'writeAcknowledged' && !isTrafficName(note.process);
   if (!isReply && !deciding.has(note.type)) return;
   const { n, at, causes, process } = note;

@@ -1,6 +1,7 @@
 // The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
 import type { Ahead } from '../../../i18n/chapters';
 import { guideOf, isWatched } from '../../offers/guide';
+import { isAllWritable } from '../../run';
 import type { Note, NoteType } from '../../run';
 import type { Chapter } from './chapter';
 import { inCluster, willClientsFollow } from './clusterAhead';
@@ -78,7 +79,7 @@ export const hasBegun = (chapters: readonly Chapter[]): boolean =>
 
 /** The world is at work as it began, so the story may open with its description. */
 export const isOpening = (chapters: readonly Chapter[], { ring }: Pick<Now, 'ring'>): boolean =>
-  !hasBegun(chapters) && ring.length > 0 && ring.every(({ served }) => served);
+  !hasBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
 
 /** A typed line makes no chapter, but these can change what a kill leads to. */
 const reconfigures = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;

@@ -1,8 +1,7 @@
 // When a state ended whose end may have no chapter: a master's refusal of requests, and TILT. Pure.
+import { isProcessEnd } from '../../../engine/actions/notes';
 import type { Note } from '../../run';
 import type { Chapter } from './chapter';
-
-const isDeath = ({ type }: Note): boolean => type === 'killed' || type === 'unplugged' || type === 'exited';
 
 /** The page gets the clusterUp of each clusterDown that it got (worker/story.ts). */
 const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
@@ -10,7 +9,7 @@ const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
     (note) =>
       note.n > start.n &&
       note.process === start.process &&
-      (note.type === 'clusterUp' || note.type === '-tilt' || isDeath(note)),
+      (note.type === 'clusterUp' || note.type === '-tilt' || isProcessEnd(note)),
   );
 
 /** The chapter of a death tells when it was. The refusal is only put into the past. */
@@ -19,10 +18,10 @@ export function withEnd(chapter: Chapter, notes: readonly Note[]): Chapter {
   if (summary.type !== 'minority' && summary.type !== 'uncovered' && summary.type !== 'tilt') return chapter;
   const starts = chapter.notes.filter(({ type }) => type === 'clusterDown' || type === '+tilt');
   const ends = starts.flatMap((start) => endOf(start, notes) ?? []);
-  if (summary.type !== 'uncovered' && ends.length === starts.length && !ends.every(isDeath))
+  if (summary.type !== 'uncovered' && ends.length === starts.length && !ends.every(isProcessEnd))
     return { ...chapter, summary: { ...summary, overAt: Math.max(...ends.map(({ at }) => at)) } };
   const hasDied = ({ n, process }: Note): boolean =>
-    notes.some((note) => note.n > n && note.process === process && isDeath(note));
+    notes.some((note) => note.n > n && note.process === process && isProcessEnd(note));
   return summary.type !== 'tilt' && starts.some(hasDied)
     ? { ...chapter, summary: { ...summary, overAt: null } }
     : chapter;

@@ -1,6 +1,7 @@
 // What a new master waits for before it can take slots. It is promised only in a cluster that has no other trouble. Pure.
 import { newcomerIn } from '../../../worker/situation';
 import { isPrompt } from '../../offers/offer';
+import { isAllWritable } from '../../run';
 import type { ServerView } from '../../run';
 import { serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
@@ -18,7 +19,7 @@ const isWell = (node: ServerView): boolean =>
 export function afterJoin({ nodes, notes, cuts, ring, outlook }: Now): Coming | null {
   const members = serversOf(nodes).filter(({ knows, relations }) => knows > 1 || relations.stillListed);
   const newcomer = newcomerIn(members);
-  if (!newcomer || cuts.length + outlook.length > 0 || !ring.every(({ served }) => served)) return null;
+  if (!newcomer || cuts.length + outlook.length > 0 || !isAllWritable({ ring })) return null;
   const { name, isKnown } = newcomer;
   const met = notes.findLast(({ type, process }) => type === 'met' && process === name);
   const mayBeBarred = notes.some(({ type, at }) => type === 'forgotten' && at > (met?.at ?? 0) - BLACKLISTED);

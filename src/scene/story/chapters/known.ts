@@ -1,5 +1,5 @@
 // What decides the chapter of the next note. Boundary: it only sorts notes; no sentence takes a name or a number from here.
-import { isAction } from '../../../engine/actions/notes';
+import { isAction, isProcessEnd } from '../../../engine/actions/notes';
 import { hasSeat } from '../../../engine/names';
 import type { Note } from '../../run';
 import type { Gathered, NotedType } from './chapter';
@@ -115,7 +115,7 @@ function learnPast({ past, scripted }: Known, note: Note): void {
 
 /** After a new fault, clients that find an earlier successor would seem to belong to the next failover. */
 function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): void {
-  const isStop = ['killed', 'unplugged', 'frozen', 'exited'].includes(note.type);
+  const isStop = isProcessEnd(note) || note.type === 'frozen';
   const hit = note.type === 'cut' ? shutOff(note) : isStop ? [note.process] : [];
   const isNew = hit.some((name) => hasSeat(name) && !doubted.has(name) && !stopped.has(name));
   if (isNew || note.type === 'manualFailoverStarted') successors.clear();

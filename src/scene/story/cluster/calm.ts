@@ -1,13 +1,15 @@
 // Situations in which clients can read and write every key: smaller trouble, and none. Pure.
+import { isLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
+import { isUp, namesOf } from '../../run';
 import type { ServerView } from '../../run';
 import { awaitedCopyOf } from '../firstCopy';
 import { clusterKinds } from '../kinds';
 import { newLoss } from '../lossFirst';
-import { awayOf, costOf, cutLine, isLoss, isSlow, latest } from '../facts';
+import { awayOf, costOf, cutLine, isSlow, latest } from '../facts';
 import type { Known } from '../facts';
-import { claimsSlots, isIsolated, isOwner, isUp, named, namesOf, newsIn, reachesMaster } from './nodes';
+import { claimsSlots, isIsolated, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { redirected } from './operations';
 
 /** The server of the latest fault is back, and data are lost. That is the news, and not a server that stopped before. */

@@ -1,13 +1,14 @@
 // Situations in which the others miss a master: how far its replacement has come, or why none comes. Pure.
 import { wasNever } from '../../../i18n';
 import type { Situation } from '../../../i18n';
+import { isAllServed, isUp, namesOf } from '../../run';
 import type { Outlook, ServerView } from '../../run';
 import { awayOf } from '../facts';
 import type { Known } from '../facts';
 import { twoMasters } from './calm';
-import { claimsSlots, isIsolated, isOwner, isUp, named, namesOf } from './nodes';
+import { claimsSlots, isIsolated, isOwner, named } from './nodes';
 import { heirOf } from './outcome';
-import { isAllServed, refusedBy } from './service';
+import { refusedBy } from './service';
 
 export function withoutCluster({ nodes, run }: Known): Situation | null {
   const isMember = (node: ServerView): boolean => node.knows > 1 || claimsSlots(node);

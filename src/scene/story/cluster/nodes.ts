@@ -1,13 +1,12 @@
 // Questions about the nodes of a cluster that several situations ask. Pure.
 import { isFault } from '../../../engine/actions/notes';
+import { isUp } from '../../run';
 import type { Note, ServerView } from '../../run';
 import type { Known } from '../facts';
 
-export const isUp = ({ process }: ServerView): boolean => process === 'up';
 export const isOwner = ({ slots }: ServerView): boolean => slots.length > 0;
 /** By its own table. */
 export const claimsSlots = ({ slots, claims }: ServerView): boolean => (claims ?? slots).length > 0;
-export const namesOf = (nodes: readonly ServerView[]): readonly string[] => nodes.map(({ name }) => name);
 
 export const named = ({ nodes }: Known, name: string | null | undefined): ServerView | undefined =>
   nodes.find((node) => node.name === name);

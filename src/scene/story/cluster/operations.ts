@@ -3,10 +3,11 @@
 import { isAction } from '../../../engine/actions/notes';
 import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
+import { isUp } from '../../run';
 import type { Note, ServerView } from '../../run';
 import { latest } from '../facts';
 import type { Known } from '../facts';
-import { claimsSlots, isOwner, isUp, named, newsIn } from './nodes';
+import { claimsSlots, isOwner, named, newsIn } from './nodes';
 import { refusedBy } from './service';
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;

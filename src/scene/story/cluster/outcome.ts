@@ -2,10 +2,11 @@
 import { isAction } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
+import { isUp, namesOf } from '../../run';
 import type { Note, ServerView } from '../../run';
 import { costOf, failoverCostOf, latest, smallerSide, wasShutOff } from '../facts';
 import type { Known } from '../facts';
-import { claimsSlots, isOwner, isUp, named, namesOf, newsIn, reachesMaster } from './nodes';
+import { claimsSlots, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { refusedBy } from './service';
 
 /** The nodes promoted since the last fault that are still masters. */

@@ -1,10 +1,8 @@
 // What the clients of a cluster get, as sentences need it. Pure.
 import type { Refused, Situation } from '../../../i18n';
+import { isAllServed, isUp, namesOf } from '../../run';
 import type { Known } from '../facts';
-import { claimsSlots, isUp, namesOf } from './nodes';
-
-export const isAllServed = ({ ring }: Known): boolean =>
-  ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+import { claimsSlots } from './nodes';
 
 export function refusedBy(masters: readonly string[], known: Known): Refused {
   const { ring, nodes } = known;
