@@ -1,6 +1,13 @@
 // The words on the stage: two lines beside a node, captions of messages, labels of cuts.
 // Boundary: types only; the view knows how much room there is.
-import type { Blocker, Range, SentinelView, ServerCondition, ServerView } from '../engine/survey/view';
+import type {
+  Blocker,
+  OutageCause,
+  Range,
+  SentinelView,
+  ServerCondition,
+  ServerView,
+} from '../engine/survey/view';
 import type { DataTexts } from './data';
 
 /**
@@ -97,6 +104,17 @@ export interface Doubt {
 
 /** Messages with words beside their dot. */
 export type SaidKind = 'fail' | 'voteRequest' | 'vote' | 'update' | 'handover';
+
+/** A label of the server's state names these causes, or the label only says that requests fail. */
+type UnnamedCause =
+  | ('dead' | 'frozen' | 'loading' | 'diskStalled' | 'busy' | 'paused' | 'outOfMemory' | 'noReplicas')
+  | ('clusterDown' | 'oldAddress' | 'noOwner' | 'redirectLoop')
+  | ('retransmission' | 'noSentinel' | 'readOnly' | 'masterDown');
+
+/** Why writes fail at this server. A new cause needs a label in each language, or a place in UnnamedCause. */
+export type BlockerLabels = Readonly<
+  Record<Exclude<OutageCause, UnnamedCause>, readonly string[]> & Partial<Record<UnnamedCause, never>>
+>;
 
 export type StateText = (server: ServerView, status: Status) => readonly string[];
 

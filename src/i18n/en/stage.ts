@@ -1,7 +1,16 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
-import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
+import type { NodeView, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
-import type { StatedLag, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
+import type {
+  BlockerLabels,
+  SharedKind,
+  StageTexts,
+  Standing,
+  StateKind,
+  StateText,
+  StatedLag,
+  Status,
+} from '../stage';
 import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
 import { data } from './data';
 import { list, namedSlots, number } from './format';
@@ -101,8 +110,7 @@ export const shared: Readonly<
       : ['several links are cut', 'links are cut'],
 };
 
-/** Causes of failing writes that no other label tells, if they are at this server. */
-const blockers: Partial<Record<OutageCause, readonly string[]>> = {
+const blockers: BlockerLabels = {
   unreachable: ['cut off from a client'],
   slowLink: ['slow link to a client'],
   noAuth: ['asks for a password'],

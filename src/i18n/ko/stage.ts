@@ -1,8 +1,17 @@
 // What stands in the picture, in Korean; and a node in words for those who do not see it.
-import type { NodeView, OutageCause, ServerView } from '../../engine/survey/view';
+import type { NodeView, ServerView } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import { josa } from '../josa';
-import type { StatedLag, StageTexts, Standing, SharedKind, StateKind, StateText, Status } from '../stage';
+import type {
+  BlockerLabels,
+  SharedKind,
+  StageTexts,
+  Standing,
+  StateKind,
+  StateText,
+  StatedLag,
+  Status,
+} from '../stage';
 import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
 import { data } from './data';
 import { list, number } from './format';
@@ -112,8 +121,7 @@ export const shared: Readonly<
   ],
 };
 
-/** Causes of failing writes that no other label tells, if they are at this server. */
-const blockers: Partial<Record<OutageCause, readonly string[]>> = {
+const blockers: BlockerLabels = {
   unreachable: ['클라이언트와 단절'],
   slowLink: ['클라이언트 링크 지연'],
   noAuth: ['비밀번호 필요'],
