@@ -78,7 +78,10 @@ export interface WrongPassword {
 export type FailoverCost = Cost & { readonly overlaps?: boolean };
 
 /** The part of a cost that is about data. */
-export type Loss = Pick<Cost, 'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage'>;
+export type Loss = Pick<
+  Cost,
+  'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage' | 'isInHeadline'
+>;
 
 /** What the last incident has cost. */
 export interface Cost {
@@ -97,6 +100,8 @@ export interface Cost {
   /** The counters show more, because they include earlier incidents. */
   readonly earlierOutage: boolean;
   readonly earlierLoss: boolean;
+  /** The headline counts all that is lost, so the line does not. */
+  readonly isInHeadline?: boolean | undefined;
 }
 
 /**

@@ -52,7 +52,9 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
 export const atRisk = (writes: number): string =>
   `${count(writes, 'acknowledged write is', 'acknowledged writes are')} at risk.`;
 
-export function lossOf({ lost, keysLost, atRisk: open, earlierLoss, earlierOutage }: Loss): string {
+export function lossOf(loss: Loss): string {
+  if (loss.isInHeadline) return '';
+  const { lost, keysLost, atRisk: open, earlierLoss, earlierOutage } = loss;
   const write = `${earlierLoss ? 'further ' : ''}acknowledged write`;
   const when = earlierOutage ? ' in this run' : '';
   const keys = keysLost > 0 ? `${count(keysLost, 'initial key was', 'initial keys were')} lost${when}. ` : '';

@@ -39,7 +39,9 @@ export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
 export const atRisk = (writes: number): string =>
   `OK 응답을 받은 쓰기 ${number(writes)}개가 유실될 수 있습니다.`;
 
-export function lossOf({ lost, keysLost, atRisk: open, earlierLoss, earlierOutage }: Loss): string {
+export function lossOf(loss: Loss): string {
+  if (loss.isInHeadline) return '';
+  const { lost, keysLost, atRisk: open, earlierLoss, earlierOutage } = loss;
   const none = earlierLoss
     ? '추가로 유실된 쓰기는 없습니다.'
     : 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';

@@ -1,4 +1,4 @@
-// Korean: what the shell says about itself. A run holds the English line, so that its hash is the same in every language.
+// Korean: what the shell says about itself. A run holds the English line, which also goes into pipes, files and transcripts.
 import { shellMessage } from './shellMessages';
 
 const advice: ReadonlyMap<string, string> = new Map([

@@ -108,17 +108,9 @@ export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Awa
 }
 
 export function costOf(known: Known): Cost {
-  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss } = known;
-  return {
-    unserved,
-    outages,
-    ongoing: !isAllWritable(known),
-    lost,
-    keysLost,
-    atRisk,
-    earlierOutage,
-    earlierLoss,
-  };
+  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = known;
+  const ongoing = !isAllWritable(known);
+  return { unserved, outages, ongoing, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline };
 }
 
 /** With this delay or more, or with any loss, a replica falls behind visibly, µs. */

@@ -71,7 +71,7 @@ function sentence<S extends Situation | SlotlessSituation>(
 ): Headline {
   const said = (text as (of: S) => Said)(situation);
   // The replica of a node that starts over copies it, and is empty when it takes over.
-  if (situation.type === 'reset') return { ...withLossFirst(said, known, words), tone };
+  if (situation.type === 'reset') return { ...withLossFirst(known, () => said, words), tone };
   const amended = withMissingKeys(said, { situation, reassures }, known, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);

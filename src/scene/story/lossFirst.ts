@@ -1,4 +1,4 @@
-// Lost data as the headline, where a person may see nothing else of a world. What was the headline begins the quiet line. Pure.
+// Makes lost data the headline, where a person may see nothing else of a world. The usual sentence moves to the line below. Pure.
 import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue, Said } from '../../i18n';
 import type { Known } from './facts';
@@ -11,12 +11,12 @@ export function newLoss({ nodes, notes, lost, keysLost }: Known) {
   return keys + writes > 0 ? { keys, writes } : null;
 }
 
-export function withLossFirst<S extends Said>(said: S, known: Known, { initialKeys }: Catalogue): S {
+export function withLossFirst(known: Known, say: (known: Known) => Said, { initialKeys }: Catalogue): Said {
   const loss = newLoss(known);
-  const headline = loss && initialKeys.headline(loss);
-  if (!headline || headline === said.headline) return said;
-  // The line need not count them again, unless it has more to tell.
-  const isAllTold = known.atRisk === 0 && known.keysLost === loss.keys && known.lost === loss.writes;
-  const line = isAllTold ? said.line.replace(initialKeys.lost(known), '') : said.line;
-  return { ...said, headline, line: `${said.headline}. ${line}`.trim() };
+  if (!loss) return say(known);
+  const isInHeadline = known.atRisk === 0 && known.keysLost === loss.keys && known.lost === loss.writes;
+  const [headline, said] = [initialKeys.headline(loss), say({ ...known, isInHeadline })];
+  // The sentence about a reset has this headline already.
+  if (headline === said.headline) return said;
+  return { ...said, headline, line: `${said.headline}. ${said.line}`.trim() };
 }

@@ -22,11 +22,9 @@ export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Sa
   const { keyView, ofStep, isScripted, isCompared } = besides;
   const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
   if (answer) return answerText(answer, words);
-  const news =
-    ofStep !== null && headlineKindOf(known).isNoNews
-      ? { headline: ofStep, line: '' }
-      : headlineOf(known, words);
-  const usual = isCompared ? withLossFirst(news, known, words) : news;
+  const say = (of: Known): Said =>
+    ofStep !== null && headlineKindOf(of).isNoNews ? { headline: ofStep, line: '' } : headlineOf(of, words);
+  const usual = isCompared ? withLossFirst(known, say, words) : say(known);
   const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
   if (!isScripted || found?.news.type !== 'set') return withKey(usual, found, words);
   return withKey(usual, { ...found, news: { ...found.news, type: 'holds' } }, words);

@@ -3,7 +3,7 @@ import type { Catalogue, Said } from '../../i18n';
 import type { Loss } from '../../i18n/situation';
 import type { Known } from './facts';
 
-/** The losses that a sentence leaves out, or null. It speaks of a count if it changes with that count. */
+/** The losses that a sentence leaves out, or null. A sentence names a count if its text changes with that count. */
 export function unsaidLoss(known: Known, writesLost: number, say: (known: Known) => Said): Loss | null {
   const said = JSON.stringify(say(known));
   const unsaid = (count: 'lost' | 'keysLost' | 'atRisk', all = known[count]): number =>
