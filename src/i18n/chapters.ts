@@ -50,7 +50,7 @@ export type ChapterSummary =
       readonly hasMoved: boolean;
       /** The name of the version as which they came back, if that is another one. */
       readonly version?: string;
-      /** It has lost power, and there is no other server or sentinel. */
+      /** The server has lost power, and there is no other server or sentinel. */
       readonly isAlone: boolean;
     }
   /** What a restarted process got back from its disk. */
@@ -95,7 +95,7 @@ export type ChapterSummary =
       readonly node: string;
       readonly by: readonly string[];
       readonly was: 'suspected' | 'failed' | 'down';
-      /** They had marked a master with slots FAIL, which lasts two node timeouts at least. */
+      /** The nodes had marked a master with slots FAIL, which lasts two node timeouts at least. */
       readonly wasKept: boolean;
     }
   /** These processes look for another one where it no longer is. */
@@ -228,7 +228,7 @@ export type ChapterSummary =
       readonly done: boolean;
       readonly attempts: number;
       readonly drops: number;
-      /** It could not read a copy of this RDB version. `dropped`: its data went first. */
+      /** The replica could not read a copy of this RDB version. `dropped`: its data went first. */
       readonly unreadable?: { readonly format: number; readonly dropped: boolean };
     }
   /** `node` had the last copy of so many initial keys. `isFurther`: others were lost before. */

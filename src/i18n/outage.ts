@@ -18,14 +18,14 @@ export interface Outage {
   readonly fails: 'both' | 'writes' | 'reads' | 'none';
   /** If `both` fail, but one of the two for another cause or at another server: that one. */
   readonly also?: Outage;
-  /** It is the same for every key. */
+  /** The failure is the same for every key. */
   readonly allKeys: boolean;
   /** How a dead process ended. */
   readonly away: Away | null;
   /** The long command of a busy server, and the hot key of an overloaded one. */
   readonly command: string | null;
   readonly key: string | null;
-  /** It is busy or loading only until its process ends. */
+  /** The server is busy or loading only until its process ends. */
   readonly ending?: Ending;
   readonly pausedBy: ServerView['pausedBy'];
   /** The pause is for writes: a read waits only behind a write of its connection. */

@@ -54,7 +54,7 @@ export interface UnreadableCopy {
   readonly type: 'unreadableCopy';
   readonly node: string;
   readonly master: string;
-  /** Their names, as in "Redis 7.0". */
+  /** The versions' names names, as in "Redis 7.0". */
   readonly version: string;
   readonly masterVersion: string;
   readonly isEmpty: boolean;
@@ -105,7 +105,7 @@ export interface Cost {
 }
 
 /**
- * It still takes itself for a master, the others still hold it FAIL or down, or it waits before it serves.
+ * The node still takes itself for a master, the others still hold it FAIL or down, or it waits before it serves.
  * `kept`: it came back before the two node timeouts were over for which a master with slots stays FAIL.
  */
 export type Returning = 'claims' | 'kept' | 'doubted' | 'waits';
@@ -128,7 +128,7 @@ export type Situation =
   | {
       readonly type: 'unowned';
       readonly count: number;
-      /** Their range, if they are one. */
+      /** The slots' range range, if they are one. */
       readonly range: Range | null;
       /** These masters refuse their other keys too; `reads`: also reads. */
       readonly down: readonly string[];
@@ -176,9 +176,9 @@ export type Situation =
       /** Replicas that have missed the FAIL message. */
       readonly unaware?: readonly string[];
     }
-  /** It is marked FAIL, and timing decides whether a replica takes over. */
+  /** The master is marked FAIL, and timing decides whether a replica takes over. */
   | { readonly type: 'undecided'; readonly node: string; readonly refused: Refused }
-  /** It is marked FAIL and keeps `count` slots, because `heir` has taken over only the others. */
+  /** The master is marked FAIL and keeps `count` slots, because `heir` has taken over only the others. */
   | {
       readonly type: 'stranded';
       readonly node: string;
@@ -243,7 +243,7 @@ export type Situation =
       readonly nodes: readonly string[];
       readonly busy: LongCommand | null;
     })
-  /** It runs and can be reached again, but something is not settled yet. */
+  /** The node runs and can be reached again, but something is not settled yet. */
   | { readonly type: 'returning'; readonly node: string; readonly how: Returning; readonly refused: Refused }
   /** `node` claims slots that belong to `master` now. */
   | {
@@ -274,7 +274,7 @@ export type Situation =
   | { readonly type: 'openSlot'; readonly from: string | null; readonly to: string | null }
   /** Every slot is served, but writes are at risk, or were lost with a slot that is still open. */
   | ({ readonly type: 'astray' } & Cost)
-  /** It has given its last slot to `master`. */
+  /** The node has given its last slot to `master`. */
   | { readonly type: 'drained'; readonly node: string; readonly master: string }
   /** A master has forgotten the others. A forced failover would promote `heir`. */
   | {
@@ -301,7 +301,7 @@ export type Situation =
     }
 
   // Other problems.
-  /** They run, and some node suspects them. */
+  /** The nodes run, and some node suspects them. */
   | { readonly type: 'doubted'; readonly nodes: readonly string[] }
   | { readonly type: 'unsynced'; readonly node: string; readonly master: string }
   | { readonly type: 'copying'; readonly node: string; readonly master: string }

@@ -51,7 +51,7 @@ interface OfSentinels {
   /** `ready`: nothing stands in the way of a failover. */
   readonly watched: About & { readonly sentinels: number; readonly ready: boolean; readonly need: number };
   readonly unwatched: About;
-  /** It serves clients, but these sentinels lack its password, and no failover can come. */
+  /** The master serves clients, but these sentinels lack its password, and no failover can come. */
   readonly noPassword: About & { readonly by: readonly string[] };
   /** `away` is null if it runs and is not cut off from all of them. `timeout` in µs, if it is the same for all. `tilt`: all are in TILT. */
   readonly unnoticed: Missed & {
@@ -60,7 +60,7 @@ interface OfSentinels {
     readonly tilt: boolean;
   };
   readonly sdown: Missed & Count;
-  /** It answers so many other sentinels, and no quorum of `need` comes together. */
+  /** The master answers so many other sentinels, and no quorum of `need` comes together. */
   readonly noQuorum: About & {
     readonly by: readonly string[];
     readonly answered: number;
@@ -116,7 +116,7 @@ interface OfSentinels {
 }
 
 interface Keepers {
-  /** Its running replicas with acknowledged writes or initial keys that it lacks. */
+  /** The server's running replicas with acknowledged writes or initial keys that it lacks. */
   readonly keepers: readonly string[];
 }
 
@@ -136,7 +136,7 @@ interface OfServers {
   readonly oldAddress: About & {
     readonly master: string;
     readonly readable: boolean;
-    /** It runs as a replica, and may never have been the master. */
+    /** The server runs as a replica, and may never have been the master. */
     readonly isReplica: boolean;
   };
   /** The server that should be the master is a replica. `isLast`: no other master runs. */
@@ -169,7 +169,7 @@ interface OfServers {
   /** A client has just read an old value there. */
   readonly staleRead: About;
   readonly lagging: { readonly nodes: readonly string[] };
-  /** It has a history of its own, and shakes hands with its master. */
+  /** The replica has a history of its own, and shakes hands with its master. */
   readonly connecting: About & { readonly master: string };
   /** Running replicas that the master's writes do not reach. */
   readonly unfed: { readonly nodes: readonly string[]; readonly master: string };

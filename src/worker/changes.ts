@@ -31,7 +31,7 @@ export function changesIn(
 /** Sent with every frame. */
 const moving: ReadonlySet<string> = new Set(['offset', 'lag', 'behind', 'keys', 'memory']);
 
-/** Its figures stand still while it gets nothing from a master, and they decide which replica should take over. */
+/** A replica's figures stand still while it gets nothing from a master, and they decide which replica should take over. */
 const isUnfed = (node: NodeView): boolean => node.role === 'replica' && node.lag === null;
 const ageing: ReadonlySet<string> = new Set(['behind', 'memory']);
 

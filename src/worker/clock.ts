@@ -60,7 +60,7 @@ interface Moving {
   playing: boolean;
   speed: number;
   directed: boolean;
-  /** It stays with the present of a served run, at real speed. */
+  /** The clock stays with the present of a served run, at real speed. */
   isLive: boolean;
   /** Where the run is hurrying to, as fast as it can. */
   rush: Rush | null;

@@ -33,7 +33,7 @@ export type ToWorker =
       readonly branches?: PrintedBranches;
       /** A person's commands do not drop the actions that lie ahead, as in a preset. */
       readonly isScheduled?: true;
-      /** It is the run of `hashslot serve`, known up to this instant: see served.ts. */
+      /** This is the run of `hashslot serve`, known up to this instant: see served.ts. */
       readonly servedUntil?: number;
     }
   /** The served run has gone on. No later action is before `until`. */
@@ -233,7 +233,7 @@ export interface Frame {
   /** Virtual seconds per wall second right now. The director chooses it while it is on. */
   readonly speed: number;
   readonly director: boolean;
-  /** It stays with the present of a served run. */
+  /** The clock stays with the present of a served run. */
   readonly isLive?: true;
   /** The engine has not got as far as it should have, so the next tick may come at once. */
   readonly behind: boolean;

@@ -31,7 +31,7 @@ export interface Request {
 }
 
 export interface Requests {
-  /** Those that may still change, by id. */
+  /** The requests that may still change, by id. */
   readonly open: Map<number, Request>;
   /** A person's last command; the other request that changed last; the last one that was redirected or read an old value. */
   own: Request | null;

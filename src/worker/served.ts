@@ -10,7 +10,7 @@ export interface Served {
   acted: readonly TimedAction[];
   /** Every action before this instant is known. */
   until: number;
-  /** It will not grow any more. */
+  /** The run will not grow any more. */
   isOver: boolean;
 }
 

@@ -116,7 +116,7 @@ function stepToEvent(clock: Clock): void {
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
 export function turnTo(clock: Clock, side: Side, message: Turn): void {
   if (side.served) {
-    // It has one branch, the servers' own. Its beginning can be watched again.
+    // A served run has one branch, the servers' own. Its beginning can be watched again.
     if (message.type !== 'restart') return;
     [clock.moving.playing, clock.moving.isLive] = [true, false];
     return goTo(clock, message.at);

@@ -43,6 +43,6 @@ export function isDispensable(node: ServerView, { deployment, servers }: Servers
   );
 }
 
-/** It was shut down on purpose, so it has not failed, and its return is no repair. */
+/** The server was shut down on purpose, so it has not failed, and its return is no repair. */
 export const isRetired = (node: ServerView, all: Servers): boolean =>
   node.process === 'dead' && node.scaling?.isShutDown === true && isDispensable(node, all);

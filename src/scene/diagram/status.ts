@@ -36,7 +36,7 @@ export interface StatusContext {
   readonly retired: ReadonlySet<string>;
   /** The nodes at the other end of its cut links. A walled or dead node says so itself, unless it is this one's master. */
   cutFrom(node: NodeView): readonly string[];
-  /** Their link is cut, in one direction or both. */
+  /** The two processes' link is cut, in one direction or both. */
   isApart(a: string, b: string): boolean;
 }
 
@@ -250,14 +250,14 @@ const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
   ['quiet', ['awaitsCopy', 'copying', 'shutDown', 'tilt', 'says', 'idle']],
 ];
 
-/** Its role matters more than its state. While the whole cluster is down, the ring shows that and the labels stay calm. */
+/** The node's role matters more than its state. While the whole cluster is down, the ring shows that and the labels stay calm. */
 export const isUsual = (status: Status | WatchStatus): boolean =>
   usual.includes(status.kind) || (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown');
 
 export const toneOf = (status: Status | WatchStatus): Tone =>
   isUsual(status) ? 'quiet' : (tones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
 
-/** It wants to take over or to lead, or was chosen to. */
+/** The node wants to take over or to lead, or was chosen to. */
 export const isStanding = (node: NodeView): boolean =>
   node.role === 'sentinel' ? isAsking(node) : node.election !== null || node.chosen;
 

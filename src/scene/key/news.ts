@@ -112,7 +112,7 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
 
 export interface KeyHeadline {
   readonly news: KeyNews;
-  /** It takes only the line below the headline. */
+  /** The news takes only the line below the headline. */
   readonly isAside: boolean;
 }
 

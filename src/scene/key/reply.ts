@@ -9,7 +9,7 @@ import type { Typed } from './typed';
 export interface FieldReply {
   readonly text: string;
   readonly isError: boolean;
-  /** It is data, of which the beginning is enough. */
+  /** The text is data, of which the beginning is enough. */
   readonly isValue?: boolean;
 }
 

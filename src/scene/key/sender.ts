@@ -4,7 +4,7 @@ import type { ClientView } from '../../engine/survey/view';
 import { cutTest } from '../diagram/cuts';
 import type { Note, RunView } from '../run';
 
-/** It follows redirects, and asks the sentinels. */
+/** This client follows redirects, and asks the sentinels. */
 const FIELD_CLIENT = 'c1';
 
 const ownClient = (notes: readonly Note[]): string =>

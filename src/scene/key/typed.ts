@@ -11,7 +11,7 @@ export type Typed =
   | { readonly type: 'command'; readonly argv: readonly string[]; readonly key: string | null }
   | { readonly type: 'needsTerminal'; readonly command: string };
 
-/** They would keep the client's connection busy, or change it for the commands after them. */
+/** These commands would keep the client's connection busy, or change it for the commands after them. */
 const ownConnection =
   /^(?:[ps]?(?:un)?subscribe|monitor|p?sync|multi|exec|discard|(?:un)?watch|wait|select|hello|auth|reset|quit|client|asking|read(?:only|write))$/i;
 

@@ -29,7 +29,7 @@ function placeOf(action: Action): string | null {
 /** What a process can undergo only in some states: then the page's own offers tell whether it makes sense now. */
 const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw']);
 
-/** Those that make sense now, in the author's order. */
+/** The actions that make sense now, in the author's order. */
 export function possible(allowed: readonly Allowed[], context: OfferContext): readonly Allowed[] {
   const offers: readonly Offer[] = [
     ...context.nodes.flatMap((node: NodeView) => offersFor(node, context)),

@@ -77,7 +77,7 @@ const takeovers = (node: ServerView, context: OfferContext): readonly Offer[] =>
     ? []
     : [offer('promoteUnvoted', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER'))];
 
-/** Its master cannot be asked any more, so it takes FORCE or TAKEOVER. */
+/** The replica's master cannot be asked any more, so it takes FORCE or TAKEOVER. */
 function orphanPromotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const isUnderWay = context.servers.some(
     (one) => isUp(one) && one.relations.manualFailover && isOrphan(one, context),
@@ -206,7 +206,7 @@ function leaving(node: ServerView, context: OfferContext): readonly Offer[] {
     : [];
 }
 
-/** Its replicas, each with the gentlest way to promote it. */
+/** The node's replicas, each with the gentlest way to promote it. */
 const heirs = (node: ServerView, context: OfferContext): readonly Offer[] =>
   replicasOf(node, context)
     .filter(isUp)
@@ -256,7 +256,7 @@ export function cluster(context: OfferContext): readonly Offer[] {
   ];
 }
 
-/** It has the id of a master with slots, and those slots in its own table: a nodes.conf was copied. */
+/** The node has the id of a master with slots, and those slots in its own table: a nodes.conf was copied. */
 export const sharesOwnersId = (node: ServerView, { servers }: OfferContext): boolean =>
   node.claims !== null &&
   servers.some((other) => other.id === node.id && other.name !== node.name && hasSlots(other));

@@ -38,7 +38,7 @@ export function introductions(context: OfferContext): readonly Offer[] {
   return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
 }
 
-/** It belongs to no cluster. With slots, it would be a cluster of its own. */
+/** The node belongs to no cluster. With slots, it would be a cluster of its own. */
 export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
 
 /** `redis-cli --cluster create` takes at least three masters, and only empty servers. */
@@ -112,7 +112,7 @@ function riskyImport(node: ServerView, { servers }: OfferContext) {
   return isOwner && isMaster(node) ? { slot, owner: source.name } : null;
 }
 
-/** It has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
+/** The node has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
 export function finishings(node: ServerView, context: OfferContext): readonly Offer[] {
   const { stranded, operated } = node.relations;
   const move = stranded ?? riskyImport(node, context);

@@ -42,7 +42,7 @@ export function contestsIn(
   // Sentinels replace a master that calls itself a replica.
   const isVacant =
     failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isBack));
-  // It has won an election of which the others have not heard.
+  // The node has won an election of which the others have not heard.
   const isNewer = (node: ServerView): boolean =>
     context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
   // Without a cluster, redis.conf gives a server its role when it starts.
@@ -57,7 +57,7 @@ export function contestsIn(
         (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
       : joins(node) && (isVacant || (isBack && node.election !== null));
   // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.
-  // It may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
+  // The replica may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
   function getsCopy(node: ServerView): boolean {
     const source = named(node.relations.startsAsReplicaOf);
     return !source || (runs(source) && !context.isApart(node.name, source.name));

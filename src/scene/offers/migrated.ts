@@ -24,9 +24,9 @@ export interface Migrated {
   readonly n: number;
   readonly endedAt: number;
   readonly state: 'done' | 'failed';
-  /** Those that have a new owner. */
+  /** The slots that have a new owner. */
   readonly slots: number;
-  /** Those of the snapshots, as the operator's box counts them. */
+  /** The keys of the snapshots, as the operator's box counts them. */
   readonly keys: number;
   readonly moves: readonly Move[];
 }

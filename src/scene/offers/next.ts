@@ -87,7 +87,7 @@ function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContex
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
-/** It only heals the link between a master and its replica, and clients wait for something else. */
+/** The offer only heals the link between a master and its replica, and clients wait for something else. */
 const isBesideOutage = ({ kind, who, whom }: Offer, context: OfferContext): boolean =>
   kind === 'healLink' &&
   context.blockers.length > 0 &&

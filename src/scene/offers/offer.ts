@@ -29,7 +29,7 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
   readonly blockers: readonly Blocker[];
   /** The nodes without a way to the largest side of the network. */
   readonly isolated: ReadonlySet<string>;
-  /** Their link is cut, in one direction or both. */
+  /** The two nodes' link is cut, in one direction or both. */
   readonly isApart: (a: string, b: string) => boolean;
   /** While two worlds are compared, an action applies to both: their letters, and the other one's context. */
   readonly compared?: ComparedWorld;
@@ -85,7 +85,7 @@ export const isMaster = ({ role }: NodeView): boolean => role === 'master';
 export const isReplica = ({ role }: NodeView): boolean => role === 'replica';
 /** A cluster node that knows no other one. */
 export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
-/** It runs and can be reached. */
+/** The node runs and can be reached. */
 export const isReached = (node: NodeView, { isolated }: OfferContext): boolean =>
   isUp(node) && !isolated.has(node.name);
 const waits: ReadonlySet<ServerView['condition']> = new Set([
@@ -95,10 +95,10 @@ const waits: ReadonlySet<ServerView['condition']> = new Set([
   'diskStalled',
 ] as const);
 export const slowestPrompt = 10_000; // µs for each command
-/** It would run a person's command now. */
+/** The node would run a person's command now. */
 export const obeys = (node: NodeView): boolean =>
   isUp(node) && node.relations.takesCommands && (node.role === 'sentinel' || !waits.has(node.condition));
-/** It answers its peers in time. */
+/** The node answers its peers in time. */
 export const isPrompt = (node: NodeView): boolean =>
   isUp(node) &&
   (node.role === 'sentinel' || (!waits.has(node.condition) && node.commandTime <= slowestPrompt));
@@ -118,7 +118,7 @@ export const writtenReplica = ({ servers, blockers }: OfferContext): ServerView 
   blockers.length === 0 ? servers.find((node) => node.isEndpoint && isReplica(node)) : undefined;
 export const serverNamed = ({ servers }: OfferContext, name: string | null): ServerView | undefined =>
   servers.find((server) => server.name === name);
-/** It follows a master that can be reached. */
+/** The node follows a master that can be reached. */
 export function hasMaster(node: NodeView, context: OfferContext): boolean {
   const master = node.role === 'replica' ? serverNamed(context, node.master) : undefined;
   return master !== undefined && isReached(master, context);

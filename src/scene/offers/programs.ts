@@ -8,7 +8,7 @@ import { isMaster } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 
-/** It takes writes as a master when it runs, although another server is in charge of its keys. */
+/** The server takes writes as a master when it runs, although another server is in charge of its keys. */
 function takesStrayWrites(node: ServerView, context: OfferContext): boolean {
   const isDead = node.process === 'dead';
   if (context.deployment !== 'cluster')

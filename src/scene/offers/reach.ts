@@ -6,11 +6,11 @@ import type { Offer, OfferContext } from './offer';
 export interface Reach {
   /** The offer is about it, or about a link of it. */
   readonly touches: (node: NodeView) => boolean;
-  /** It is dead or frozen, and the offer lets it run. */
+  /** The node is dead or frozen, and the offer lets it run. */
   readonly wakes: (node: NodeView) => boolean;
-  /** It runs afterwards. */
+  /** The node runs afterwards. */
   readonly runs: (node: NodeView) => boolean;
-  /** It runs afterwards, and on the largest side of the network. */
+  /** The node runs afterwards, and on the largest side of the network. */
   readonly joins: (node: NodeView) => boolean;
 }
 

@@ -59,7 +59,7 @@ function attachment(node: ServerView, master: ServerView, context: OfferContext)
 /** In plain replication nothing but a person attaches a stray server to the master, or chooses between two masters. */
 function attachments(context: OfferContext): readonly Offer[] {
   const written = writtenReplica(context);
-  // Its next full copy would drop the writes that it has taken.
+  // The replica's next full copy would drop the writes that it has taken.
   if (written) return detachings(written, context);
   const master = actingMaster(context);
   if (context.deployment !== 'replication' || !master?.isEndpoint || !isMaster(master)) return [];

@@ -21,7 +21,7 @@ interface Danger {
   readonly master: ServerView;
 }
 
-/** Its master has lost power and is back with fewer writes. It has not noticed yet that the link is gone. */
+/** The replica's master has lost power and is back with fewer writes. It has not noticed yet that the link is gone. */
 function hasStaleLink(node: ServerView, context: OfferContext): boolean {
   const master = node.linkUp && node.relations.outlivedMaster && serverNamed(context, node.master);
   return !!master && isUp(master) && lacksWritesOf(master, node);
@@ -63,14 +63,14 @@ function awakenings({ keeper, master }: Danger, context: OfferContext): readonly
 function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
   if (!isUp(keeper)) return awakenings(danger, context);
-  // Its writes are in a copy that it cannot read, and a promotion would give them up.
+  // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
   if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgrades(keeper);
   if (context.deployment === 'cluster') return takeovers(keeper, context);
   if (context.deployment !== 'sentinel')
     return [...promotions(keeper, context), ...detachings(keeper, context)];
   // Sentinels undo the promotion of a replica that they know.
   if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0)) return detachings(keeper, context);
-  // They cannot promote a replica that turns them away.
+  // Sentinels cannot promote a replica that turns them away.
   if (keeper.relations.locked) return unlockings(keeper, context).filter(({ kind }) => kind === 'unlock');
   const preferred = preferrings(keeper, context);
   if (preferred.length > 0) return preferred;

@@ -84,14 +84,14 @@ function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
   return missing.some(({ quorum }) => missing.length >= quorum) && replicasOf(master, context).some(runs);
 }
 
-/** It returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
+/** The node returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
 const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   isMaster(node) &&
   (hasSlots(node) || !context.servers.some((one) => isUp(one) && hasSlots(one))) &&
   shardOf(node, context).some((one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch);
 
-/** It returns as a failed master of a cluster. Its first copy lets an empty or stale replica stand for election while it takes writes. */
+/** The node returns as a failed master of a cluster. Its first copy lets an empty or stale replica stand for election while it takes writes. */
 const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   hasSlots(node) &&
@@ -102,7 +102,7 @@ const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
       isUp(one) && (one.relations.standsOnceCopied || (one.keys === 0 && !one.relations.outlivedMaster)),
   );
 
-/** It returns as a master beside one that sentinels have replaced, and that has gone on taking writes. Only one can stay. */
+/** The node returns as a master beside one that sentinels have replaced, and that has gone on taking writes. Only one can stay. */
 const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferContext): boolean =>
   deployment === 'sentinel' &&
   isMaster(node) &&
@@ -123,7 +123,7 @@ function areSentinelsAstray(context: OfferContext): boolean {
   );
 }
 
-/** It has the last copy, and will copy any server that it finds at the address of its lost master. */
+/** The replica has the last copy, and will copy any server that it finds at the address of its lost master. */
 const isLastOrphan = ({ relations }: ServerView): boolean =>
   relations.orphanedSlots.length > 0 && relations.hasLastCopy;
 
@@ -169,7 +169,7 @@ const reunites: Proof = (offer, context) => {
     return false;
   if (woken.some((node) => enablesItsHeir(node, context) || areSentinelsAstray(context))) return false;
   if (woken.some((node) => rivalsReplacedMaster(node, context))) return false;
-  // Its writes are counted with the file that is still being written.
+  // The server's writes are counted with the file that is still being written.
   if (woken.some((node) => node.relations.childStillSaves && !isCovered(node, context))) return false;
   // A sentinel that returns sends clients to the running master, although another server has more.
   const master = context.sentinels.some(reach.wakes) ? actingMaster(context) : undefined;
@@ -243,7 +243,7 @@ const crowns = about(
     leads((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
-/** It lets a server take writes, so a master must be the one that stays. */
+/** The offer lets a server take writes, so a master must be the one that stays. */
 const opens = about(
   (node, context, offer) =>
     (isReplica(node) ||
@@ -251,7 +251,7 @@ const opens = about(
     reunites(offer, context),
 );
 
-/** It drops a server's memory, so the disk or a master must have the same. */
+/** The offer drops a server's memory, so the disk or a master must have the same. */
 const reboots = about(
   (node, context, offer) =>
     (node.prospects?.keeps?.startsWith('aof') === true ||
@@ -270,7 +270,7 @@ const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
       lacksWritesOf(one, node),
   );
 
-/** The cluster can do without its data. */
+/** The cluster can do without the node's data. */
 const isSpared = about((node) => !node.relations.hasLastCopy);
 
 /** Any other MEET links members, and may bring a vote or news of a failover. */
@@ -366,7 +366,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   ),
 };
 
-/** It keeps all writes, unless some other trouble sets off a failover. */
+/** The offer keeps all writes, unless some other trouble sets off a failover. */
 export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
   proofs[offer.kind]?.(offer, context) ?? false;
 

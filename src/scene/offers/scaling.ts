@@ -123,14 +123,14 @@ function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[]
 export const stepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
   (context.deployment === 'cluster' ? inCluster : withoutSlots)(node, context);
 
-/** It is half way in or out. Its next step may have to wait for redis-cli or for gossip. */
+/** The server is half way in or out. Its next step may have to wait for redis-cli or for gossip. */
 const isUnderWay = (node: ServerView, context: OfferContext): boolean =>
   isUp(node) &&
   (context.deployment === 'cluster'
     ? isEmptyMaster(node, context) || isOutside(node) || (node.scaling?.gaveSlots === true && !hasSlots(node))
     : node.spare);
 
-/** It would begin to take away a server that has found its place. */
+/** The offer would begin to take away a server that has found its place. */
 export function isUndoing({ kind, who }: Offer, context: OfferContext): boolean {
   const node = ['empty', 'remove', 'shutDown'].includes(kind) ? serverNamed(context, who) : undefined;
   return node !== undefined && !isUnderWay(node, context);

@@ -19,7 +19,7 @@ export function unpausings(node: ServerView, { deployment }: OfferContext): read
 export const awaitsHeir = (node: ServerView): boolean =>
   isUp(node) && isReplica(node) && node.relations.handsOver;
 
-/** It makes the server a master again. A target that is well takes over before the command arrives. */
+/** FAILOVER ABORT makes the server a master again. A target that is well takes over before the command arrives. */
 export function abortings(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!awaitsHeir(node) || !obeys(node)) return [];
   const heir = serverNamed(context, node.master);

@@ -3,7 +3,7 @@ import type { RepeatedCopy, UnreadableCopy } from '../../i18n/situation';
 import { versionName } from '../../engine/versions';
 import type { Known } from './facts';
 
-/** It says nothing of requests: ask `outageOf` first. */
+/** The result says nothing of requests: ask `outageOf` first. */
 export function repeatedCopyOf({ nodes }: Known): RepeatedCopy | UnreadableCopy | null {
   for (const { name: node, master, copyLoop, version, keys } of nodes) {
     if (!copyLoop || master === null) continue;

@@ -55,7 +55,7 @@ const [VISIBLE, NOTICEABLE] = [100_000, 300_000];
 /** The two runs are not drawn at quite the same instant, µs. */
 const SLACK = 1_000_000;
 
-/** They differ in more than the time of one failover, `by` µs: in what they have lost, or in their time without service. */
+/** The worlds differ in more than the time of one failover, `by` µs: in what they have lost, or in their time without service. */
 const isOutweighed = (a: Side, b: Side, by: number): boolean =>
   2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
   Math.abs(a.unserved - b.unserved) > 2 * by + SLACK;

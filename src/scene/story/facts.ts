@@ -127,7 +127,7 @@ export function isSlow(name: string, notes: readonly Note[], master?: string | n
   return set !== undefined && (set.loss > 0 || set.latency >= slowUs);
 }
 
-/** Whether the cuts up to that note, since the network was last whole, had parted it from most of the others. */
+/** Whether the cuts up to that note, since the network was last whole, had parted the node from most of the others. */
 export function wasShutOff(name: string, healed: number, { notes, nodes, sentinels }: Known): boolean {
   const whole = notes.findLast((note) => note.n < healed && note.type === 'healed' && note.from.length === 0);
   const apart = notes.flatMap((note) => {

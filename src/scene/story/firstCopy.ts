@@ -2,7 +2,7 @@
 import type { AwaitsCopy } from '../../i18n/situation';
 import type { ServerView } from '../run';
 
-/** Those of one master. */
+/** The replicas of one master that wait for their first copy. */
 export function awaitedCopyOf(replicas: readonly ServerView[]): AwaitsCopy | null {
   const waiting = replicas.filter(({ awaitsCopy }) => awaitsCopy);
   const master = waiting[0]?.master;

@@ -36,7 +36,7 @@ function changeOf(note: Note, master: string, replica: string, usual: number): [
   }
 }
 
-/** Those that were in force between the acknowledgement (µs) and the end of the master or its replacement, the oldest first. */
+/** The hindrances that were in force between the acknowledgement (µs) and the end of the master or its replacement, the oldest first. */
 export function hindrancesOf(loss: Loss, ackedAt: number, { notes, nodes, run }: Told): readonly Note[] {
   if (!uncopied.includes(loss.why)) return [];
   const servers = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : node));

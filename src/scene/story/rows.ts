@@ -85,7 +85,7 @@ function foldKey(note: Note): string | null {
   }
 }
 
-/** Its own process, all that it names, and those in which its causes happened. */
+/** The note's own process, all that it names, and those in which its causes happened. */
 export function participantsOf(note: Note, inOrder: (n: number) => Note | null): readonly string[] {
   const causes = note.causes.map(inOrder).filter((cause) => cause !== null);
   return [...new Set([note, ...causes].flatMap(namesIn))];
@@ -106,7 +106,7 @@ export function isHindered(note: Note): boolean {
   }
 }
 
-/** It has no cause and is no person's action, which is an answer as well. */
+/** The note has no cause and is no person's action, which is an answer as well. */
 export function endsHere({ type }: Note): boolean {
   return type === 'slotTableUpdated' || type === 'foundMaster' || type.endsWith('role-change');
 }

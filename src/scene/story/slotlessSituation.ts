@@ -56,13 +56,13 @@ const unlessEndangered = (situation: SlotlessSituation, { atRisk }: Group): Slot
 const when = ({ notes }: Group, { name }: ServerView, ...types: readonly Note['type'][]): number =>
   notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
 
-/** When it was promoted in its present life, or 0. */
+/** When the server was promoted in its present life, or 0. */
 function promotedAt(group: Group, node: ServerView): number {
   const promoted = when(group, node, 'becameMaster');
   return promoted > when(group, node, 'restarted') ? promoted : 0;
 }
 
-/** When it was restarted or thawed, or when its last cut healed; or 0. */
+/** When the server was restarted or thawed, or when its last cut healed; or 0. */
 function returnedAt(group: Group, node: ServerView): number {
   const { notes } = group;
   const cut = notes.findLast((note) => note.type === 'cut' && [...note.from, ...note.to].includes(node.name));

@@ -18,13 +18,13 @@ export interface CopyView {
   /** Seconds, rounded as TTL does. */
   readonly ttl: number | null;
   readonly isMaster: boolean;
-  /** It is a replica that answers MOVED even after READONLY. */
+  /** The server is a replica that answers MOVED even after READONLY. */
   readonly redirectsReads: boolean;
   /** What is not as on the key's master. Null also while that does not run. */
   readonly differs: 'value' | 'ttl' | null;
-  /** It is in the history of the key's master, so a value that differs is an older one. Otherwise it may be newer. */
+  /** The copy is in the history of the key's master, so a value that differs is an older one. Otherwise it may be newer. */
   readonly isEarlier: boolean;
-  /** It is as the person's last write left it, its time to live included. */
+  /** The copy is as the person's last write left it, its time to live included. */
   readonly isOwn: boolean;
 }
 

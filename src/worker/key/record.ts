@@ -35,9 +35,9 @@ export interface OwnWrite {
   readonly fate: Fate | null;
   /** The note of the last command that has asked for the value since. */
   readonly read?: Note['n'];
-  /** Its master has ended, and no server has loaded or taken over the key since. */
+  /** The write's master has ended, and no server has loaded or taken over the key since. */
   readonly isAway?: boolean;
-  /** Its master has become a replica, or the last server to take over or load the key as a master did so without it. */
+  /** The write's master has become a replica, or the last server to take over or load the key as a master did so without it. */
   readonly isPassedOver?: boolean;
   readonly isExpiryTold?: boolean;
   /** Where it is in the history of its master, or of the last target of MIGRATE. */
@@ -88,7 +88,7 @@ export function hasWrite({ stored, claims }: KeyCopy, write: OwnWrite): boolean 
   return isInTime && isSameValue(stored.value, write.stored.value);
 }
 
-/** It has the value of the write, whatever its time to live. */
+/** The copy has the value of the write, whatever its time to live. */
 export const hasValue = ({ stored }: KeyCopy, write: OwnWrite): boolean =>
   stored !== null && isSameValue(stored.value, write.stored?.value);
 

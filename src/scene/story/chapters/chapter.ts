@@ -23,7 +23,7 @@ export interface Gathered {
   readonly notes: [Note, ...Note[]];
   /** More notes may join it. */
   isOpen: boolean;
-  /** It tells of a move by redis-cli, which was killed during it. */
+  /** The chapter tells of a move by redis-cli, which was killed during it. */
   isStopped?: true;
   /** The chapter that tells the same of other processes, and was too long ago for these notes. */
   readonly continues?: Gathered;

@@ -11,7 +11,7 @@ export interface Known {
   readonly stopped: Set<string>;
   /** Cut off from more than half of all nodes. */
   readonly isolated: Set<string>;
-  /** Their cluster state last became `fail` for lack of a majority. */
+  /** The nodes whose cluster state last became `fail` for lack of a majority. */
   readonly outnumbered: Set<string>;
   /** A chapter has told that they refuse requests because a slot lacks a master, and none that this has ended. */
   readonly refusing: Set<string>;

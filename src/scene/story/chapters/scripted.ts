@@ -4,7 +4,7 @@ import type { By } from '../../../i18n/chapters';
 import { scriptOf } from '../../offers/guide';
 import type { Note, RunInfo } from '../../run';
 
-/** Their instants, µs. */
+/** The instants of the scripted actions, µs. */
 export const scriptedIn = ({ preset, setUp = [] }: Pick<RunInfo, 'preset' | 'setUp'>): ReadonlySet<number> =>
   new Set([...scriptOf(preset), ...setUp]);
 

@@ -124,7 +124,7 @@ export function byHand(now: Now): Coming {
     usable.every(isBehind)
   )
     return blocker.cause === 'dead' && holder.role === 'master' ? stepsFor(holder.name, 'restart') : nothing;
-  // It answers REPLICAOF with -LOADING.
+  // The replica answers REPLICAOF with -LOADING.
   if (replica?.condition === 'loading') return nothing;
   if (replica) return stepsFor(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');
   // A master that returns empty would wipe a replica that is only frozen or cut off.

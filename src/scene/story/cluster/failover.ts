@@ -44,7 +44,7 @@ export function failover(known: Known): Situation | null {
   const told = known.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
   for (const first of told) {
     const master = named(known, first.master);
-    // It has taken over behind a cut. The others miss a replica, and still have their master.
+    // The replica has taken over behind a cut. The others miss a replica, and still have their master.
     const split = master && isUp(master) && first.state === 'uncertain' && twoMasters(known, [master]);
     if (split && isAllServed(known)) return split;
     if (split) continue;

@@ -5,13 +5,13 @@ import type { Note, ServerView } from '../../run';
 import type { Known } from '../facts';
 
 export const isOwner = ({ slots }: ServerView): boolean => slots.length > 0;
-/** By its own table. */
+/** The node has slots by its own table. */
 export const claimsSlots = ({ slots, claims }: ServerView): boolean => (claims ?? slots).length > 0;
 
 export const named = ({ nodes }: Known, name: string | null | undefined): ServerView | undefined =>
   nodes.find((node) => node.name === name);
 
-/** The processes that a cut keeps it from talking with, in either direction. */
+/** The processes that a cut keeps this node from talking with, in either direction. */
 export const cutFrom = ({ cuts }: Known, name: string): ReadonlySet<string> =>
   new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : [])));
 
@@ -22,7 +22,7 @@ export function isIsolated(known: Known, name: string): boolean {
   );
 }
 
-/** Both run, and no cut is between them. */
+/** The node and its master run, and no cut is between them. */
 export function reachesMaster(known: Known, node: ServerView): boolean {
   const master = named(known, node.master);
   return master !== undefined && isUp(node) && isUp(master) && !cutFrom(known, node.name).has(master.name);

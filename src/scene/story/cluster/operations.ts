@@ -119,7 +119,7 @@ function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known)
 }
 
 /** A server without slots that was just added, or has just left. */
-/** It was reset, and the others have forgotten it. */
+/** The node was reset, and the others have forgotten it. */
 const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): boolean =>
   scaling?.hasLeft === true &&
   !relations.stillListed &&

@@ -154,7 +154,7 @@ function isKeptFailed(node: ServerView, known: Known): boolean {
   );
 }
 
-/** It runs and can be reached again, but something is not settled yet. */
+/** A node runs and can be reached again, but something is not settled yet. */
 export function returning(known: Known): Situation | null {
   const names = new Set(returned(known));
   for (const node of known.nodes) {
