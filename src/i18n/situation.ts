@@ -54,7 +54,7 @@ export interface UnreadableCopy {
   readonly type: 'unreadableCopy';
   readonly node: string;
   readonly master: string;
-  /** The versions' names names, as in "Redis 7.0". */
+  /** The versions' names, as in "Redis 7.0". */
   readonly version: string;
   readonly masterVersion: string;
   readonly isEmpty: boolean;
@@ -128,7 +128,7 @@ export type Situation =
   | {
       readonly type: 'unowned';
       readonly count: number;
-      /** The slots' range range, if they are one. */
+      /** The slots' range, if they are one. */
       readonly range: Range | null;
       /** These masters refuse their other keys too; `reads`: also reads. */
       readonly down: readonly string[];

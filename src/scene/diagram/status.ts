@@ -36,7 +36,7 @@ export interface StatusContext {
   readonly retired: ReadonlySet<string>;
   /** The nodes at the other end of its cut links. A walled or dead node says so itself, unless it is this one's master. */
   cutFrom(node: NodeView): readonly string[];
-  /** The two processes' link is cut, in one direction or both. */
+  /** The link between the two is cut, in one direction or both. */
   isApart(a: string, b: string): boolean;
 }
 

@@ -17,7 +17,7 @@ import {
   say,
   serverNamed,
 } from './offer';
-import { finishings, introductions, isOrphan } from './clusterRepairs';
+import { finishMoveOffers, isOrphan, meetAllOffers } from './clusterRepairs';
 import { unreadableMoves } from './versionOffers';
 import type { Offer, OfferContext } from './offer';
 
@@ -131,7 +131,7 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
   ];
 }
 
-function followings(node: ServerView, context: OfferContext): readonly Offer[] {
+function replicateOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (
     !obeys(node) ||
     node.election ||
@@ -148,20 +148,20 @@ function followings(node: ServerView, context: OfferContext): readonly Offer[] {
 }
 
 /** Two nodes that do not know each other: one of them is new, or was forgotten. */
-function meetings(node: ServerView, context: OfferContext): readonly Offer[] {
+function meetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   return context.servers
     .filter((whom) => obeys(node) && !knows(node, whom) && canMeet(node, whom, context))
     .map((whom) => offer('meet', { who: node, whom }, say(node, 'CLUSTER', 'MEET', ...placeOf(whom))));
 }
 
 /** CLUSTER MEET for a running node that is no part of the cluster. */
-export function newcomerMeetings(context: OfferContext): readonly Offer[] {
+export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
   const node = context.servers.find((one) => one.knows === 1 && !hasSlots(one) && obeys(one));
-  return node ? meetings(node, { ...context, servers: mastersOf(context) }).slice(0, 1) : [];
+  return node ? meetOffers(node, { ...context, servers: mastersOf(context) }).slice(0, 1) : [];
 }
 
 /** All nodes that know it are told to forget it. A replica would refuse to forget its master. */
-function forgetting(node: ServerView, context: OfferContext): readonly Offer[] {
+function forgetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const others = context.servers.filter(
     (other) => other !== node && other.process !== 'dead' && knows(other, node),
   );
@@ -169,7 +169,7 @@ function forgetting(node: ServerView, context: OfferContext): readonly Offer[] {
   return [offer('forget', { who: node }, ...others.map((other) => say(other, 'CLUSTER', 'FORGET', node.id)))];
 }
 
-function joinings(node: ServerView, context: OfferContext): readonly Offer[] {
+function joinOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const entry = entryFor(context, node);
   const isEmpty = !hasSlots(node) && node.claims === null;
   if (
@@ -197,7 +197,7 @@ function joinings(node: ServerView, context: OfferContext): readonly Offer[] {
 }
 
 /** A master with slots is removed in two steps: first its slots go to the others. */
-function leaving(node: ServerView, context: OfferContext): readonly Offer[] {
+function leaveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const entry = entryFor(context, node);
   if (!entry) return [];
   if (!hasSlots(node)) return [offer('remove', { who: node }, operate('del-node', entry.name, node.name))];
@@ -214,18 +214,18 @@ const heirs = (node: ServerView, context: OfferContext): readonly Offer[] =>
 
 export function clusterRoles(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!isUp(node))
-    return hasSlots(node) ? heirs(node, context) : isStranger(node) ? [] : forgetting(node, context);
-  if (isStranger(node)) return [...joinings(node, context), ...meetings(node, context)];
+    return hasSlots(node) ? heirs(node, context) : isStranger(node) ? [] : forgetOffers(node, context);
+  if (isStranger(node)) return [...joinOffers(node, context), ...meetOffers(node, context)];
   if (sharesOwnersId(node, context)) return [];
   const isFree = isReplica(node) || !hasSlots(node);
   return [
     ...(isReplica(node) ? promotions(node, context) : []),
     ...heirs(node, context),
-    ...finishings(node, context),
-    ...(isFree ? followings(node, context) : []),
-    ...leaving(node, context),
-    ...(isFree ? forgetting(node, context) : []),
-    ...meetings(node, context),
+    ...finishMoveOffers(node, context),
+    ...(isFree ? replicateOffers(node, context) : []),
+    ...leaveOffers(node, context),
+    ...(isFree ? forgetOffers(node, context) : []),
+    ...meetOffers(node, context),
   ];
 }
 
@@ -242,7 +242,7 @@ function isUneven(context: OfferContext): boolean {
 /** Offers for the whole cluster. */
 export function cluster(context: OfferContext): readonly Offer[] {
   const entry = entryFor(context);
-  if (!entry) return introductions(context);
+  if (!entry) return meetAllOffers(context);
   const evened = operate('rebalance', entry.name, '--cluster-use-empty-masters');
   // redis-cli refuses to fix anything while it cannot reach a master.
   const isRefused = entry.relations.listsLostMaster && !isHealthy(context);

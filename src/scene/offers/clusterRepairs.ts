@@ -16,11 +16,11 @@ import {
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { unlockings } from './serverRepairs';
+import { unlockOffers } from './serverRepairs';
 import { MOVE_SLOTS } from './typed';
 
 /** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
-export function introductions(context: OfferContext): readonly Offer[] {
+export function meetAllOffers(context: OfferContext): readonly Offer[] {
   const members = context.servers.filter(
     (node) => obeys(node) && (!isStranger(node) || hasSlots(node) || node.relations.stillListed),
   );
@@ -42,14 +42,14 @@ export function introductions(context: OfferContext): readonly Offer[] {
 export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
 
 /** `redis-cli --cluster create` takes at least three masters, and only empty servers. */
-export function creations(context: OfferContext): readonly Offer[] {
+export function createOffers(context: OfferContext): readonly Offer[] {
   const { servers } = context;
   const isReady = (node: ServerView): boolean =>
     isOutside(node) && isPrompt(node) && node.keys === 0 && !node.cutOff && !node.relations.operated;
   if (servers.length < 3 || !servers.every(isReady)) return [];
   // redis-cli must be able to connect to each of them.
   const locked = servers.filter((node) => node.relations.locked || !obeys(node));
-  if (locked.length > 0) return locked.flatMap((node) => unlockings(node, context));
+  if (locked.length > 0) return locked.flatMap((node) => unlockOffers(node, context));
   const names = servers.map(({ name }) => name);
   return [
     offer('create', {}, operate('create', ...names, '--cluster-replicas', names.length < 6 ? '0' : '1')),
@@ -68,7 +68,7 @@ export const isOrphan = ({ relations: { orphanedSlots } }: ServerView, { ring }:
     ({ first, last, owner }) => owner === null || common([[first, last]], orphanedSlots).length === 0,
   );
 
-export function assignings(node: ServerView, { ring }: OfferContext): readonly Offer[] {
+export function assignOffers(node: ServerView, { ring }: OfferContext): readonly Offer[] {
   if (!isMaster(node) || !obeys(node) || node.relations.operated) return [];
   const unclaimed = ring
     .filter(({ blocker }) => blocker?.cause === 'noOwner')
@@ -92,7 +92,7 @@ export function assignings(node: ServerView, { ring }: OfferContext): readonly O
 const complement = (ranges: readonly Range[]): Range[] =>
   [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, next - 1]);
 
-export function closings(node: ServerView): readonly Offer[] {
+export function closeSlotsOffers(node: ServerView): readonly Offer[] {
   const actions = [...node.relations.migrating, ...node.relations.importing].map((slot) =>
     say(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),
   );
@@ -113,7 +113,7 @@ function riskyImport(node: ServerView, { servers }: OfferContext) {
 }
 
 /** The node has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
-export function finishings(node: ServerView, context: OfferContext): readonly Offer[] {
+export function finishMoveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { stranded, operated } = node.relations;
   const move = stranded ?? riskyImport(node, context);
   const owner = move && serverNamed(context, move.owner);

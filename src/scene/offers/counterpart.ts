@@ -1,8 +1,8 @@
 // What the actions of an offer mean in another world: the offer there that has the same actions, if there is one. Pure.
-import { newcomerMeetings } from './clusterOffers';
+import { newcomerMeetOffers } from './clusterOffers';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
-import { curesIn, mendings } from './repairs';
+import { allRepairs, curesIn } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { withVersionFor } from './translation';
 
@@ -10,7 +10,7 @@ import { withVersionFor } from './translation';
 function* offersAbout({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
   for (const node of context.nodes)
     if (node.name === who || node.name === whom) yield* offersFor(node, context);
-  for (const offers of [offersForAll, mendings, curesIn, urgentRescues, precautions, newcomerMeetings])
+  for (const offers of [offersForAll, allRepairs, curesIn, urgentRescues, precautions, newcomerMeetOffers])
     yield* offers(context);
 }
 

@@ -18,7 +18,7 @@ import {
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { followings } from './slotlessOffers';
+import { followOffers } from './slotlessOffers';
 import { MOVE_SLOTS } from './typed';
 import { migratesAtomically, migrationOrder } from '../../engine/versions';
 import type { Order } from '../../engine/versions/migrationOrder';
@@ -103,7 +103,7 @@ export const isMovable = (node: NodeView): node is ServerView =>
 /** One offer for each server that it can become a replica of. */
 export function newMastersOf(node: NodeView, context: OfferContext): readonly Offer[] {
   if (!isMovable(node) || isOperated(context)) return [];
-  const offers = context.deployment === 'cluster' ? clusterRoles(node, context) : followings(node, context);
+  const offers = context.deployment === 'cluster' ? clusterRoles(node, context) : followOffers(node, context);
   return offers.filter(({ kind }) => kind === 'follow' || kind === 'joinAsReplica');
 }
 

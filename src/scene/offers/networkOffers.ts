@@ -15,7 +15,7 @@ export const reconnection = (who: string): Offer =>
   offer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
 
 /** A node that has only lost its links to an isolated side leaves the offer to that side. */
-export function healings({ name }: NodeView, context: OfferContext): readonly Offer[] {
+export function healOffers({ name }: NodeView, context: OfferContext): readonly Offer[] {
   const { isolated, nodes } = context;
   const [first, ...more] = cutFrom(name, context).filter(
     (other) => isolated.has(name) || !isolated.has(other),
@@ -25,7 +25,7 @@ export function healings({ name }: NodeView, context: OfferContext): readonly Of
   return [reconnection(name)];
 }
 
-export function cuttings(
+export function cutOffOffers(
   { name, cutOff, process }: NodeView,
   { nodes, isolated, config, hasPrograms }: OfferContext,
 ): readonly Offer[] {
@@ -35,7 +35,7 @@ export function cuttings(
     : [];
 }
 
-export function restorings({ name, relations }: NodeView, { config }: OfferContext): readonly Offer[] {
+export function restoreLinkOffers({ name, relations }: NodeView, { config }: OfferContext): readonly Offer[] {
   if (!config) return [];
   const { latency, jitter, loss } = config;
   return relations.slowTo.map((whom) =>

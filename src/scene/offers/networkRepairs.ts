@@ -43,7 +43,7 @@ function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): Server
   );
 }
 
-export function healings(context: OfferContext): readonly Offer[] {
+export function networkRepairs(context: OfferContext): readonly Offer[] {
   const { nodes } = context;
   const cuts = cutsThatMatter(context);
   const first = outrunMaster(cuts, context);

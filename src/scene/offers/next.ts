@@ -7,7 +7,7 @@ import { hasSlots } from '../diagram/servers';
 import { missesOnlyReplicas } from './disputes';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
-import { healings } from './networkRepairs';
+import { networkRepairs } from './networkRepairs';
 import {
   actingMaster,
   isMaster,
@@ -20,12 +20,12 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
-import { curesIn, mendings, revivals, staleImports } from './repairs';
+import { allRepairs, curesIn, reviveOffers, staleImports } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { isHarmless, isSafe } from './safety';
 import { isScaling, isUndoing, nextSteps } from './scaling';
-import { abortings, awaitsHeir } from './serverRepairs';
-import { areReplicasStale, repointings } from './slotlessOffers';
+import { abortFailoverOffers, awaitsHeir } from './serverRepairs';
+import { areReplicasStale, repointOffers } from './slotlessOffers';
 
 const most = 2;
 /** With a thousand nodes, only so many repairs are examined. */
@@ -71,7 +71,7 @@ function withoutIdleSentinels(repairs: readonly Offer[], context: OfferContext):
   const delay = actingMaster(context)?.sentinelOutlook?.delay;
   const sitsOut = delay?.why === 'retry' && delay.isLong && repairs.some(({ kind }) => kind === 'replace');
   if (!sitsOut && !areReplicasStale(context)) return repairs;
-  const idle = context.sentinels.filter(({ process }) => sitsOut || process === 'dead').flatMap(revivals);
+  const idle = context.sentinels.filter(({ process }) => sitsOut || process === 'dead').flatMap(reviveOffers);
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
@@ -83,7 +83,7 @@ function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContex
       ({ process, relations }) =>
         process === 'dead' && relations.startsAsReplicaOf !== null && !relations.hasLastCopy,
     )
-    .flatMap(revivals);
+    .flatMap(reviveOffers);
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
@@ -102,13 +102,13 @@ function handoverEnds(context: OfferContext): readonly Offer[] | null {
   const master = actingMaster(context);
   if (!master || !awaitsHeir(master) || !obeys(master) || context.deployment === 'sentinel') return null;
   const heir = serverNamed(context, master.master);
-  if (!heir) return abortings(master, context);
-  const healing = context.isApart(master.name, heir.name) ? healings(context) : [];
-  const repair = [...revivals(heir), ...healing].slice(0, 1);
+  if (!heir) return abortFailoverOffers(master, context);
+  const healing = context.isApart(master.name, heir.name) ? networkRepairs(context) : [];
+  const repair = [...reviveOffers(heir), ...healing].slice(0, 1);
   // After an abort, a target that has taken over would be a second master.
   return isUp(heir) && isMaster(heir)
-    ? [...repair, ...repointings(heir)]
-    : [...abortings(master, context), ...repair];
+    ? [...repair, ...repointOffers(heir)]
+    : [...abortFailoverOffers(master, context), ...repair];
 }
 
 /** `isScripted`: the scenario has actions of its own ahead, which a fault would spoil. */
@@ -127,7 +127,7 @@ export function nextOffers(
     ...steps.flatMap((step) => offers.filter(fits(step))),
     ...offers,
   ];
-  const broken = guided(mendings(context));
+  const broken = guided(allRepairs(context));
   const isServed = isAllServed(context);
   const repairs = withoutIdleSentinels(
     isServed ? broken : withoutIdleReplicas([...guided(curesIn(context)), ...broken], context),

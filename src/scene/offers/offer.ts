@@ -29,7 +29,7 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
   readonly blockers: readonly Blocker[];
   /** The nodes without a way to the largest side of the network. */
   readonly isolated: ReadonlySet<string>;
-  /** The two nodes' link is cut, in one direction or both. */
+  /** The link between the two is cut, in one direction or both. */
   readonly isApart: (a: string, b: string) => boolean;
   /** While two worlds are compared, an action applies to both: their letters, and the other one's context. */
   readonly compared?: ComparedWorld;

@@ -8,10 +8,17 @@ import { offerKinds, rankOf } from './kinds';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';
 import { hasMaster, isReplica, micros, offer } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { cuttings, healings, restorings } from './networkOffers';
-import { abortings, logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
+import { cutOffOffers, healOffers, restoreLinkOffers } from './networkOffers';
+import {
+  abortFailoverOffers,
+  masterauthOffers,
+  moveBackOffers,
+  unlockOffers,
+  unpauseOffers,
+  upgradeOffers,
+} from './serverRepairs';
 import { scalingOffers, stepsOf } from './scaling';
-import { promises } from './promiseOffers';
+import { promiseOffers } from './promiseOffers';
 import { versionOffers } from './versionOffers';
 
 /** If its master is gone, what a replica can do about that comes first. */
@@ -62,12 +69,12 @@ function machineOffers(node: ServerView): readonly Offer[] {
 const serverOffers = (server: ServerView, context: OfferContext): readonly Offer[] => [
   ...(context.deployment === 'cluster' ? clusterRoles : slotlessRoles)(server, context),
   ...scalingOffers(server, context),
-  ...unpausings(server, context),
-  ...abortings(server, context),
-  ...unlockings(server, context),
-  ...logins(server),
-  ...upgrades(server),
-  ...promises(server, context),
+  ...unpauseOffers(server, context),
+  ...abortFailoverOffers(server, context),
+  ...unlockOffers(server, context),
+  ...masterauthOffers(server),
+  ...upgradeOffers(server),
+  ...promiseOffers(server, context),
   ...machineOffers(server),
 ];
 
@@ -77,7 +84,9 @@ export function offersFor(node: NodeView, context: OfferContext): readonly Offer
   return [
     ...lifeOffers(node),
     ...versionOffers(node, context),
-    ...[healings, cuttings, restorings, movingsBack].flatMap((offers) => offers(node, context)),
+    ...[healOffers, cutOffOffers, restoreLinkOffers, moveBackOffers].flatMap((offers) =>
+      offers(node, context),
+    ),
     ...(isServer(node) ? serverOffers(node, context) : sentinelRoles(node, context)),
   ].toSorted((a, b) => rank(a) - rank(b));
 }

@@ -39,7 +39,7 @@ const kept = (
     say(node, 'CONFIG', 'REWRITE'),
   );
 
-const keepings = (node: ServerView): readonly Offer[] => [
+const persistenceOffers = (node: ServerView): readonly Offer[] => [
   kept('keepNothing', node, '', 'no'),
   kept('keepRdb', node, '5 1', 'no'),
   kept('keepAof', node, '', 'yes'),
@@ -54,7 +54,7 @@ const takesWrites = (node: ServerView, { deployment }: OfferContext): boolean =>
   (deployment !== 'sentinel' || hasSlots(node) || node.cutOff) &&
   (deployment !== 'cluster' || (hasSlots(node) && node.claims === null && node.clusterState === 'ok'));
 
-export function promises(node: ServerView, context: OfferContext): readonly Offer[] {
+export function promiseOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!obeys(node)) return [];
   const isCopied = isMaster(node) && replicasOf(node, context).length > 0;
   return [
@@ -64,7 +64,7 @@ export function promises(node: ServerView, context: OfferContext): readonly Offe
     ...(isCopied ? guards : node.refusesWrites ? [0] : []).map((amount) =>
       offer('guard', { who: node, amount }, configSet(node, 'min-replicas-to-write', `${amount}`)),
     ),
-    ...(context.config?.lab ? [] : keepings(node)), // there the next start reads a person's own file and flags
+    ...(context.config?.lab ? [] : persistenceOffers(node)), // there the next start reads a person's own file and flags
     ...sizes
       .filter((amount) => amount !== node.maxmemory)
       .map((amount) =>

@@ -5,16 +5,16 @@ import { isUp } from '../run';
 import type { NodeView, OutageCause, ServerView } from '../run';
 import { cluster, promotions as takeovers } from './clusterOffers';
 import {
-  assignings,
-  closings,
-  creations,
-  finishings,
-  introductions,
+  assignOffers,
+  closeSlotsOffers,
+  createOffers,
+  finishMoveOffers,
   isOrphan,
   isOutside,
+  meetAllOffers,
 } from './clusterRepairs';
-import { restorings } from './networkOffers';
-import { healings } from './networkRepairs';
+import { restoreLinkOffers } from './networkOffers';
+import { networkRepairs } from './networkRepairs';
 import {
   actingMaster,
   canTalk,
@@ -30,13 +30,26 @@ import {
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
 import { candidacies, forgottenMasters, handPromotions } from './sentinelRepairs';
-import { logins, movingsBack, unlockings, unpausings, upgrades } from './serverRepairs';
+import {
+  masterauthOffers,
+  moveBackOffers,
+  unlockOffers,
+  unpauseOffers,
+  upgradeOffers,
+} from './serverRepairs';
 import { unreadableMoves } from './versionOffers';
-import { detachings, followings, monitorings, promotions, repointings, replacings } from './slotlessOffers';
+import {
+  detachOffers,
+  followOffers,
+  monitorOffers,
+  promotions,
+  replaceOffers,
+  repointOffers,
+} from './slotlessOffers';
 
 const few = 8;
 
-export const revivals = (node: NodeView): readonly Offer[] =>
+export const reviveOffers = (node: NodeView): readonly Offer[] =>
   lifeOffers(node).filter(({ kind }) => kind === 'restart' || kind === 'thaw');
 
 const deadZones = (context: OfferContext): readonly Offer[] =>
@@ -52,21 +65,21 @@ const outranks = ({ relations: rival }: ServerView, { relations: master }: Serve
 /** A replica with writes that the master lacks replaces it, unless the master has writes of its own. */
 function attachment(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
   if (isReplica(node) && node.relations.hasLastCopy && isUp(master) && !master.relations.hasLastCopy)
-    return detachings(node, context);
-  return followings(node, context).filter(({ whom }) => whom === master.name);
+    return detachOffers(node, context);
+  return followOffers(node, context).filter(({ whom }) => whom === master.name);
 }
 
 /** In plain replication nothing but a person attaches a stray server to the master, or chooses between two masters. */
 function attachments(context: OfferContext): readonly Offer[] {
   const written = writtenReplica(context);
   // The replica's next full copy would drop the writes that it has taken.
-  if (written) return detachings(written, context);
+  if (written) return detachOffers(written, context);
   const master = actingMaster(context);
   if (context.deployment !== 'replication' || !master?.isEndpoint || !isMaster(master)) return [];
   const isRival = (node: ServerView): boolean => isMaster(node) && node !== master && !node.spare;
   const heir = context.servers.find((node) => isRival(node) && isUp(node) && outranks(node, master));
   // Clients may be unable to reach it until the network is repaired.
-  if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointings(heir);
+  if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointOffers(heir);
   const isStray = (node: ServerView): boolean => {
     const own = serverNamed(context, node.master);
     if (!isReplica(node)) return isRival(node);
@@ -99,29 +112,29 @@ function deadEnds(context: OfferContext): readonly Offer[] {
     const target = source.movesSlotsTo === null ? undefined : serverNamed(context, source.movesSlotsTo);
     if (!target) return [];
     const rest = isEmptied(target) ? source : isEmptied(source) ? target : undefined;
-    return rest?.relations.listsLostMaster ? closings(rest) : [];
+    return rest?.relations.listsLostMaster ? closeSlotsOffers(rest) : [];
   });
 }
 
 /** What is broken, whether clients notice it or not. Masters come first. */
-export const mendings = (context: OfferContext): readonly Offer[] => [
-  ...healings(context),
+export const allRepairs = (context: OfferContext): readonly Offer[] => [
+  ...networkRepairs(context),
   ...attachments(context),
   ...forgottenMasters(context),
-  ...context.servers.flatMap((node) => finishings(node, context)),
+  ...context.servers.flatMap((node) => finishMoveOffers(node, context)),
   ...slotFixes(context),
   ...deadEnds(context),
   // Once the source has closed the slot, a fix brings back the keys that clients have written at the target.
-  ...unreadableMoves(context).flatMap(({ source }) => closings(source)),
-  ...context.servers.flatMap(logins),
-  ...context.servers.filter(({ linkUp }) => !linkUp).flatMap(upgrades),
+  ...unreadableMoves(context).flatMap(({ source }) => closeSlotsOffers(source)),
+  ...context.servers.flatMap(masterauthOffers),
+  ...context.servers.filter(({ linkUp }) => !linkUp).flatMap(upgradeOffers),
   ...deadZones(context),
   ...context.nodes
     .filter((node) => context.blockers.length > 0 || node.role === 'sentinel' || !isRetired(node, context))
     .toSorted((a, b) => Number(hasSlots(b)) - Number(hasSlots(a)))
-    .flatMap(revivals),
+    .flatMap(reviveOffers),
   // A replica that still follows can wait until clients are served.
-  ...context.servers.filter(({ linkUp }) => linkUp && context.blockers.length === 0).flatMap(upgrades),
+  ...context.servers.filter(({ linkUp }) => linkUp && context.blockers.length === 0).flatMap(upgradeOffers),
 ];
 
 /** The gentlest promotion of the replica that has most of a lost master's keys. */
@@ -130,14 +143,14 @@ const rescues = (context: OfferContext): readonly Offer[] =>
     .filter((node) => isOrphan(node, context))
     .toSorted((a, b) => b.keys - a.keys)
     .slice(0, few)
-    .flatMap((node) => [...takeovers(node, context), ...unlockings(node, context)])
+    .flatMap((node) => [...takeovers(node, context), ...unlockOffers(node, context)])
     .slice(0, 1);
 
 function inCluster(context: OfferContext): readonly Offer[] {
   const { servers, ring } = context;
   const believed = new Set(ring.flatMap(({ owner, blocker }) => (blocker?.cause === 'noOwner' ? owner : [])));
   const rank = (node: ServerView): number => 2 * Number(believed.has(node.name)) + Number(hasSlots(node));
-  const creating = creations(context);
+  const creating = createOffers(context);
   // A server outside the cluster gets slots only as the last resort.
   const mayBeOutside =
     creating.length === 0 &&
@@ -151,13 +164,13 @@ function inCluster(context: OfferContext): readonly Offer[] {
         .toSorted((a, b) => rank(b) - rank(a));
   return [
     ...creating,
-    ...introductions(context),
+    ...meetAllOffers(context),
     ...rescues(context),
     // A node takes no owner from gossip for a slot that it imports.
-    ...servers.filter(({ relations }) => relations.freeSlots.length > 0).flatMap(closings),
+    ...servers.filter(({ relations }) => relations.freeSlots.length > 0).flatMap(closeSlotsOffers),
     ...masters
       .slice(0, few)
-      .flatMap((node) => assignings(node, context))
+      .flatMap((node) => assignOffers(node, context))
       .slice(0, 1),
   ];
 }
@@ -194,9 +207,9 @@ function newMasters(context: OfferContext): readonly Offer[] {
   const isThere =
     isUp(master) && isMaster(master) && deployment !== 'sentinel' && !isMarooned(master, context);
   return [
-    ...repointings(master),
+    ...repointOffers(master),
     ...(isThere ? [] : heirs.flatMap((node) => promotions(node, context))),
-    ...sentinels.flatMap((sentinel) => monitorings(sentinel, context)),
+    ...sentinels.flatMap((sentinel) => monitorOffers(sentinel, context)),
   ];
 }
 
@@ -208,8 +221,8 @@ const slowServers = (context: OfferContext): readonly Offer[] =>
 
 /** For an outage whose cause may lie at any node or link. */
 const anywhere = (context: OfferContext): readonly Offer[] => [
-  ...mendings(context),
-  ...context.nodes.flatMap((node) => restorings(node, context)),
+  ...allRepairs(context),
+  ...context.nodes.flatMap((node) => restoreLinkOffers(node, context)),
   ...slowServers(context),
   ...(context.deployment === 'cluster' ? inCluster(context) : newMasters(context)),
 ];
@@ -242,18 +255,18 @@ const gone: Cure = (node, context) => {
     ({ client }) => successor && client !== null && context.isApart(client, successor.name),
   );
   return [
-    ...(isBarred ? healings(context) : []),
-    ...(node?.process === 'frozen' ? revivals(node) : []),
+    ...(isBarred ? networkRepairs(context) : []),
+    ...(node?.process === 'frozen' ? reviveOffers(node) : []),
     ...newMasters(context),
     ...candidacies(context),
     ...handPromotions(context),
-    ...(isHindered ? [...survivors.flatMap(revivals), ...healings(context)] : []),
+    ...(isHindered ? [...survivors.flatMap(reviveOffers), ...networkRepairs(context)] : []),
     ...deadZones(context),
-    ...sentinels.flatMap(revivals),
-    ...(node ? revivals(node) : []),
+    ...sentinels.flatMap(reviveOffers),
+    ...(node ? reviveOffers(node) : []),
     ...heirs.flatMap((heir) => takeovers(heir, context)).filter(({ kind }) => kind === 'promote'),
     ...sentinels
-      .flatMap((sentinel) => replacings(sentinel, context))
+      .flatMap((sentinel) => replaceOffers(sentinel, context))
       .filter(({ who }) => who !== successor?.name),
   ];
 };
@@ -268,7 +281,7 @@ const lost: Cure = (_, context) => {
   return [
     ...newMasters(context),
     ...anywhere(context),
-    ...(isLost ? cheapest.slice(0, few).flatMap((node) => movingsBack(node, context)) : []),
+    ...(isLost ? cheapest.slice(0, few).flatMap((node) => moveBackOffers(node, context)) : []),
   ];
 };
 
@@ -280,10 +293,10 @@ const expectsReplica = (node: ServerView, context: OfferContext): boolean =>
   );
 
 /** min-replicas-to-write counts only direct replicas, so those in a chain can make up the number. */
-const unchainings = (node: ServerView, context: OfferContext): readonly Offer[] =>
+const unchainOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   (context.deployment === 'replication' ? chainedTo(node, context.servers) : [])
     .slice(0, few)
-    .flatMap((replica) => followings(replica, context).filter(({ whom }) => whom === node.name));
+    .flatMap((replica) => followOffers(replica, context).filter(({ whom }) => whom === node.name));
 
 /** A node has missed the failover of a slot that it imports. The old master's return would not tell it either. */
 export const staleImports = (context: OfferContext): readonly Offer[] =>
@@ -297,7 +310,7 @@ export const staleImports = (context: OfferContext): readonly Offer[] =>
         ),
       ),
     )
-    .flatMap((node) => [...finishings(node, context), ...closings(node)].slice(0, 1));
+    .flatMap((node) => [...finishMoveOffers(node, context), ...closeSlotsOffers(node)].slice(0, 1));
 
 const endsByItself: Cure = () => [];
 
@@ -305,12 +318,12 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   dead: gone,
   frozen: gone,
   unreachable: (node, context) => [
-    ...healings(context),
+    ...networkRepairs(context),
     ...atServer((server) => (isMarooned(server, context) ? newMasters(context) : []))(node, context),
   ],
-  slowLink: (node, context) => (node ? restorings(node, context) : []),
+  slowLink: (node, context) => (node ? restoreLinkOffers(node, context) : []),
   oldAddress: lost,
-  noSentinel: (node, context) => [...context.sentinels.flatMap(revivals), ...lost(node, context)],
+  noSentinel: (node, context) => [...context.sentinels.flatMap(reviveOffers), ...lost(node, context)],
   readOnly: (_, context) => [...newMasters(context), ...anywhere(context)],
   masterDown: (_, context) => anywhere(context),
   clusterDown: (_, context) => [...staleImports(context), ...anywhere(context)],
@@ -320,21 +333,21 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
     ...anywhere(context),
   ],
   redirectLoop: (_, { servers }) =>
-    servers.filter(({ relations }) => relations.migrating.length > 0).flatMap(closings),
+    servers.filter(({ relations }) => relations.migrating.length > 0).flatMap(closeSlotsOffers),
   noReplicas: atServer((node, context) => [
     ...anywhere(context),
-    ...unchainings(node, context),
+    ...unchainOffers(node, context),
     ...(expectsReplica(node, context) ? [] : setting(node, context, 'guard', 0)),
-    ...unlockings(node, context),
+    ...unlockOffers(node, context),
   ]),
   outOfMemory: atServer((node, context) => [
     ...setting(node, context, 'memory', 0),
-    ...unlockings(node, context),
+    ...unlockOffers(node, context),
   ]),
   overloaded: atServer(faster),
-  paused: atServer(unpausings),
-  noAuth: atServer(unlockings),
-  maxClients: atServer(unlockings),
+  paused: atServer(unpauseOffers),
+  noAuth: atServer(unlockOffers),
+  maxClients: atServer(unlockOffers),
   busy: endsByItself,
   loading: endsByItself,
   diskStalled: endsByItself,

@@ -9,9 +9,9 @@ import { disputesIn } from './disputes';
 import { isMaster, isReplica, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
-import { revivals } from './repairs';
-import { unlockings, upgrades } from './serverRepairs';
-import { detachings, preferrings, promotions, replacings, switchings } from './slotlessOffers';
+import { reviveOffers } from './repairs';
+import { unlockOffers, upgradeOffers } from './serverRepairs';
+import { detachOffers, preferOffers, promotions, replaceOffers, switchOverOffers } from './slotlessOffers';
 
 const few = 8;
 
@@ -50,8 +50,8 @@ const dangersIn = (context: OfferContext): readonly Danger[] =>
     });
 
 /** A stopped replica cannot be promoted, and would copy its master as soon as it runs. So the master stops first. */
-function awakenings({ keeper, master }: Danger, context: OfferContext): readonly Offer[] {
-  if (!isUp(master)) return revivals(keeper);
+function wakeKeeperOffers({ keeper, master }: Danger, context: OfferContext): readonly Offer[] {
+  if (!isUp(master)) return reviveOffers(keeper);
   // Another replica would take over, and overwrite the keeper in its turn.
   const hasRival =
     context.deployment !== 'replication' &&
@@ -62,25 +62,26 @@ function awakenings({ keeper, master }: Danger, context: OfferContext): readonly
 /** The next step towards making the replica a master, the gentlest first. */
 function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
-  if (!isUp(keeper)) return awakenings(danger, context);
+  if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
   // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
-  if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgrades(keeper);
+  if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgradeOffers(keeper);
   if (context.deployment === 'cluster') return takeovers(keeper, context);
   if (context.deployment !== 'sentinel')
-    return [...promotions(keeper, context), ...detachings(keeper, context)];
+    return [...promotions(keeper, context), ...detachOffers(keeper, context)];
   // Sentinels undo the promotion of a replica that they know.
-  if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0)) return detachings(keeper, context);
+  if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0))
+    return detachOffers(keeper, context);
   // Sentinels cannot promote a replica that turns them away.
-  if (keeper.relations.locked) return unlockings(keeper, context).filter(({ kind }) => kind === 'unlock');
-  const preferred = preferrings(keeper, context);
+  if (keeper.relations.locked) return unlockOffers(keeper, context).filter(({ kind }) => kind === 'unlock');
+  const preferred = preferOffers(keeper, context);
   if (preferred.length > 0) return preferred;
   return context.sentinels
     .filter(({ relations }) => serverNamed(context, relations.wouldPromote)?.relations.hasLastCopy)
-    .flatMap((sentinel) => replacings(sentinel, context));
+    .flatMap((sentinel) => replaceOffers(sentinel, context));
 }
 
 /** The master is back with fewer writes, and its replica has yet to copy it. A replica that was given another master is left alone. */
-const pressing = (context: OfferContext): readonly Danger[] =>
+const urgentDangers = (context: OfferContext): readonly Danger[] =>
   dangersIn(context).filter(
     ({ keeper, master }) =>
       isUp(keeper) &&
@@ -93,11 +94,11 @@ const pressing = (context: OfferContext): readonly Danger[] =>
 
 /** Until the clients leave the emptied master, it takes more writes that cannot be kept together with the replica's. */
 const withClients = ({ keeper, master }: Danger, context: OfferContext): readonly Offer[] =>
-  context.deployment === 'replication' && master.isEndpoint ? switchings(keeper, context) : [];
+  context.deployment === 'replication' && master.isEndpoint ? switchOverOffers(keeper, context) : [];
 
 /** What saves a replica that is about to be overwritten. */
 export const urgentRescues = (context: OfferContext): readonly Offer[] =>
-  pressing(context)
+  urgentDangers(context)
     .slice(0, 1)
     .flatMap((danger) => [...withClients(danger, context), ...rescues(danger, context)].slice(0, 1));
 

@@ -32,7 +32,7 @@ const about =
   (proof: (node: ServerView, context: OfferContext, offer: Offer) => boolean): Proof =>
   (offer, context) => {
     const node = serverNamed(context, offer.who);
-    return node ? proof(node, context, offer) : reunites(offer, context);
+    return node ? proof(node, context, offer) : isSafeToReconnect(offer, context);
   };
 
 /** All sentinels sit out a failed attempt to replace this dead master. They would hear it again long before the next one. */
@@ -157,7 +157,7 @@ const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
   node.relations.lacksWritesOf.length > 0;
 
 /** A sentinel, or a master that votes, can set off a failover in any shard that waits for one. */
-const reunites: Proof = (offer, context) => {
+const isSafeToReconnect: Proof = (offer, context) => {
   if (exposesReplacedMaster(offer, context)) return false;
   const reach = reachOf(offer, context);
   if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
@@ -200,7 +200,7 @@ const reunites: Proof = (offer, context) => {
 /** A replica that leaves its master drops what is still on its way from there. */
 const mayLeave = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
 
-const leads = (node: ServerView, context: OfferContext): boolean =>
+const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
   mayLeave(node) &&
   !node.relations.refusedCopy &&
   keepsAll({ winners: [node], losers: shardOf(node, context) });
@@ -224,7 +224,7 @@ function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
   if (context.deployment !== 'cluster' || (master && !isMissed(master))) return false;
   return context.servers
     .filter((owner) => owner.shard !== node.shard && hasSlots(owner) && isMissed(owner))
-    .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !leads(heir, context)));
+    .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !hasAllWrites(heir, context)));
 }
 
 /** Sentinels keep only one of two running masters. */
@@ -234,29 +234,29 @@ const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): 
   !isHandover(offer) &&
   context.servers.some((one) => one !== node && isUp(one) && isMaster(one) && hasSlots(one));
 
-const crowns = about(
+const isSafeToPromote = about(
   (node, context, offer) =>
     !hasRival(node, context) &&
     !isSecondMaster(node, offer, context) &&
     !electsStaleReplica(node, context) &&
     !mayDepose(reachOf(offer, context), context, node.shard) &&
-    leads((isHandover(offer) && serverNamed(context, node.master)) || node, context),
+    hasAllWrites((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
 /** The offer lets a server take writes, so a master must be the one that stays. */
-const opens = about(
+const isSafeToAllowWrites = about(
   (node, context, offer) =>
     (isReplica(node) ||
-      (hasSlots(node) && !node.failed && isReached(node, context) && leads(node, context))) &&
-    reunites(offer, context),
+      (hasSlots(node) && !node.failed && isReached(node, context) && hasAllWrites(node, context))) &&
+    isSafeToReconnect(offer, context),
 );
 
 /** The offer drops a server's memory, so the disk or a master must have the same. */
-const reboots = about(
+const isSafeToReboot = about(
   (node, context, offer) =>
     (node.prospects?.keeps?.startsWith('aof') === true ||
       shardOf(node, context).some((one) => one !== node && hasSlots(one) && !lacksWritesOf(one, node))) &&
-    reunites(offer, context),
+    isSafeToReconnect(offer, context),
 );
 
 /** Clients write to a master that lacks its writes, and is not its own master after a restart. Only one of the two can stay. */
@@ -292,7 +292,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
   repair: fixKeepsKeys,
   finishMove: about(({ relations }) => relations.stranded?.hasTwins !== true),
-  meet: (offer, context) => addsEmptyServer(offer, context) || reunites(offer, context),
+  meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
   add: always,
   addReplica: always, // it only starts an empty server
   wait: always,
@@ -314,40 +314,40 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
       isCovered(node, context) &&
       !node.isEndpoint &&
       replicasOf(node, context).every((one) => isCovered(one, context)) &&
-      reunites({ ...offer, kind: 'restart' }, context),
+      isSafeToReconnect({ ...offer, kind: 'restart' }, context),
   ),
-  restart: reunites,
+  restart: isSafeToReconnect,
   restartAs: (offer, context) =>
-    staysReadable(offer, context) && reunites({ ...offer, kind: 'restart', whom: '' }, context),
-  thaw: reunites,
-  heal: reunites,
-  healAll: reunites,
-  healLink: reunites,
-  restoreLink: reunites,
-  masterauth: reunites,
-  meetAll: reunites,
-  monitor: reunites,
-  promote: crowns,
-  promoteUnasked: crowns,
-  promoteUnvoted: crowns,
-  repoint: (offer, context) => !writtenReplica(context) && crowns(offer, context),
-  switchOver: crowns,
-  priority: crowns,
-  prefer: crowns,
-  guard: opens,
-  memory: opens,
-  unpause: opens,
+    staysReadable(offer, context) && isSafeToReconnect({ ...offer, kind: 'restart', whom: '' }, context),
+  thaw: isSafeToReconnect,
+  heal: isSafeToReconnect,
+  healAll: isSafeToReconnect,
+  healLink: isSafeToReconnect,
+  restoreLink: isSafeToReconnect,
+  masterauth: isSafeToReconnect,
+  meetAll: isSafeToReconnect,
+  monitor: isSafeToReconnect,
+  promote: isSafeToPromote,
+  promoteUnasked: isSafeToPromote,
+  promoteUnvoted: isSafeToPromote,
+  repoint: (offer, context) => !writtenReplica(context) && isSafeToPromote(offer, context),
+  switchOver: isSafeToPromote,
+  priority: isSafeToPromote,
+  prefer: isSafeToPromote,
+  guard: isSafeToAllowWrites,
+  memory: isSafeToAllowWrites,
+  unpause: isSafeToAllowWrites,
   abortFailover: about(
     (node, context) =>
-      leads(node, context) && !shardOf(node, context).some((one) => isUp(one) && isMaster(one)),
+      hasAllWrites(node, context) && !shardOf(node, context).some((one) => isUp(one) && isMaster(one)),
   ),
-  unlock: opens,
-  processor: opens,
-  reboot: reboots,
-  moveBack: reboots,
+  unlock: isSafeToAllowWrites,
+  processor: isSafeToAllowWrites,
+  reboot: isSafeToReboot,
+  moveBack: isSafeToReboot,
   // R29. Its memory is empty, and the new version loads the copy that it could not read.
   upgrade: about((node, context, offer) =>
-    (node.relations.refusedCopy && node.keys === 0 ? reunites : reboots)(offer, context),
+    (node.relations.refusedCopy && node.keys === 0 ? isSafeToReconnect : isSafeToReboot)(offer, context),
   ),
   follow: about((node, context, { whom }) => {
     const master = serverNamed(context, whom);
@@ -357,7 +357,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   }),
   replace: about((node, context) =>
     context.sentinels.every(({ relations }) =>
-      leads(serverNamed(context, relations.wouldPromote) ?? node, context),
+      hasAllWrites(serverNamed(context, relations.wouldPromote) ?? node, context),
     ),
   ),
   // The slots come without their keys.

@@ -3,7 +3,7 @@
 import { hasSlots, isDispensable, isRetired } from '../diagram/servers';
 import { isUp } from '../run';
 import type { ServerView } from '../run';
-import { cluster, clusterRoles, newcomerMeetings, sharesOwnersId } from './clusterOffers';
+import { cluster, clusterRoles, newcomerMeetOffers, sharesOwnersId } from './clusterOffers';
 import { isOutside } from './clusterRepairs';
 import {
   actingMaster,
@@ -18,7 +18,7 @@ import {
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { followings, groupIn } from './slotlessOffers';
+import { followOffers, groupIn } from './slotlessOffers';
 
 /** redis-cli creates no smaller cluster, so the page suggests none. */
 const fewestMasters = 3;
@@ -53,7 +53,7 @@ function sentinelResets(node: ServerView, context: OfferContext): readonly Offer
 const isEmptyMaster = (node: ServerView, context: OfferContext): boolean =>
   isUp(node) && isMaster(node) && !isStranger(node) && !hasSlots(node) && !sharesOwnersId(node, context);
 
-const fillings = (node: ServerView, context: OfferContext): readonly Offer[] =>
+const fillOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   context.deployment === 'cluster' && isEmptyMaster(node, context)
     ? cluster(context)
         .filter(({ kind }) => kind === 'rebalance')
@@ -78,7 +78,7 @@ const replicaStarts = (node: ServerView, context: OfferContext): readonly Offer[
 
 /** The offers that only a server on its way in or out has. */
 export const scalingOffers = (node: ServerView, context: OfferContext): readonly Offer[] => [
-  ...fillings(node, context),
+  ...fillOffers(node, context),
   ...replicaStarts(node, context),
   ...shutdowns(node, context),
   ...sentinelResets(node, context),
@@ -109,14 +109,14 @@ function inCluster(node: ServerView, context: OfferContext): readonly Offer[] {
   if (hasSlots(node)) return [...replicaStarts(node, context), ...(maySpare ? some('empty') : [])];
   if (isDrained || isReplica(node)) return some('remove');
   // The choice waits until all nodes know it, since only then can it take slots.
-  return fillings(node, context).flatMap((fill) => [fill, ...neediest(some('follow'), context)]);
+  return fillOffers(node, context).flatMap((fill) => [fill, ...neediest(some('follow'), context)]);
 }
 
 function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!node.spare) return node.linkUp || !isUp(node) ? scalingOffers(node, context) : [];
   const master = actingMaster(context);
   if (!master || !isMaster(master) || !canTalk(node, master, context)) return [];
-  return followings(node, context).filter(({ whom }) => whom === master.name);
+  return followOffers(node, context).filter(({ whom }) => whom === master.name);
 }
 
 /** The next steps of one server, the usual one first. */
@@ -153,6 +153,6 @@ export function nextSteps(context: OfferContext): readonly Offer[] {
   // redis-cli adds a server only to a healthy cluster.
   return (
     firstOf(underWay) ??
-    (context.servers.some(({ relations }) => relations.operated) ? [] : newcomerMeetings(context))
+    (context.servers.some(({ relations }) => relations.operated) ? [] : newcomerMeetOffers(context))
   );
 }

@@ -2,7 +2,7 @@
 import { isUp } from '../run';
 import { actingMaster, isMaster, isReached, lacksWritesOf, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { followings, prioritizings, rewatchings } from './slotlessOffers';
+import { followOffers, priorityOffers, rewatchOffers } from './slotlessOffers';
 
 /** Sentinels make a former master a replica only if they know its address. It may have moved, or they were told to forget it. */
 export function forgottenMasters(context: OfferContext): readonly Offer[] {
@@ -17,7 +17,7 @@ export function forgottenMasters(context: OfferContext): readonly Offer[] {
     .filter(
       ({ prospects, relations }) => !prospects?.willFollow && (relations.movedFrom !== null || isUnhindered),
     )
-    .flatMap((node) => followings(node, context).filter(({ whom }) => whom === master.name));
+    .flatMap((node) => followOffers(node, context).filter(({ whom }) => whom === master.name));
 }
 
 /** If only their priority keeps the replicas from being chosen, the one with the most writes gets one. */
@@ -32,7 +32,7 @@ export function candidacies(context: OfferContext): readonly Offer[] {
   if (replicas.some(({ relations }) => relations.priority > 0)) return [];
   return replicas
     .toSorted((a, b) => b.offset - a.offset)
-    .flatMap((node) => prioritizings(node, context))
+    .flatMap((node) => priorityOffers(node, context))
     .slice(0, 1);
 }
 
@@ -40,9 +40,9 @@ export function candidacies(context: OfferContext): readonly Offer[] {
 export function handPromotions(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (context.deployment !== 'sentinel' || !master) return [];
-  const able = replicasOf(master, context).filter((node) => rewatchings(node, context).length > 0);
+  const able = replicasOf(master, context).filter((node) => rewatchOffers(node, context).length > 0);
   const [best] = able
     .toSorted((a, b) => b.offset - a.offset)
     .toSorted((a, b) => Number(lacksWritesOf(a, b)) - Number(lacksWritesOf(b, a)));
-  return best ? rewatchings(best, context) : [];
+  return best ? rewatchOffers(best, context) : [];
 }

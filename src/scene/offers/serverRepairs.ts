@@ -7,7 +7,7 @@ import type { Offer, OfferContext } from './offer';
 
 const usualClients = '10000'; // Redis's default of maxclients
 
-export function unpausings(node: ServerView, { deployment }: OfferContext): readonly Offer[] {
+export function unpauseOffers(node: ServerView, { deployment }: OfferContext): readonly Offer[] {
   if (node.condition !== 'paused' || !obeys(node)) return [];
   if (node.pausedBy === 'command') return [offer('unpause', { who: node }, say(node, 'CLIENT', 'UNPAUSE'))];
   // A cluster gives a manual failover up by itself.
@@ -20,7 +20,7 @@ export const awaitsHeir = (node: ServerView): boolean =>
   isUp(node) && isReplica(node) && node.relations.handsOver;
 
 /** FAILOVER ABORT makes the server a master again. A target that is well takes over before the command arrives. */
-export function abortings(node: ServerView, context: OfferContext): readonly Offer[] {
+export function abortFailoverOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!awaitsHeir(node) || !obeys(node)) return [];
   const heir = serverNamed(context, node.master);
   const isWell = heir && canTalk(node, heir, context) && heir.condition === null && !heir.relations.locked;
@@ -28,7 +28,7 @@ export function abortings(node: ServerView, context: OfferContext): readonly Off
 }
 
 /** A server that has locked its operator out too can only be restarted. */
-export function unlockings(node: ServerView, { config }: OfferContext): readonly Offer[] {
+export function unlockOffers(node: ServerView, { config }: OfferContext): readonly Offer[] {
   const { name: id, relations } = node;
   if (!isUp(node) || !relations.locked) return [];
   if (obeys(node))
@@ -43,7 +43,7 @@ export function unlockings(node: ServerView, { config }: OfferContext): readonly
   return isInFile ? [] : [offer('reboot', { who: node }, { type: 'kill', id }, { type: 'restart', id })];
 }
 
-export function logins(node: ServerView): readonly Offer[] {
+export function masterauthOffers(node: ServerView): readonly Offer[] {
   const { wrongPassword, masterPassword } = node.relations;
   if (!wrongPassword || !obeys(node)) return [];
   const setting = say(node, 'CONFIG', 'SET', 'masterauth', masterPassword);
@@ -51,7 +51,7 @@ export function logins(node: ServerView): readonly Offer[] {
 }
 
 /** A replica that cannot read its master's full copy needs its master's version. */
-export function upgrades(node: ServerView): readonly Offer[] {
+export function upgradeOffers(node: ServerView): readonly Offer[] {
   const {
     name: id,
     relations: { neededVersion: version },
@@ -62,7 +62,7 @@ export function upgrades(node: ServerView): readonly Offer[] {
   ];
 }
 
-export function movingsBack(node: NodeView, { nodes }: OfferContext): readonly Offer[] {
+export function moveBackOffers(node: NodeView, { nodes }: OfferContext): readonly Offer[] {
   const {
     name: id,
     relations: { movedFrom },

@@ -54,18 +54,18 @@ function behind(
   );
 }
 
-const freeing = (node: ServerView) => say(node, 'REPLICAOF', 'NO', 'ONE');
+const replicaOfNoOne = (node: ServerView) => say(node, 'REPLICAOF', 'NO', 'ONE');
 
-export const detachings = (node: ServerView, context: OfferContext): readonly Offer[] =>
+export const detachOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   isReplica(node) && node.master !== null && mayChange(node, context)
-    ? [offer('detach', { who: node, whom: node.master }, freeing(node))]
+    ? [offer('detach', { who: node, whom: node.master }, replicaOfNoOne(node))]
     : [];
 
 /** Sentinels do not send clients to a replica that a person promotes, unless they take it for the master already. */
 export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (!master || !isReplica(node) || !mayChange(node, context)) return [];
-  const freed = [offer('promote', { who: node }, freeing(node))];
+  const freed = [offer('promote', { who: node }, replicaOfNoOne(node))];
   if (context.deployment === 'sentinel')
     return context.sentinels.every(({ follows, failover }) => follows === node.name && !failover)
       ? freed
@@ -81,7 +81,7 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
 }
 
 /** One sentinel is enough: a failover that a person orders needs no agreement. */
-export function replacings(teller: SentinelView, context: OfferContext): readonly Offer[] {
+export function replaceOffers(teller: SentinelView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, teller.follows);
   const heir = serverNamed(context, teller.relations.wouldPromote);
   // A leader that waits for a dead replica gives way to a newer failover.
@@ -118,13 +118,13 @@ export function replacings(teller: SentinelView, context: OfferContext): readonl
 }
 
 /** Sentinels never choose a replica whose priority is 0. */
-export const prioritizings = (node: ServerView, { deployment }: OfferContext): readonly Offer[] =>
+export const priorityOffers = (node: ServerView, { deployment }: OfferContext): readonly Offer[] =>
   deployment === 'sentinel' && isReplica(node) && node.relations.priority === 0 && obeys(node)
     ? [offer('priority', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', usualPriority))]
     : [];
 
 /** A writable replica has writes of its own, which its offset does not show. The sentinels choose it only by its priority. */
-export function preferrings(node: ServerView, context: OfferContext): readonly Offer[] {
+export function preferOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, node.master);
   if (!master || isUp(master) || !obeys(node) || node.relations.priority <= 1) return [];
   const isPassedOver = context.sentinels.some(({ relations }) => {
@@ -137,7 +137,7 @@ export function preferrings(node: ServerView, context: OfferContext): readonly O
 }
 
 /** The commands that make a sentinel watch this master, and forget the one before. */
-function watching(sentinel: SentinelView, master: ServerView, context: OfferContext) {
+function monitorCommands(sentinel: SentinelView, master: ServerView, context: OfferContext) {
   const { config } = context;
   if (!config) return [];
   const group = groupIn(context);
@@ -154,11 +154,11 @@ function watching(sentinel: SentinelView, master: ServerView, context: OfferCont
 }
 
 /** For a sentinel that watches nothing, or an address at which no server is. */
-export function monitorings(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+export function monitorOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
   const whom = actingMaster(context);
   if (!context.config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
     return [];
-  return [offer('monitor', { who: sentinel, whom }, ...watching(sentinel, whom, context))];
+  return [offer('monitor', { who: sentinel, whom }, ...monitorCommands(sentinel, whom, context))];
 }
 
 /** Q8. No sentinel will choose a replica of the dead master, however many of them come back. */
@@ -173,7 +173,7 @@ export function areReplicasStale(context: OfferContext): boolean {
  * Q8. The master is dead, and its replicas lost it too long before the sentinels did. Not even SENTINEL FAILOVER chooses one then,
  * so a person does all the steps. A sentinel that missed them would go on naming the old master, so the dead ones are started first.
  */
-export function rewatchings(node: ServerView, context: OfferContext): readonly Offer[] {
+export function rewatchOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { config, sentinels } = context;
   const master = actingMaster(context);
   if (!config || !master || !areReplicasStale(context)) return [];
@@ -191,33 +191,33 @@ export function rewatchings(node: ServerView, context: OfferContext): readonly O
       'rewatch',
       { who: node, amount: dead.length },
       ...dead.map(({ name }) => ({ type: 'restart', id: name }) as const),
-      freeing(node),
+      replicaOfNoOne(node),
       ...others.map((one) => say(one, 'REPLICAOF', ...placeOf(node))),
-      ...sentinels.flatMap((each) => watching(each, node, context)),
+      ...sentinels.flatMap((each) => monitorCommands(each, node, context)),
     ),
   ];
 }
 
 export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): readonly Offer[] => [
-  ...replacings(sentinel, context),
-  ...monitorings(sentinel, context),
+  ...replaceOffers(sentinel, context),
+  ...monitorOffers(sentinel, context),
 ];
 
 /** Without sentinels, only a person can tell the clients of another master. */
-export const repointings = (node: ServerView): readonly Offer[] =>
+export const repointOffers = (node: ServerView): readonly Offer[] =>
   isUp(node) && isMaster(node) && node.isEndpoint === false
     ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
     : [];
 
 /** A replica leaves its master, and takes the clients along. */
-export const switchings = (node: ServerView, context: OfferContext): readonly Offer[] =>
+export const switchOverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   node.isEndpoint === false && !node.cutOff && !node.relations.locked
-    ? detachings(node, context).map(({ actions }) =>
+    ? detachOffers(node, context).map(({ actions }) =>
         offer('switchOver', { who: node }, ...actions, { type: 'repoint', id: node.name }),
       )
     : [];
 
-export function followings(node: ServerView, context: OfferContext): readonly Offer[] {
+export function followOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!mayChange(node, context)) return [];
   const own = behind(node, context);
   return context.servers
@@ -229,17 +229,17 @@ export function followings(node: ServerView, context: OfferContext): readonly Of
 export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
   const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) => [
     ...promotions(each, context),
-    ...rewatchings(each, context),
+    ...rewatchOffers(each, context),
   ]);
   const isFreed = promoted.some(({ actions: [first] }) => first && 'id' in first && first.id === node.name);
   const tellers = context.sentinels.filter(({ follows }) => follows === node.name);
   return [
     ...promoted,
-    ...(isFreed ? [] : detachings(node, context)),
-    ...repointings(node),
-    ...prioritizings(node, context),
-    ...preferrings(node, context),
-    ...tellers.flatMap((teller) => replacings(teller, context)).slice(0, 1),
-    ...followings(node, context),
+    ...(isFreed ? [] : detachOffers(node, context)),
+    ...repointOffers(node),
+    ...priorityOffers(node, context),
+    ...preferOffers(node, context),
+    ...tellers.flatMap((teller) => replaceOffers(teller, context)).slice(0, 1),
+    ...followOffers(node, context),
   ];
 }
