@@ -9,7 +9,7 @@ import type { Report } from '../../src/node/cli/audit/report';
 import { hashslot, tempFolder } from '../../src/node/cli/testdata/program';
 import { needing, withRedis } from './needs';
 import { claimPlace } from './place';
-import type { Place } from './place';
+import type { LoopbackPlace } from './place';
 import { createSentinel, createServer, findRedis, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
 
@@ -17,7 +17,7 @@ const folder = tempFolder();
 const servers: Server[] = [];
 const clients: Redis[] = [];
 const PATIENT = { timeout: 30_000 };
-let place: Place;
+let place: LoopbackPlace;
 
 const seatAt = (port: number) => ({
   ip: place.ip,

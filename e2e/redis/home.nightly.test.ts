@@ -11,7 +11,7 @@ import type { Instant } from '../../src/engine';
 import type { Config } from '../../src/engine/config';
 import { composeOf } from '../../src/export/compose';
 import { sentinelsOf, serversOf } from '../../src/export/places';
-import type { Place } from '../../src/export/places';
+import type { ServerPlace } from '../../src/export/places';
 import type { Reply } from '../../src/runs/rediscli';
 import { readTopology } from '../../src/audit/read';
 import { isMistake, parseTranscript } from '../../src/runs/transcript';
@@ -35,14 +35,14 @@ function worldOf(...lines: readonly string[]): Config {
 async function atHome(config: Config, use: (servers: readonly Server[]) => Promise<void>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-home-'));
   const { ip, release } = await claimPlace();
-  const site = ({ name, port }: Place) => ({
+  const site = ({ name, port }: ServerPlace) => ({
     ip,
     port,
     program: program ?? '',
     folder: join(folder, name),
   });
   const here = { bind: ip, 'bind-source-addr': ip, logfile: 'log' };
-  const linesOf = ({ directives }: Place) => Object.entries({ ...directives, ...here });
+  const linesOf = ({ directives }: ServerPlace) => Object.entries({ ...directives, ...here });
   const servers = serversOf(config).map((place) => {
     const server = createServer(site(place), null);
     writeDirectives(server, new Map(linesOf(place)));

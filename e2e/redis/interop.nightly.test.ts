@@ -14,7 +14,7 @@ import type { Note } from '../../src/engine/record';
 import { openConnection } from './connection';
 import type { Connection } from './connection';
 import { claimPlace } from './place';
-import type { Place } from './place';
+import type { LoopbackPlace } from './place';
 import { createServer, findServer, kill, start, writeDirectives } from './server';
 import type { Server } from './server';
 import { withRedis } from './needs';
@@ -38,7 +38,7 @@ interface Member extends Asked {
   readonly server: Server;
 }
 
-let place: Place;
+let place: LoopbackPlace;
 let folder: string;
 let masters: readonly Member[];
 let replica: Member;

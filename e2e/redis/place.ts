@@ -4,7 +4,7 @@
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-export interface Place {
+export interface LoopbackPlace {
   readonly ip: string;
   release(): void;
 }
@@ -12,10 +12,10 @@ export interface Place {
 const LOCK_PORT = 6999; // whoever holds it has the address; beside the ports of the nodes, 7000 and on
 
 /** An address that nobody else has claimed; `wanted` where names must lead to it. */
-export const claimPlace = (wanted: string | null = null): Promise<Place> =>
+export const claimPlace = (wanted: string | null = null): Promise<LoopbackPlace> =>
   wanted === null ? claimAny() : waitFor(wanted);
 
-async function waitFor(ip: string): Promise<Place> {
+async function waitFor(ip: string): Promise<LoopbackPlace> {
   for (let tries = 0; tries < 600; tries++) {
     const release = await lock(ip);
     if (release) return { ip, release };
@@ -24,7 +24,7 @@ async function waitFor(ip: string): Promise<Place> {
   throw new Error(`${ip} does not become free`);
 }
 
-async function claimAny(): Promise<Place> {
+async function claimAny(): Promise<LoopbackPlace> {
   const first = Math.floor(Math.random() * 990);
   for (let tries = 0; tries < 990; tries++) {
     const number = 10 + ((first + tries) % 990); // never 127.0.0.x

@@ -26,7 +26,7 @@ const closing = /^(?:quit|client kill)/i;
 const RETRY_MS = 100;
 
 /** Servers that are spoken to over TCP, whoever runs them. */
-export interface Place {
+export interface ServedPlace {
   readonly setting: Setting;
   /** Where each listens: n1 …, s1 …. */
   readonly servers: readonly Address[];
@@ -49,7 +49,7 @@ interface Address {
   readonly port: number;
 }
 
-interface Stage extends Place {
+interface Stage extends ServedPlace {
   readonly connections: Map<string, Connection>;
   /** Since the last line was done. */
   arrivals: Arrival[];
@@ -69,7 +69,7 @@ const namesIn = (
   ]);
 
 /** Servers of a world that has been begun for a scenario. */
-export interface Opened extends Pick<Place, 'servers' | 'sentinels' | 'does'> {
+export interface Opened extends Pick<ServedPlace, 'servers' | 'sentinels' | 'does'> {
   end(): Promise<void>;
 }
 
@@ -93,7 +93,7 @@ export async function runOnServers(
 }
 
 /** Carries the lines out at servers that are there. */
-async function runLines(lines: readonly Line[], place: Place): Promise<Story> {
+async function runLines(lines: readonly Line[], place: ServedPlace): Promise<Story> {
   const stage: Stage = {
     ...place,
     connections: new Map(),

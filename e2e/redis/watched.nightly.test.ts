@@ -12,7 +12,7 @@ import type { Bridge } from '../../src/node/bridge';
 import { bridgeOnFreePorts } from '../../src/node/bridge/testdata/testing';
 import type { Note } from '../../src/engine/record';
 import { claimPlace } from './place';
-import type { Place } from './place';
+import type { LoopbackPlace } from './place';
 import { onLinux } from './needs';
 
 const ignore = (): void => {};
@@ -36,7 +36,7 @@ const noted = (bridge: Bridge, fits: (note: Note) => boolean): Promise<Note> =>
   });
 
 onLinux.describe('a master that is watched', () => {
-  let place: Place;
+  let place: LoopbackPlace;
   let bridge: Bridge;
   beforeAll(async () => {
     place = await claimPlace();

@@ -4,7 +4,7 @@ import type { Config } from '../engine/config';
 import { traitsOf, versionsAmong } from '../engine/versions';
 import type { Version } from '../engine/versions';
 import { commonOf, sentinelsOf, serversOf } from './places';
-import type { Directives, Place } from './places';
+import type { ServerPlace, Directives } from './places';
 import { clientOf, stepsOf } from './steps';
 import { comment, key, literal, quoted } from './yaml';
 
@@ -89,7 +89,7 @@ const anchor = (
 ${[...mode, ...wordsOf(common)].map((words) => `    ${words},\n`).join('')}  ]
 `;
 
-function serviceOf(kind: string, { name, ip, port, directives }: Place, common: Directives): string {
+function serviceOf(kind: string, { name, ip, port, directives }: ServerPlace, common: Directives): string {
   const own = Object.entries(directives).filter(([directive]) => !(directive in common));
   return `  ${key(name)}:
     <<: *${kind}
@@ -100,7 +100,7 @@ function serviceOf(kind: string, { name, ip, port, directives }: Place, common: 
 }
 
 /** Nobody else may have it. */
-function nameBeside(servers: readonly Place[]): string {
+function nameBeside(servers: readonly ServerPlace[]): string {
   let name = 'build';
   while (servers.some((server) => server.name.toLowerCase() === name)) name += '-it';
   return name;

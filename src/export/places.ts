@@ -6,7 +6,7 @@ import { isSentinelName } from '../engine/names';
 import type { PlacedServer } from '../engine/servers';
 import type { Version } from '../engine/versions';
 
-export interface Place {
+export interface ServerPlace {
   readonly name: string;
   readonly ip: string;
   readonly port: number;
@@ -16,7 +16,7 @@ export interface Place {
   readonly directives: Directives;
 }
 
-export interface RealServer extends Place {
+export interface RealServer extends ServerPlace {
   readonly master: string | null;
   readonly slots: PlacedServer['slots'];
   readonly epoch: number;
@@ -70,7 +70,7 @@ const clustered: Directives = {
   'cluster-preferred-endpoint-type': 'hostname',
 };
 
-export function sentinelsOf(config: Config): readonly Place[] {
+export function sentinelsOf(config: Config): readonly ServerPlace[] {
   if (config.deployment !== 'sentinel') return [];
   const before = serversOf(config).length;
   return Array.from({ length: config.sentinels }, (_, index) => {
@@ -130,7 +130,7 @@ function firstSlot(index: number, masters: number): number {
 }
 
 /** What is in every redis.conf. */
-export const commonOf = ([first, ...others]: readonly Place[]): Directives =>
+export const commonOf = ([first, ...others]: readonly ServerPlace[]): Directives =>
   Object.fromEntries(
     Object.entries(first?.directives ?? {}).filter(
       ([name, value]) => name !== 'port' && others.every(({ directives }) => directives[name] === value),

@@ -3,7 +3,7 @@
 import type { Config } from '../engine/config';
 import { traitsOf } from '../engine/versions';
 import { sentinelsOf, serversOf } from './places';
-import type { Place, RealServer } from './places';
+import type { ServerPlace, RealServer } from './places';
 
 const GROUP = 'mymaster';
 /** Without its master's password, for example, a replica never gets the data. */
@@ -15,7 +15,7 @@ export const clientOf = (config: Config): string => `${traitsOf(config).programP
 type Called<Process> = Process & { readonly client: string };
 type Server = Called<RealServer>;
 
-const calledIn = <Process extends Place>(
+const calledIn = <Process extends ServerPlace>(
   config: Config,
   all: readonly Process[],
 ): readonly Called<Process>[] => all.map((process) => ({ ...process, client: clientOf(config) }));
@@ -31,7 +31,10 @@ export function stepsOf(config: Config): readonly string[] {
 const word = (text: string): string =>
   /^[\w.,:/@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-const cli = ({ client, ip, port, password }: Called<Place>, ...words: readonly (string | number)[]): string =>
+const cli = (
+  { client, ip, port, password }: Called<ServerPlace>,
+  ...words: readonly (string | number)[]
+): string =>
   [
     `${client} -h ${ip} -p ${port}`,
     ...(password === '' ? [] : [`-a ${word(password)} --no-auth-warning`]),

@@ -1,7 +1,7 @@
 // The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
-import type { Judged, Remark, Verdict } from '../lessons/verdict';
+import type { Judged, Remark, WorkVerdict } from '../lessons/verdict';
 
-export type Unjudged = Exclude<Verdict, { readonly kind: 'judged' }>;
+export type Unjudged = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
 
 export interface ClassTexts {
   /** The number that the teacher has given to the student, and who is using this browser. */

@@ -2,7 +2,7 @@
 import { seededShare } from '../engine';
 
 /** The indexes of the answers. The same lesson, step and seed give the same order in every language. */
-export function answerOrder(count: number, { id, step, seed }: Place): readonly number[] {
+export function answerOrder(count: number, { id, step, seed }: QuestionPlace): readonly number[] {
   const lesson = Array.from(id.slice(0, 100)).reduce(
     (sum, letter) => (31 * sum + letter.charCodeAt(0)) % 9973,
     0,
@@ -11,7 +11,7 @@ export function answerOrder(count: number, { id, step, seed }: Place): readonly 
   return Array.from({ length: count }, (_, index) => index).toSorted((a, b) => draw(a) - draw(b));
 }
 
-export interface Place {
+export interface QuestionPlace {
   readonly id: string;
   /** From 1. */
   readonly step: number;

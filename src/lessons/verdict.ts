@@ -19,7 +19,7 @@ import type { Roster } from './roster';
 import { partFor, rubricOf, stepsIn } from './rubric';
 import type { Rubric, RubricPart } from './rubric';
 
-export type Verdict =
+export type WorkVerdict =
   /** The link cannot be read: it was cut short, or changed. */
   | { readonly kind: 'refused'; readonly refusal: ShareRefusal }
   /** A shared run that was not handed in from a lesson. */
@@ -74,7 +74,7 @@ export type Remark =
 export interface Row extends Pick<Pasted, 'line' | 'beside' | 'near' | 'link'>, Author {
   /** From 1. */
   readonly row: number;
-  readonly verdict: Verdict;
+  readonly verdict: WorkVerdict;
 }
 
 export interface Course extends Roster {
@@ -141,7 +141,10 @@ function memoized(engine: Engine): Engine {
 }
 
 /** The version and the part that a link names; or why there is none. */
-function locate(task: Task, course: Course): Located | { readonly part?: never; readonly verdict: Verdict } {
+function locate(
+  task: Task,
+  course: Course,
+): Located | { readonly part?: never; readonly verdict: WorkVerdict } {
   const { lesson, version, part: named } = task;
   const own = lesson === OWN ? (course.own ?? []) : [];
   const versions =
@@ -199,7 +202,7 @@ interface Submission {
 async function judgeRun(
   { author, run, task, earlier, isUsual }: Submission,
   course: Course,
-): Promise<Verdict> {
+): Promise<WorkVerdict> {
   if (!task) return { kind: 'noLesson' };
   const located = locate(task, course);
   if (!located.part) return located.verdict;

@@ -5,7 +5,7 @@ import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import { rangeText } from '../../i18n/format';
 import { commonOf, isDecided, serversOf } from '../../export/places';
-import type { Directives, Place } from '../../export/places';
+import type { Directives, ServerPlace } from '../../export/places';
 import type { ReportData, ReportServer } from './report';
 
 export const inventoryOf = (model: Model): Pick<ReportData, 'servers' | 'settings'> => ({
@@ -46,7 +46,7 @@ function settingsOf({ config, topology }: Model): ReportData['settings'] {
     Object.entries(directives).filter(
       ([name, value]) => !isDecided(name) && !secret.test(name) && usual[name] !== value,
     );
-  const own = ({ name, directives }: Place) =>
+  const own = ({ name, directives }: ServerPlace) =>
     linesOf(directives)
       .filter(([directive]) => !(directive in common))
       // The model has settings that stand in for old data and full memory.

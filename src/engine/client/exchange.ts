@@ -9,7 +9,7 @@ import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import { keySlot } from '../server/keyspace/slot';
 import { memberFor, watchAge } from './group';
-import type { Group } from './groupState';
+import type { ClientGroup } from './groupState';
 import { firstKey, isWrite } from './keys';
 import { listeningPurpose, rememberListening } from './listening';
 import { ASKING_ANSWER, askingRequest, learnNode, linkAt, randomNode, readAddress, transmit } from './links';
@@ -106,7 +106,7 @@ export function askByTable(client: ClientState, exchange: Exchange, out: Outbox)
 }
 
 /** C74, C75. While no master is known, the command waits and is tried again soon. */
-function askGroup(client: ClientState, group: Group, exchange: Exchange, out: Outbox): void {
+function askGroup(client: ClientState, group: ClientGroup, exchange: Exchange, out: Outbox): void {
   const node = memberFor(group, exchange, out);
   if (node >= 0) return ask(client, exchange, node, out);
   findMaster(client, group, out);

@@ -2,14 +2,18 @@
 // Source: SPEC C74, C76; ioredis (role, preferredSlaves), redis-py (master_for, slave_for). Boundary: sentinels.ts finds masters.
 import type { Outbox } from '../kernel/process';
 import type { Reply } from '../server/reply';
-import type { Group } from './groupState';
+import type { ClientGroup } from './groupState';
 import { isRead } from './keys';
 import { linkAt } from './links';
 import { tell } from './said';
 import type { ClientState, Exchange } from './state';
 
 /** C74. Writes go to the master; reads go to the master, to a replica, or to either. -1 while no server is known. */
-export function memberFor(group: Group, { request, next, lost, purpose }: Exchange, out: Outbox): number {
+export function memberFor(
+  group: ClientGroup,
+  { request, next, lost, purpose }: Exchange,
+  out: Outbox,
+): number {
   const { master, readFrom, replicas } = group;
   if (readFrom === 'master' || purpose !== 'pool' || !isRead(request.argv)) return master;
   const all = readFrom === 'any' && master >= 0 ? [master, ...replicas] : replicas;

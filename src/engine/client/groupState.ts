@@ -18,7 +18,7 @@ interface Search {
 }
 
 /** What a client knows of one master and its replicas. */
-export interface Group {
+export interface ClientGroup {
   readonly readFrom: ReadFrom;
   /** Index in the client's nodes, or -1 while the master is not known. */
   master: number;
@@ -47,7 +47,12 @@ export interface GroupOptions {
 
 export const MASTER_NAME = 'mymaster';
 
-export const createGroup = ({ readFrom, members, sentinels, name = MASTER_NAME }: GroupOptions): Group => ({
+export const createGroup = ({
+  readFrom,
+  members,
+  sentinels,
+  name = MASTER_NAME,
+}: GroupOptions): ClientGroup => ({
   name,
   readFrom,
   master: sentinels.length > 0 ? -1 : 0,

@@ -5,7 +5,7 @@ import type { NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds, seconds } from '../kernel/time';
 import type { Reply } from '../server/reply';
 import { createRequest } from '../server/resp';
-import type { Group } from './groupState';
+import type { ClientGroup } from './groupState';
 import { closeLink, learnNode, linkAt, transmit } from './links';
 import { tell } from './said';
 import { SESSIONS, createLink } from './state';
@@ -31,7 +31,7 @@ const LISTEN_PAUSE = seconds(1);
 const ask = (...argv: string[]) => createRequest(argv, { exchange: 0, cause: NO_NOTE });
 
 /** C75. Starts a search for the master, unless one is running. */
-export function findMaster(client: ClientState, group: Group, out: Outbox): void {
+export function findMaster(client: ClientState, group: ClientGroup, out: Outbox): void {
   if (group.sentinels.length === 0 || group.search !== null) return;
   group.search = { step: 'pause', asked: -1 };
   askSentinel(client, group, group.search, out);
@@ -39,8 +39,8 @@ export function findMaster(client: ClientState, group: Group, out: Outbox): void
 
 function askSentinel(
   client: ClientState,
-  group: Group,
-  search: NonNullable<Group['search']>,
+  group: ClientGroup,
+  search: NonNullable<ClientGroup['search']>,
   out: Outbox,
 ): void {
   const index = QUESTIONS + group.next;
@@ -59,7 +59,7 @@ const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (
 const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (reply.items ?? []) : []);
 
 /** C75. The address from a sentinel is only a hint, so the client asks that server for its role. */
-export function onAddress(client: ClientState, group: Group, reply: Reply, out: Outbox): void {
+export function onAddress(client: ClientState, group: ClientGroup, reply: Reply, out: Outbox): void {
   const { search } = group;
   if (search === null) return;
   const [ip, port] = itemsOf(reply).map(textOf);
@@ -73,7 +73,7 @@ export function onAddress(client: ClientState, group: Group, reply: Reply, out: 
 /** C75. If the server says that it is a master, the search ends. Else another sentinel is asked soon. */
 export function onRole(
   client: ClientState,
-  group: Group,
+  group: ClientGroup,
   reply: Reply,
   cause: NoteNumber,
   out: Outbox,
@@ -95,7 +95,7 @@ export function onRole(
 }
 
 /** C74. Leaves out replicas that the sentinel holds down or cannot reach. */
-export function onReplicas(client: ClientState, group: Group, reply: Reply, out: Outbox): void {
+export function onReplicas(client: ClientState, group: ClientGroup, reply: Reply, out: Outbox): void {
   group.replicas = itemsOf(reply).flatMap((item) => {
     const words = itemsOf(item).map(textOf);
     const field = (name: string): string => words[words.indexOf(name) + 1] ?? '';
@@ -107,7 +107,7 @@ export function onReplicas(client: ClientState, group: Group, reply: Reply, out:
 }
 
 /** C75. The search has failed here. It continues with the next sentinel after a pause. */
-function searchOn(group: Group, out: Outbox): void {
+function searchOn(group: ClientGroup, out: Outbox): void {
   const { search } = group;
   if (search === null) return;
   search.step = 'pause';
@@ -117,7 +117,7 @@ function searchOn(group: Group, out: Outbox): void {
 }
 
 /** C75. Continues after a pause, or returns the index of a connection that did not answer and must be closed. */
-export function onSearchTimer(client: ClientState, group: Group, out: Outbox): number {
+export function onSearchTimer(client: ClientState, group: ClientGroup, out: Outbox): number {
   const { search } = group;
   if (search === null) return -1;
   if (search.step !== 'pause') return search.asked;
@@ -128,7 +128,7 @@ export function onSearchTimer(client: ClientState, group: Group, out: Outbox): n
 /** C75. A connection was lost: to the master, to a sentinel that was asked, or to the one with the subscription. */
 export function onGroupLost(
   client: ClientState,
-  group: Group,
+  group: ClientGroup,
   { index, waiting }: { readonly index: number; readonly waiting: readonly number[] },
   out: Outbox,
 ): void {
@@ -138,14 +138,14 @@ export function onGroupLost(
 }
 
 /** C75. The server is no longer the master. Looks for the new one. */
-export function leaveMaster(client: ClientState, group: Group, out: Outbox): void {
+export function leaveMaster(client: ClientState, group: ClientGroup, out: Outbox): void {
   if (group.sentinels.length === 0) return;
   group.master = -1;
   findMaster(client, group, out);
 }
 
 /** C75. Subscribes at one sentinel. When that connection is lost, another sentinel takes its place. */
-export function listenForSwitch(client: ClientState, group: Group, out: Outbox): void {
+export function listenForSwitch(client: ClientState, group: ClientGroup, out: Outbox): void {
   if (client.sessions.get(LISTENING)?.connection != null) return;
   client.sessions.delete(LISTENING);
   openTo(client, LISTENING, group.sentinels[group.next]);
@@ -153,7 +153,7 @@ export function listenForSwitch(client: ClientState, group: Group, out: Outbox):
 }
 
 /** C75. If a sentinel's message names another master, returns the index of the present one, else -1. */
-export function replacedMaster(client: ClientState, group: Group, reply: Reply): number {
+export function replacedMaster(client: ClientState, group: ClientGroup, reply: Reply): number {
   const items = 'items' in reply ? (reply.items ?? []) : [];
   const [word, channel, message = ''] = items.map(textOf);
   if (word !== 'message' || channel !== SWITCH || group.master < 0) return -1;

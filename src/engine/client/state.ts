@@ -2,7 +2,7 @@
 // Source: the design that ioredis and node-redis share (a pool of nodes, a slot table, commands in flight).
 import type { Distribution } from './distribution';
 import { createGroup } from './groupState';
-import type { Group, GroupOptions } from './groupState';
+import type { ClientGroup, GroupOptions } from './groupState';
 import { NO_NOTE } from '../kernel/process';
 import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
 import { ZERO } from '../kernel/time';
@@ -115,7 +115,7 @@ export interface ClientState {
   refreshing: number;
   refreshedAt: Instant | null;
   /** Only without a cluster, and not in a plain client. */
-  readonly group: Group | null;
+  readonly group: ClientGroup | null;
   readonly workload: Workload | null;
   /** The latest note about trouble or a redirect. It is the cause of what the client then does by itself. */
   why: NoteNumber;

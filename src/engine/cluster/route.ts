@@ -2,7 +2,7 @@
 // Source: SPEC S11, M4, M5, M7; getNodeByQuery, clusterRedirectBlockedClientIfNeeded. Boundary: the replies are server/render.ts.
 import type { Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
-import type { Query, Verdict, Waiting } from '../server/deployment';
+import type { Query, RouteVerdict, Waiting } from '../server/deployment';
 import { holdsKey, keySlot } from '../server';
 import { clientAddress, endpointOf } from './announce';
 import type { ClusterState, NodeState, OpenSlot } from './cluster';
@@ -17,7 +17,7 @@ type Names = Pick<Outbox, 'now' | 'textOf' | 'ownerName'>;
  * it, 4) M4. the slot is open at this end, 5) the owner is this node, or this node is a replica of it and the client may
  * read there. Otherwise the client is sent to the owner.
  */
-export function route(node: NodeState, query: Query, names: Names): Verdict {
+export function route(node: NodeState, query: Query, names: Names): RouteVerdict {
   const { cluster } = node;
   const { keys } = query;
   const first = keys[0];
@@ -34,7 +34,7 @@ export function route(node: NodeState, query: Query, names: Names): Verdict {
 }
 
 /** S11. A cluster that is down serves no keys. Parameters may allow reads and shard channels. */
-function whileDown({ cluster, server }: NodeState, query: Query): Verdict | null {
+function whileDown({ cluster, server }: NodeState, query: Query): RouteVerdict | null {
   if (cluster.state === 'ok') return null;
   const { parameters } = server;
   const cause = cluster.why.down;
@@ -50,7 +50,7 @@ function whileDown({ cluster, server }: NodeState, query: Query): Verdict | null
  * still here, gets ASK if none is, and TRYAGAIN if some are. At the importing end it is served only after
  * ASKING, and with several keys only if all of them have come.
  */
-function whileOpen(node: NodeState, query: Query, slot: number, names: Names): Verdict | null {
+function whileOpen(node: NodeState, query: Query, slot: number, names: Names): RouteVerdict | null {
   const { cluster } = node;
   if (cluster.migrating.size === 0 && cluster.importing.size === 0) return null;
   if (!iAmMaster(cluster) && !query.readonlyClient) return null; // M8. a replica's marks
@@ -73,7 +73,7 @@ function whileOpen(node: NodeState, query: Query, slot: number, names: Names): V
 const countMissing = ({ server }: NodeState, { keys }: Query, { now }: Names): number =>
   keys.filter((key) => !holdsKey(server, key, now)).length;
 
-function whenClosed(node: NodeState, query: Query, slot: number, names: Names): Verdict {
+function whenClosed(node: NodeState, query: Query, slot: number, names: Names): RouteVerdict {
   const { cluster } = node;
   const owner = ownerOf(cluster.ownership, slot);
   if (owner === cluster.id) return { type: 'here' };
@@ -83,7 +83,7 @@ function whenClosed(node: NodeState, query: Query, slot: number, names: Names): 
 }
 
 /** M7. A blocked client waits for a write. So it may also wait at a node that imports the slot and is about to own it. */
-export function routeWaiting(node: NodeState, { key, readsOnly }: Waiting, names: Names): Verdict {
+export function routeWaiting(node: NodeState, { key, readsOnly }: Waiting, names: Names): RouteVerdict {
   const { cluster } = node;
   const { ownership, why } = cluster;
   if (cluster.state === 'fail') return { type: 'down', why: 'state', cause: why.down };
@@ -106,7 +106,7 @@ function elsewhere(
   slot: number,
   { peer, why: cause }: OpenSlot,
   names: Names,
-): Verdict {
+): RouteVerdict {
   const { port } = clientAddress(node.cluster.table, peer, names);
   return {
     type,

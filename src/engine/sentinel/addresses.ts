@@ -2,7 +2,7 @@
 // announceSentinelAddr, sentinelAddrEqualsHostname, sentinelGetCurrentMasterAddress. Boundary: reads only.
 import type { Address, Outbox } from '../kernel/process';
 import { numericHost } from './numericHost';
-import type { Master, Place, Replica, SentinelState } from './state';
+import type { HostAddress, Master, Replica, SentinelState } from './state';
 
 /** What it takes to look up a host name. */
 export interface Resolver {
@@ -18,7 +18,7 @@ export const resolveHost = ({ sentinel, out }: Resolver, host: string): string |
 export type Nowhere = 'Invalid port number.' | "Can't resolve instance hostname.";
 
 /** Q16. Somebody whose name may lead somewhere later can be watched all the same. */
-export function readPlace(resolver: Resolver, { ip: host, port }: Address): Place | Nowhere {
+export function readPlace(resolver: Resolver, { ip: host, port }: Address): HostAddress | Nowhere {
   if (port < 0 || port > 65_535) return 'Invalid port number.';
   const ip = resolveHost(resolver, host);
   if (ip === null && !resolver.sentinel.resolveHostnames) return "Can't resolve instance hostname.";
@@ -26,30 +26,33 @@ export function readPlace(resolver: Resolver, { ip: host, port }: Address): Plac
 }
 
 /** Q16. Null when nobody can be there. */
-export function placeOrNowhere(resolver: Resolver, address: Address): Place | null {
+export function placeOrNowhere(resolver: Resolver, address: Address): HostAddress | null {
   const place = readPlace(resolver, address);
   return typeof place === 'string' ? null : place;
 }
 
 /** Q16. Null as well when the name leads nowhere yet. */
-export function placeOf(resolver: Resolver, address: Address): Place | null {
+export function placeOf(resolver: Resolver, address: Address): HostAddress | null {
   const place = placeOrNowhere(resolver, address);
   return place?.ip === '' ? null : place;
 }
 
 /** Q16. The address that others are told: with announce-hostnames the name, else the ip. */
-export const announced = ({ announceHostnames }: SentinelState, { host, ip, port }: Place): Address => ({
+export const announced = (
+  { announceHostnames }: SentinelState,
+  { host, ip, port }: HostAddress,
+): Address => ({
   ip: announceHostnames ? host : ip,
   port,
 });
 
-export const asGiven = ({ host, port }: Place): Address => ({ ip: host, port });
+export const asGiven = ({ host, port }: HostAddress): Address => ({ ip: host, port });
 
-export const samePlace = (a: Place, b: Place): boolean =>
+export const samePlace = (a: HostAddress, b: HostAddress): boolean =>
   a.port === b.port && (a.ip === b.ip || a.host.toLowerCase() === b.host.toLowerCase());
 
 /** Q16. Whether what somebody has said leads there. A name that leads nowhere is compared as it is. */
-export function leadsTo(resolver: Resolver, said: Address, { host, ip, port }: Place): boolean {
+export function leadsTo(resolver: Resolver, said: Address, { host, ip, port }: HostAddress): boolean {
   if (said.port !== port) return false;
   const there = resolveHost(resolver, said.ip);
   if (there !== null) return there === ip;
@@ -60,7 +63,7 @@ export const promotedOf = ({ promoted, replicas }: Master): Replica | null =>
   promoted === null ? null : (replicas.get(promoted) ?? null);
 
 /** Q10. The group's master as others are told: during a failover the promoted replica, once it has confirmed its role. */
-export function currentAddress(master: Master): Place {
+export function currentAddress(master: Master): HostAddress {
   const promoted = promotedOf(master);
   const confirmed = master.failover === 'reconf_slaves' || master.failover === 'update_config';
   return promoted !== null && confirmed ? promoted.address : master.address;

@@ -9,7 +9,7 @@ import { addressText } from './events';
 import { int } from './numbers';
 import { rewritten } from './rewrite';
 import type { Setting } from './rewrite';
-import type { ConfFile, Master, Place, SentinelProcess, SentinelState } from './state';
+import type { ConfFile, HostAddress, Master, SentinelProcess, SentinelState } from './state';
 import type { Turn } from './turn';
 import { traitsOf } from '../versions';
 import type { Traits } from '../versions';
@@ -80,7 +80,7 @@ function ofMaster(sentinel: SentinelState, master: Master, traits: Traits): Sett
   const { defaultDownAfter, defaultFailoverTimeout } = sentinel.periods;
   const { name, quorum, downAfter, failoverTimeout, parallelSyncs, authPass, authUser } = master;
   const address = currentAddress(master);
-  const place = (each: Place): string => addressText(announced(sentinel, each));
+  const place = (each: HostAddress): string => addressText(announced(sentinel, each));
   const about = (word: string, value: string | number | bigint): Setting =>
     setting(word, `${wordOf(name, traits)} ${value}`);
   const unless = (

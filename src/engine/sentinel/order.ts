@@ -2,7 +2,7 @@
 import type { NoteNumber } from '../kernel/process';
 import { announced } from './addresses';
 import { sendTo } from './links';
-import type { Master, Place, Replica } from './state';
+import type { HostAddress, Master, Replica } from './state';
 import type { Turn } from './turn';
 
 /**
@@ -12,7 +12,7 @@ import type { Turn } from './turn';
 export function order(
   turn: Turn,
   server: Master | Replica,
-  master: Place | null,
+  master: HostAddress | null,
   cause: NoteNumber,
 ): boolean {
   const { ip, port } = master === null ? { ip: 'NO', port: 'ONE' } : announced(turn.sentinel, master);

@@ -51,7 +51,7 @@ export interface InstanceKey {
 }
 
 /** Q16. A host as it was given, and its ip, which is empty while the name leads nowhere. */
-export interface Place extends Address {
+export interface HostAddress extends Address {
   readonly host: string;
 }
 
@@ -65,7 +65,7 @@ export interface Instance {
   /** Name of the group that it belongs to. */
   readonly group: string;
   runId: string | null;
-  address: Place;
+  address: HostAddress;
   link: LinkId;
   helloAt: number;
   downAfter: Long;

@@ -6,7 +6,7 @@ import type { Command, Reports, Library } from './commands/table';
 import type { OpenSlots } from './persistence/shapes';
 
 /** The node that a command belongs to, decided before it runs. `route` decides and touches nothing. Source: getNodeByQuery. */
-export type Verdict =
+export type RouteVerdict =
   | { readonly type: 'here' }
   | {
       readonly type: 'moved' | 'ask';
@@ -55,8 +55,8 @@ export const withoutCluster = {
   busConnections: (): number => 0,
   publish: (): void => undefined,
   parametersSet: (): void => undefined,
-  route: (): Verdict => ({ type: 'here' }),
-  routeWaiting: (): Verdict => ({ type: 'here' }),
+  route: (): RouteVerdict => ({ type: 'here' }),
+  routeWaiting: (): RouteVerdict => ({ type: 'here' }),
   verifyData: (): void => undefined,
   beforeSleep: (): void => undefined,
 } as const;
@@ -67,9 +67,13 @@ export interface Deployment<P extends ServerProcess> extends Reports<P> {
   /** Commands beyond those (CLUSTER …), by lower-case name. */
   readonly commands: Readonly<Record<string, Command<P>>>;
   /** Called for every command with keys. `names` turns interned ids into texts for the verdict. */
-  route(process: P, query: Query, names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>): Verdict;
+  route(process: P, query: Query, names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>): RouteVerdict;
   /** M7. Whether a waiting client is still at the right node for its key. Source: clusterRedirectBlockedClientIfNeeded. */
-  routeWaiting(process: P, waiting: Waiting, names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>): Verdict;
+  routeWaiting(
+    process: P,
+    waiting: Waiting,
+    names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>,
+  ): RouteVerdict;
   /** Whether a server that starts is a replica, by what it knows from its disk. Source: iAmMaster. */
   startsAsReplica(process: P): boolean;
   /** Called at the start, when the data on the disk have been read. Source: verifyClusterConfigWithData. */

@@ -1,10 +1,10 @@
 // Verdicts and refusals as replies, in Redis's words. Source: SPEC C2 to C7;
 // clusterRedirectClient, processCommand, rejectCommand.
-import type { Verdict } from './deployment';
+import type { RouteVerdict } from './deployment';
 import { error } from './reply';
 import type { Reply } from './reply';
 
-type Refusal = Exclude<Verdict, { type: 'here' }>;
+type Refusal = Exclude<RouteVerdict, { type: 'here' }>;
 
 const down = {
   state: 'CLUSTERDOWN The cluster is down',

@@ -23,10 +23,10 @@ export interface Failure extends Cluster, Detection {
   readonly view: ServerView;
 }
 
-export type Verdict = Pick<Outlook, 'state'> &
+export type CandidacyVerdict = Pick<Outlook, 'state'> &
   Partial<Pick<Outlook, 'replica' | 'due' | 'have' | 'need' | 'isUnaware'>>;
 
-export function candidacyOf(failure: Failure, replica: SeenNode): Verdict {
+export function candidacyOf(failure: Failure, replica: SeenNode): CandidacyVerdict {
   const verdict = lackOfVotes(failure, replica) ?? refusal(failure, replica) ?? progress(failure, replica);
   return { replica: replica.name, ...verdict };
 }
@@ -59,7 +59,7 @@ function quorumToCome({ bus, voters }: Failure, replica: SeenNode): number {
   return Math.floor(new Set(owners.filter((id) => id !== NOBODY)).size / 2) + 1;
 }
 
-function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
+function lackOfVotes(failure: Failure, replica: SeenNode): CandidacyVerdict | null {
   const { bus, voters, owner, need } = failure;
   const { election, attempt } = replica.cluster;
   const barriers = voters
@@ -91,7 +91,7 @@ function lackOfVotes(failure: Failure, replica: SeenNode): Verdict | null {
   return { state, have: have + count('slowLink') + count('unknown') };
 }
 
-function refusal({ run, owner, bus }: Failure, replica: SeenNode): Verdict | null {
+function refusal({ run, owner, bus }: Failure, replica: SeenNode): CandidacyVerdict | null {
   const { server, node, cluster } = replica;
   if (server.parameters['cluster-replica-no-failover']) return { state: 'forbidden', have: 0, need: 1 };
   if (myMaster(cluster) !== owner.cluster.id) return { state: 'uncertain' };
@@ -137,7 +137,7 @@ const mayStartAnew = ({ running, owner }: Failure, replica: SeenNode): boolean =
 const failedBy = ({ run, view, voters }: Failure, replica: SeenNode): number =>
   run.now + (view.failed ? 0 : Math.max(...[replica, ...voters].map(detectionTime)));
 
-function progress(failure: Failure, replica: SeenNode): Verdict {
+function progress(failure: Failure, replica: SeenNode): CandidacyVerdict {
   const { run, view, voters, bus, need, owner } = failure;
   const { election } = replica.cluster;
   const have = election.votes.length;
@@ -171,7 +171,7 @@ const isOldNews = ({ run, running, owner }: Failure): boolean =>
   });
 
 /** E2, E6. A rival can take the votes, and so can an earlier election. */
-export function mayRunOut(failure: Failure, { replica: name }: Verdict): boolean {
+export function mayRunOut(failure: Failure, { replica: name }: CandidacyVerdict): boolean {
   const { run, running, voters, owner } = failure;
   const replica = running.find((node) => node.name === name);
   if (!replica) return false;

@@ -8,7 +8,7 @@ import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import { countAt, databaseAt } from '../server/keyspace/dataset';
-import type { Group } from '../server/keyspace/dataset';
+import type { SlotGroup } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
@@ -65,7 +65,7 @@ export function keyLossesOf(run: RunState, index: number): Pick<ServerView, 'key
   return own.length > 0 ? { keyLosses: own.map(({ at, keys }) => ({ at, keys })) } : {};
 }
 
-const sizeOf = ({ slots }: Group): number => slots.reduce((sum, slot) => sum + countAt(slot), 0);
+const sizeOf = ({ slots }: SlotGroup): number => slots.reduce((sum, slot) => sum + countAt(slot), 0);
 
 function binsOf(servers: readonly SeenServer[], views: readonly ServerView[]): number[] {
   const owners = new Set(views.flatMap(({ index, slots }) => (slots.length > 0 ? index : [])));

@@ -9,7 +9,7 @@ import type { RunState } from '../kernel/state';
 import { busOf } from './bus';
 import type { Barrier } from './bus';
 import { candidacyOf, mayRunOut } from './candidacy';
-import type { Failure, Verdict } from './candidacy';
+import type { CandidacyVerdict, Failure } from './candidacy';
 import { detectionOf } from './detection';
 import type { Cluster } from './detection';
 import type { Claims } from './ring';
@@ -86,7 +86,7 @@ const answersLate = (view: ServerView | undefined): boolean =>
   view?.process === 'up' && (delaying.has(view.condition) || view.commandTime >= SLOW_COMMAND);
 
 /** One of them may stand for election, or there is no majority without them. */
-function needsOneOf(late: readonly SeenNode[], failure: Failure, { replica }: Verdict): boolean {
+function needsOneOf(late: readonly SeenNode[], failure: Failure, { replica }: CandidacyVerdict): boolean {
   const { running, voters, owner, bus, need } = failure;
   if (late.every((node) => node === owner)) return false;
   if (late.some((node) => node.name === replica || myMaster(node.cluster) === owner.cluster.id)) return true;
@@ -127,10 +127,10 @@ const furthest: readonly Outlook['state'][] = [
   'noQuorum',
 ];
 
-const mayWin = ({ state }: Verdict): boolean =>
+const mayWin = ({ state }: CandidacyVerdict): boolean =>
   furthest.slice(0, furthest.indexOf('uncertain') + 1).includes(state);
 
-function bestCandidacy(failure: Failure): Verdict | undefined {
+function bestCandidacy(failure: Failure): CandidacyVerdict | undefined {
   const { running, owner, view } = failure;
   const slot = view.slots[0]?.[0] ?? 0;
   // A node that has missed a failover in its shard will follow the new master when it hears of it.
@@ -149,7 +149,7 @@ function bestCandidacy(failure: Failure): Verdict | undefined {
     )[0];
 }
 
-function verdictOf(failure: Failure, views: readonly ServerView[]): Verdict | null {
+function verdictOf(failure: Failure, views: readonly ServerView[]): CandidacyVerdict | null {
   const { running, voters, owner, need, willFail } = failure;
   if (running.length === 0) return { state: 'nobodyLeft', have: 0 };
   if (owner.status === 'up' && !willFail) return whileRunning(failure);
@@ -163,7 +163,7 @@ function verdictOf(failure: Failure, views: readonly ServerView[]): Verdict | nu
 }
 
 /** Too few masters miss it. It is well, unless an earlier FAIL has begun an election or it has lost its own majority. */
-function whileRunning(failure: Failure): Verdict | null {
+function whileRunning(failure: Failure): CandidacyVerdict | null {
   const { bus, voters, owner, view, need, accusers, silence } = failure;
   const best = view.failed ? bestCandidacy(failure) : undefined;
   if (best && mayWin(best)) return best;

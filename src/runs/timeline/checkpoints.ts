@@ -4,7 +4,7 @@ import type { TimedAction } from '../../engine/record';
 import type { Checkpoint } from '../../engine/simulation';
 import { sizeOf } from './size';
 
-export interface Place {
+export interface TimelinePlace {
   readonly at: number;
   readonly state: Checkpoint;
   /**
@@ -22,7 +22,7 @@ export interface Place {
 
 export interface Checkpoints {
   /** In the order in which they were made. */
-  places: Place[];
+  places: TimelinePlace[];
   bytes: number;
 }
 
@@ -37,7 +37,7 @@ export const noCheckpoints = (): Checkpoints => ({ places: [], bytes: 0 });
 type Actions = readonly TimedAction[];
 
 /** Whether a run with these actions passes through a checkpoint. */
-export function isOn(actions: Actions, { at, applied, last }: Place): boolean {
+export function isOn(actions: Actions, { at, applied, last }: TimelinePlace): boolean {
   if ((actions[applied - 1] ?? null) !== last) return false;
   return at <= (actions[applied]?.at ?? Infinity);
 }
@@ -45,7 +45,7 @@ export function isOn(actions: Actions, { at, applied, last }: Place): boolean {
 /** `actions` are those of the branch that the checkpoint is on. */
 export function addPlace(
   all: Checkpoints,
-  place: Omit<Place, 'bytes'>,
+  place: Omit<TimelinePlace, 'bytes'>,
   actions: Actions,
   budget = BUDGET_BYTES,
 ): void {
@@ -79,7 +79,7 @@ export function spacingAt(at: number, end: number): number {
 }
 
 /** Keeps the first of every stretch of time. */
-function thinned(places: readonly Place[]): Place[] {
+function thinned(places: readonly TimelinePlace[]): TimelinePlace[] {
   const end = places.at(-1)?.at ?? 0;
   return places.filter(
     ({ at }, i) => end - at <= DENSE_FOR_US || (places[i - 1]?.at ?? -1) < at - (at % spacingAt(at, end)),
@@ -87,7 +87,7 @@ function thinned(places: readonly Place[]): Place[] {
 }
 
 /** The oldest of another branch; else the one with the nearest neighbours, so that those that stay are spread evenly. */
-function leastMissed(places: readonly Place[], actions: Actions): Place | undefined {
+function leastMissed(places: readonly TimelinePlace[], actions: Actions): TimelinePlace | undefined {
   const other = places.find((place) => !isOn(actions, place));
   if (other) return other;
   const own = places.toSorted((a, b) => a.at - b.at);
@@ -98,8 +98,8 @@ function leastMissed(places: readonly Place[], actions: Actions): Place | undefi
 }
 
 /** The latest checkpoint at or before an instant that all these runs pass through. */
-export function placeBefore(all: Checkpoints, at: number, ...ways: readonly Actions[]): Place | null {
-  let best: Place | null = null;
+export function placeBefore(all: Checkpoints, at: number, ...ways: readonly Actions[]): TimelinePlace | null {
+  let best: TimelinePlace | null = null;
   for (const place of all.places) {
     const isBetter = place.at <= at && place.at >= (best?.at ?? -1);
     if (isBetter && ways.every((actions) => isOn(actions, place))) best = place;
@@ -107,7 +107,7 @@ export function placeBefore(all: Checkpoints, at: number, ...ways: readonly Acti
   return best;
 }
 
-function keep(all: Checkpoints, places: Place[]): void {
+function keep(all: Checkpoints, places: TimelinePlace[]): void {
   all.places = places;
   all.bytes = places.reduce((sum, place) => sum + place.bytes, 0);
 }

@@ -6,7 +6,7 @@ import type { Config } from '../../engine/config';
 import type { Action, Flight, Instant, Listener, Note, TimedAction } from '../../engine/record';
 import type { Simulation } from '../../engine/simulation';
 import { DENSE_EVERY_US, addPlace, noCheckpoints, placeBefore, spacingAt } from './checkpoints';
-import type { Checkpoints, Place } from './checkpoints';
+import type { Checkpoints, TimelinePlace } from './checkpoints';
 import { append, emptyLog, isForgotten, logUpTo, pass } from './notes';
 import type { NoteLog } from './notes';
 import type { Timeline } from './timeline';
@@ -183,7 +183,7 @@ export function jumpBefore(player: Player, at: number): void {
   if (place && (at < simulation.now || isAhead)) goTo(player, place);
 }
 
-export function goTo(player: Player, place: Place): void {
+export function goTo(player: Player, place: TimelinePlace): void {
   const { log, simulation, checkpoints, actions } = player;
   const isTold = place.notes <= log.last && !isForgotten(log, place.notes);
   const from = isTold ? place : (placeBefore(checkpoints, 0, actions) ?? place);

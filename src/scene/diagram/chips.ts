@@ -61,7 +61,7 @@ function around({ x, y, r }: NodeShape, size: Size, away: number, { layout }: Dr
   });
 }
 
-interface Room {
+interface ChipRoom {
   readonly taken: Box[];
   readonly borders: readonly Box[];
   /** Outside the track and beside the arrows; then anywhere but on nodes and the client. */
@@ -71,7 +71,7 @@ interface Room {
 function place(
   chip: Chip,
   node: NodeShape,
-  { taken, borders, areas }: Room,
+  { taken, borders, areas }: ChipRoom,
   drawn: Drawn,
   isSource: boolean,
 ) {
@@ -121,7 +121,7 @@ function place(
   return null;
 }
 
-function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): Room {
+function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): ChipRoom {
   const { layout, type, measure } = drawn;
   const outside = surroundingsOn(layout);
   const signs = links.filter(({ state }) => state !== 'follows').map(({ middle }) => middle);

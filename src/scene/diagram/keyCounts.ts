@@ -32,7 +32,7 @@ export function keyCountOf(
   return { text: texts.data.keys(keys), widest: texts.data.keys(widestOf(keys, 9999)) };
 }
 
-interface Room {
+interface KeyCountRoom {
   readonly anchor: Anchor;
   readonly extent: number;
   readonly lines: number;
@@ -49,7 +49,7 @@ interface Room {
 export function withKeyCount(
   lines: readonly Line[],
   count: KeyCount | null,
-  { anchor, extent, type, measure, ...room }: Room,
+  { anchor, extent, type, measure, ...room }: KeyCountRoom,
 ): { readonly lines: readonly Line[]; readonly width: number } {
   const [first] = lines;
   if (!count || !first || !room.isTitled) return { lines, width: 0 };

@@ -10,7 +10,7 @@ import type { Arrow, Row } from './rows';
 import { delayOf, labelOf, sentenceOf, timeOf } from './sequence';
 import type { Sequence } from './sequence';
 
-export interface Room {
+export interface SequenceRoom {
   readonly width: number;
   /** Infinity: as high as it likes. */
   readonly height: number;
@@ -83,7 +83,11 @@ function unitsOf(row: Row, above: Row | undefined, lanes: readonly Lane[]): numb
   return repeats(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
 }
 
-function columnsOf(lanes: readonly Lane[], { width, fontSize, measure, corner = 0 }: Room, gutter: number) {
+function columnsOf(
+  lanes: readonly Lane[],
+  { width, fontSize, measure, corner = 0 }: SequenceRoom,
+  gutter: number,
+) {
   const heads = lanes.map(({ label }) => Math.max(2.5 * fontSize, measure(label, 'strong', fontSize) + 14));
   const margin = Math.min(0.14 * width, 9 * fontSize);
   const [left, right] = [
@@ -101,7 +105,7 @@ function columnsOf(lanes: readonly Lane[], { width, fontSize, measure, corner = 
 }
 
 /** On a narrow stage the clients share the first one's lane, before servers are pushed out of sight. */
-function lanesIn(room: Room, { lanes }: Sequence, gutter: number, words: Catalogue): readonly Lane[] {
+function lanesIn(room: SequenceRoom, { lanes }: Sequence, gutter: number, words: Catalogue): readonly Lane[] {
   const clients = lanes.filter(({ kind }) => kind === 'client');
   const [first, second] = clients;
   if (!first || !second || room.width >= 560 || columnsOf(lanes, room, gutter).width <= room.width)
@@ -167,7 +171,7 @@ function partsOf(
 }
 
 interface Placing {
-  readonly room: Room;
+  readonly room: SequenceRoom;
   readonly gutter: number;
   readonly xOf: (lane: string) => number;
   readonly words: Catalogue;
@@ -195,7 +199,7 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
   return { x, endX, label, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
 }
 
-export function layOut(sequence: Sequence, given: Room, words: Catalogue): SequenceLayout {
+export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue): SequenceLayout {
   const { rows } = sequence;
   const { fontSize, measure } = given;
   const gutter =

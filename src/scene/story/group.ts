@@ -6,7 +6,7 @@ import type { NodeView, Note, ServerView } from '../run';
 import { awayOf } from './facts';
 import type { Known } from './facts';
 
-export interface Group extends Known {
+export interface MasterGroup extends Known {
   readonly master: ServerView;
   /** All running replicas, whichever server they copy. */
   readonly replicas: readonly ServerView[];
@@ -18,7 +18,7 @@ export interface Group extends Known {
 /** What a client meets at the old master, until it turns to the new one. */
 export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
-export function groupOf(known: Known): Group | null {
+export function groupOf(known: Known): MasterGroup | null {
   const { nodes, ring } = known;
   const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
   const replicas = nodes.filter((node) => isUp(node) && node.role === 'replica');
@@ -35,7 +35,7 @@ export function groupOf(known: Known): Group | null {
 
 /** The running replicas from which no chain of fitting replicas leads to the master. */
 export function detached(
-  { nodes, master, replicas }: Group,
+  { nodes, master, replicas }: MasterGroup,
   fits: (replica: ServerView) => boolean,
 ): readonly string[] {
   const attached = new Set([master.name]);

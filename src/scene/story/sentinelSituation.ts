@@ -6,17 +6,17 @@ import { isUp, namesOf } from '../run';
 import type { SentinelView } from '../run';
 import { awayOf, isTooFarBehind } from './facts';
 import { alikeAway, leftBehind } from './group';
-import type { Group } from './group';
+import type { MasterGroup } from './group';
 import { outageOf } from './outage';
 
-const watching = ({ sentinels }: Group): readonly SentinelView[] =>
+const watching = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);
 
-const areAllTilted = (group: Group): boolean =>
+const areAllTilted = (group: MasterGroup): boolean =>
   watching(group).length > 0 && watching(group).every(({ tilt }) => tilt);
 
 /** Null unless enough sentinels miss the master, or one of them replaces it. */
-export function failover(group: Group): SlotlessSituation | null {
+export function failover(group: MasterGroup): SlotlessSituation | null {
   const { master, served, readable } = group;
   const outlook = master.sentinelOutlook;
   if (!outlook) return null;
@@ -51,7 +51,7 @@ export function failover(group: Group): SlotlessSituation | null {
 }
 
 /** Sentinels that never got in know no replica and no other sentinel, so that is only a consequence. */
-function noPassword(group: Group, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
+function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
   const { master, served, atRisk } = group;
   const all = watching(group);
   const isShutOut = ({ name, relations, knownReplicas }: SentinelView): boolean =>
@@ -61,14 +61,17 @@ function noPassword(group: Group, { obstacle, missedBy }: SentinelOutlook): Slot
     : null;
 }
 
-function ignored({ nodes, master, ring, readable }: Group): SlotlessSituation | null {
+function ignored({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
   const rival = nodes.find((node) => isUp(node) && node.claims !== null);
   return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
     ? { type: 'ignored', node: rival.name, master: master.name, readable }
     : null;
 }
 
-function led(group: Group, { leader, step, replica, forced, obstacle }: SentinelOutlook): SlotlessSituation {
+function led(
+  group: MasterGroup,
+  { leader, step, replica, forced, obstacle }: SentinelOutlook,
+): SlotlessSituation {
   // These steps can take minutes, and must not hide an outage that the failover does not explain.
   const isLong = step === 'reconfiguration' || (forced && obstacle !== null);
   const outage = isLong && outageOf(group, ({ node, cause }) => node === replica || !leftBehind.has(cause));
@@ -86,7 +89,7 @@ function led(group: Group, { leader, step, replica, forced, obstacle }: Sentinel
 
 /** The pause and the change of roles belong to it. Any other outage is the news. */
 function coordinated(
-  group: Group,
+  group: MasterGroup,
   { leader, step, replica, have, need }: SentinelOutlook,
 ): SlotlessSituation {
   const ballot = step === 'election' && have < need ? { have, need } : null;
@@ -100,7 +103,10 @@ function coordinated(
   );
 }
 
-function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelOutlook): SlotlessSituation {
+function missed(
+  group: MasterGroup,
+  { step, missedBy, timeout, have, need }: SentinelOutlook,
+): SlotlessSituation {
   const { master, cuts, notes, atRisk } = group;
   const node = master.name;
   const by = missedBy.length < watching(group).length ? missedBy : null;
@@ -119,7 +125,7 @@ function missed(group: Group, { step, missedBy, timeout, have, need }: SentinelO
 }
 
 /** Q7. Each sentinel has been ordered to fail over, and has found no replica. So more sentinels would not help. */
-function areOrdersInVain(group: Group): boolean {
+function areOrdersInVain(group: MasterGroup): boolean {
   const { notes, master, replicas } = group;
   const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isTooFarBehind);
   const all = watching(group);
@@ -132,7 +138,7 @@ function areOrdersInVain(group: Group): boolean {
 }
 
 function irreplaceable(
-  group: Group,
+  group: MasterGroup,
   obstacle: SentinelObstacle | null,
   wanted: boolean,
 ): SlotlessSituation | null {
@@ -151,7 +157,7 @@ function irreplaceable(
 }
 
 /** Some sentinels miss the master or hold it down, but too few for a failover. */
-export function doubts(group: Group): SlotlessSituation | null {
+export function doubts(group: MasterGroup): SlotlessSituation | null {
   const { name: node, sentinelOutlook: outlook, suspectedBy } = group.master;
   if (outlook?.obstacle?.type !== 'answers' || suspectedBy.length === 0) return null;
   const by = outlook.missedBy;
@@ -167,7 +173,7 @@ export function doubts(group: Group): SlotlessSituation | null {
   };
 }
 
-export function sentinelTrouble(group: Group): SlotlessSituation | null {
+export function sentinelTrouble(group: MasterGroup): SlotlessSituation | null {
   const { sentinels, master, notes } = group;
   const readiness = master.prospects?.readiness;
   const gone = alikeAway(sentinels, notes);
@@ -182,7 +188,7 @@ export function sentinelTrouble(group: Group): SlotlessSituation | null {
 }
 
 /** The master is well, but could not be replaced. */
-export function unready(group: Group): SlotlessSituation | null {
+export function unready(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (group.sentinels.length === 0) return null;
   return prospects?.readiness
@@ -191,12 +197,12 @@ export function unready(group: Group): SlotlessSituation | null {
 }
 
 /** That cuts leave too few sentinels for a failover says more than the cuts themselves. */
-export function sentinelsApart(group: Group): SlotlessSituation | null {
+export function sentinelsApart(group: MasterGroup): SlotlessSituation | null {
   const isShort = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
   return isShort && group.cuts.length > 0 && group.atRisk === 0 ? unready(group) : null;
 }
 
-export function watched(group: Group): SlotlessSituation | null {
+export function watched(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (!prospects?.readiness) return null;
   const { delay, need, certain } = prospects.readiness;

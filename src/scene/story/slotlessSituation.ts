@@ -9,13 +9,13 @@ import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, latest, wasShutO
 import type { Known } from './facts';
 import { awaitedCopyOf } from './firstCopy';
 import { alikeAway, detached, groupOf, leftBehind } from './group';
-import type { Group } from './group';
+import type { MasterGroup } from './group';
 import { slotlessKinds } from './kinds';
 import { outageOf, strainOf } from './outage';
 import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
 import { wrongPasswordOf } from './wrongPassword';
 
-const byUrgency: readonly ((group: Group) => SlotlessSituation | null)[] = [
+const byUrgency: readonly ((group: MasterGroup) => SlotlessSituation | null)[] = [
   failover,
   awaitsHeir,
   masterless,
@@ -49,21 +49,21 @@ export function slotlessSituationOf(known: Known): SlotlessSituation {
   return unlessEndangered(calm(group), group);
 }
 
-const unlessEndangered = (situation: SlotlessSituation, { atRisk }: Group): SlotlessSituation =>
+const unlessEndangered = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
   atRisk > 0 && slotlessKinds[situation.type].yieldsToRisk ? { type: 'endangered', atRisk } : situation;
 
 /** The number of the last such note of a server, or 0. */
-const when = ({ notes }: Group, { name }: ServerView, ...types: readonly Note['type'][]): number =>
+const when = ({ notes }: MasterGroup, { name }: ServerView, ...types: readonly Note['type'][]): number =>
   notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
 
 /** When the server was promoted in its present life, or 0. */
-function promotedAt(group: Group, node: ServerView): number {
+function promotedAt(group: MasterGroup, node: ServerView): number {
   const promoted = when(group, node, 'becameMaster');
   return promoted > when(group, node, 'restarted') ? promoted : 0;
 }
 
 /** When the server was restarted or thawed, or when its last cut healed; or 0. */
-function returnedAt(group: Group, node: ServerView): number {
+function returnedAt(group: MasterGroup, node: ServerView): number {
   const { notes } = group;
   const cut = notes.findLast((note) => note.type === 'cut' && [...note.from, ...note.to].includes(node.name));
   const healed = cut && !node.cutOff ? latest(notes, 'healed') : undefined;
@@ -75,7 +75,7 @@ function returnedAt(group: Group, node: ServerView): number {
 const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
 
 /** Until its FAILOVER is over, the server refuses REPLICAOF. */
-function awaitsHeir({ master, nodes, notes, cuts, served, readable }: Group): SlotlessSituation | null {
+function awaitsHeir({ master, nodes, notes, cuts, served, readable }: MasterGroup): SlotlessSituation | null {
   const { name: node, master: heir } = master;
   if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
   const target = nodes.find(({ name }) => name === heir);
@@ -94,7 +94,7 @@ function masterless({
   served,
   readable,
   ring,
-}: Group): SlotlessSituation | null {
+}: MasterGroup): SlotlessSituation | null {
   const node = master.name;
   const isLast = !nodes.some(isActiveMaster);
   if (isUp(master))
@@ -109,7 +109,7 @@ function masterless({
   return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
-function oldAddress({ ring, master, nodes, readable }: Group): SlotlessSituation | null {
+function oldAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
   const blocker = ring[0]?.blocker;
   const isReplica = nodes.some(
     (node) => node.name === blocker?.node && isUp(node) && node.role === 'replica',
@@ -120,13 +120,13 @@ function oldAddress({ ring, master, nodes, readable }: Group): SlotlessSituation
 }
 
 /** The master that takes the writes of all clients. If the sentinels have replaced it, the split brain is the news. */
-function soleTarget({ served, writesTo, nodes, sentinels }: Group): string | null {
+function soleTarget({ served, writesTo, nodes, sentinels }: MasterGroup): string | null {
   const [newest] = sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
   const isTaking = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
   return isTaking && (!newest || newest.follows === writesTo) ? writesTo : null;
 }
 
-function rivals(group: Group): SlotlessSituation | null {
+function rivals(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, notes, atRisk } = group;
   const masters = nodes.filter(isActiveMaster);
   const rival = masters.find((node) => node !== master);
@@ -145,7 +145,7 @@ function rivals(group: Group): SlotlessSituation | null {
   return { type: 'returning', node: rival.name, master: master.name, how, atRisk };
 }
 
-function failing(group: Group): SlotlessSituation | null {
+function failing(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, served } = group;
   const outage = outageOf(group);
   if (!outage || served || !leftBehind.has(outage.cause)) return outage;
@@ -155,7 +155,7 @@ function failing(group: Group): SlotlessSituation | null {
 
 // ── What has changed since the last loss ───────────────────────────────────────────────────────────────────────
 
-function aftermath(group: Group): SlotlessSituation | null {
+function aftermath(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
   const loss = notes.findLast(isLoss)?.n ?? 0;
   const [promoted, restarted] = [promotedAt(group, master), when(group, master, 'restarted')];
@@ -189,7 +189,7 @@ function aftermath(group: Group): SlotlessSituation | null {
 
 const isFed = ({ linkUp, prospects }: ServerView): boolean => linkUp && prospects?.feed !== 'blocked';
 
-function serverAway(group: Group): SlotlessSituation | null {
+function serverAway(group: MasterGroup): SlotlessSituation | null {
   const { nodes, master, replicas, notes } = group;
   const gone = alikeAway(nodes, notes);
   return (
@@ -207,19 +207,19 @@ function serverAway(group: Group): SlotlessSituation | null {
 }
 
 /** Writes that only a stopped server may have matter more than a missing sentinel. */
-function awayWithRisk(group: Group): SlotlessSituation | null {
+function awayWithRisk(group: MasterGroup): SlotlessSituation | null {
   return group.atRisk > 0 ? serverAway(group) : null;
 }
 
 /** Writes that reach no replica matter more than a sentinel that the others can do without. */
-function sentinelOrCut(group: Group): SlotlessSituation | null {
+function sentinelOrCut(group: MasterGroup): SlotlessSituation | null {
   const trouble = sentinelTrouble(group);
   if (!trouble || (trouble.type === 'sentinelAway' && trouble.enough === false)) return trouble;
   const cut = cutLine(group);
   return cut?.unreplicated ? cut : trouble;
 }
 
-function replication(group: Group): SlotlessSituation | null {
+function replication(group: MasterGroup): SlotlessSituation | null {
   const { replicas, master, notes } = group;
   const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
   if (copying?.master) return { type: 'copying', node: copying.name, master: copying.master };
@@ -237,17 +237,17 @@ function replication(group: Group): SlotlessSituation | null {
   return slow.length > 0 ? { type: 'lagging', nodes: namesOf(slow) } : null;
 }
 
-function recovered(group: Group): SlotlessSituation | null {
+function recovered(group: MasterGroup): SlotlessSituation | null {
   const loss = group.notes.findLast(isLoss);
   return loss ? { type: 'well', afterCut: loss.type === 'cut', ...costOf(group) } : null;
 }
 
-function spare({ nodes }: Group): SlotlessSituation | null {
+function spare({ nodes }: MasterGroup): SlotlessSituation | null {
   const added = nodes.findLast((node) => node.spare);
   return added ? { type: 'spare', node: added.name } : null;
 }
 
-function calm({ master, replicas, run }: Group): SlotlessSituation {
+function calm({ master, replicas, run }: MasterGroup): SlotlessSituation {
   const node = master.name;
   if (run.config.deployment === 'standalone' && replicas.length === 0)
     return { type: 'alone', node, keeps: master.prospects?.keeps ?? null };

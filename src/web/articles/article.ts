@@ -5,7 +5,7 @@ import { versionsOf } from '../../lessons/known';
 import { storedStep } from '../../lessons/places';
 import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
 import { answerOrder } from '../../lessons/shuffle';
-import type { Place } from '../../lessons/shuffle';
+import type { QuestionPlace } from '../../lessons/shuffle';
 import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
 import type { Links, Markup } from '../../lessons/markdown';
 import { folderOf, framed, pathTo } from './frame';
@@ -128,7 +128,7 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
     .join('\n');
 }
 
-function questionHtml({ text, answers }: Question, place: Place, links: Links): string {
+function questionHtml({ text, answers }: Question, place: QuestionPlace, links: Links): string {
   const items = answerOrder(answers.length, place)
     .map((i) => `<li>${lineHtml(answers[i]?.text ?? '', links)}</li>`)
     .join('');

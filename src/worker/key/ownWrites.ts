@@ -8,7 +8,7 @@ import { afterNote, afterStart } from './failedScript';
 import { moveOf, takeoverOf, withSent } from './milestones';
 import type { Eviction, Expiry } from './milestones';
 import { MOST_FATES, copiesOf, hasExpired, hasValue, hasWrite, holders, isOver } from './record';
-import type { Fate, KeyRecord, OwnWrite, OwnWrites, Place, Run } from './record';
+import type { Fate, KeyRecord, OwnWrite, OwnWrites, Run, WritePosition } from './record';
 import { isSameValue, shortValue } from './values';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { readonly type: T }>;
@@ -65,7 +65,7 @@ function recordEnds(all: OwnWrites, run: Run): void {
 function remember(
   all: OwnWrites,
   key: string,
-  made: Place & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure' | 'hasOtherKeys'>,
+  made: WritePosition & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure' | 'hasOtherKeys'>,
   run: Run,
 ): void {
   const { write: before, fates = [], receipts = [] } = all.get(key) ?? {};
@@ -84,7 +84,7 @@ function follow(
   all: OwnWrites,
   key: string,
   stored: Stored | null,
-  to: Place & Pick<OwnWrite, 'mark'>,
+  to: WritePosition & Pick<OwnWrite, 'mark'>,
   run: Run,
 ): void {
   const write = all.get(key)?.write;
@@ -147,7 +147,7 @@ function retractSurvival(all: OwnWrites, run: Run): void {
 }
 
 /** A master feeds its replicas right after its reply. `offset` is the end of what it has sent them. */
-function hearFeed(all: OwnWrites, { by, offset }: Place, to: string): void {
+function hearFeed(all: OwnWrites, { by, offset }: WritePosition, to: string): void {
   for (const [key, { write }] of all)
     if (write && !write.answered && write.by === by && write.offset <= offset)
       update(all, key, { write: { ...write, delivery: withSent(write.delivery, to) } });

@@ -5,7 +5,7 @@ import type { Delivery, Eviction, Expiry, Move, Receipt, ScriptEvent } from './m
 import { isSameValue } from './values';
 import type { ShortValue } from './values';
 
-export interface Place {
+export interface WritePosition {
   readonly by: string;
   readonly offset: number;
 }
@@ -22,7 +22,7 @@ export interface OwnWrite {
   /** The reply was OK, not a number or a value. */
   readonly isOk: boolean;
   /** What the ledger knows it by, the latest first: its place on each target of MIGRATE, and where it was acknowledged. */
-  readonly places: readonly Place[];
+  readonly places: readonly WritePosition[];
   /** When the reply arrived, and the notes that caused it; null before. */
   readonly answered: Pick<Note, 'n' | 'at' | 'causes'> | null;
   /** A script has made it and then failed. Its reply acknowledges nothing, so the ledger does not know it. */

@@ -7,7 +7,7 @@ import { NO_NOTE } from '../../kernel/process';
 import type { Address, NoteNumber, Outbox } from '../../kernel/process';
 import { typeOfClient } from '../clients/client';
 import { pausedNow } from '../clients/pause';
-import type { Deployment, Query, Verdict } from '../deployment';
+import type { Deployment, Query, RouteVerdict } from '../deployment';
 import { evict } from '../keyspace/eviction';
 import { note } from '../notes';
 import { isLoading, isLoadingAside } from '../persistence/loading';
@@ -134,7 +134,7 @@ export const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused |
 };
 
 /** C5. The redirect is noted by the node that sends it, so that what the client does next has a cause. */
-export function noteRedirection(verdict: Verdict, cause: NoteNumber, out: Outbox): NoteNumber {
+export function noteRedirection(verdict: RouteVerdict, cause: NoteNumber, out: Outbox): NoteNumber {
   if (verdict.type === 'down') return verdict.cause;
   if (verdict.type !== 'moved' && verdict.type !== 'ask') return NO_NOTE;
   const how = verdict.type === 'moved' ? 'MOVED' : 'ASK';

@@ -13,7 +13,7 @@ import type { Value } from './value';
 export type { Entry, StringEncoding } from './entry';
 
 /** Neighbouring slots. Only those with keys are kept. The entries of a slot are in the order of their creation. */
-export interface Group {
+export interface SlotGroup {
   readonly immutable: true;
   /** The numbers of these slots, in order. If only a value changes, the new group shares this array with the old one. */
   readonly numbers: readonly number[];
@@ -30,7 +30,7 @@ interface Slot {
 }
 
 export interface Database {
-  groups: (Group | null)[];
+  groups: (SlotGroup | null)[];
   /** Every key, in the order of SCAN. */
   index: Table<null>;
   /** The expiries of all keys that have one, in the order of the expire cycle. */
@@ -69,7 +69,7 @@ export const PRELOADED = 'initial';
 
 /** 64 slots. A write copies a group, a checkpoint copies the list of the 256 groups: both stay cheap. */
 const groupOf = (slot: number): number => slot >> 6;
-const EMPTY_GROUP: Group = { immutable: true, numbers: [], slots: [] };
+const EMPTY_GROUP: SlotGroup = { immutable: true, numbers: [], slots: [] };
 const MANY = 8; // keys in a slot
 
 export const createDataset = (databases: number): Dataset => ({
@@ -279,7 +279,7 @@ function replaceSlot({ groups }: Database, number: number, slot: Entry | Slot | 
   groups[group] = withSlot(groups[group] ?? EMPTY_GROUP, number, slot);
 }
 
-function withSlot({ numbers, slots }: Group, number: number, slot: Entry | Slot | null): Group {
+function withSlot({ numbers, slots }: SlotGroup, number: number, slot: Entry | Slot | null): SlotGroup {
   const at = numbers.indexOf(number);
   if (slot === null)
     return { immutable: true, numbers: numbers.toSpliced(at, 1), slots: slots.toSpliced(at, 1) };
@@ -303,7 +303,7 @@ export function eachEntry({ databases }: Dataset, visit: (entry: Entry, db: numb
 /** Every entry as it is stored, expired or not. */
 export const entriesIn = ({ groups }: Database): readonly Entry[] => entriesOf(groups);
 
-function entriesOf(groups: readonly (Group | null)[]): Entry[] {
+function entriesOf(groups: readonly (SlotGroup | null)[]): Entry[] {
   const found: Entry[] = [];
   for (const group of groups) {
     for (const slot of group?.slots ?? []) {

@@ -42,7 +42,7 @@ interface Consumer extends Keyed {
   readonly pending: Sequence<Pending>;
 }
 
-export interface Group extends Keyed {
+export interface ConsumerGroup extends Keyed {
   readonly lastId: StreamId;
   /** Null if it is not known. */
   readonly entriesRead: number | null;
@@ -62,7 +62,7 @@ export interface Stream {
   readonly lastId: StreamId;
   readonly maxDeletedId: StreamId;
   readonly entriesAdded: number;
-  readonly groups: Sequence<Group>;
+  readonly groups: Sequence<ConsumerGroup>;
 }
 
 export const EMPTY_STREAM: Stream = {

@@ -3,7 +3,7 @@
 import { EMPTY, countBefore, itemAt, put, splice } from './sequence';
 import type { Sequence } from './sequence';
 import { firstIdOf } from './stream';
-import type { Group, Keyed, Pending, Stream } from './stream';
+import type { ConsumerGroup, Keyed, Pending, Stream } from './stream';
 import { MIN_ID } from './streamId';
 import type { StreamId } from './streamId';
 
@@ -21,7 +21,7 @@ const withKeyed = <T extends Keyed>(sorted: Sequence<T>, item: T): Sequence<T> =
 export const withoutKey = <T extends Keyed>(sorted: Sequence<T>, key: string): Sequence<T> =>
   findKeyed(sorted, key) === null ? sorted : splice(sorted, indexOfKey(sorted, key), 1);
 
-export const createGroup = (key: string, lastId: StreamId, entriesRead: number | null): Group => ({
+export const createGroup = (key: string, lastId: StreamId, entriesRead: number | null): ConsumerGroup => ({
   key,
   lastId,
   entriesRead,
@@ -29,35 +29,35 @@ export const createGroup = (key: string, lastId: StreamId, entriesRead: number |
   consumers: EMPTY,
 });
 
-export const withGroup = (stream: Stream, group: Group): Stream => ({
+export const withGroup = (stream: Stream, group: ConsumerGroup): Stream => ({
   ...stream,
   groups: withKeyed(stream.groups, group),
 });
 
 /** Creates the consumer if it is new. */
-export function withConsumerSeen(group: Group, key: string, seenAt: number): Group {
+export function withConsumerSeen(group: ConsumerGroup, key: string, seenAt: number): ConsumerGroup {
   const pending = findKeyed(group.consumers, key)?.pending ?? EMPTY;
   return { ...group, consumers: withKeyed(group.consumers, { key, seenAt, pending }) };
 }
 
 function changePending(
-  group: Group,
+  group: ConsumerGroup,
   name: string,
   change: (pending: Sequence<Pending>) => Sequence<Pending>,
-): Group {
+): ConsumerGroup {
   const consumer = findKeyed(group.consumers, name);
   if (consumer === null) return group;
   const consumers = withKeyed(group.consumers, { ...consumer, pending: change(consumer.pending) });
   return { ...group, consumers, pending: change(group.pending) };
 }
 
-export function withoutPending(group: Group, id: StreamId): Group {
+export function withoutPending(group: ConsumerGroup, id: StreamId): ConsumerGroup {
   const held = findKeyed(group.pending, id);
   return held === null ? group : changePending(group, held.consumer, (pending) => withoutKey(pending, id));
 }
 
 /** Takes the entry from whoever had it. Its consumer must exist. */
-export const withPending = (group: Group, given: Pending): Group =>
+export const withPending = (group: ConsumerGroup, given: Pending): ConsumerGroup =>
   changePending(withoutPending(group, given.key), given.consumer, (pending) => withKeyed(pending, given));
 
 const hasGapFrom = (stream: Stream, id: StreamId): boolean =>
@@ -78,14 +78,14 @@ function addedUpTo(stream: Stream, id: StreamId): number | null {
 }
 
 /** The group has read the next entry. */
-export function advanced(stream: Stream, group: Group, lastId: StreamId): Group {
+export function advanced(stream: Stream, group: ConsumerGroup, lastId: StreamId): ConsumerGroup {
   const { entriesRead: before } = group;
   if (before !== null && !hasGapFrom(stream, lastId)) return { ...group, lastId, entriesRead: before + 1 };
   return { ...group, lastId, entriesRead: stream.entriesAdded === 0 ? before : addedUpTo(stream, lastId) };
 }
 
 /** How many entries the group has yet to read, or null if that cannot be known. */
-export function lagOf(stream: Stream, { entriesRead, lastId }: Group): number | null {
+export function lagOf(stream: Stream, { entriesRead, lastId }: ConsumerGroup): number | null {
   if (stream.entriesAdded === 0) return 0;
   const read = entriesRead !== null && !hasGapFrom(stream, lastId) ? entriesRead : addedUpTo(stream, lastId);
   return read === null ? null : stream.entriesAdded - read;

@@ -13,7 +13,7 @@ import {
   headElements,
   withNode,
 } from '../keyspace/stream';
-import type { Group, Stream, StreamEntry, StreamNode } from '../keyspace/stream';
+import type { ConsumerGroup, Stream, StreamEntry, StreamNode } from '../keyspace/stream';
 import { createGroup, findKeyed, withConsumerSeen, withGroup, withPending } from '../keyspace/streamGroups';
 import { MAX_PART, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
@@ -38,7 +38,7 @@ export function writeStream(stream: Stream, { length, text }: Writer): string {
   const id = (value: StreamId): string => length(msOf(value)) + length(seqOf(value));
   const all = <T>(items: Sequence<T>, write: (item: T) => string): string =>
     length(items.length) + itemsOf(items).map(write).join('');
-  const writeGroup = (group: Group): string =>
+  const writeGroup = (group: ConsumerGroup): string =>
     text(group.key) +
     id(group.lastId) +
     length(group.entriesRead ?? MAX_PART) +
@@ -141,7 +141,7 @@ function readNode({ text, refuse }: Source): StreamNode {
   return { ...head, entries, live, bytes: entries.reduce((sum, entry) => sum + entryBytes(head, entry), 0) };
 }
 
-function readGroup(source: Source, type: number): Group {
+function readGroup(source: Source, type: number): ConsumerGroup {
   const { length, text, bytes, refuse } = source;
   const [name, lastId, read] = [text(), readId(source), length()];
   let group = createGroup(name, lastId, read === MAX_PART ? null : counter(read));

@@ -2,7 +2,7 @@
 // Source: SPEC K63, K66; streamPropagateXCLAIM, streamPropagateGroupID, streamCreateConsumer.
 import { readTyped } from '../commands/typed';
 import { notify } from '../keyspace/events';
-import type { Group, Pending, Stream } from '../keyspace/stream';
+import type { ConsumerGroup, Pending, Stream } from '../keyspace/stream';
 import { findKeyed, withConsumerSeen, withGroup } from '../keyspace/streamGroups';
 import { idText } from '../keyspace/streamId';
 import { WRONGTYPE, refusal } from '../render';
@@ -16,7 +16,7 @@ export interface OpenGroup {
   readonly key: string;
   readonly stream: Stream;
   /** Replaced at each change, and stored by `closeGroup`. */
-  group: Group;
+  group: ConsumerGroup;
 }
 
 /** The group of `COMMAND key group …`. */

@@ -7,7 +7,7 @@ import { storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { itemsOf } from '../keyspace/sequence';
 import { EMPTY_STREAM } from '../keyspace/stream';
-import type { Group, Stream } from '../keyspace/stream';
+import type { ConsumerGroup, Stream } from '../keyspace/stream';
 import {
   createGroup,
   findKeyed,
@@ -78,7 +78,7 @@ function create(call: ServerCall): Reply {
 
 function onGroup(
   call: ServerCall,
-  run: (stream: Stream, group: Group) => Reply,
+  run: (stream: Stream, group: ConsumerGroup) => Reply,
   missing = noGroup(call),
 ): Reply {
   const [, , key = '', name = ''] = call.argv;
@@ -103,7 +103,7 @@ function setid(call: ServerCall): Reply {
 }
 
 function destroy(call: ServerCall): Reply {
-  const run = (stream: Stream, group: Group): Reply => {
+  const run = (stream: Stream, group: ConsumerGroup): Reply => {
     store(call, { ...stream, groups: withoutKey(stream.groups, group.key) });
     markReady(call.process.server, call.client.db, call.argv[2] ?? '');
     return integer(1);

@@ -6,7 +6,7 @@ import { readTyped } from '../commands/typed';
 import { itemsOf, slice } from '../keyspace/sequence';
 import type { Sequence } from '../keyspace/sequence';
 import { EVERY_ID, entriesBetween, firstEntry, firstIdOf, lastEntry, radixNodes } from '../keyspace/stream';
-import type { Group, Pending, Stream } from '../keyspace/stream';
+import type { ConsumerGroup, Pending, Stream } from '../keyspace/stream';
 import { findKeyed, lagOf } from '../keyspace/streamGroups';
 import { WRONGTYPE } from '../render';
 import { array, bulk, integer, map } from '../reply';
@@ -26,7 +26,7 @@ const report = (fields: Fields): Reply =>
     ]),
   );
 
-const progressOf = (stream: Stream, group: Group): Fields => ({
+const progressOf = (stream: Stream, group: ConsumerGroup): Fields => ({
   'last-delivered-id': idReply(group.lastId),
   'entries-read': group.entriesRead,
   lag: lagOf(stream, group),
@@ -42,7 +42,7 @@ const figuresOf = (stream: Stream): Fields => ({
   'recorded-first-entry-id': idReply(firstIdOf(stream)),
 });
 
-function fullGroup(stream: Stream, group: Group, most: number): Reply {
+function fullGroup(stream: Stream, group: ConsumerGroup, most: number): Reply {
   const pendingOf = (pending: Sequence<Pending>, namesConsumer: boolean): Fields => ({
     'pel-count': pending.length,
     pending: array(

@@ -3,7 +3,7 @@ import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
 import type { Command } from '../commands/table';
 import { EMPTY, itemAt, itemsOf } from '../keyspace/sequence';
-import type { Group, IdRange } from '../keyspace/stream';
+import type { ConsumerGroup, IdRange } from '../keyspace/stream';
 import { findKeyed, indexOfKey, withoutPending } from '../keyspace/streamGroups';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { propagateChange } from '../replication/stream';
@@ -47,7 +47,7 @@ function readAsked(words: readonly string[]): Asked | Reply {
   return 'type' in range ? range : { ...range, idle, most, consumer };
 }
 
-function summaryOf({ pending, consumers }: Group): Reply {
+function summaryOf({ pending, consumers }: ConsumerGroup): Reply {
   const first = itemAt(pending, 0);
   if (first === undefined) return array([integer(0), bulk(null), bulk(null), NULL_ARRAY]);
   const counts = itemsOf(consumers)
@@ -61,7 +61,7 @@ function summaryOf({ pending, consumers }: Group): Reply {
   ]);
 }
 
-function listOf(call: ServerCall, group: Group, { from, to, idle, most, consumer }: Asked): Reply {
+function listOf(call: ServerCall, group: ConsumerGroup, { from, to, idle, most, consumer }: Asked): Reply {
   const now = nowOf(call);
   const pending =
     consumer === undefined ? group.pending : (findKeyed(group.consumers, consumer)?.pending ?? EMPTY);

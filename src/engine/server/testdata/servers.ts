@@ -24,7 +24,7 @@ import {
 } from '..';
 import type { Parameters, ServerState } from '..';
 import { everyCommand } from '../commands/every';
-import type { Deployment, Verdict } from '../deployment';
+import type { Deployment, RouteVerdict } from '../deployment';
 import type { PushMessage, ReplyMessage } from '../messages';
 import type { ServerProcess } from '../state';
 import { bulk } from '../reply';
@@ -32,7 +32,7 @@ import type { Reply } from '../reply';
 
 interface Shard extends ServerProcess {
   server: ServerState;
-  verdict: Verdict;
+  verdict: RouteVerdict;
 }
 
 type Order = { readonly type: 'follow'; readonly address: Address } | { readonly type: 'promote' };
@@ -156,7 +156,7 @@ export function createServers(options: {
     run,
     exchange,
     server: (n: number): ServerState => process(n).server,
-    route: (n: number, verdict: Verdict): void => void (process(n).verdict = verdict),
+    route: (n: number, verdict: RouteVerdict): void => void (process(n).verdict = verdict),
     ask: (n: number, ...argv: string[]): Reply | undefined => exchange(n, ...argv)?.reply,
     follow: (n: number, master: number): void => order(n, { type: 'follow', address: address(master) }),
     promote: (n: number): void => order(n, { type: 'promote' }),

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import type { Reply } from '../../../runs/rediscli';
 import { codeOf, UsageError } from '../options';
-import type { Place } from './place';
+import type { ConnectionTarget } from './place';
 import { encode, readReply } from './resp';
 import type { Read } from './resp';
 
@@ -21,7 +21,7 @@ export interface Connection {
   close(): void;
 }
 
-export async function connectTo(place: Place): Promise<Connection> {
+export async function connectTo(place: ConnectionTarget): Promise<Connection> {
   const { host, port, user, password } = place;
   const name = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
   const socket = open(place);
@@ -42,7 +42,7 @@ export async function connectTo(place: Place): Promise<Connection> {
   throw new UsageError(`${name}: the user or the password is wrong`);
 }
 
-function open({ host, port, tls }: Place): Socket {
+function open({ host, port, tls }: ConnectionTarget): Socket {
   if (!tls) return connectPlain({ host, port });
   const { ca, cert, key, sni = host, insecure } = tls;
   try {

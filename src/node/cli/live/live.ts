@@ -6,7 +6,7 @@ import { UsageError } from '../options';
 import { connectTo } from './connection';
 import type { Connection } from './connection';
 import { clusterParameters, serverParameters } from './parameters';
-import type { Place } from './place';
+import type { ConnectionTarget } from './place';
 
 export interface Printed {
   readonly name: string;
@@ -23,7 +23,7 @@ interface Dialogue {
   readonly refused: string[];
 }
 
-export async function readLive(place: Place): Promise<Printed> {
+export async function readLive(place: ConnectionTarget): Promise<Printed> {
   const connection = await connectTo(place);
   try {
     const dialogue: Dialogue = { connection, hasPassword: place.password !== null, texts: [], refused: [] };

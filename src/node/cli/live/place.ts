@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { codeOf, UsageError } from '../options';
 import type { Arguments } from '../options';
 
-export interface Place {
+export interface ConnectionTarget {
   readonly host: string;
   readonly port: number;
   readonly user: string | null;
@@ -34,7 +34,7 @@ export const connectionOptions: readonly string[] = ['user', 'pass', 'tls', ...t
 /** Also with a mistyped scheme: as the name of a missing file, it would be printed with its password. */
 export const isAddress = (word: string): boolean => /^(?:(?:redis|valkey)s?:|[\w+-]{2,}:\/\/)/i.test(word);
 
-export function placeIn(url: string, args: Arguments): Place {
+export function placeIn(url: string, args: Arguments): ConnectionTarget {
   const [, secure = '', login, host = '', port = String(PORT), master = ''] = ADDRESS.exec(url) ?? [];
   if (host === '' || Number(port) < 1 || Number(port) > 65_535)
     throw new UsageError(

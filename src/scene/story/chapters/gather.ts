@@ -9,7 +9,7 @@ import { isAnotherMove, isLate, toldIn } from './late';
 import { beginning, isSetUp, keyOf, learn } from './known';
 import type { Known } from './known';
 import { placesOf } from './place';
-import type { Place } from './place';
+import type { ChapterPlace } from './place';
 
 const doubts: readonly NotedType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
 /** What a process does, and no longer does when it has ended. */
@@ -159,7 +159,7 @@ function keepOpen({ open }: Known, chapter: Gathered): void {
 }
 
 /** Returns false if the note needs an open chapter there and finds none. */
-function add(chapters: Gathered[], note: Note, place: Place, known: Known): boolean {
+function add(chapters: Gathered[], note: Note, place: ChapterPlace, known: Known): boolean {
   const { type, about, how, renames } = place;
   const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
   const fitting = chapter && mayJoin(chapters, chapter, note, known) ? chapter : undefined;

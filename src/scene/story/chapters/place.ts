@@ -12,7 +12,7 @@ import type { Known } from './known';
 import { decides } from './slotClaim';
 import { migrationPlace } from './migration';
 
-export interface Place {
+export interface ChapterPlace {
   readonly type: NotedType;
   readonly about: string;
   /** `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes one if there is none. */
@@ -22,12 +22,12 @@ export interface Place {
 }
 
 /** Of several places, the note takes the first that works. */
-type Choice = Place | null | readonly (Place | null)[];
+type Choice = ChapterPlace | null | readonly (ChapterPlace | null)[];
 
-const opens = (type: NotedType, about = ''): Place => ({ type, about, how: 'opens' });
-const joins = (type: NotedType, about = ''): Place => ({ type, about, how: 'joins' });
-const begins = (type: NotedType, about = ''): Place => ({ type, about, how: 'begins' });
-const into = (chapter: Gathered | undefined): Place | null =>
+const opens = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
+const joins = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
+const begins = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
+const into = (chapter: Gathered | undefined): ChapterPlace | null =>
   chapter ? joins(chapter.type, chapter.about) : null;
 
 const commandOf = ({ causes }: Note, { asked }: Known): string =>
@@ -46,7 +46,7 @@ function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: K
 }
 
 /** A chapter of its own would seem to belong to the later command. */
-const ifOvertaken = (command: string, { asked }: Known): Place | null =>
+const ifOvertaken = (command: string, { asked }: Known): ChapterPlace | null =>
   `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
 
 /** The answer is told with its command, unless a redirect and no other command came between them. */
@@ -68,7 +68,7 @@ function gaveUpPlace(note: Note, known: Known): Choice {
 }
 
 /** Actions of the same kind by the same person, or by chaos, are told together. */
-const action = (note: Note, { scripted }: Known): Place =>
+const action = (note: Note, { scripted }: Known): ChapterPlace =>
   opens(
     'action',
     [
@@ -85,7 +85,7 @@ const isOldNews = ({ about, context }: NoteOf<'pfail' | 'fail'>, { declared }: K
   context?.isReplaced === true && declared.has(about);
 
 /** A node that is cut off from most others suspects them all. Its story is told when it loses the majority. */
-function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: Known): Place {
+function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: Known): ChapterPlace {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   return isolated.has(process) && !isolated.has(about) ? joins('minority') : opens('suspected', about);
 }
@@ -126,14 +126,14 @@ function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choic
 const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
 
 /** The chapter of the sentinel whose command has caused the note. */
-const orderedIn = (type: NotedType, { causes }: Note, known: Known): Place | null =>
+const orderedIn = (type: NotedType, { causes }: Note, known: Known): ChapterPlace | null =>
   into(latest(known, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
 
 /** A sentinel's order reaches a replica within this time, µs. After that it is not named as the cause. */
 const ORDER_ARRIVES = 1_000_000;
 
 /** The chapter of a sentinel's correction that has yet to take effect. */
-const correction = (node: string, { at }: Note, known: Known): Place | null =>
+const correction = (node: string, { at }: Note, known: Known): ChapterPlace | null =>
   into(
     latest(
       known,
@@ -152,7 +152,7 @@ function replicaPlace(note: Note, known: Known): Choice {
   return [...converted, orderedIn('chosen', note, known), corrected, begins('follows', note.process)];
 }
 
-const claimPlace = (note: Note, known: Known): Place | null =>
+const claimPlace = (note: Note, known: Known): ChapterPlace | null =>
   into(latest(known, 'claimed', (chapter) => decides(note, chapter)));
 
 function assignedPlace(note: NoteOf<'slotsAssigned'>, known: Known): Choice {
@@ -163,14 +163,14 @@ function assignedPlace(note: NoteOf<'slotsAssigned'>, known: Known): Choice {
 }
 
 /** The end of redis-cli --cluster says nothing about a slot that is moved by hand. */
-function operatorEndPlace(_: Note, { open, byHand }: Known): Place | null {
+function operatorEndPlace(_: Note, { open, byHand }: Known): ChapterPlace | null {
   const chapter = open.get(keyOf(joins('moved')));
   const steps = chapter ? all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
   return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
 }
 
 /** A leader has named the new master since the promotion, so its own switch is no news. */
-function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, open }: Known): Place | null {
+function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, open }: Known): Choice {
   if (announced.get(process) !== to) return opens('told', to);
   const place = joins('told', to);
   return open.get(keyOf(place))?.notes.some((note) => note.process === process) ? place : null;
@@ -188,8 +188,8 @@ const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 const errorPlace = (error: string, known: Known): Choice =>
   isCalm(known) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null;
 
-const did = (): Place => begins('did');
-const choosing = ({ process }: Note): Place => joins('chosen', process);
+const did = (): ChapterPlace => begins('did');
+const choosing = ({ process }: Note): ChapterPlace => joins('chosen', process);
 
 type Placed = Exclude<NoteType, ActionNote['type']> | 'repointed';
 type Places = { readonly [K in Placed]: ((note: NoteOf<K>, known: Known) => Choice) | null };
@@ -391,7 +391,7 @@ const places: Places = {
 };
 
 /** A note without an entry in the table belongs to an action. The compiler cannot follow that each type has its own function. */
-export function placesOf(note: Note, known: Known): readonly Place[] {
+export function placesOf(note: Note, known: Known): readonly ChapterPlace[] {
   if (!Object.hasOwn(places, note.type)) return [did()];
   const choose = places[note.type as keyof Places] as ((note: Note, known: Known) => Choice) | null;
   return [choose?.(note, known) ?? null].flat().filter((place) => place !== null);
