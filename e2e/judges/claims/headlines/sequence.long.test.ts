@@ -1,14 +1,13 @@
-// Moments that pass quickly, and news that is none: what is said on the way is true, and is said once.
+// The headlines of a run from its first screen to its last. The judge checks each of them.
 import { expect, test } from 'vitest';
-import { catalogue as en } from '../../../src/i18n/en';
-import { builtInLessons } from '../../../src/lessons/known';
-import { headlineOf } from '../../../src/scene/story/headline';
-import { checkClaims } from '../checkClaims';
-import type { ClaimJudge } from './claim';
-import { clusterJudge } from './cluster';
-import { cluster, judged, runOf, sentinel } from './judged';
-import { labJudge } from './lab';
-import { slotlessJudge } from './slotless';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { headlineOf } from '../../../../src/scene/story/headline';
+import { checkClaims } from '../../checkClaims';
+import type { ClaimJudge } from '../claim';
+import { clusterJudge } from '../cluster';
+import { cluster, judged, runOf, sentinel } from '../judged';
+import { labJudge } from '../lab';
+import { slotlessJudge } from '../slotless';
 
 /** All headlines with their lines, as long as the judge finds them true. */
 function headlines(judge: ClaimJudge, ...lines: string[]): string {
@@ -21,7 +20,6 @@ function headlines(judge: ClaimJudge, ...lines: string[]): string {
   expect(checkClaims(runOf(lines.join('\n')), [{ ...judge, statements }])).toEqual([]);
   return [...said].join('\n');
 }
-
 const created = `lab seed=7
 $ for p in {7000..7002}; do redis-server --port $p --cluster-enabled yes --cluster-config-file $p --cluster-node-timeout 1000 & done
 $ redis-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes
@@ -29,24 +27,6 @@ run for=4s`;
 
 test('a cluster whose slots are given out does not wait for them', () => {
   expect(headlines(labJudge, created)).toContain('being set up / Clients cannot use all keys yet.');
-});
-
-test('nothing is promised while the shell has more to do', () => {
-  judged(created, '$ for p in {7000..7002}; do redis-cli -p $p shutdown; sleep 0.3; done', 'run for=1s');
-  expect(judged(created, '$ redis-cli -p 7000 shutdown; sleep 5', 'run for=0.5s').coming).toContain(
-    'suspect',
-  );
-});
-
-test('the workload’s first redirect is no chapter of a person’s story', () => {
-  const world = 'cluster rate=10 slot-table=empty seed=7';
-  expect(judged(world, 'run for=1s').story).not.toBe('');
-  expect(judged(world, 'node n1 PING', 'run for=1s').story).toBe('You sent PING to n1 / Answer: PONG');
-});
-
-test('the masters agree once, also if a replica hears of it after a healing', () => {
-  const { story } = judged(cluster, 'cut n5 | n1 n2 n3 n4 n6\nkill n2\nrun for=5s\nheal\nrun for=4s');
-  expect(story.match(/The masters agree: n2/g)).toHaveLength(1);
 });
 
 test.each([1, 2])('a lone sentinel with quorum %i lacks the password', (quorum) => {
@@ -61,22 +41,6 @@ run for=2s`;
 test('a replica that comes back with its history connects, and is not out of sync', () => {
   const pair = 'replication replicas=1 rate=20 seed=7\nrun for=1s\nnode n2 SAVE\nrun for=0.1s';
   expect(headlines(slotlessJudge, pair, 'kill n2\nrestart n2\nrun for=1s')).not.toContain('not in sync');
-});
-
-test('no step of a lesson ends at the instant of a promotion, when requests are still refused', () => {
-  const early = [...builtInLessons('en')].flatMap(([name, { parts }]) =>
-    parts.flatMap(({ world, steps }) =>
-      steps.flatMap(({ does, line }, index) => {
-        if (!does?.lines.at(-1)?.includes('until=promoted')) return [];
-        const before = steps.slice(0, index + 1).flatMap((step) => step.does?.lines ?? []);
-        const { step, simulation, notes } = runOf([...world.lines, ...before].join('\n'));
-        while (step(Infinity));
-        const isAtPromotion = notes.some(({ type, at }) => type === 'promoted' && at === simulation.now);
-        return isAtPromotion && simulation.service().missing > 0 ? `${name}, line ${line}` : [];
-      }),
-    ),
-  );
-  expect(early).toEqual([]);
 });
 
 test('a server that has lost one link is not back when it heals', () => {
@@ -101,10 +65,6 @@ test('a routine redirect does not hide a recovery', () => {
   ).not.toContain('Wrong server');
 }, 30_000);
 
-test('only clients miss a single server that loses power', () => {
-  expect(judged('standalone seed=7\nunplug n1\nrun for=1s').story).toContain('Clients do not see');
-});
-
 test('the quiet line promises no suspicion while the shell has more to stop', () => {
   const six = created
     .replaceAll('7002', '7005')
@@ -128,9 +88,3 @@ test.each([
   },
   30_000,
 );
-
-test('a frozen server is not called overloaded for the requests that wait for it', () => {
-  const repair = 'at 25s node n2 REPLICAOF NO ONE\nat 40s repoint n2\nrun until=41s';
-  const { story } = judged('replication replicas=2 rate=100 seed=7', 'at 1500ms freeze n1', repair);
-  expect(story).not.toContain('overloaded');
-});

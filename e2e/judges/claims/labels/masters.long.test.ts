@@ -1,0 +1,41 @@
+// The label of a master names only the role, the slots and the failures that are its own.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { catalogue as ko } from '../../../../src/i18n/ko';
+import { labels } from '.';
+import { cluster, replicas, screenAfter } from './screenAfter';
+
+test('no label blames a new master for clients that write elsewhere', () => {
+  const { nodes, ring } = screenAfter(`${replicas}; node n1 FAILOVER; run for=2s`).look;
+  const status = {
+    kind: 'blocked',
+    blocker: ring[0]?.blocker ?? null,
+    offset: 0,
+    lag: null,
+    behind: null,
+    doubt: null,
+    others: [],
+  } as const;
+  const shortest = nodes
+    .filter(({ role }) => role === 'master')
+    .flatMap((node) => [en, ko].map(({ slotless }) => slotless.stage.state(node, status).at(-1)));
+  expect(shortest).toEqual(['awaits clients', '클라이언트 대기']);
+});
+
+test('a master that has dropped a slot is not labelled with it', () => {
+  const said = labels.statements(screenAfter(`${cluster}; node n1 CLUSTER DELSLOTS 100; run for=6s`));
+  for (const words of [en, ko])
+    expect(said.map((each) => each.text(words)).join('\n')).not.toContain('0–5460');
+});
+
+test('a dead server that is not in charge is not labelled as the master', () => {
+  const lines =
+    'sentinel replicas=2 down-after-milliseconds=5000 rate=100 reads=50% seed=7; run until=2s; kill n1; run until=7.5s; kill n3; run until=40s; node s2 SENTINEL FAILOVER mymaster; run for=15s';
+  const roles = labels.statements(screenAfter(lines)).filter(({ kind }) => kind.startsWith('role:'));
+  expect(roles.map((each) => each.text(en))).toEqual([
+    'n1: former master',
+    'n2: master',
+    'n3: former master',
+  ]);
+  expect(roles.flatMap((each) => each.check() ?? [])).toEqual([]);
+});
