@@ -13,7 +13,6 @@ import {
 } from '../../src/runs/share/siteFiles.ts';
 import type { Build, Unhashed } from '../../src/web/offline/precache.ts';
 import { root } from '../install.mjs';
-import { icon } from './icon.ts';
 
 const MANIFEST = 'hashslot.webmanifest';
 
@@ -35,8 +34,9 @@ function addToPage(...tags: readonly string[]): void {
   );
 }
 
+/** The icon of index.html, for home screens. It fills its square, and the ring is inside the part that masks keep. */
 function writeIcon(size: number): string {
-  const png = icon(size);
+  const png = readFileSync(join(root, `scripts/vite/icons/${size}.png`));
   const path = `assets/icon${size}-${hash(png).digest('hex').slice(0, 8)}.${ASSET_MARK}.png`;
   writeFileSync(join(dist, path), png);
   return path;
