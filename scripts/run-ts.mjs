@@ -29,7 +29,10 @@ async function bundle(entry, outDir) {
       target: 'node20',
       minify: false,
       sourcemap: 'inline',
-      rolldownOptions: { output: { entryFileNames: 'main.mjs', topLevelVar } },
+      // All files are in one folder, from which open.ts finds the site.
+      rolldownOptions: {
+        output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs', topLevelVar },
+      },
     },
   });
 }

@@ -1,39 +1,27 @@
 // The program `hashslot`: reads its arguments, runs one command, sets the exit code.
 // Boundary: Node only. Each command has a file of its own; nothing here knows the engine.
-import { isMainThread, workerData } from 'node:worker_threads';
-import { audit } from './audit/audit';
-import { bench } from './bench/benchmarks';
 import { version } from '../../../package.json';
-import { check } from './check';
 import { argumentsOf, helpOf } from './command';
 import { commands } from './commands';
-import { figure } from './figure';
-import { lesson } from './lesson';
-import { open } from './open';
 import { UsageError, withoutSecret } from './options';
 import type { Arguments } from './options';
 import { outliveReader, warn, watchOutput } from './output';
-import { run } from './run';
-import { serve } from './serve';
-import { site } from './site';
-import { study } from './study/study';
-import { answerTasks } from './study/threads';
-import { answerSeeds, swarm } from './swarm/swarm';
 
 type Name = keyof typeof commands;
 
-const handlers: Readonly<Record<Name, (args: Arguments) => number | Promise<number>>> = {
-  run,
-  figure,
-  lesson,
-  check,
-  study,
-  audit,
-  swarm,
-  serve,
-  open,
-  site,
-  bench: ({ flags }) => bench({ json: flags.has('json') }),
+/** A command is loaded when it is asked for, so that the help needs no engine. */
+const handlers: Readonly<Record<Name, (args: Arguments) => Promise<number>>> = {
+  run: async (args) => (await import('./run')).run(args),
+  figure: async (args) => (await import('./figure')).figure(args),
+  lesson: async (args) => (await import('./lesson')).lesson(args),
+  check: async (args) => (await import('./check')).check(args),
+  study: async (args) => (await import('./study/study')).study(args),
+  audit: async (args) => (await import('./audit/audit')).audit(args),
+  swarm: async (args) => (await import('./swarm/swarm')).swarm(args),
+  serve: async (args) => (await import('./serve')).serve(args),
+  open: async (args) => (await import('./open')).open(args),
+  site: async (args) => (await import('./site')).site(args),
+  bench: async ({ flags }) => (await import('./bench/benchmarks')).bench({ json: flags.has('json') }),
 };
 
 /** Their exit code is a result. */
@@ -69,13 +57,10 @@ async function main(argv: readonly string[]): Promise<number> {
 
 watchOutput();
 
-if (!isMainThread && workerData) answerTasks(workerData.study);
-else if (!isMainThread) answerSeeds();
-else
-  try {
-    process.exitCode = await main(process.argv.slice(2));
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    warn([error.message]);
-    process.exitCode = 2;
-  }
+try {
+  process.exitCode = await main(process.argv.slice(2));
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  warn([error.message]);
+  process.exitCode = 2;
+}

@@ -1,5 +1,5 @@
 // Shares the runs of a study among threads of this program. Boundary: order and number of threads change no result.
-import { Worker, parentPort } from 'node:worker_threads';
+import { Worker, parentPort, workerData } from 'node:worker_threads';
 import { describeMistake, isMistake } from '../../../runs/transcript';
 import type { Done, Study, Task } from './plan';
 import { runnerOf } from '../../../runs/study/runner';
@@ -61,11 +61,11 @@ export async function runAll({ study, tasks, threads, onDone }: Work, signal: Ab
 /** An action of the transcript makes no sense under some seed. */
 export class Refused extends Error {}
 
-/** Starts the same program as a thread; main.ts notices that it is one. */
+/** The thread runs the built file that contains this module, and begins at the module's last line. */
 const startThread = (study: Study): Worker => new Worker(new URL(import.meta.url), { workerData: { study } });
 
 /** The thread's side: gets tasks, answers with what came of them. */
-export function answerTasks(study: Study): void {
+function answerTasks(study: Study): void {
   const runners = new Map<number, Runner>();
   parentPort?.on('message', (task: Task) => parentPort?.postMessage(carryOut(study, task, runners)));
 }
@@ -88,3 +88,5 @@ function named(seed: number, run: Runner): ReturnType<Runner> {
     throw new Error(`the simulation broke under seed ${seed}`, { cause });
   }
 }
+
+if (workerData?.study) answerTasks(workerData.study);

@@ -2,7 +2,7 @@
 // Prints the transcript of each run that fails. Boundary: the seeds run in a thread of their own, so that a seed that
 // never ends can be named and given up.
 import { once } from 'node:events';
-import { Worker, parentPort } from 'node:worker_threads';
+import { Worker, parentPort, workerData } from 'node:worker_threads';
 import { create } from '../../../engine';
 import { copyRun } from '../../../runs/transcript';
 import { runFaultPlan } from './runFaultPlan';
@@ -34,13 +34,11 @@ export async function swarm({ values }: Arguments): Promise<number> {
   return failed > 0 ? 1 : 0;
 }
 
-/** Starts the same program as a thread; main.ts notices that it is one. */
-const startWorker = (): Worker => new Worker(new URL(import.meta.url));
+/** The thread runs the built file that contains this module. It gets a seed, and answers with its failure or null. */
+const startWorker = (): Worker => new Worker(new URL(import.meta.url), { workerData: 'swarm' });
 
-/** The thread's side: gets a seed, answers with its failure or null. */
-export function answerSeeds(): void {
+if (workerData === 'swarm')
   parentPort?.on('message', (seed: number) => parentPort?.postMessage(runFaultPlan(seed)));
-}
 
 type Outcome = (Failure & { readonly endless?: boolean }) | null;
 
