@@ -82,6 +82,7 @@ describe('the house', () => {
   test('every file is reached from a page, a program or a test', () => {
     const programs = [
       ...languageCodes.map((code) => `src/i18n/${code}/index.ts`),
+      'src/web/firstScreen/write.ts',
       'src/web/player/main.ts',
       'src/web/offline/serviceWorker.ts',
       'src/node/cli/main.ts',
