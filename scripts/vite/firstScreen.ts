@@ -25,8 +25,12 @@ export function firstScreen(): Plugin {
           (name) => `<script type="module" crossorigin src="./${name}"></script>`,
         );
         const first = await templates(basename(filename) === 'embed.html' ? 'embed' : 'index');
+        // The picture waits for the style sheet, so that must not queue behind the scripts.
+        const styleSheet = / *<link rel="stylesheet"[^>]*>\n/g;
+        const styles = (html.match(styleSheet) ?? []).map((link) => link.trim());
         return html
-          .replace('<script type="module"', (entry) => [script, ...imported, entry].join('\n    '))
+          .replace(styleSheet, '')
+          .replace('<script type="module"', (entry) => [...styles, script, ...imported, entry].join('\n    '))
           .replace('</body>', (end) => `  ${first}\n  ${end}`);
       },
     },
