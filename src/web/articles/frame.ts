@@ -25,18 +25,22 @@ export interface Framed {
 export const folderOf = (language: Language, name: string | null): string =>
   `learn/${language === 'en' ? '' : `${language}/`}${name === null ? '' : `${name}/`}`;
 
-/** From one folder of the site to another. */
+/** From one folder or file of the site to another. */
 export const pathTo = (from: string, to: string): string => '../'.repeat(from.split('/').length - 1) + to;
 
-function headOf({ language, name, title, description }: Framed, { address, icon }: Site): string {
-  const here = folderOf(language, name);
+interface Described extends Pick<Framed, 'language' | 'title' | 'description'> {
+  /** Its address, from the root of the site. */
+  readonly here: string;
+  readonly type: 'website' | 'article';
+}
+
+/** The elements of the head that tell browsers, search engines and previews what a page is. */
+export function describePage(
+  { language, title, description, here, type }: Described,
+  { address, icon }: Site,
+): string[] {
   const meta = (property: string, content: string): string =>
     `<meta property="${property}" content="${escapeHtml(content)}" />`;
-  const others = languageCodes.map((other) => {
-    const folder = folderOf(other, name);
-    const href = address === null ? pathTo(here, folder) : address + folder;
-    return `<link rel="alternate" hreflang="${other}" href="${escapeHtml(href)}" />`;
-  });
   const absolute =
     address === null
       ? []
@@ -47,19 +51,32 @@ function headOf({ language, name, title, description }: Framed, { address, icon 
           '<meta name="twitter:card" content="summary_large_image" />',
         ];
   return [
-    '<meta charset="utf-8" />',
     '<meta name="viewport" content="width=device-width, initial-scale=1" />',
     '<meta name="color-scheme" content="light dark" />',
     `<title>${escapeHtml(title)} · Hashslot</title>`,
     `<meta name="description" content="${escapeHtml(description)}" />`,
-    meta('og:type', name === null ? 'website' : 'article'),
+    meta('og:type', type),
     meta('og:site_name', 'Hashslot'),
     meta('og:title', title),
     meta('og:description', description),
     meta('og:locale', languages[language].locale),
     ...absolute,
-    ...others,
     icon,
+  ];
+}
+
+function headOf(page: Framed, site: Site): string {
+  const { language, name } = page;
+  const here = folderOf(language, name);
+  const others = languageCodes.map((other) => {
+    const folder = folderOf(other, name);
+    const href = site.address === null ? pathTo(here, folder) : site.address + folder;
+    return `<link rel="alternate" hreflang="${other}" href="${escapeHtml(href)}" />`;
+  });
+  return [
+    '<meta charset="utf-8" />',
+    ...describePage({ ...page, here, type: name === null ? 'website' : 'article' }, site),
+    ...others,
     `<link rel="stylesheet" href="${pathTo(here, 'learn/learn.css')}" />`,
     ...(name === null ? [] : [`<script async src="${pathTo(here, 'hashslot.js')}"></script>`]),
   ].join('\n    ');

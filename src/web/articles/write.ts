@@ -19,9 +19,10 @@ import style from './learn.css?raw';
 import { momentsOf } from './moments';
 import type { Moment } from './moments';
 import { createPainter } from './picture';
+import prose from './prose.css?raw';
 
 export async function writeArticles(site: Site): Promise<ReadonlyMap<string, string>> {
-  const files = new Map([['learn/learn.css', style]]);
+  const files = new Map([['learn/learn.css', prose + style]]);
   const moments = new Map<string, readonly Moment[]>();
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
