@@ -1,6 +1,6 @@
 // What Vite builds for browsers. Without a mode: the site, plain files that work under any sub-path. `player`: hashslot.js, the script
 // of <hashslot-player>. `single`: one self-contained page, which also runs from a disk and in a sandboxed frame.
-// `offline`: the service worker for the site that is in dist/.
+// `offline`: the service worker for the site that is in dist/. `manual`: the script and the styles of the manual.
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { UserConfig } from 'vite';
@@ -88,6 +88,24 @@ const serviceWorker = (): UserConfig => ({
   },
 });
 
+/** write.mjs names the folder. */
+const manual = (): UserConfig => ({
+  publicDir: false,
+  build: {
+    target,
+    emptyOutDir: false,
+    license: { fileName: 'NOTICE' },
+    lib: {
+      entry: 'src/web/manual/browser/main.ts',
+      formats: ['iife'],
+      name: 'hashslot',
+      fileName: () => 'manual.js',
+      cssFileName: 'manual',
+    },
+    rolldownOptions: { checks },
+  },
+});
+
 /** build.mjs names the page. */
 const single = (): UserConfig => ({
   publicDir: false,
@@ -97,6 +115,6 @@ const single = (): UserConfig => ({
   build: { target, outDir: 'dist/single', emptyOutDir: false, rolldownOptions: { checks } },
 });
 
-const modes: Readonly<Record<string, () => UserConfig>> = { player, single, offline: serviceWorker };
+const modes: Readonly<Record<string, () => UserConfig>> = { player, single, manual, offline: serviceWorker };
 
 export default defineConfig(({ mode }) => (modes[mode] ?? site)());

@@ -1,14 +1,12 @@
-// Writes the lessons as ordinary pages. That runs every lesson, so it is done in a process of its own, beside the build.
+// The lessons and the manual as ordinary pages. Their figures run the engine, so write.mjs writes them in a process of its own.
 // With the site's address in the variable SITE, the pages have what search engines and previews need.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { cachedFolder, fingerprint } from './cache.mjs';
 import { root } from './install.mjs';
-import { bundled } from './run-ts.mjs';
 
 /**
  * With a slash at its end; null if none is given.
@@ -21,24 +19,34 @@ export function siteAddress(given) {
   return new URL(given).href.replace(/[?#].*$/, '').replace(/\/*$/, '/');
 }
 
-/** A folder that has the pages under their paths in the site. */
-export function articlesFolder() {
-  const state = fingerprint(['src', 'scripts', 'index.html']) + siteAddress(process.env.SITE);
+/**
+ * A folder that has the pages under their paths in the site.
+ * @param {'articles' | 'manual'} name
+ * @param {string} [texts] the fingerprint of what they are made from, besides the sources
+ */
+function writtenFolder(name, texts = '') {
+  const state = fingerprint(['src', 'scripts', 'index.html']) + texts + siteAddress(process.env.SITE);
   const key = createHash('sha256').update(state).digest('hex').slice(0, 16);
-  return cachedFolder('articles', key, (folder) =>
-    promisify(execFile)(process.execPath, [fileURLToPath(import.meta.url), folder]),
+  return cachedFolder(name, key, (folder) =>
+    promisify(execFile)(process.execPath, [join(root, 'scripts/write.mjs'), name, folder]),
   );
 }
 
-/** @param {string} folder */
-async function write(folder) {
-  const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
-  /** @type {typeof import('../src/web/articles/write.ts')} */
-  const { writeArticles } = await import(pathToFileURL(await bundled('src/web/articles/write.ts')).href);
-  for (const [path, text] of await writeArticles({ address: siteAddress(process.env.SITE), icon })) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
+export const articlesFolder = () => writtenFolder('articles');
+
+export function manualFolder() {
+  const places = ['docs', 'e2e', ...readdirSync(root).filter((name) => name.endsWith('.md'))];
+  return writtenFolder(
+    'manual',
+    fingerprint(places, (path) => /^docs|\.md$/.test(path)),
+  );
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await write(process.argv[2] ?? '');
+/** @returns {import('../src/web/manual/write.ts').Repository} */
+export const repository = () => ({
+  pages: readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `docs/${name.replaceAll('\\', '/')}`)
+    .toSorted(),
+  read: (path) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : null),
+});

@@ -1,11 +1,11 @@
-// `npm run build`: the site in dist/, the self-contained pages in dist/single/, and the npm package in dist/package/.
+// `npm run build`: the site and its manual in dist/, the self-contained pages in dist/single/, and the npm package in dist/package/.
 // For the tests, `--pages` builds only the playground, and `--if-changed` builds nothing if dist/ is up to date.
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cache, fingerprint } from './cache.mjs';
 import { ensureInstalled } from './install.mjs';
 import { buildPackage } from './package.mjs';
-import { buildPages, buildSingleFiles, dist } from './site.mjs';
+import { buildManual, buildPages, buildSingleFiles, dist, offerManual } from './site.mjs';
 
 ensureInstalled();
 const scope = process.argv.includes('--pages') ? 'pages' : 'all';
@@ -20,7 +20,8 @@ const isCurrent = () =>
 
 if (!process.argv.includes('--if-changed') || !isCurrent()) {
   if (scope === 'pages') await buildPages();
-  else await buildPackage().then(buildSingleFiles);
+  else await buildPackage().then(buildSingleFiles).then(offerManual);
   mkdirSync(cache, { recursive: true });
   writeFileSync(stampFile, `${stamp()} ${scope}`);
 }
+if (scope === 'all') await buildManual(); // it has its own cache, so a changed text builds nothing else

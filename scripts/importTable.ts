@@ -52,6 +52,7 @@ const web = [
   'app',
   'embed',
   'articles',
+  'manual',
 ].map((name) => `web/${name}`);
 const node = ['node/bridge', 'node/cli', 'api'];
 
@@ -143,6 +144,10 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   zustand: ['web/store', 'web/panels'],
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],
+  'markdown-it': ['web/manual'],
+  'github-slugger': ['web/manual'],
+  'highlight.js': ['web/manual'],
+  minisearch: ['web/manual'],
   gifenc: ['web/panels'],
   luaparse: ['engine/lua'],
   sirv: ['node/cli'],

@@ -1,7 +1,7 @@
 // Builds what browsers load: the site in dist/, and the two self-contained pages in dist/single/. vite.config.ts says how.
-import { copyFileSync, cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { articlesFolder } from './articles.mjs';
+import { articlesFolder, manualFolder } from './articles.mjs';
 import { root } from './install.mjs';
 
 export const dist = join(root, 'dist');
@@ -33,6 +33,23 @@ export async function buildSite() {
   await Promise.all([buildPages(), articlesFolder()]);
   await buildArticles();
   await viteBuild({ mode: 'offline' }); // last: it lists the other files
+}
+
+/** Not part of `buildSite`, whose files the service worker saves and the package copies. */
+export async function buildManual() {
+  const folder = await manualFolder();
+  rmSync(join(dist, 'docs'), { recursive: true, force: true });
+  cpSync(folder, dist, { recursive: true });
+}
+
+/** Makes the page's menu link to the manual. A copy of the page without this tag has no such link. */
+export function offerManual() {
+  /** @typedef {typeof import('../src/runs/share/siteFiles.ts')} Names */
+  /** @type {[Names['MANUAL_META'], Names['WHOLE_SITE']]} */
+  const [name, mark] = ['hashslot-manual', 'data-whole-site'];
+  const [page, tag] = [join(dist, 'index.html'), `<meta name="${name}" content="./docs/" ${mark} />`];
+  const html = readFileSync(page, 'utf8');
+  if (!html.includes(tag)) writeFileSync(page, html.replace('</head>', `  ${tag}\n  </head>`));
 }
 
 export async function buildSingleFiles() {

@@ -83,6 +83,7 @@ describe('the house', () => {
     const programs = [
       ...languageCodes.map((code) => `src/i18n/${code}/index.ts`),
       'src/web/firstScreen/write.ts',
+      'src/web/manual/browser/main.ts',
       'src/web/player/main.ts',
       'src/web/offline/serviceWorker.ts',
       'src/node/cli/main.ts',

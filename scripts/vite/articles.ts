@@ -1,15 +1,24 @@
-// Gives the dev server the articles in learn/. They are written anew when a source has changed.
+// Gives the dev server the articles in learn/ and the manual in docs/. They are written anew when a source has changed.
 import sirv from 'sirv';
 import type { Plugin } from 'vite';
-import { articlesFolder } from '../articles.mjs';
+import { MANUAL_META } from '../../src/runs/share/siteFiles.ts';
+import { articlesFolder, manualFolder } from '../articles.mjs';
+
+const folders = [
+  ['/learn/', articlesFolder],
+  ['/docs/', manualFolder],
+] as const;
 
 export const articles = (): Plugin => ({
   name: 'hashslot:articles',
+  apply: 'serve',
+  transformIndexHtml: () => [{ tag: 'meta', attrs: { name: MANUAL_META, content: './docs/' } }],
   configureServer({ middlewares }) {
     middlewares.use((request, response, next) => {
-      if (!request.url?.startsWith('/learn/')) return next();
+      const [, written] = folders.find(([path]) => request.url?.startsWith(path)) ?? [];
+      if (!written) return next();
       const send = (folder: string): void => sirv(folder, { dev: true })(request, response, next);
-      articlesFolder().then(send, next);
+      written().then(send, next);
     });
   },
 });

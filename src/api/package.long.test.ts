@@ -9,6 +9,7 @@ import { parameterNames } from '../engine/server/config/parameters';
 import { unsimulatedNamesOf } from '../engine/server/config/unsimulated';
 import { versions } from '../engine/versions';
 import { serveFiles } from '../node/cli/fileServer';
+import { MANUAL_META } from '../runs/share/siteFiles';
 import { install, run, shell } from './testdata/install';
 import { contents, evaluate, hashslot, look, testMainJobs } from './testdata/installed';
 
@@ -45,6 +46,12 @@ test('the programs and the site each have a NOTICE of their own libraries', () =
   expect(listed).toEqual(expect.arrayContaining([...bundled])); // the bundler names most sources in a comment, not all
   expect(listed).not.toContain('react');
   expect(matches(/^site.NOTICE$/, heading)).toContain('react');
+});
+
+test('its site has no manual, and does not link to one', () => {
+  const site = join(project, 'node_modules/hashslot/dist/package/site');
+  expect(readdirSync(site)).not.toContain('docs');
+  expect(readFileSync(join(site, 'index.html'), 'utf8')).not.toContain(MANUAL_META);
 });
 
 test('the built program starts its threads', async () => {

@@ -14,6 +14,7 @@ export interface Labels {
     readonly share: string;
     readonly language: string;
     readonly fullScreen: string;
+    readonly manual: string;
     readonly present: string;
     readonly close: string;
     readonly keys: string;

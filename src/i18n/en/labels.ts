@@ -17,6 +17,7 @@ export const labels: Labels = {
     present: 'Present',
     close: 'Close',
     keys: 'Shortcut keys',
+    manual: 'Manual',
     glossary: 'Glossary',
     about: 'What is simulated',
     learn: 'Learn',

@@ -18,6 +18,7 @@ export const labels: Labels = {
     present: '발표',
     close: '닫기',
     keys: '단축키',
+    manual: '매뉴얼',
     glossary: '용어집',
     about: '시뮬레이션 범위',
     learn: '배우기',

@@ -10,6 +10,9 @@ export const ASSET_MARK = 'hashslot';
 export const VERSION_META = 'hashslot-version';
 export const SINGLE_FILE_META = 'hashslot-single-file';
 
+/** The `<meta>` element of index.html that has the address of the manual, if this copy of the site has one. */
+export const MANUAL_META = 'hashslot-manual';
+
 /** The `<meta>` element of index.html that lists the modules which the page may load later. */
 export const PARTS_META = 'hashslot-parts';
 

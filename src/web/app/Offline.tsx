@@ -38,10 +38,12 @@ function watchNetwork(onChange: () => void): () => void {
   return () => signs.forEach((sign) => removeEventListener(sign, onChange));
 }
 
+export const useIsOnline = (): boolean => useSyncExternalStore(watchNetwork, () => navigator.onLine);
+
 export function OfflineMenu() {
   const { offline, page } = useWords().labels;
   const { status, hasUpdate } = useOffline();
-  const isOnline = useSyncExternalStore(watchNetwork, () => navigator.onLine);
+  const isOnline = useIsOnline();
   const singleFile = isOnline && metaContent(SINGLE_FILE_META);
   if (!singleFile && !status) return null;
   return (

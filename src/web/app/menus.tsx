@@ -6,13 +6,16 @@ import { versionsOfPreset } from '../../runs/share/compared';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
+import { MANUAL_META } from '../../runs/share/siteFiles';
+import { metaContent } from '../offline/register';
 import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
+import { useOffline } from '../store/offline';
 import { useDialogs } from '../ui/dialogs';
 import { closePopover } from '../ui/popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Share, WorldButton, Yours } from './headButtons';
-import { OfflineMenu } from './Offline';
+import { OfflineMenu, useIsOnline } from './Offline';
 import { lessons } from '../ui/lessons';
 import { isReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
@@ -179,6 +182,21 @@ function Seed() {
   );
 }
 
+/** Only where the manual can be reached: some copies of the site have none, and the service worker does not save it. */
+function Manual() {
+  const { labels } = useWords();
+  const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
+  const address = metaContent(MANUAL_META);
+  if (!address || (isSaved && !isOnline)) return null;
+  return (
+    <li>
+      <a href={address} target="_blank" onClick={(event) => closePopover(event.currentTarget)}>
+        {labels.page.manual} <span aria-hidden="true">↗</span>
+      </a>
+    </li>
+  );
+}
+
 const explanations = ['glossary', 'about', 'keys'] as const;
 
 export function PageMenu() {
@@ -198,6 +216,7 @@ export function PageMenu() {
       <ul className="menu">
         <Item onChoose={() => controls.present(true)}>{labels.page.present}</Item>
         {document.fullscreenEnabled && <Item onChoose={toggleFullScreen}>{labels.page.fullScreen}</Item>}
+        <Manual />
         {explanations.map((name) => (
           <Item key={name} onChoose={() => open(name)}>
             {labels.page[name]}

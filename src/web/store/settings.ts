@@ -34,7 +34,7 @@ export function loadSettings(): Partial<Settings> {
   }
 }
 
-export function saveSettings(settings: Settings): void {
+export function saveSettings(settings: Partial<Settings>): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(settings));
   } catch {

@@ -1,0 +1,32 @@
+// `node scripts/write.mjs articles|manual FOLDER`: writes the lessons or the manual into a folder. articles.mjs starts it.
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { repository, siteAddress } from './articles.mjs';
+import { root } from './install.mjs';
+import { bundled } from './run-ts.mjs';
+import { viteBuild } from './site.mjs';
+
+const [name, folder = ''] = process.argv.slice(2);
+const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
+const site = { address: siteAddress(process.env.SITE), icon };
+
+async function articles() {
+  /** @type {typeof import('../src/web/articles/write.ts')} */
+  const { writeArticles } = await import(pathToFileURL(await bundled('src/web/articles/write.ts')).href);
+  return writeArticles(site);
+}
+
+async function manual() {
+  await viteBuild({ mode: 'manual', build: { outDir: join(folder, 'docs') } });
+  /** @type {typeof import('../src/web/manual/write.ts')} */
+  const { writeManual } = await import(pathToFileURL(await bundled('src/web/manual/write.ts')).href);
+  const { files, copies } = writeManual(repository(), site);
+  for (const [path, source] of copies) cpSync(join(root, source), join(folder, path));
+  return files;
+}
+
+for (const [path, text] of await (name === 'manual' ? manual() : articles())) {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), text);
+}

@@ -1,0 +1,70 @@
+// The script of the manual, built as docs/manual.js. It runs in the head, so that the first paint has the right theme.
+import { copy } from '../../ui/clipboard';
+import { create, dialogAt, one, words } from './dom';
+import { startFinder } from './finder';
+import { followTheme, startThemeButton } from './theme';
+import '../../articles/prose.css';
+import './layout.css';
+import './text.css';
+import './dialogs.css';
+
+const COPIED_MS = 2000;
+
+followTheme();
+document.addEventListener('DOMContentLoaded', () => {
+  startThemeButton();
+  startFinder();
+  startNavigation();
+  followScroll();
+  document.querySelectorAll('.code').forEach(addCopyButton);
+});
+
+function startNavigation(): void {
+  const [pages, drawer] = [one('.pages'), dialogAt('.drawer')];
+  const copied = drawer.appendChild(pages.cloneNode(true) as HTMLElement);
+  reveal(pages);
+  one('header .menu').onclick = () => {
+    drawer.showModal();
+    reveal(copied);
+  };
+}
+
+/** Scrolls a list to its current link. `scrollIntoView` would move the page too, and the place where Tab begins. */
+function reveal(list: HTMLElement): void {
+  const link = list.querySelector('[aria-current]')?.getBoundingClientRect();
+  const { top, bottom, height } = list.getBoundingClientRect();
+  if (link && (link.top < top || link.bottom > bottom)) list.scrollTop += link.top - top - height / 2;
+}
+
+/** Marks the section that is being read in the table of contents. */
+function followScroll(): void {
+  const outline = document.querySelector<HTMLElement>('nav.outline');
+  if (!outline) return;
+  const links = [...outline.querySelectorAll('a')];
+  const topOf = ({ hash }: HTMLAnchorElement): number =>
+    document.getElementById(decodeURIComponent(hash.slice(1)))?.getBoundingClientRect().top ?? Infinity;
+  const mark = (): void => {
+    // The last sections cannot reach the top of the window.
+    const isAtEnd = scrollY > 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+    const chosen = links.find((link) => link.hash === location.hash && topOf(link) > 0);
+    const current = isAtEnd ? (chosen ?? links.at(-1)) : links.findLast((link) => topOf(link) < 120);
+    for (const link of links)
+      if (link === current) link.setAttribute('aria-current', 'location');
+      else link.removeAttribute('aria-current');
+    reveal(outline);
+  };
+  for (const type of ['scroll', 'hashchange']) addEventListener(type, mark);
+  mark();
+}
+
+function addCopyButton(block: Element): void {
+  const code = block.querySelector('code') as HTMLElement;
+  const button = block.appendChild(create('button', words.copy));
+  button.setAttribute('aria-live', 'polite');
+  button.onclick = async () => {
+    const isCopied = await copy(code.textContent.trimEnd()); // a shell would run a line with its line end
+    if (!isCopied) getSelection()?.selectAllChildren(code);
+    button.textContent = isCopied ? words.copied : words.selected;
+    setTimeout(() => (button.textContent = words.copy), COPIED_MS);
+  };
+}

@@ -1,0 +1,22 @@
+// Highlights a code block with highlight.js, which writes classes and no styles. Transcripts have a grammar of their own.
+import hljs from 'highlight.js/lib/common';
+import { escapeHtml } from '../../runs/share/escapeHtml';
+
+hljs.registerLanguage('transcript', () => ({
+  contains: [
+    { scope: 'comment', begin: /(?<!\S)#/, end: /$/ },
+    { scope: 'meta', begin: /^----$/, end: /\n$/ }, // the results, up to an empty line
+    { scope: 'keyword', match: /^[a-z][\w-]*/ },
+    { scope: 'attr', match: /(?<= )[\w-]+(?==)/ },
+    { scope: 'number', match: /(?<=[ =])\d[\d.]*(?:ms|s|%)?(?!\S)/ },
+    { scope: 'string', match: /"[^"\n]*"/ },
+  ],
+}));
+
+/** GitHub knows no such language, so a transcript is also recognised by its first command. */
+const TRANSCRIPT = /^(?:#.*\n+)*(?:cluster|sentinel|replication|standalone)(?: [\w-]+=.*)?\n/;
+
+export function highlight(code: string, named: string): string {
+  const language = /^(?:te?xt)?$/.test(named) && TRANSCRIPT.test(code) ? 'transcript' : named;
+  return hljs.getLanguage(language) ? hljs.highlight(code, { language }).value : escapeHtml(code);
+}

@@ -1,0 +1,111 @@
+// One Markdown file as HTML for the site: GitHub's anchors, links that lead to the site's files, code and live figures. Pure.
+import Slugger from 'github-slugger';
+import MarkdownIt from 'markdown-it';
+import type { Token } from 'markdown-it';
+import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import { pathTo } from '../articles/frame';
+import { highlight } from './highlight';
+import { languageOf, manualPath, resolve, sitePath } from './paths';
+import { texts } from './texts';
+
+export interface Rendered {
+  /** The Markdown file. */
+  readonly source: string;
+  readonly html: string;
+  /** Headings and the rows of tables have an `id`. A link has its file in `meta.source`. */
+  readonly tokens: readonly Token[];
+  /** The files of the repository that it links to or shows. */
+  readonly linked: readonly string[];
+}
+
+/** The plugin wants an absolute address. `render` replaces it with a relative one. */
+const SITE = '/site/';
+
+const md = new MarkdownIt({ html: true }).use(markdownItHashslot, { src: SITE });
+const { rules } = md.renderer;
+
+// What scrolls sideways can be focused, so that the keyboard can scroll it.
+rules['fence'] = rules['code_block'] = (tokens, index) => {
+  const { content = '', info = '' } = tokens[index] ?? {};
+  const code = highlight(content, info.trim().split(' ')[0] ?? '');
+  return `<div class="code"><pre tabindex="0"><code>${code}</code></pre></div>\n`;
+};
+rules['table_open'] = () => '<div class="table" tabindex="0"><table>\n';
+rules['table_close'] = () => '</table></div>\n';
+
+/** What a reader sees of a token, without markup. */
+export function textOf(token: Token | undefined): string {
+  if (!token || token.type === 'image') return '';
+  if (token.children) return token.children.map(textOf).join('');
+  if (token.type.endsWith('break')) return ' ';
+  if (token.type.startsWith('html')) return token.content.replaceAll(/<!--[^]*?-->|<[^>]*>/g, '');
+  return /^(?:text|fence|code_)/.test(token.type) ? token.content : '';
+}
+
+export function render(source: string, markdown: string): Rendered {
+  const [here, language] = [manualPath(source), languageOf(source)];
+  const env = { path: source, localeIndex: language };
+  const tokens = md.parse(markdown, env);
+  const linked: string[] = [];
+  /** Null if the site does not have the file. */
+  const addressOf = (href: string): string | null => {
+    const target = resolve(source, href);
+    if (!target) return href;
+    linked.push(target.source);
+    const path = sitePath(target.source);
+    return path && encodeURI(pathTo(here, path)) + target.rest;
+  };
+  addIds(tokens, texts[language].anchor);
+  for (const token of tokens.flatMap((each) => [each, ...(each.children ?? [])])) {
+    if (token.children) relink(token.children, source, addressOf);
+    if (token.type === 'image') token.attrSet('src', addressOf(String(token.attrGet('src'))) ?? '');
+    if (token.type === 'hashslot')
+      token.content = token.content.replaceAll(` src="${SITE}`, ` src="${pathTo(here, '')}`);
+    if (token.type.startsWith('html'))
+      token.content = token.content.replaceAll(
+        /(?<= (?:src|srcset)=")[^" ]+/g,
+        (src) => addressOf(src) ?? '',
+      );
+    // The policy allows no inline style.
+    const style = token.attrGet('style');
+    if (style) token.attrs = [['class', String(style).replace('text-align:', '')]];
+  }
+  return { source, html: md.renderer.render(tokens, md.options, env), tokens, linked };
+}
+
+function addIds(tokens: readonly Token[], label: string): void {
+  const [headings, rows] = [new Slugger(), new Slugger()];
+  for (const [index, token] of tokens.entries()) {
+    if (token.type === 'tr_open' && tokens[index + 1]?.type === 'td_open')
+      token.attrSet('id', `row:${rows.slug(textOf(tokens[index + 2]))}`); // no heading's anchor has a colon
+    if (token.type !== 'heading_open') continue;
+    const id = headings.slug(textOf(tokens[index + 1]));
+    token.attrSet('id', id);
+    if (token.tag !== 'h1')
+      tokens[index + 1]?.children?.push(
+        ...inline(`<a class="anchor" href="#${id}" aria-label="${label}"></a>`),
+      );
+  }
+}
+
+/** A link to a file that the site does not have becomes its text, with the file's path. */
+function relink(inlines: readonly Token[], from: string, addressOf: (href: string) => string | null): void {
+  for (const [index, open] of inlines.entries()) {
+    if (open.type !== 'link_open') continue;
+    const href = String(open.attrGet('href'));
+    const [address, source = ''] = [addressOf(href), resolve(from, href)?.source];
+    open.meta = { source };
+    if (address !== null) {
+      open.attrSet('href', address);
+      continue;
+    }
+    const end = inlines.findIndex(({ type }, at) => at > index && type === 'link_close');
+    const isNamed = inlines.slice(index, end).map(textOf).join('').includes(source.replace(/\/$/, ''));
+    const content = isNamed ? '' : ` (<code>${escapeHtml(source)}</code>)`;
+    Object.assign(open, { type: 'html_inline', content: '' });
+    Object.assign(inlines[end] ?? {}, { type: 'html_inline', content });
+  }
+}
+
+const inline = (html: string): Token[] => md.parseInline(html, {})[0]?.children ?? [];

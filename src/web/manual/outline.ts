@@ -1,0 +1,85 @@
+// What is read from a page's tokens: its headings, its passages for the search, and the navigation of the contents page. Pure.
+import type { Token } from 'markdown-it';
+import { textOf } from './markdown';
+import type { Rendered } from './markdown';
+import { isPage, manualPath } from './paths';
+import type { Passage } from './search';
+
+export interface Heading {
+  readonly tag: string;
+  readonly id: string;
+  readonly text: string;
+}
+
+export interface Entry {
+  readonly source: string;
+  readonly title: string;
+}
+
+export interface Group {
+  readonly title: string;
+  readonly entries: Entry[];
+}
+
+const idOf = (token: Token): string => String(token.attrGet('id') ?? '');
+
+export const headingsOf = ({ tokens }: Rendered): Heading[] =>
+  tokens.flatMap((token, index) =>
+    token.type === 'heading_open' ? { tag: token.tag, id: idOf(token), text: textOf(tokens[index + 1]) } : [],
+  );
+
+export const titleOf = (page: Rendered): string => headingsOf(page)[0]?.text ?? page.source;
+
+export const summaryOf = ({ tokens }: Rendered): string =>
+  tokens
+    .map((token, index) => (token.type === 'paragraph_open' ? textOf(tokens[index + 1]) : ''))
+    .find(Boolean) ?? '';
+
+/** Each `## Group` with the first link of each item in its list. */
+export function groupsOf({ tokens }: Rendered): Group[] {
+  const groups: Group[] = [];
+  for (const [index, { type, tag }] of tokens.entries()) {
+    if (type === 'heading_open' && tag === 'h2')
+      groups.push({ title: textOf(tokens[index + 1]), entries: [] });
+    if (type !== 'list_item_open') continue;
+    const inlines = tokens[index + 2]?.children ?? [];
+    const link = inlines.slice(0, inlines.findIndex((token) => token.type === 'link_close') + 1);
+    const source = link[0]?.meta?.['source'];
+    if (typeof source === 'string' && isPage(source))
+      groups.at(-1)?.entries.push({ source, title: link.map(textOf).join('') });
+  }
+  return groups.filter(({ entries }) => entries.length > 0);
+}
+
+/** A passage for the text under each heading, and one for each row of a table, so that a result leads to its row. */
+export function passagesOf(rendered: Rendered): Passage[] {
+  const { tokens, source } = rendered;
+  const [page, path] = [titleOf(rendered), manualPath(source)];
+  const passages: { id: string; heading: string; name: string; parts: string[] }[] = [];
+  let section: (typeof passages)[number] | undefined;
+  let current = section;
+  for (const [index, token] of tokens.entries()) {
+    if (token.type === 'heading_open') {
+      const name = textOf(tokens[index + 1]);
+      current = section = { id: idOf(token), heading: token.tag === 'h1' ? '' : name, name, parts: [] };
+      passages.push(section);
+    } else if (token.type === 'tr_open' && idOf(token)) {
+      current = {
+        id: idOf(token),
+        heading: section?.heading ?? '',
+        name: textOf(tokens[index + 2]),
+        parts: [],
+      };
+      passages.push(current);
+    } else if (token.type === 'table_close') current = section;
+    else if (!/^(?:heading|th)_open$/.test(tokens[index - 1]?.type ?? '')) current?.parts.push(textOf(token));
+  }
+  return passages.map(({ id, heading, name, parts }) => {
+    const isRow = id.startsWith('row:');
+    const text = parts
+      .filter(Boolean)
+      .join(isRow ? ' · ' : ' ')
+      .replaceAll(/\s+/g, ' ');
+    return { href: `${path}#${id}`, page, heading, name, text };
+  });
+}

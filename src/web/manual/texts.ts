@@ -1,0 +1,50 @@
+// The texts around the pages of the manual. They are not in the catalogues, which each visit to the playground downloads.
+import type { Language } from '../../runs/share/languages';
+
+const en = {
+  manual: 'Manual',
+  playground: 'Playground',
+  skip: 'Skip to the text',
+  menu: 'Menu',
+  contents: 'Contents',
+  onThisPage: 'On this page',
+  neighbours: 'Previous and next page',
+  before: 'Previous',
+  next: 'Next',
+  anchor: 'Link to this section',
+  dark: 'Dark theme',
+  copy: 'Copy',
+  copied: 'Copied',
+  selected: 'Selected for copying',
+  close: 'Close',
+  search: 'Search',
+  searchHint: 'Search for a topic, a command, an option or a setting.',
+  searchFailed: 'The search could not be loaded. Type again to retry.',
+  results: (n: number): string => (n === 1 ? '1 result' : `${n || 'No'} results`),
+};
+
+export type Texts = typeof en;
+
+const ko: Texts = {
+  manual: '매뉴얼',
+  playground: '플레이그라운드',
+  skip: '본문으로 건너뛰기',
+  menu: '메뉴',
+  contents: '목차',
+  onThisPage: '이 페이지의 내용',
+  neighbours: '이전 페이지와 다음 페이지',
+  before: '이전',
+  next: '다음',
+  anchor: '이 섹션의 링크',
+  dark: '다크 테마',
+  copy: '복사',
+  copied: '복사됨',
+  selected: '선택됨. 직접 복사하세요',
+  close: '닫기',
+  search: '검색',
+  searchHint: '주제, 명령어, 옵션, 설정을 검색하세요.',
+  searchFailed: '검색을 불러오지 못했습니다. 다시 입력하면 재시도합니다.',
+  results: (n) => (n === 0 ? '검색 결과 없음' : `검색 결과 ${n}개`),
+};
+
+export const texts: Readonly<Record<Language, Texts>> = { en, ko };
