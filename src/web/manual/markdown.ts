@@ -22,6 +22,9 @@ export interface Rendered {
 /** The plugin wants an absolute address. `render` replaces it with a relative one. */
 const SITE = '/site/';
 
+/** So many characters fit into a line on a phone. Longer code may be broken, and a longer cell widens its column. */
+const LINE = 30;
+
 const md = new MarkdownIt({ html: true }).use(markdownItHashslot, { src: SITE });
 const { rules } = md.renderer;
 
@@ -57,7 +60,11 @@ export function render(source: string, markdown: string): Rendered {
     return path && encodeURI(pathTo(here, path)) + target.rest;
   };
   addIds(tokens, texts[language].anchor);
-  for (const token of tokens.flatMap((each) => [each, ...(each.children ?? [])])) {
+  const all = tokens.flatMap((token) => [token, ...(token.children ?? [])]);
+  for (const [index, token] of all.entries()) {
+    const isMeasured = token.type === 'code_inline' || token.type === 'td_open';
+    if (isMeasured && textOf(token.nesting ? all[index + 1] : token).length > LINE)
+      token.attrSet('class', 'long');
     if (token.children) relink(token.children, source, addressOf);
     if (token.type === 'image') token.attrSet('src', addressOf(String(token.attrGet('src'))) ?? '');
     if (token.type === 'hashslot')
@@ -102,7 +109,7 @@ function relink(inlines: readonly Token[], from: string, addressOf: (href: strin
     }
     const end = inlines.findIndex(({ type }, at) => at > index && type === 'link_close');
     const isNamed = inlines.slice(index, end).map(textOf).join('').includes(source.replace(/\/$/, ''));
-    const content = isNamed ? '' : ` (<code>${escapeHtml(source)}</code>)`;
+    const content = isNamed ? '' : ` (<code class="long">${escapeHtml(source)}</code>)`;
     Object.assign(open, { type: 'html_inline', content: '' });
     Object.assign(inlines[end] ?? {}, { type: 'html_inline', content });
   }

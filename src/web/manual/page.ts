@@ -91,8 +91,8 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
     ${describePage({ ...described, here: here.replace(/\/index\.html$/, '/') }, site).join('\n    ')}
-    <script src="${root}docs/manual.js"></script>
     <link rel="stylesheet" href="${root}docs/manual.css" />
+    <script src="${root}docs/manual.js"></script>
   </head>
   <body>
     <header>

@@ -53,7 +53,7 @@ test('a link leads to the published file, or shows the path of a file that is no
   expect(page('first')).toContain('<a href="../docs/reference/options.html#run">Options</a>');
   expect(page('first')).toContain('<a href="../docs/project/src/SPEC.html">rules</a>');
   expect(page('project/src/SPEC')).toContain('<a href="../../../docs/index.html">Back</a>');
-  expect(page('first')).toContain(', the code (<code>src/a.ts</code>), <code>src/b.ts</code>,');
+  expect(page('first')).toContain(', the code (<code class="long">src/a.ts</code>), <code>src/b.ts</code>,');
   expect(page('first')).toContain(
     '<a href="../example/index.html">an example</a>, <a href="https://redis.io/">',
   );

@@ -1,4 +1,5 @@
 // The script of the manual, built as docs/manual.js. It runs in the head, so that the first paint has the right theme.
+// The style sheet comes before it, so that what it measures is laid out.
 import { copy } from '../../ui/clipboard';
 import { create, dialogAt, one, words } from './dom';
 import { startFinder } from './finder';
