@@ -1,4 +1,4 @@
-// The pictures of docs/guide.md show today's page. Each is stored with its accessibility tree, and only the trees are compared,
+// The pictures of docs/guide.md and docs/tutorial.md show today's page. Each is stored with its accessibility tree, and only the trees are compared,
 // so fonts and pixels do not matter. To take them again, after a build: npm run browser -- guide --update-snapshots
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -155,7 +155,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   },
   type: {
     meaning:
-      'Types a line in a terminal. A new terminal starts with a [shell](lab.md#the-shell). `$ LINE` and `> LINE` are short for `terminal t1 LINE`.',
+      'Types a line in a terminal. A new terminal starts with a [shell](../lab.md#the-shell). `$ LINE` and `> LINE` are short for `terminal t1 LINE`.',
     example: [cli],
     fields: { ...terminal, line: 'what is typed' },
   },

@@ -1,4 +1,4 @@
-// The sections of docs/actions.md. Source: values and ranges come from the engine's table, the JSON from the parser.
+// The sections of docs/reference/actions.md. Source: values and ranges come from the engine's table, the JSON from the parser.
 import { actionTable, written } from '../../src/engine/actions/fields';
 import type { ActionRow, Field } from '../../src/engine/actions/fields';
 import { allowed } from '../../src/engine/config';

@@ -1,4 +1,4 @@
-// The directives of redis.conf in docs/settings.md. Source: names, defaults and ranges come from engine/server/config.
+// The directives of redis.conf in docs/reference/settings.md. Source: names, defaults and ranges come from engine/server/config.
 import { DEFAULT_VERSION, configFields, wrongDirective } from '../../src/engine';
 import type { Config } from '../../src/engine';
 import { definitionOf } from '../../src/engine/server/config/definitions';

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scripts } from '../../package.json';
-import { brokenReferences } from './links';
+import { brokenMentions, brokenReferences } from './links';
 
 describe('the references of', () => {
   const within = (folder: string): string[] =>
@@ -19,12 +19,19 @@ describe('the references of', () => {
     read: (path: string) => readFileSync(path, 'utf8'),
   };
 
-  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+|e2e\/.*README)\.md$/.test(path)))(
+  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+|e2e\/.*README|src\/audit\/SPEC)\.md$/.test(path)))(
     '%s are valid',
     (page) => {
       expect(brokenReferences(page, project)).toEqual([]);
     },
   );
+
+  test('messages, the help and comments are valid', () => {
+    const sources = paths.filter(
+      (path) => /\.(?:tsx?|mjs)$/.test(path) && !/\.test\.ts$|^e2e\/docs\//.test(path),
+    );
+    expect(sources.flatMap((path) => brokenMentions(path, project))).toEqual([]);
+  });
 });
 
 describe('the check', () => {
@@ -49,6 +56,15 @@ describe('the check', () => {
     ['`cat src/en/a.ts`', 'src/en/a.ts is a source file'],
   ])('rejects %j', (text, problem) => {
     expect(check('docs/a.md', `# A\n\n${text}`)).toEqual([`docs/a.md:3: ${problem}`]);
+  });
+
+  test('finds the pages that a program names', () => {
+    const program = "warn('See docs/b.md#keys, docs/b.md#gone and docs/reference/c.md.')";
+    const read = (path: string): string => (path === 'a.ts' ? program : '# Keys');
+    expect(brokenMentions('a.ts', { scripts: [], paths: ['docs/b.md'], read })).toEqual([
+      'a.ts: docs/b.md has no heading #gone',
+      'a.ts: docs/reference/c.md does not exist',
+    ]);
   });
 
   test.each([

@@ -94,3 +94,9 @@ export const brokenReferences = (page: string, project: Project): string[] =>
     ];
     return problems.map((problem) => `${page}:${node.position?.start.line}: ${problem}`);
   });
+
+/** The same for the pages of the manual that a source file names, such as `docs/install.md#from-git`. */
+export const brokenMentions = (file: string, project: Project): string[] =>
+  (project.read(file).match(/\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? [])
+    .flatMap((url) => checkLink('README.md', url, project))
+    .map((problem) => `${file}: ${problem}`);

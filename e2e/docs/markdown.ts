@@ -2,7 +2,7 @@
 
 export const code = (text: string): string => `\`${text}\``;
 export const codes = (texts: readonly string[]): string => texts.map(code).join(', ');
-export const block = (text: string, language = ''): string => `\`\`\`${language}\n${text}\n\`\`\``;
+export const block = (text: string, language = 'text'): string => `\`\`\`${language}\n${text}\n\`\`\``;
 export const paragraphs = (...texts: readonly string[]): string => texts.filter(Boolean).join('\n\n');
 
 const row = (cells: readonly string[]): string =>
@@ -29,3 +29,10 @@ export function fillRegions(page: string, regions: Regions): string {
 
 /** Object.entries that keeps the type of the keys. */
 export const entries = <T extends object>(object: T) => Object.entries(object) as [keyof T, T[keyof T]][];
+
+/** A table of names in code, each with its description. */
+export const described = (head: readonly string[], texts: Readonly<Record<string, string>>): string =>
+  table(
+    head,
+    Object.entries(texts).map(([name, text]) => [code(name), text]),
+  );

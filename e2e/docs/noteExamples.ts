@@ -1,4 +1,4 @@
-// An example of each type of note, with all its fields, in the groups of docs/notes.md. The page's English sentence about the
+// An example of each type of note, with all its fields, in the groups of docs/reference/notes.md. The page's English sentence about the
 // example is its description. The compiler asks for each new type and field.
 import type { NoteType } from '../../src/engine/record';
 import { OK, bulk, push } from '../../src/engine/server/reply';

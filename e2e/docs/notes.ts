@@ -1,4 +1,4 @@
-// The tables of docs/notes.md. Source: each example as a transcript prints it, and as the page says it in English.
+// The tables of docs/reference/notes.md. Source: each example as a transcript prints it, and as the page says it in English.
 import { isAction } from '../../src/engine/actions/notes';
 import type { Note, NoteType } from '../../src/engine/record';
 import { catalogue } from '../../src/i18n/en';

@@ -37,13 +37,13 @@ test('a page that has lost a generated region is an error', () => {
   expect(() => fillRegions('# Keys', { keys: 'Space' })).toThrow('expected the regions keys, found none');
 });
 
-describe('docs/actions.md', () => {
-  const [start] = blocksAfter('docs/actions.md', 'Actions');
+describe('docs/reference/actions.md', () => {
+  const [start] = blocksAfter('docs/reference/actions.md', 'Actions');
 
   test.each<[string, ActionRow]>(Object.entries(actionTable))(
     'the example of %s runs, and equals its JSON',
     (name, row) => {
-      const [lines, json = ''] = blocksAfter('docs/actions.md', name);
+      const [lines, json = ''] = blocksAfter('docs/reference/actions.md', name);
       const { triple, notes } = run(
         lines && /^(?:replication|lab)\b/.test(lines) ? lines : `${start}\n${lines}`,
       );
@@ -56,13 +56,15 @@ describe('docs/actions.md', () => {
   );
 });
 
-describe('docs/settings.md', () => {
+describe('docs/reference/settings.md', () => {
   const rows = [
-    ...read('docs/settings.md').matchAll(/^\| `([\w-]+)`(?: \((\w+)\))?[^|]*\|[^|]*\| `(\S+)` \|.*\|$/gm),
+    ...read('docs/reference/settings.md').matchAll(
+      /^\| `([\w-]+)`(?: \((\w+)\))?[^|]*\|[^|]*\| `(\S+)` \|.*\|$/gm,
+    ),
   ];
 
   test('its examples run', () => {
-    const runs = blocksAfter('docs/settings.md', 'Settings').map((transcript) => run(transcript));
+    const runs = blocksAfter('docs/reference/settings.md', 'Settings').map((transcript) => run(transcript));
     expect(runs.map(({ triple }) => triple.config.servers.length)).toEqual([0, 6, 0]);
   });
 
@@ -80,9 +82,9 @@ describe('docs/settings.md', () => {
   });
 });
 
-describe('docs/notes.md', () => {
+describe('docs/reference/notes.md', () => {
   test('its example prints what the page shows, as lines and as JSON', () => {
-    const [transcript, json] = blocksAfter('docs/notes.md', 'Notes');
+    const [transcript, json] = blocksAfter('docs/reference/notes.md', 'Notes');
     const { text, notes, triple } = run(transcript);
     expect(text.trimEnd()).toBe(transcript);
     expect(notes.map((note) => noteToJson(note, triple.seed))).toContain(json);
@@ -90,16 +92,16 @@ describe('docs/notes.md', () => {
 
   test('it lists every type, and `until` and `show` accept each', () => {
     for (const type of Object.keys(examples)) {
-      expect(read('docs/notes.md')).toContain(`\n| \`${type}\` `);
+      expect(read('docs/reference/notes.md')).toContain(`\n| \`${type}\` `);
       expect(isMistake(parseTranscript(`cluster\nrun until=${type} show=${type}`)), type).toBe(false);
     }
   });
 });
 
 test.each(presets)(
-  'the transcript of $name in docs/scenarios.md is that scenario',
+  'the transcript of $name in docs/reference/scenarios.md is that scenario',
   ({ name, config, seed, timeline }) => {
-    const [transcript] = blocksAfter('docs/scenarios.md', name);
+    const [transcript] = blocksAfter('docs/reference/scenarios.md', name);
     const { hash, triple } = run(transcript);
     const simulation = create(config, seed);
     for (const { at, action } of timeline) {

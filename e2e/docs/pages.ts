@@ -1,21 +1,37 @@
 // The pages of the manual that have generated regions, and what goes into each.
 import { reading } from '../../src/i18n/en/reading';
 import { actions } from './actions';
+import { audit } from './audit';
+import { commandLine } from './commandLine';
 import { directives } from './directives';
+import { facts } from './facts';
+import { javascript } from './javascript';
 import { table } from './markdown';
 import type { Regions } from './markdown';
 import { notes } from './notes';
+import { parameters } from './parameters';
+import { redisCommands } from './redisCommands';
 import { scenarios } from './scenarios';
 import { settings } from './settings';
+import { failovers, timing } from './timing';
+import { traits } from './traits';
 
 const keys = reading.keys.map(([key, does]) => [`\`${key}\``, does]);
 const differences = reading.fidelity.differ.each.map(({ why }) => `- ${why}`);
 
 export const pages: Readonly<Record<string, Regions>> = {
-  'docs/actions.md': actions,
   'docs/guide.md': { keys: table(['key', 'what it does'], keys) },
-  'docs/notes.md': notes,
-  'docs/scenarios.md': scenarios,
-  'docs/settings.md': { ...settings, ...directives },
-  'docs/simulated.md': { differences: differences.join('\n') },
+  'docs/simulated.md': { timing, differences: differences.join('\n') },
+  'docs/versions.md': { failovers },
+  'docs/reference/actions.md': actions,
+  'docs/reference/audit.md': audit,
+  'docs/reference/command-line.md': commandLine,
+  'docs/reference/element.md': parameters,
+  'docs/reference/javascript.md': javascript,
+  'docs/reference/lessons.md': facts,
+  'docs/reference/notes.md': notes,
+  'docs/reference/redis-commands.md': redisCommands,
+  'docs/reference/scenarios.md': scenarios,
+  'docs/reference/settings.md': { ...settings, ...directives },
+  'docs/reference/traits.md': traits,
 };

@@ -1,4 +1,4 @@
-// The scenarios of docs/scenarios.md. Source: runs/share/presets.ts, with the page's English titles.
+// The scenarios of docs/reference/scenarios.md. Source: runs/share/presets.ts, with the page's English titles.
 import { create } from '../../src/engine';
 import { catalogue } from '../../src/i18n/en';
 import { guard } from '../../src/runs/share/compared';

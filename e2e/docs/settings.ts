@@ -1,4 +1,4 @@
-// The settings and `server` lines of docs/settings.md. Source: defaults and ranges come from engine/config.ts.
+// The settings and `server` lines of docs/reference/settings.md. Source: defaults and ranges come from engine/config.ts.
 import { allowed, configFields, fieldsIn } from '../../src/engine/config';
 import type { Config } from '../../src/engine/config';
 import type { PlacedServer } from '../../src/engine/servers';
@@ -53,7 +53,7 @@ const descriptions: Readonly<Record<Name, Description>> = {
   jitter: ['network', 'each TCP segment is delayed by a further random time, up to this'],
   loss: ['network', 'share of segments that are lost; TCP sends them again, so they arrive late'],
   duplicate: ['network', 'share of segments that arrive twice; TCP discards the copy'],
-  'clients-nearby': ['network', 'with `yes`, these settings do not apply to [real clients](clients.md)'],
+  'clients-nearby': ['network', 'with `yes`, these settings do not apply to [real clients](../clients.md)'],
   rate: ['clients', 'requests a second of the workload; 0: no workload'],
   keys: ['clients', 'number of keys that the workload uses'],
   preload: [
@@ -114,7 +114,7 @@ const serverParts: Readonly<
   ],
   slots: ['`slots=`', 'the slots of a cluster master, such as `0-5460,5462`', 'none'],
   epoch: ['`epoch=`', 'the config epoch of a cluster master', 'its position in the list, from 1'],
-  host: ['`host=`', 'its machine, for the picture and for [verdicts](your-cluster.md)', 'its IP address'],
+  host: ['`host=`', 'its machine, for the picture and for [verdicts](../your-cluster.md)', 'its IP address'],
   zone: ['`zone=`', 'its zone; actions refer to `zone=a` as `zone-a`', 'none'],
   version: ['`version=`', 'its version', 'the setting `version`'],
   unlinked: [

@@ -74,7 +74,7 @@ withRedis.describe('a live server', () => {
     await expect.poll(() => master.call('CLUSTER', 'NODES'), PATIENT).toContain('slave');
     await expect.poll(() => master.call('CLUSTER', 'INFO'), PATIENT).toContain('cluster_state:ok');
     await expect.poll(() => master.info('replication'), PATIENT).toContain('state=online');
-    const manual = readFileSync(new URL('../../docs/audit.md', import.meta.url), 'utf8');
+    const manual = readFileSync(new URL('../../docs/reference/audit.md', import.meta.url), 'utf8');
     await master.call('ACL', /(?<=^ACL ).*/m.exec(manual)?.[0].split(' ') ?? []);
     await master.call('CONFIG', 'SET', 'masterauth', 'hidden-word');
     await master.call('ACL', 'SETUSER', 'narrow', 'on', '>PASSWORD', '+cluster|nodes');

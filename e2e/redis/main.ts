@@ -15,7 +15,7 @@ import type { Version } from '../../src/engine';
 import { runOnBridge } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
-import { summaryOf, withNewerFigures, withNewerSummary, withSummary, withTiming } from './summary';
+import { summaryOf, withNewerFigures, withNewerSummary, withSummary } from './summary';
 import { differences, knownOn } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
@@ -95,10 +95,7 @@ async function main(options: Options): Promise<number> {
 async function time(program: string | null, count: number, record: boolean): Promise<number> {
   if (program === null) return 2;
   const timing = await timeBoth(program, count);
-  if (record) {
-    writeFileSync(timingFile, `${JSON.stringify(timing, null, 2)}\n`);
-    writeFileSync(page, withTiming(readFileSync(page, 'utf8'), timing));
-  }
+  if (record) writeFileSync(timingFile, `${JSON.stringify(timing, null, 2)}\n`);
   return printTiming(timing) ? 0 : 1;
 }
 

@@ -6,7 +6,6 @@ import { knownOn, newerReasons } from './known';
 import type { Difference } from './known';
 import { leftOut } from './leftOut';
 import type { Result } from './result';
-import type { Timing } from './timing';
 
 const VERSION = '7.0.15';
 
@@ -75,7 +74,6 @@ function byReason(differences: readonly Difference[]): Record<string, readonly s
 }
 
 const between = /(?<=<!-- figures -->).*(?=<!-- \/figures -->)/;
-const betweenTimes = /(?<=<!-- timing -->).*(?=<!-- \/timing -->)/;
 const betweenNames = /(?<=<!-- left out -->).*(?=<!-- \/left out -->)/;
 
 /** The page of the docs with the figures of these results, and the commands that have none. */
@@ -88,17 +86,6 @@ export function withSummary(page: string, results: readonly Result[]): string {
       `${count(replies)} replies of ${scenarios} scenarios, recorded from redis-server ${VERSION}: ${count(replies - differing)} are equal, ${differing} differ for a known reason`,
     )
     .replace(betweenNames, leftOut.map((name) => `\`${name}\``).join(', '));
-}
-
-/** The page of the docs with the figures of a measurement. */
-export function withTiming(page: string, { kill, sentinel, rates }: Timing): string {
-  const ms = ({ real, simulated }: Timing['kill'], what: string): string =>
-    `${count(real[what]?.median ?? NaN)} and ${count(simulated[what]?.median ?? NaN)} ms`;
-  const crowd = rates[1];
-  return page.replace(
-    betweenTimes,
-    `medians of ${kill.real['promotion']?.runs} failovers by SIGKILL, real and simulated: first PFAIL after ${ms(kill, 'pfail')}, FAIL after ${ms(kill, 'fail')}, the promotion seen by all after ${ms(kill, 'promotion')}, sentinels have switched after ${ms(sentinel, 'switch')}; each of ${crowd?.nodes} nodes sends each other ${crowd?.real.median} and ${crowd?.simulated.median} PINGs in two minutes`,
-  );
 }
 
 const count = (n: number): string => n.toLocaleString('en-US');

@@ -1,4 +1,4 @@
-// What hashslot/engine promises: the surface that docs/engine.md lists, and runs that can be stepped, repeated and taken back.
+// What hashslot/engine promises: the surface that docs/reference/javascript.md lists, and runs that can be stepped, repeated and taken back.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,8 +11,9 @@ const SECOND = 1_000_000;
 const kill: Action = { type: 'kill', id: 'n1' };
 
 test('the surface is what the manual lists, and nothing else', () => {
-  const manual = readFileSync(join(import.meta.dirname, '../../docs/engine.md'), 'utf8');
-  const listed = [...manual.matchAll(/^\| `(\w+)(?:\(\w*\))?` \|/gm)].map(([, name]) => name);
+  const manual = readFileSync(join(import.meta.dirname, '../../docs/reference/javascript.md'), 'utf8');
+  const [table = ''] = /docs: run -->[^]*?<!-- end/.exec(manual) ?? [];
+  const listed = [...table.matchAll(/^\| `(\w+)(?:\(\w*\))?` \|/gm)].map(([, name]) => name);
   const surface = 'now act step runUntil survey hash checkpoint restore listen'.split(' ');
   expect(listed).toEqual(surface);
   expect(Object.keys(create()).toSorted()).toEqual(surface.toSorted());

@@ -1,4 +1,4 @@
-// Reads a fact, such as `n1 dead` or `lost > 0`. Source: docs/lessons.md. Boundary: engine/insight/facts.ts says whether it holds.
+// Reads a fact, such as `n1 dead` or `lost > 0`. Source: docs/reference/lessons.md. Boundary: engine/insight/facts.ts says whether it holds.
 import { ANY_MASTER, quantities, quantitiesOfServers, states } from '../engine/survey/facts';
 import type { Comparison, Fact, State } from '../engine';
 import { isNoteType, parseInteger, parseTime } from '../runs/transcript';

@@ -1,4 +1,4 @@
-// The prose of a lesson as a tree of safe elements, for the page and for the articles. Source: CommonMark, docs/lessons.md.
+// The prose of a lesson as a tree of safe elements, for the page and for the articles. Source: CommonMark, docs/reference/lessons.md.
 // Boundary: lessons arrive in links, so nothing here runs or loads anything. What is not formatted is shown as written.
 import type { Definition, Image, ImageReference, Link, LinkReference, Nodes, Parents } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';

@@ -1,4 +1,4 @@
-// The stable names of steps and answers, written as {#name}. Source: docs/lessons.md.
+// The stable names of steps and answers, written as {#name}. Source: docs/reference/lessons.md.
 import { Wrong } from '../runs/transcript/script';
 
 /** A name begins with a letter, so that it is never taken for a position. */

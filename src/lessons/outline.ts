@@ -1,5 +1,5 @@
 // Splits a lesson at its markers. A marker counts on any line outside a fence, also where CommonMark would continue a paragraph or a list.
-// Source: docs/lessons.md. Boundary: parse.ts gives the markers their meaning, and markdown.ts reads the prose between them.
+// Source: docs/reference/lessons.md. Boundary: parse.ts gives the markers their meaning, and markdown.ts reads the prose between them.
 import type { Mistake } from '../runs/transcript';
 
 /** `$1` of a fence is its backticks, `$2` its name and `$3` its label. */

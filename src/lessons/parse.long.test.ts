@@ -209,8 +209,9 @@ describe('docs/lessons.md', () => {
     expect(checkLesson(lessonOf(template), 1)).toEqual([]);
   });
   test('it lists every fact', () => {
+    const reference = readFileSync(join(import.meta.dirname, '../../docs/reference/lessons.md'), 'utf8');
     const known = [...states, ...quantities, ...quantitiesOfServers];
-    expect(known.filter((word) => !new RegExp(`\`[^\`]*\\b${word}\\b`).test(page))).toEqual([]);
+    expect(known.filter((word) => !new RegExp(`\`[^\`]*\\b${word}\\b`).test(reference))).toEqual([]);
   });
 });
 

@@ -1,4 +1,4 @@
-// Reads a lesson: Markdown with a few markers of its own. A wrong line is a Mistake with its number. Source: docs/lessons.md.
+// Reads a lesson: Markdown with a few markers of its own. A wrong line is a Mistake with its number. Source: docs/reference/lessons.md.
 import { linesOf } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';

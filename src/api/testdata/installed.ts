@@ -1,4 +1,4 @@
-// What an installed package must do, however it was installed. Source: README.md and docs/, whose examples run here word for word.
+// What an installed package must do, however it was installed. Source: docs/, whose examples run here word for word.
 import { spawn } from 'node:child_process';
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
@@ -66,8 +66,8 @@ export function testMainJobs(project: () => string): void {
     expect(stdout).toBe(readFileSync(file, 'utf8'));
   });
 
-  test("serves the README's client", async () => {
-    const program = example('README.md', "from 'hashslot/bridge'");
+  test("serves the manual's client", async () => {
+    const program = example('docs/reference/javascript.md', "from 'hashslot/bridge'");
     expect((await evaluate(project(), program)).split('\n').at(-1)).toBe('Grace');
   });
 

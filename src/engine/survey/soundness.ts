@@ -1,5 +1,5 @@
 // Whether servers do what their roles say: they reach each other, replicas keep up, and all agree on the slots.
-// Source: docs/lessons.md, the facts `cut-off`, `synced` and `unsettled`. Boundary: reads only.
+// Source: docs/reference/lessons.md, the facts `cut-off`, `synced` and `unsettled`. Boundary: reads only.
 import { roundTrip } from '../availability/attempt';
 import { nodesOf } from '../checkers/world';
 import type { ClusterState } from '../cluster/cluster';

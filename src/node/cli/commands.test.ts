@@ -1,27 +1,9 @@
-// The tables of the commands: what they accept, and that the manual says the same.
-import { readFileSync } from 'node:fs';
+// The tables of the commands: what they accept.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { argumentsOf, optionRows } from './command';
+import { argumentsOf } from './command';
 import { commands } from './commands';
 import { UsageError } from './options';
-
-const manual = readFileSync(new URL('../../../docs/command-line.md', import.meta.url), 'utf8');
-
-test('the manual has a section for each command, and for no other', () => {
-  expect(manual.match(/(?<=^### )\w+/gm)).toEqual(Object.keys(commands));
-});
-
-test.each(Object.entries(commands))('the manual has the forms and options of %s', (name, command) => {
-  const section = manual.split(/^#+ /m).find((text) => text.startsWith(name)) ?? '';
-  expect(section).toContain(command.help);
-  expect(section.match(/^npx .*/gm)).toEqual(
-    command.usage.map((form) => `npx hashslot ${name} ${form}`.trimEnd()),
-  );
-  expect(section.match(/^\| `.*/gm) ?? []).toEqual(
-    optionRows(command).map(([form, help]) => `| \`${form}\` | ${help} |`),
-  );
-});
 
 test('serve takes any directive, also with a value that is empty or begins with a dash', () => {
   const argv = ['--list-max-listpack-size', '-2', '--save=', '--requirepass', '--x', '--masterauth=a=b'];

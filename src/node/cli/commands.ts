@@ -1,4 +1,4 @@
-// The commands of `hashslot` and their options. These tables drive the parser and the help; a test compares the manual with them.
+// The commands of `hashslot` and their options. These tables drive the parser, the help and the reference.
 import type { Command } from './command';
 
 const encoding = {

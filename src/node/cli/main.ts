@@ -31,6 +31,7 @@ const FOOTER = `
 hashslot COMMAND -h prints the help of one command, and hashslot --version the version.
 Exit code: 0; 1 if a run of the swarm failed, a run matches --fail, an audit fails, a lesson does not hold or the simulation broke;
 2 for wrong arguments or a file that cannot be read; 3 if an audit cannot be judged; 130 if a study was interrupted.
+The manual begins at docs/README.md in the package.
 `;
 
 const isCommand = (word: string): word is Name => Object.hasOwn(commands, word);

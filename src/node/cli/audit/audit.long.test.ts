@@ -74,7 +74,7 @@ describe('the program', () => {
   test('prints JSON whose every field is in the manual', async () => {
     const input = `${sample('05-dead-sentinels')}\n${'e'.repeat(40)} cut`;
     const names = new Set<string>();
-    const manual = readFileSync(new URL('../../../../docs/audit.md', import.meta.url), 'utf8');
+    const manual = readFileSync(new URL('../../../../docs/reference/audit.md', import.meta.url), 'utf8');
     for (const words of [['-'], [file]]) {
       const { code, out } = await hashslot(['audit', ...words, '--json', '--runs', '1'], { input });
       const report = JSON.parse(out, (name, value: unknown) => names.add(name) && value) as Report;

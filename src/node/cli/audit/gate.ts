@@ -1,4 +1,4 @@
-// The exit code of `hashslot audit`, with its reasons. Source: docs/audit.md.
+// The exit code of `hashslot audit`, with its reasons. Source: audit/SPEC.md V6.
 // Boundary: whatever could not be judged is named, also if the code is 0.
 import { applies, judge, layoutOf, lossesOf, modelOf, stops } from '../../../audit/verdict';
 import type { Assumption, Audit, Loss } from '../../../audit/verdict';

@@ -1,4 +1,4 @@
-// The result of an audit as plain data: what `--json` prints, and what text.ts lays out. docs/audit.md describes every field.
+// The result of an audit as plain data: what `--json` prints, and what text.ts lays out. docs/reference/audit.md describes every field.
 // Boundary: programs read this, so each field is named here and none is passed through.
 import { rulesOf, verdictOf } from '../../../audit/verdict';
 import type { Assumption, Audit, Model } from '../../../audit/verdict';

@@ -7,7 +7,7 @@ import { bulk, read } from './testdata/server';
 
 const NOPERM = '-NOPERM User ada has no permissions\r\n';
 
-const manual = readFileSync(new URL('../../../../docs/audit.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../../docs/reference/audit.md', import.meta.url), 'utf8');
 
 /** The words in backticks, in the rows of a table that begin with one of these cells. */
 function listed(table: string, ...rows: readonly string[]): readonly string[] {

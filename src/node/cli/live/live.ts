@@ -1,4 +1,4 @@
-// Asks a live server for its deployment, with commands that only read. docs/audit.md lists them.
+// Asks a live server for its deployment, with commands that only read. docs/reference/audit.md lists them.
 // Boundary: one connection, and the text that redis-cli would have printed. No message contains a password.
 import { formatReply } from '../../../runs/rediscli';
 import type { Reply } from '../../../runs/rediscli';

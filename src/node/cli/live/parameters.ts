@@ -1,5 +1,5 @@
 // The parameters that a live server is asked for: all that the model of a deployment uses, and those that riskySettings.ts checks.
-// They are named one by one, because `CONFIG GET *` would also send the passwords. docs/audit.md lists them.
+// They are named one by one, because `CONFIG GET *` would also send the passwords. docs/reference/audit.md lists them.
 
 export const clusterParameters: readonly string[] = [
   'cluster-node-timeout',

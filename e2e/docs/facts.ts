@@ -1,0 +1,44 @@
+// The numbers of a lesson's facts, in docs/reference/lessons.md. The compiler asks for each new one.
+import type { quantities, quantitiesOfServers } from '../../src/engine/survey/facts';
+import { described, paragraphs } from './markdown';
+import type { Regions } from './markdown';
+
+const ofRun: Readonly<Record<(typeof quantities)[number], string>> = {
+  acknowledged: 'writes that were answered without an error',
+  lost: 'those of them that are [lost](../service.md#lost-writes)',
+  'at-risk': 'those that will be lost if nothing changes',
+  deleted: 'those that removed data, such as `FLUSHALL`; not the deletion of a key that was written by hand',
+  requests: 'requests of clients',
+  errors: 'requests that failed',
+  redirects: 'redirects that clients got',
+  moved: "MOVED replies that corrected a workload's slot table, or that another client followed",
+  stale: 'reads that missed a write of the same client',
+  outage: 'the [time without service](../service.md), in all',
+  masters: 'running masters',
+  replicas: 'running replicas',
+  unserved: 'slots to which clients cannot write now; without a cluster, 0 or 16384',
+  unsettled: 'slots that are being moved, or about whose owner the nodes disagree',
+  'cut-off': 'running servers with a cut to or from another running server',
+  protected: 'running servers with a `requirepass`',
+  synced: 'masters with a replica that keeps up',
+};
+
+const ofServer: Readonly<Record<(typeof quantitiesOfServers)[number], string>> = {
+  keys: 'its keys',
+  slots: 'its slots',
+  memory: 'bytes in use',
+  knows: 'the nodes that it knows, itself included',
+  epoch: 'its config epoch',
+  scripted: 'runs of scripts that read and then wrote, since its start',
+  lag: 'bytes that a replica is behind its master',
+  behind: 'the age of the oldest write that a replica lacks',
+  replicas: 'running replicas that name it as their master',
+  synced: 'those of them that are connected, and less than a second behind',
+};
+
+export const facts: Regions = {
+  numbers: paragraphs(
+    described(['number', 'of the whole run'], ofRun),
+    described(['number', 'of one server, as in `n4 keys > 0`'], ofServer),
+  ),
+};

@@ -1,0 +1,68 @@
+// The manual stays short, its contents page is complete, and its transcripts and snippets are right.
+// Boundary: examples.long.test.ts runs the other transcripts, the figures, the commands and the programs.
+import { expect, test } from 'vitest';
+import { argumentsOf } from '../../src/node/cli/command';
+import type { Command } from '../../src/node/cli/command';
+import { commands } from '../../src/node/cli/commands';
+import { parseQuery } from '../../src/runs/share/query';
+import { isWrongAction, readAction } from '../../src/runs/transcript';
+import {
+  commandLinesIn,
+  examples,
+  examplesOf,
+  manualPages,
+  read,
+  runExample,
+  showsResults,
+  transcripts,
+  writtenWords,
+} from './manual';
+
+/** If the manual outgrows this, shorten it. */
+const MOST_WORDS = 18_000;
+
+test('the README and the English manual stay short', () => {
+  const pages = ['README.md', ...manualPages.filter((page) => !page.startsWith('docs/ko/'))];
+  expect(pages.reduce((sum, page) => sum + writtenWords(read(page)), 0)).toBeLessThanOrEqual(MOST_WORDS);
+});
+
+test('prose and written tables count as words, code and generated text do not', () => {
+  const generated = '<!-- npm run docs: a -->\nno\n<!-- end -->\n<!-- b -->no<!-- /b -->';
+  const fenced = '````md\n```js\nno\n```\nno\n````';
+  expect(writtenWords(`# One\n${generated}\n[two](no.md)\n${fenced}\n| three | \`four\` |\n|---|---|`)).toBe(
+    4,
+  );
+});
+
+test('the contents list every page once', () => {
+  const listed = read('docs/README.md').match(/(?<=^- \[.+\]\().+\.md(?=\): )/gm) ?? [];
+  expect(['README.md', ...listed].map((page) => `docs/${page}`).toSorted()).toEqual(manualPages);
+});
+
+test('every example has a language that a test reads', () => {
+  const known = ['hashslot', 'text', 'sh', 'yaml', 'js', 'json', 'html', 'markdown'];
+  expect(examples.filter(({ language }) => !known.includes(language))).toEqual([]);
+});
+
+test.each(transcripts.filter(showsResults))('the transcript at $place prints its results', ({ text }) => {
+  expect(runExample(text).text.trimEnd()).toBe(text);
+});
+
+test('every command line names a command and its options', () => {
+  const known: Readonly<Record<string, Command>> = commands;
+  const lines = examplesOf('sh', 'yaml').flatMap(commandLinesIn);
+  expect(lines.length).toBeGreaterThan(20);
+  for (const { argv } of lines.filter((line) => !/(?:-h|--help)$/.test(line.argv.join()))) {
+    const [name = '', ...words] = argv;
+    expect(() => argumentsOf(known[name] as Command, words), argv.join(' ')).not.toThrow();
+  }
+});
+
+test('every action for curl, and every query of the page, is valid', () => {
+  const text = manualPages.map(read).join('\n');
+  const actions = text.match(/(?<= -d ').*?(?=')/g) ?? [];
+  const queries = text.match(/(?<=`|\.html)\?\w+=[^`"\s]+/g) ?? [];
+  expect(Math.min(actions.length, queries.length)).toBeGreaterThan(0);
+  expect(actions.map((json) => readAction(JSON.parse(json))).filter(isWrongAction)).toEqual([]);
+  expect(queries.flatMap((query) => parseQuery(query).problems)).toEqual([]);
+});

@@ -1,0 +1,45 @@
+// The parameters in docs/reference/element.md. Source: runs/share/query.ts. The compiler asks for each new one.
+import { MAX_PRELOAD, MAX_SEED } from '../../src/engine/config';
+import { versions } from '../../src/engine/versions';
+import { languageCodes } from '../../src/runs/share/languages';
+import { firstPresets } from '../../src/runs/share/presets';
+import { MAX_SPEED, MIN_SPEED, controlSets, themes, views } from '../../src/runs/share/query';
+import type { Query } from '../../src/runs/share/query';
+import { code, codes, entries, table } from './markdown';
+import type { Regions } from './markdown';
+
+type Row = readonly [meaning: string, values: string, only?: 'page' | 'figure'];
+
+const FLAG = codes(['yes', 'no']);
+
+const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
+  scenario: ['the world', 'a [scenario](scenarios.md)'],
+  deployment: ['opens its first scenario', codes(Object.keys(firstPresets))],
+  version: ['the version of all servers', codes(versions)],
+  compare: ['a second world', 'a scenario, a version, or [`guarded`](scenarios.md#two-side-by-side)', 'page'],
+  seed: ['the seed', `0 to ${MAX_SEED}`],
+  preload: ['keys at the start', `0 to ${MAX_PRELOAD}`],
+  t: ['where it starts', 'a time, such as `12.5s`'],
+  speed: ['simulated seconds a second', `${MIN_SPEED} to ${MAX_SPEED}, or a fraction such as \`1/50\``],
+  autoplay: ['whether it plays at once', FLAG],
+  theme: ['the colours', codes(themes)],
+  lang: ['the language', codes(languageCodes)],
+  view: ['what is shown; the last two only in a figure', codes(views)],
+  follow: ['shows its value at each server', 'a key'],
+  until: ['where it ends', 'a time, a type of [note](notes.md), or `outcome`', 'figure'],
+  loop: ['starts again after the end', FLAG, 'figure'],
+  controls: ['the bar below it', codes(controlSets), 'figure'],
+  actions: ['what readers may do; empty for nothing', '[actions](actions.md), separated by `;`', 'figure'],
+  selected: ['marks a node', 'a name, such as `n4`', 'figure'],
+  field: ['shows the field for a key', FLAG, 'figure'],
+  present: ['opens as a slide', FLAG, 'page'],
+  lesson: ['opens a built-in lesson', 'its name, such as `lost`', 'page'],
+  step: ["the lesson's step", 'its number or name', 'page'],
+};
+
+export const parameters: Regions = {
+  parameters: table(
+    ['parameter', 'meaning', 'values', 'only in'],
+    entries(rows).map(([name, [meaning, values, only = '']]) => [code(name), meaning, values, only]),
+  ),
+};
