@@ -93,7 +93,7 @@ export interface CommandLine {
 }
 
 export const commandLinesIn = ({ text }: Example): readonly CommandLine[] =>
-  [...text.matchAll(/npx hashslot (.*?)(?: > (\S+))?(?: +# .*)?$/gm)].map(([, line = '', savedAs]) => ({
+  [...text.matchAll(/npx hashslot (.*?)(?: > ([\w.]+))?(?: +# .*)?$/gm)].map(([, line = '', savedAs]) => ({
     argv: [...line.matchAll(/"(.*?)"|\S+/g)].map(([word, quoted]) => quoted ?? word),
     savedAs,
   }));

@@ -8,7 +8,7 @@ import { commandsOf, isSimulated } from './redisCommands';
 function answerTo(title: string, arity: number, version: Version): string {
   const words = title.split(' ');
   const deployment = words[0] === 'CLUSTER' ? 'cluster' : words[0] === 'SENTINEL' ? 'sentinel' : 'standalone';
-  const run = create({ deployment, version, parameters: { 'enable-module-command': 'yes' } });
+  const run = create({ deployment, version });
   const replies: unknown[] = [];
   run.listen((note) => void (note.type === 'reply' && replies.push(note)));
   const argv = Array.from({ length: Math.abs(arity) }, (_, index) => words[index] ?? '1');
@@ -20,7 +20,7 @@ function answerTo(title: string, arity: number, version: Version): string {
 test.each(versions)('on %s, exactly the listed commands answer that they are not simulated', (version) => {
   const wrong = [...commandsOf(version)].flatMap(([title, spec]) => {
     const answer = answerTo(title, spec.arity, version);
-    const isRefused = /is not simulated|unknown (?:sub)?command '/.test(answer);
+    const isRefused = /is not simulated|MODULE command not allowed|unknown (?:sub)?command '/.test(answer);
     return isRefused === isSimulated(spec) ? [`${title}: ${answer}`] : [];
   });
   expect(commandsOf(version).size).toBeGreaterThan(300);

@@ -27,7 +27,7 @@ const rowsIn = (file: string): string[][] =>
   [...readFileSync(`src/engine/versions/${file}.ts`, 'utf8').matchAll(TRAIT)].flatMap(
     ([, rules = '', meaning = '', name]) => {
       const cells = versions.flatMap((version) => cellOf(traitsOf({ version })[name as keyof Traits]) ?? []);
-      const isShown = cells.length === versions.length && cells.every((cell) => cell.length < 30);
+      const isShown = cells.length === versions.length && cells.every((cell) => /^\S{1,29}$/.test(cell));
       return isShown ? [[meaning, ...cells, rules]] : [];
     },
   );
