@@ -22,7 +22,7 @@ export interface Manual {
 }
 
 export function writeManual({ pages, read }: Repository, site: Site): Manual {
-  const contents = render(CONTENTS, read(CONTENTS) ?? listOf(pages));
+  const contents = render(CONTENTS, read(CONTENTS) ?? '');
   const groups = groupsOf(contents);
   const sources = new Set([CONTENTS, ...pages]); // grows by what the pages link to
   const rendered: Rendered[] = [];
@@ -41,11 +41,3 @@ export function writeManual({ pages, read }: Repository, site: Site): Manual {
   files.set(SEARCH_INDEX, JSON.stringify(searched.flatMap(passagesOf)));
   return { files, copies };
 }
-
-/** The contents page of a manual that has none. */
-const listOf = (pages: readonly string[]): string =>
-  [
-    '# Manual',
-    '## Pages',
-    ...pages.map((page) => `- [${page.slice('docs/'.length, -'.md'.length)}](../${page})`),
-  ].join('\n');
