@@ -25,14 +25,21 @@ const SITE = '/site/';
 /** So many characters fit into a line on a phone. Longer code may be broken, and a longer cell widens its column. */
 const LINE = 30;
 
-const md = new MarkdownIt({ html: true }).use(markdownItHashslot, { src: SITE });
+const md = new MarkdownIt({ html: true });
+// The plugin replaces a block's content with its figure.
+md.core.ruler.push('keepCode', ({ tokens }) => {
+  for (const token of tokens) if (token.type === 'fence') token.meta = { code: token.content };
+});
+md.use(markdownItHashslot, { src: SITE });
 const { rules } = md.renderer;
 
 // What scrolls sideways can be focused, so that the keyboard can scroll it.
+const codeBlock = (code: string, language: string): string =>
+  `<div class="code"><pre tabindex="0"><code>${highlight(code, language)}</code></pre></div>\n`;
+
 rules['fence'] = rules['code_block'] = (tokens, index) => {
   const { content = '', info = '' } = tokens[index] ?? {};
-  const code = highlight(content, info.trim().split(' ')[0] ?? '');
-  return `<div class="code"><pre tabindex="0"><code>${code}</code></pre></div>\n`;
+  return codeBlock(content, info.trim().split(' ')[0] ?? '');
 };
 rules['table_open'] = () => '<div class="table" tabindex="0"><table>\n';
 rules['table_close'] = () => '</table></div>\n';
@@ -67,8 +74,13 @@ export function render(source: string, markdown: string): Rendered {
       token.attrSet('class', 'long');
     if (token.children) relink(token.children, source, addressOf);
     if (token.type === 'image') token.attrSet('src', addressOf(String(token.attrGet('src'))) ?? '');
-    if (token.type === 'hashslot')
-      token.content = token.content.replaceAll(` src="${SITE}`, ` src="${pathTo(here, '')}`);
+    if (token.type === 'hashslot') {
+      const figure = token.content.replaceAll(` src="${SITE}`, ` src="${pathTo(here, '')}`);
+      // A paragraph that ends with a colon introduces the transcript itself.
+      const before = tokens.slice(0, tokens.indexOf(token)).findLast(({ type }) => type === 'inline');
+      const code = textOf(before).endsWith(':') ? codeBlock(String(token.meta?.['code']), 'hashslot') : '';
+      token.content = code + figure;
+    }
     if (token.type.startsWith('html'))
       token.content = token.content.replaceAll(
         /(?<= (?:src|srcset)=")[^" ]+/g,

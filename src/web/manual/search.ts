@@ -1,6 +1,6 @@
 // Searches the passages of the manual with MiniSearch, and cuts an excerpt for each result. Pure.
 import MiniSearch from 'minisearch';
-import type { SearchOptions } from 'minisearch';
+import type { SearchOptions, SearchResult } from 'minisearch';
 
 /** The text under a heading, or a row of a table. */
 export interface Passage {
@@ -57,8 +57,8 @@ export function createSearch(passages: readonly Passage[]): (query: string) => R
     tokenize: (text) => wholeTerms(text).flatMap((term) => [...new Set([term, ...partsOf(term)])]),
     searchOptions: {
       boost: { name: 3 },
-      // A short row would otherwise always beat the section that explains its subject.
-      boostDocument: (id: number) => (passages[id]?.href.includes('#row:') ? 0.6 : 1),
+      // A short row, or the reference, would otherwise always beat the section that explains its subject.
+      boostDocument: (id: number) => (/#row:|\/reference\//.test(passages[id]?.href ?? '') ? 0.6 : 1),
       prefix: true,
       combineWith: 'AND',
     },
@@ -76,7 +76,11 @@ export function createSearch(passages: readonly Passage[]): (query: string) => R
 
   return (query) => {
     const sections = new Map<string, Result>();
-    for (const { id, terms } of find(query.replaceAll(FILLER, '').trim() || query)) {
+    const phrase = ` ${wordsIn(query).join(' ')} `;
+    const hasPhrase = ({ id }: SearchResult): boolean =>
+      /\S \S/.test(phrase) && ` ${wordsIn(passages[id as number]?.text ?? '').join(' ')} `.includes(phrase);
+    const found = find(query.replaceAll(FILLER, '').trim() || query);
+    for (const { id, terms } of [...found.filter(hasPhrase), ...found.filter((one) => !hasPhrase(one))]) {
       const { href, page, heading, text } = passages[id as number] as Passage;
       const section = `${href.split('#')[0]} ${heading}`;
       if (sections.has(section)) continue;

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSearch } from './search';
 import type { Marked, Passage } from './search';
+import { render } from './markdown';
 import { writeManual } from './write';
 
 const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\``;
@@ -95,6 +96,12 @@ test('code is highlighted and escaped, and nothing has an inline style', () => {
 test('a Korean page and its figure are Korean, and the figure finds the site under any path', () => {
   expect(page('ko/first')).toContain('<html lang="ko"');
   expect(page('ko/first')).toMatch(/src="\.\.\/\.\.\/hashslot\.js".*src="\.\.\/\.\.\/embed\.htm" lang="ko"/);
+});
+
+test('a figure comes with its transcript if the paragraph before it ends with a colon', () => {
+  const hasCode = (paragraph: string) =>
+    render('docs/a.md', `${paragraph}\n\n${fence('hashslot', 'standalone')}`).html.includes('<pre');
+  expect([hasCode('Save this:'), hasCode('Watch it.')]).toEqual([true, false]);
 });
 
 test('a mistake in a figure names its place', () => {
