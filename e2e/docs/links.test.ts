@@ -28,7 +28,7 @@ describe('the references of', () => {
 
   test('messages, the help and comments are valid', () => {
     const sources = paths.filter(
-      (path) => /\.(?:tsx?|mjs)$/.test(path) && !/\.test\.ts$|^e2e\/docs\//.test(path),
+      (path) => /\.(?:tsx?|mjs)$/.test(path) && !/\.(?:test|spec)\.ts$|^e2e\/docs\//.test(path),
     );
     expect(sources.flatMap((path) => brokenMentions(path, project))).toEqual([]);
   });
