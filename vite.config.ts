@@ -31,6 +31,7 @@ const names = {
 
 const site = (): UserConfig => ({
   base: './',
+  appType: 'mpa', // a missing file is a 404, which removes a service worker that another server has left
   plugins: [
     react(),
     notStarted(),

@@ -6,7 +6,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
-import { SERVICE_WORKER } from '../../runs/share/siteFiles';
+import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles';
 
 export interface Options {
   readonly folder: string;
@@ -85,7 +85,8 @@ export function respondFrom(folder: string, base = '/', { isKept = false } = {})
     const inside = path.slice(base.length - 1);
     // A service worker would go on showing this build when the server has stopped. The page removes one that an earlier server
     // has left. A 404 would do the same, but browsers log it as an error.
-    if (inside === `/${SERVICE_WORKER}`) return void response.writeHead(204).end();
+    if (inside === `/${SERVICE_WORKER}`)
+      return void response.writeHead(204, { [NO_SERVICE_WORKER]: '1' }).end();
     if (!path.endsWith('/') && existsSync(join(folder, inside, 'index.html')))
       return void response.writeHead(308, { location: `${address}/${query}` }).end(); // relative links need the slash
     request.url = encodeURI(inside);

@@ -3,6 +3,9 @@
 /** A host turns offline use off by deleting this file. */
 export const SERVICE_WORKER = 'hashslot-sw.js';
 
+/** Our local servers send this header in place of the service worker. */
+export const NO_SERVICE_WORKER = 'hashslot-no-service-worker';
+
 /** Each file in assets/ has this before its extension. So the service worker can tell our files, of any version, from a host's. */
 export const ASSET_MARK = 'hashslot';
 

@@ -1,6 +1,6 @@
 // The saved versions of one copy of the site: a cache for each, and a Web Lock of the same name that its tabs hold.
 // Boundary: used by the page and by the service worker. A copy is known by its scope, and touches no cache of another name.
-import { SERVICE_WORKER } from '../../runs/share/siteFiles';
+import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles';
 
 /** A URL has no space, so the prefix of a copy never begins that of a copy in a subfolder. */
 export const cacheName = (scope: string, version: string): string => `hashslot ${scope} ${version}`;
@@ -32,6 +32,7 @@ export async function uninstall(registration: ServiceWorkerRegistration): Promis
 export async function isHosted(scope: string): Promise<boolean | null> {
   const asking = fetch(scope + SERVICE_WORKER, { method: 'HEAD', cache: 'no-store', redirect: 'manual' });
   const response = await asking.catch(() => null);
-  if (!response?.ok) return response?.status === 404 || response?.status === 410 ? false : null;
-  return /script/.test(response.headers.get('content-type') ?? ''); // some hosts answer each address with a page
+  if (!response) return null;
+  if ([404, 410].includes(response.status) || response.headers.has(NO_SERVICE_WORKER)) return false;
+  return response.ok && /script/.test(response.headers.get('content-type') ?? '') ? true : null;
 }
