@@ -103,6 +103,11 @@ test('each mistake says where it is, and promises are rejected', async ({ page, 
   ]);
   await expect(button(page, 'Kill n1')).toBeVisible();
   await expect(button(page, 'c1: SET foo bar')).toBeVisible();
+  const marked = scene(page).locator('[data-node][aria-pressed="true"]');
+  await set(page, { selected: 'n4' });
+  await expect(marked).toHaveAttribute('data-node', 'n4');
+  await player(page).evaluate((element) => element.removeAttribute('selected'));
+  await expect(marked).toHaveCount(0);
 });
 
 test('command() returns replies, which the terminal shows; the key view finds a slot', async ({

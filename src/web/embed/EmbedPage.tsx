@@ -33,7 +33,9 @@ function useMoment({ until, loop }: Query, selected: string | null): void {
   useEffect(() => (run === undefined ? undefined : watchEnd(run, { until, loop })), [until, loop, run]);
   useEffect(() => {
     const config = useStore.getState().run?.config;
-    if (config && selected !== null) controls.select(selectedIn(selected, config));
+    if (!config || selected === null) return undefined;
+    controls.select(selectedIn(selected, config));
+    return () => controls.select(null);
   }, [selected, run]);
 }
 
