@@ -7,8 +7,14 @@ import type { TermId } from './terms';
 export interface GlossaryEntry {
   /** The word on the page, with Redis's own word if that differs. */
   readonly word: string;
+  /** True in every deployment. A term of one deployment names it. */
   readonly meaning: string;
-  /** The meaning for versions with another rule. */
+  /** What follows it while that deployment is on the screen. */
+  readonly cluster?: string;
+  readonly sentinel?: string;
+  readonly replication?: string;
+  readonly standalone?: string;
+  /** For versions with another rule. It replaces `cluster`, or `meaning` in an entry without that. */
   readonly variant?: {
     readonly trait: keyof Traits;
     readonly is: Traits[keyof Traits];

@@ -3,6 +3,9 @@
 export const termIds = [
   'master',
   'replica',
+  'replication',
+  'cluster',
+  'shard',
   'slot',
   'clusterBus',
   'gossip',

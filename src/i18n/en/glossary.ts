@@ -1,36 +1,59 @@
-// The glossary in English: two or three sentences for each term, and a variant where a version has another rule.
+// The glossary in English: what a term means everywhere, then in each deployment and version with a rule of its own.
 import type { Glossary } from '../reading';
 
 export const glossary: Glossary = {
   master: {
     word: 'master',
-    meaning:
-      'A node that owns hash slots and answers reads and writes for them. Only masters that own slots count towards the quorum and may vote.',
+    meaning: 'A server that takes writes, and sends them on to its replicas if it has any.',
+    cluster:
+      'In a cluster, it answers for the hash slots that it owns. Only masters that own slots count towards the quorum and may vote.',
+    sentinel: 'Here one master holds all keys. Clients ask the sentinels for its address.',
+    replication: 'Here one master holds all keys, and clients are configured with its address.',
   },
   replica: {
     word: 'replica (slave)',
+    meaning: 'A server that keeps a copy of one master’s data. Redis’s own output still says slave.',
+    cluster:
+      'In a cluster, it answers MOVED, except for reads on a connection that has sent READONLY. When its master has failed, it may ask the masters for votes and replace it.',
+    sentinel:
+      'Here it answers reads, and by default refuses writes. It never takes over by itself: a sentinel promotes it.',
+    replication:
+      'Here it answers reads, and by default refuses writes. It never takes over by itself: a person promotes it with REPLICAOF NO ONE.',
+  },
+  replication: {
+    word: 'replication',
     meaning:
-      'A node that copies one master and owns no slots of its own. It answers MOVED, except for reads on a connection that has sent READONLY. When its master has failed, it may ask the masters for votes and replace it. Redis’s own output still says slave.',
+      'A master sends each write to its replicas, so they hold copies of its data. It answers the client without waiting for them, so a replica may lack the latest writes.',
+  },
+  cluster: {
+    word: 'cluster',
+    meaning:
+      'Redis Cluster: several masters that divide the keys among them by hash slot, usually each with replicas. The nodes watch each other and replace a failed master without sentinels.',
+  },
+  shard: {
+    word: 'shard, sharding',
+    meaning:
+      'A shard is one master with its replicas. Sharding divides the keys among several shards, as a cluster does. It adds room, whereas a replica adds a copy.',
   },
   slot: {
     word: 'slot',
     meaning:
-      'Every key belongs to one of 16,384 hash slots: CRC16 of the key, modulo 16384. If the key contains {…}, only the part inside counts, so that related keys can share a slot. Each slot is owned by one master.',
+      'In a cluster, every key belongs to one of 16,384 hash slots: CRC16 of the key, modulo 16384. If the key contains {…}, only the part inside counts, so that related keys can share a slot. Each slot is owned by one master.',
   },
   clusterBus: {
     word: 'cluster bus',
     meaning:
-      'The second port of every node (client port + 10000), where the nodes talk to each other in a binary protocol: heartbeats, FAIL, vote requests, votes, slot updates. Clients never use it.',
+      'The second port of every node of a cluster (client port + 10000), where the nodes talk to each other in a binary protocol: heartbeats, FAIL, vote requests, votes, slot updates. Clients never use it.',
   },
   gossip: {
     word: 'gossip, heartbeat',
     meaning:
-      'Nodes ping each other: every second one of five peers picked at random, and any peer whose last pong is older than half the node timeout. Each ping and pong also carries the sender’s slots and epochs, and how it sees a few other nodes. That is the gossip.',
+      'The nodes of a cluster ping each other: every second one of five peers picked at random, and any peer whose last pong is older than half the node timeout. Each ping and pong also carries the sender’s slots and epochs, and how it sees a few other nodes. That is the gossip.',
     variant: {
       trait: 'spreadsForget',
       is: true,
       meaning:
-        'Nodes ping each other: every second one of five peers picked at random, and any peer whose last pong is older than half the node timeout. Each ping and pong also carries the sender’s slots and epochs, and how it sees a few other nodes. That is the gossip. It also spreads a CLUSTER FORGET to the other nodes.',
+        'The nodes of a cluster ping each other: every second one of five peers picked at random, and any peer whose last pong is older than half the node timeout. Each ping and pong also carries the sender’s slots and epochs, and how it sees a few other nodes. That is the gossip. It also spreads a CLUSTER FORGET to the other nodes.',
     },
   },
   nodeTimeout: {
@@ -41,87 +64,108 @@ export const glossary: Glossary = {
   pfail: {
     word: 'PFAIL',
     meaning:
-      'Possible failure: one node’s own opinion. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. Nothing changes for clients until enough masters agree. CLUSTER NODES shows it as fail?.',
+      'Possible failure: the opinion of one node in a cluster. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. Nothing changes for clients until enough masters agree. CLUSTER NODES shows it as fail?.',
     variant: {
       trait: 'limitsReconnects',
       is: true,
       meaning:
-        'Possible failure: one node’s own opinion. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. A ping needs a connection, and a small Valkey cluster retries a closed port only every twentieth of the node timeout. So with a long timeout it suspects a killed node later than Redis does.',
+        'Possible failure: the opinion of one node in a cluster. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. A ping needs a connection, and a small Valkey cluster retries a closed port only every twentieth of the node timeout. So with a long timeout it suspects a killed node later than Redis does.',
     },
   },
   fail: {
     word: 'FAIL',
     meaning:
-      'Agreed failure. A node that suspects a peer marks it FAIL once a majority of masters has reported the same within twice the node timeout, and tells all nodes at once. They accept this and do not count again.',
+      'Agreed failure in a cluster. A node that suspects a peer marks it FAIL once a majority of masters has reported the same within twice the node timeout, and tells all nodes at once. They accept this and do not count again.',
     variant: {
       trait: 'strangerFails',
       is: true,
       meaning:
-        'Agreed failure. A node that suspects a peer marks it FAIL once a majority of the masters with slots has reported the same within twice the node timeout, and tells all nodes at once. Valkey needs no majority if a node with another ID answers at the peer’s address.',
+        'Agreed failure in a cluster. A node that suspects a peer marks it FAIL once a majority of the masters with slots has reported the same within twice the node timeout, and tells all nodes at once. Valkey needs no majority if a node with another ID answers at the peer’s address.',
     },
   },
   quorum: {
     word: 'quorum',
-    meaning:
-      'A majority of the masters that own slots: size / 2 + 1. That many masters must agree to turn PFAIL into FAIL, and that many votes win an election. Failed masters still count in the size.',
+    meaning: 'How many processes must agree before a master counts as failed.',
+    cluster:
+      'In a cluster, it is a majority of the masters that own slots: size / 2 + 1. That many turn PFAIL into FAIL, and that many votes win an election. Failed masters still count in the size.',
+    sentinel:
+      'For sentinels, it is a setting. To carry out the failover, one of them also needs the votes of a majority of all sentinels.',
   },
   failover: {
     word: 'failover',
-    meaning:
-      'A replica replaces its failed master: suspicion, agreement, election, promotion. No process directs it: every node acts on what it has heard.',
+    meaning: 'A replica becomes the master in place of the old one, usually because that one has failed.',
+    cluster:
+      'In a cluster, no process directs it: every node acts on what it has heard. Its steps are suspicion, agreement, election and promotion.',
+    sentinel:
+      'The sentinels agree that the master is down, and elect a leader. It promotes a replica, and points the other replicas at it.',
+    replication:
+      'Without sentinels, a person has to promote a replica, and point the other replicas and the clients at it.',
+    standalone: 'A single server has no replica, so it has no failover.',
   },
   election: {
     word: 'election',
-    meaning:
-      'A replica whose master is FAIL waits 500 ms, up to 499 ms at random, and a second for each rank; then it raises the epoch and asks all masters for their vote. Without a majority in twice the node timeout (at least 2 s) it expires; a new one may start after twice that time.',
+    meaning: 'A vote on which process may act when a master has failed.',
+    cluster:
+      'In a cluster, a replica whose master is FAIL waits 500 ms, up to 499 ms at random, and a second for each rank; then it raises the epoch and asks all masters for their vote. Without a majority in twice the node timeout (at least 2 s) it expires; a new one may start after twice that time.',
+    sentinel:
+      'The sentinels elect one of themselves as the leader. It needs a majority of all sentinels, and at least the quorum. Then it chooses the replica.',
     variant: {
       trait: 'electionDelay',
       is: 'scaled',
       meaning:
-        'A replica whose master is FAIL raises the epoch and asks all masters for their vote. On Valkey the one that is first in line asks at once. Others wait one step (a thirtieth of the node timeout, at most 500 ms), up to one more at random, and more for their ranks. Without a majority the next try comes after four node timeouts (at least 4 s), or as soon as another node has won that epoch.',
+        'In a cluster, a replica whose master is FAIL raises the epoch and asks all masters for their vote. On Valkey the one that is first in line asks at once. Others wait one step (a thirtieth of the node timeout, at most 500 ms), up to one more at random, and more for their ranks. Without a majority the next try comes after four node timeouts (at least 4 s), or as soon as another node has won that epoch.',
     },
   },
   rank: {
     word: 'rank',
     meaning:
-      'How many other replicas of the same master have a higher replication offset. Each rank makes a replica wait a second longer, so that the one with the most data usually asks first.',
+      'In a cluster: how many other replicas of the same master have a higher replication offset. Each rank makes a replica wait a second longer, so that the one with the most data usually asks first.',
     variant: {
       trait: 'electionDelay',
       is: 'scaled',
       meaning:
-        'How many other replicas of the same master have a higher replication offset, or the same offset and a smaller node ID. Each rank costs two steps of the election’s delay. The shard rank counts failed shards with a smaller shard ID, and costs one step each. A replica with data and both ranks 0 is first in line once all replicas of its master have seen the FAIL.',
+        'In a cluster: how many other replicas of the same master have a higher replication offset, or the same offset and a smaller node ID. Each rank costs two steps of the election’s delay. The shard rank counts failed shards with a smaller shard ID, and costs one step each. A replica with data and both ranks 0 is first in line once all replicas of its master have seen the FAIL.',
     },
   },
   vote: {
     word: 'vote',
-    meaning:
-      'A master votes at most once in an epoch, and only if it sees the candidate’s master as FAIL itself, has not voted for a replica of that master within twice the node timeout, and knows no newer owner of the slots.',
+    meaning: 'The consent of one process to a candidate in an election.',
+    cluster:
+      'In a cluster, a master votes at most once in an epoch, and only if it sees the candidate’s master as FAIL itself, has not voted for a replica of that master within twice the node timeout, and knows no newer owner of the slots.',
+    sentinel:
+      'Only sentinels vote. Each votes once in an epoch: for the first sentinel that asks, or for itself if it starts first.',
     variant: {
       trait: 'votePause',
       is: 0,
       meaning:
-        'A master votes at most once in an epoch, and only if it knows no newer owner of the slots. It must see the candidate’s master as FAIL itself, unless the candidate is first in line. Valkey has no pause between votes, but a restarted master gives none in its first two seconds.',
+        'In a cluster, a master votes at most once in an epoch, and only if it knows no newer owner of the slots. It must see the candidate’s master as FAIL itself, unless the candidate is first in line. Valkey has no pause between votes, but a restarted master gives none in its first two seconds.',
     },
   },
   promotion: {
     word: 'promotion',
-    meaning:
-      'A candidate with a majority of votes makes itself master: it takes the epoch of the election as its config epoch, takes the slots of the old master, and tells all nodes with a pong.',
+    meaning: 'A replica becomes a master, with the data that it has.',
+    cluster:
+      'In a cluster, a candidate with a majority of votes promotes itself. It takes the election’s epoch as its config epoch, takes the slots of the old master, and tells all nodes with a pong.',
+    sentinel: 'The leader of the sentinels chooses the replica, and sends it REPLICAOF NO ONE.',
+    replication: 'A person sends it REPLICAOF NO ONE.',
   },
   epoch: {
     word: 'epoch',
     meaning:
-      'A counter that only grows: each node keeps the highest current epoch it has heard of, and every election starts by adding one. It is what Raft calls a term.',
+      'A counter that numbers elections, and only grows. Each cluster node or sentinel keeps the highest that it has heard of, and adds one to start an election. It is what Raft calls a term.',
   },
   configEpoch: {
     word: 'config epoch',
-    meaning:
-      'The version number of a master’s slots. If two nodes claim a slot, the higher config epoch wins. If two masters have the same one, the one with the smaller node ID takes a new epoch.',
+    meaning: 'The version number of a claim about who is the master. The higher one wins.',
+    cluster:
+      'In a cluster, each master has one for its slots. If two masters have the same, the one with the smaller node ID takes a new epoch.',
+    sentinel:
+      'For sentinels, it is the epoch of the failover that chose the master. A sentinel that hears of a higher one switches to that master.',
   },
   update: {
     word: 'UPDATE',
     meaning:
-      'A message to a node whose slots are out of date. It names the owner with the higher config epoch. That is how a master that comes back learns that it was replaced.',
+      'A message to a cluster node whose slots are out of date. It names the owner with the higher config epoch. That is how a master that comes back learns that it was replaced.',
   },
   offset: {
     word: 'offset',
@@ -146,17 +190,17 @@ export const glossary: Glossary = {
   acknowledged: {
     word: 'acknowledged write',
     meaning:
-      'A write that the master has answered without an error, such as with OK. Redis replicates asynchronously: the answer does not wait for the replica. So a failover can lose writes that a client thinks are safe.',
+      'A write that the master has answered without an error, such as with OK. The answer waits for no replica, and by default not for the disk. So a crash or a failover can lose writes that a client thinks are safe.',
   },
   moved: {
     word: 'MOVED',
     meaning:
-      'The answer of a node that does not own the slot: MOVED, the slot, and the owner’s address. A cluster client asks there at once and refreshes its slot table. A client without cluster support reports an error.',
+      'The answer of a cluster node that does not own the slot: MOVED, the slot, and the owner’s address. A cluster client asks there at once and refreshes its slot table. A client without cluster support reports an error.',
   },
   atomicMigration: {
     word: 'atomic slot migration',
     meaning:
-      'In Redis 8.8 and Valkey 9.1, a way to move whole slots at once: the source sends a snapshot and the writes since, pauses writes, and the target takes the slots. Clients get one MOVED, and neither ASK nor TRYAGAIN. In Redis the target is told to begin, and tries again after a failure. In Valkey the source is told, and a failure ends it.',
+      'A way to move whole slots at once in a cluster of Redis 8.8 or Valkey 9.1: the source sends a snapshot and the writes since, pauses writes, and the target takes the slots. Clients get one MOVED, and neither ASK nor TRYAGAIN. In Redis the target is told to begin, and tries again after a failure. In Valkey the source is told, and a failure ends it.',
   },
   slotTable: {
     word: 'slot table',
@@ -175,8 +219,11 @@ export const glossary: Glossary = {
   },
   minority: {
     word: 'minority',
-    meaning:
-      'The side of a split with fewer than a majority of the masters. It can neither agree on FAIL nor elect a master, and its masters stop taking writes after about the node timeout. Writes they acknowledged until then may be lost.',
+    meaning: 'The side of a network split that has too few votes for a majority.',
+    cluster:
+      'In a cluster, it can neither agree on FAIL nor elect a master, and its masters stop taking writes after about the node timeout. Writes they acknowledged until then may be lost.',
+    sentinel:
+      'Its sentinels cannot elect a leader. By default, a master on that side goes on taking writes, which may be lost.',
   },
   nodesConf: {
     word: 'nodes.conf',
@@ -191,12 +238,16 @@ export const glossary: Glossary = {
   replicaof: {
     word: 'REPLICAOF',
     meaning:
-      'REPLICAOF host port makes a server copy another; REPLICAOF NO ONE makes it a master with what it has. Without sentinels or a cluster, a person has to send it to each server.',
+      'REPLICAOF host port makes a server copy another; REPLICAOF NO ONE makes it a master with what it has.',
+    cluster: 'A node of a cluster refuses it. There, use CLUSTER REPLICATE and CLUSTER FAILOVER.',
+    sentinel: 'The sentinels send it during a failover.',
+    replication: 'Without sentinels, a person has to send it to each server.',
   },
   stale: {
     word: 'stale read',
     meaning:
       'A value read from a replica that has not received the latest writes yet. Replicas answer reads even while their link is down, unless replica-serve-stale-data is no.',
+    cluster: 'In a cluster, they answer reads only on a connection that has sent READONLY.',
   },
   minReplicas: {
     word: 'min-replicas-to-write',
@@ -251,7 +302,12 @@ export const glossary: Glossary = {
   splitBrain: {
     word: 'split brain',
     meaning:
-      'Two masters at once: the old one behind a cut, with some of the clients, and the promoted one. When the cut heals, the old one becomes a replica, and the writes that only it had are lost, acknowledged or not.',
+      'Two masters for the same keys at once: the old one behind a cut, and the promoted one. When one becomes a replica, the writes that only it had are lost, acknowledged or not.',
+    cluster:
+      'In a cluster, the old one stops taking writes after about the node timeout, and gives way when the cut heals.',
+    sentinel:
+      'By default, the old one goes on taking writes. When the cut heals, the sentinels make it a replica.',
+    replication: 'Without sentinels, both stay masters until a person chooses one.',
   },
   maxmemory: {
     word: 'maxmemory',

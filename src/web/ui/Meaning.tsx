@@ -1,4 +1,4 @@
-// The meaning of a term, by the rules of the versions that run now.
+// The meaning of a term, in the deployment on the screen and by the rules of the versions that run now.
 import { versions } from '../../engine/versions';
 import { meaningsOf } from '../../i18n/meanings';
 import type { GlossaryEntry } from '../../i18n/reading';
@@ -8,8 +8,9 @@ export function Meaning({ entry }: { readonly entry: GlossaryEntry }) {
   const named = useStore(({ run, nodes }) =>
     [...new Set((nodes.length > 0 || !run ? nodes : [run.config]).map(({ version }) => version))].join(' '),
   );
+  const deployment = useStore(({ run }) => run?.config.deployment ?? 'cluster');
   const present = versions.filter((version) => named.includes(version));
-  return meaningsOf(entry, present).map((text) => (
+  return meaningsOf(entry, deployment, present).map((text) => (
     <span key={text} className="meaning">
       {text}
     </span>
