@@ -58,6 +58,7 @@ export interface ClassTexts {
     readonly wrongNumbers: string;
     readonly names: string;
     readonly namesHelp: string;
+    readonly namesFound: (count: number) => string;
     readonly own: string;
     readonly ownField: string;
     readonly ownFound: (title: string) => string;

@@ -6,7 +6,7 @@ import { detectFormat } from '../web/panels/share/detectFormat';
 import { parseTranscript } from '../runs/transcript';
 import { parseLesson } from './parse';
 import { linksIn } from './pasted';
-import { readStudents } from './roster';
+import { readStudents } from './classList';
 
 const LENGTH = 300_000;
 const pieces = [

@@ -1,11 +1,12 @@
 // The teacher's list of numbers and names: which student a row belongs to, and who has handed in nothing. Source: docs/class.md.
 // Boundary: a row that fits two students belongs to neither.
-import { linesOf } from '../runs/transcript';
-import { firstEntry, nameWordsIn, wordsOf } from './beside';
+import { nameWordsIn } from './beside';
 
 export interface Student {
   readonly name: string;
   readonly number: number | null;
+  /** The school's number. A link that has it is this student's, but no link needs to have it. */
+  readonly id?: number | undefined;
 }
 
 export interface NumberRange {
@@ -17,26 +18,6 @@ export interface Roster {
   /** The numbers that were given out. */
   readonly numbers: NumberRange | null;
   readonly students?: readonly Student[];
-}
-
-const MAIL_ADDRESS = /(?<![^\s,;])[^\s,;@]+@[^\s,;]+/;
-const NUMBER = /(?<![\p{L}\d@.-])(\d{1,9})(?:번|\.0+|[.)])?(?![\p{L}\d@-])/gu;
-
-/** One student a line, with or without a number. A single line has commas between its students. */
-export function readStudents(text: string): readonly Student[] {
-  const all = linesOf(text.normalize('NFKC')).filter((line) => line.trim() !== '' && !line.startsWith('```'));
-  const lines = all.slice(firstEntry(all));
-  const cells = lines.length === 1 ? (lines[0] ?? '').split(/[,;]/) : [];
-  const isOneLine = cells.length > 0 && cells.every((cell) => nameWordsIn(cell).length > 0);
-  return (isOneLine ? cells : lines).flatMap((whole) => {
-    const line = whole.replace(MAIL_ADDRESS, ' ');
-    const numbers = [...line.matchAll(NUMBER)];
-    const isNumbered = numbers.length === 1; // of two, either may be the one that was given out
-    const name = wordsOf(isNumbered ? line.replaceAll(NUMBER, ' ') : line);
-    return nameWordsIn(name).length > 0
-      ? [{ name, number: isNumbered ? Number(numbers[0]?.[1]) : null }]
-      : [];
-  });
 }
 
 /** What a row says about its student. */
@@ -52,12 +33,21 @@ export type Match =
   | { readonly kind: 'several'; readonly students: readonly Student[] }
   | { readonly kind: 'none' };
 
+/** Each word joined with the next, in both orders: 김민수 is also written 김 민수 and 민수 김. */
+const joined = (words: readonly string[]): readonly string[] =>
+  words.slice(1).flatMap((word, i) => [words[i] + word, word + words[i]]);
+
 /** Names match as whole words in any order. "Ada King" is not also "Ada". */
 function namedIn(beside: string, students: readonly Student[]): readonly Student[] {
   const words = nameWordsIn(beside);
+  const known = new Set([...words, ...joined(words)]);
   const found = students
     .map((student) => ({ student, own: nameWordsIn(student.name) }))
-    .filter(({ own }) => own.every((word) => words.includes(word)));
+    .filter(
+      ({ own }) =>
+        own.every((word) => known.has(word)) ||
+        (own.length === 2 && joined(own).some((word) => known.has(word))),
+    );
   const isPart = (own: readonly string[]) =>
     found.some((other) => other.own.length > own.length && own.every((word) => other.own.includes(word)));
   return found.filter(({ own }) => !isPart(own)).map(({ student }) => student);
@@ -65,7 +55,7 @@ function namedIn(beside: string, students: readonly Student[]): readonly Student
 
 export function matchOf({ beside, number }: Signed, students: readonly Student[]): Match {
   const named = namedIn(beside, students);
-  const numbered = students.filter((student) => number !== null && student.number === number);
+  const numbered = students.filter((student) => number !== null && (student.number ?? student.id) === number);
   const both = named.filter((student) => numbered.includes(student));
   const candidates = [both, named, numbered].find((some) => some.length > 0) ?? [];
   const [student] = candidates;
@@ -102,7 +92,9 @@ export function missingIn(rows: readonly Signed[], { numbers, students = [] }: R
     last: next - 1,
   }));
   return {
-    students: students.filter((student) => !present.has(student)),
+    students: students
+      .filter((student) => !present.has(student))
+      .map(({ name, number }) => ({ name, number })),
     numbers: gaps.filter((gap) => gap.first <= gap.last),
   };
 }

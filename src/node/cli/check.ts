@@ -14,12 +14,13 @@ import {
 } from '../../export/classTable';
 import type { Table } from '../../export/classTable';
 import { classTexts as texts } from '../../i18n/en/class';
+import { readClassFile, readStudents } from '../../lessons/classList';
 import { builtInLessons, versionsOf } from '../../lessons/known';
 import type { Lesson } from '../../lessons/lesson';
 import { ownLessonsIn } from '../../lessons/ownLessons';
 import { readList } from '../../lessons/pasted';
 import { engineOver } from '../../lessons/replay';
-import { missingIn, readStudents } from '../../lessons/roster';
+import { missingIn } from '../../lessons/roster';
 import type { Student } from '../../lessons/roster';
 import { rubricOf } from '../../lessons/rubric';
 import { lessonTitle, tally } from '../../lessons/tally';
@@ -43,7 +44,7 @@ export async function check({ files: [file = '-'], flags, values, lists }: Argum
   const numbers = input === undefined ? null : parseRange('numbers', input);
   const students = studentsIn(values.get('names'), values.get('encoding'));
   const { builtIn, ...lessons } = await lessonsIn(lists.get('lesson') ?? []);
-  const { name, text } = textIn(file, values.get('encoding'));
+  const { name, text } = textIn(file, values.get('encoding'), readClassFile);
   const { links, unlinked } = readList(text);
   if (links.length === 0) throw new UsageError(`${name}: expected links to runs, as https://…#d1:…`);
   const course = { engine: engineOver(createOnPage(SLICE_MS)), ...lessons, numbers, students };
@@ -93,7 +94,7 @@ const printQuestions = (
 
 function studentsIn(file: string | undefined, encoding: string | undefined): readonly Student[] {
   if (file === undefined) return [];
-  const { name, text } = textIn(file, encoding);
+  const { name, text } = textIn(file, encoding, readClassFile);
   const students = readStudents(text);
   if (students.length === 0) throw new UsageError(`${name}: expected one student a line, as 12 Ada Lovelace`);
   return students;

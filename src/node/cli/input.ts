@@ -11,9 +11,9 @@ export interface Input {
 }
 
 /** `-` is standard input. */
-export function textIn(file: string, encoding?: string): Input {
+export function textIn(file: string, encoding?: string, read = readText): Input {
   const name = file === '-' ? 'standard input' : file;
-  const text = readText(contentOf(file), encoding);
+  const text = read(contentOf(file), encoding);
   if (isNotText(text)) throw new UsageError(`${name}: ${describeNotText(text)}`);
   return { name, text };
 }

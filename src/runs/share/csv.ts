@@ -1,4 +1,4 @@
-// Rows as text for a spreadsheet. Source: RFC 4180; OWASP's advice against formulas in CSV files.
+// Rows as text for a spreadsheet, both ways. Source: RFC 4180; OWASP's advice against formulas in CSV files.
 
 export type Cell = string | number;
 
@@ -20,4 +20,19 @@ function printCell(cell: Cell, separator: string): string {
   const text = /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;
   if (separator === '\t') return text.replaceAll(/[\t\r\n]/g, ' ');
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+/** Cells come without the blanks around them. A quote that does not end a cell is text. Lines end with \n. */
+export function fromCsv(text: string, separator: string): string[][] {
+  const cell = new RegExp(
+    `(?: *"([^"]*(?:""[^"]*){0,99})" *|([^${separator}\\n]*))([${separator}\\n]|$)`,
+    'g',
+  );
+  const rows: string[][] = [[]];
+  for (const [, quoted, plain = '', end] of text.matchAll(cell)) {
+    rows.at(-1)?.push((quoted?.replaceAll('""', '"') ?? plain).trim());
+    if (end === '') break;
+    if (end === '\n') rows.push([]);
+  }
+  return rows;
 }

@@ -1,5 +1,6 @@
 // Text as people save it. UTF-8 and UTF-16 are read, with or without a mark; anything else is named, or read as the caller says.
 // Boundary: bytes in, text out. What the text means, and where its lines end, is for the parsers.
+import { decodeCp949 } from './cp949';
 
 /** Why bytes are no text that can be read, in words that fit behind "it is". */
 export type NotText =
@@ -42,7 +43,8 @@ export function readText(bytes: Uint8Array, encoding: string | null = null): str
 /** The decoder drops the mark. Null when the bytes do not fit. */
 function decode(bytes: Uint8Array, name: string): string | null {
   try {
-    return new TextDecoder(name, { fatal: true }).decode(bytes);
+    const decoder = new TextDecoder(name, { fatal: true });
+    return decoder.encoding === 'euc-kr' ? decodeCp949(bytes, decoder) : decoder.decode(bytes);
   } catch {
     return null;
   }
@@ -79,8 +81,8 @@ const latin = { name: 'latin1', likely: 'Latin-1 (Windows calls it ANSI)' };
 
 /** By the letters that each of them would give. */
 const scripts = [
-  { name: 'cp949', likely: 'Korean (CP949, also called EUC-KR)', letters: /[가-힣]/g },
   { name: 'shift_jis', likely: 'Japanese (Shift JIS)', letters: /[ぁ-んァ-ヶ]/g },
+  { name: 'cp949', likely: 'Korean (CP949, also called EUC-KR)', letters: /[가-힣]/g },
   { name: 'windows-1251', likely: 'Cyrillic (Windows-1251)', letters: /[а-я]/g },
   { name: 'gbk', likely: 'Chinese (GBK)', letters: /[一-龥]/g },
 ] as const;

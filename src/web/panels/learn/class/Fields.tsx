@@ -73,14 +73,21 @@ export function ClassList({ range, names }: { readonly range: Text; readonly nam
   );
 }
 
-/** Which lessons were read, or why none was. It is outside the fold, since a dropped file changes it. */
-export function OwnStatus({ own: { lessons, wrong } }: { readonly own: Own }) {
+/** How many students and which lessons were read. It is outside the folds, since a dropped file changes it. */
+export function OwnStatus({
+  own: { lessons, wrong },
+  students,
+}: {
+  readonly own: Own;
+  readonly students: number;
+}) {
   const { classTexts, share } = useWords();
-  const { ownFound, ownWrong } = classTexts.handed;
+  const { namesFound, ownFound, ownWrong } = classTexts.handed;
   const why = wrong && (isMistake(wrong) ? ownWrong(wrong.line, wrong.message) : share.why(wrong));
+  const found = lessons.map(({ title }) => ownFound(plainText(title)));
   return (
     <p role="status" className={wrong ? 'refused' : 'muted'}>
-      {why ?? lessons.map(({ title }) => ownFound(plainText(title))).join(' · ')}
+      {why ?? [...(students > 0 ? [namesFound(students)] : []), ...found].join(' · ')}
     </p>
   );
 }

@@ -1,8 +1,8 @@
 // Where a teacher pastes the links of a class, and sees what has become of each task. Address: ?class
 import { useCallback, useMemo, useState } from 'react';
 import { tableOfExport } from '../../../../lessons/chats';
+import { readStudents } from '../../../../lessons/classList';
 import { readList } from '../../../../lessons/pasted';
-import { readStudents } from '../../../../lessons/roster';
 import type { ShareRefusal } from '../../../../runs/share/refusal';
 import { DialogFrame } from '../../../ui/DialogFrame';
 import { useWords } from '../../../ui/words';
@@ -16,10 +16,11 @@ import { Results } from './Results';
 interface FilesProps {
   readonly setList: (change: (before: string) => string) => void;
   readonly setLesson: (text: string) => void;
+  readonly setNames: (text: string) => void;
 }
 
 /** A list is added to the links that are there. */
-function Files({ setList, setLesson }: FilesProps) {
+function Files({ setList, setLesson, setNames }: FilesProps) {
   const { classTexts, share } = useWords();
   const [refused, setRefused] = useState<readonly [string, ShareRefusal] | null>(null);
   const take = useCallback(
@@ -30,12 +31,13 @@ function Files({ setList, setLesson }: FilesProps) {
           const brought = await readBrought(file);
           if ('why' in brought) setRefused([file.name, brought]);
           else if ('lesson' in brought) setLesson(brought.lesson);
+          else if ('names' in brought) setNames(brought.names);
           else setList((before) => `${before}\n\n${listText(brought.list)}`.trimStart());
         }
       };
       void readAll();
     },
-    [setList, setLesson],
+    [setList, setLesson, setNames],
   );
   useDroppedFiles(take);
   return (
@@ -91,8 +93,8 @@ function Judged() {
       <p>{handed.lead}</p>
       <Field label={handed.links} text={[text, setText]} rows={5} />
       <div className="handed-bar">
-        <Files setList={setText} setLesson={setLessonText} />
-        <OwnStatus own={own} />
+        <Files setList={setText} setLesson={setLessonText} setNames={setNames} />
+        <OwnStatus own={own} students={roster.students.length} />
       </div>
       <DeviceLinks add={addKept} />
       <ClassList range={[range, setRange]} names={[names, setNames]} />

@@ -1,5 +1,7 @@
 // What a teacher brings to the table of a class, besides pasted links: own lessons, and files that are dropped or chosen.
 import { useCallback, useEffect, useState } from 'react';
+import { tableOfExport } from '../../../../lessons/chats';
+import { readClassFile, readStudents } from '../../../../lessons/classList';
 import type { Lesson } from '../../../../lessons/lesson';
 import { ownLessonsIn } from '../../../../lessons/ownLessons';
 import { linksIn } from '../../../../lessons/pasted';
@@ -7,7 +9,7 @@ import { printLessonLink } from '../../../../runs/share/codec';
 import { isLessonLink } from '../../../../runs/share/query';
 import { isRefusal, limits } from '../../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../../runs/share/refusal';
-import { isMistake, isNotText, readText } from '../../../../runs/transcript';
+import { isMistake, isNotText } from '../../../../runs/transcript';
 import type { Mistake } from '../../../../runs/transcript';
 import { useStore } from '../../../store';
 import { useLater } from '../../../ui/part';
@@ -61,17 +63,23 @@ export function useOwnLessons(typed: string): Own {
   return useLater(read).value ?? none;
 }
 
-export type Brought = { readonly list: string } | { readonly lesson: string } | ShareRefusal;
+export type Brought =
+  | { readonly list: string }
+  | { readonly lesson: string }
+  | { readonly names: string }
+  | ShareRefusal;
 
-/** A file with links to runs is a list. Another one is meant as a lesson if it is Markdown or has a lesson's link. */
+/** A file with links to runs is a list. Another one is a lesson if it is Markdown or has a lesson's link, or else may name the students. */
 export async function readBrought(file: File): Promise<Brought> {
   if (file.size > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   const bytes = await file.arrayBuffer().catch(() => null);
   if (bytes === null) return { why: 'unreadable' };
-  const text = readText(new Uint8Array(bytes));
+  const text = readClassFile(new Uint8Array(bytes));
   if (isNotText(text)) return { why: 'notText', reason: text };
-  const isLesson = !linksIn(text).some(({ task }) => task) && /^# |#l\d+:/m.test(text);
-  return isLesson ? { lesson: text } : { list: text };
+  const links = linksIn(text);
+  if (!links.some(({ task }) => task) && /^# |#l\d+:/m.test(text)) return { lesson: text };
+  const isChat = tableOfExport(text) !== null || /^\s*[[{<]/.test(text);
+  return links.length === 0 && !isChat && readStudents(text).length > 1 ? { names: text } : { list: text };
 }
 
 /** While the dialog is open, dropped files are its own, and do not replace the run behind it. */
