@@ -31,7 +31,7 @@ const reported = {
 export const commands = {
   run: {
     usage: ['FILE [options]'],
-    help: 'Runs a transcript or a saved run, and prints it with its results. FILE may be - for standard input.',
+    help: 'Runs a transcript, a saved run or a link, and prints it with its results. FILE may be - for standard input.',
     files: 1,
     options: {
       seed: { value: 'N', help: "uses this seed instead of the transcript's" },

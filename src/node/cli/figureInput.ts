@@ -1,12 +1,8 @@
 // The run of a figure, from a transcript, a saved run or a link. Boundary: mistakes are thrown, warnings go to standard error.
-import { readLink } from '../../runs/share/codec';
-import { parseQuery } from '../../runs/share/query';
-import { isRefusal } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
 import { readView } from '../../runs/share/sharedView';
 import { hashNamedIn } from '../../runs/share/storedHash';
-import { english } from '../../i18n';
 import {
   describeHint,
   describeMistake,
@@ -16,11 +12,11 @@ import {
   runTranscript,
 } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
-import { textIn } from './input';
 import type { Input } from './input';
 import { UsageError } from './options';
 import { warn } from './output';
-import { checkSavedHash, savedRunIn, warnIfOther } from './savedRun';
+import { runInputOf } from './runInput';
+import { checkSavedHash, warnIfOther } from './savedRun';
 
 export interface FigureInput {
   readonly run: SharedRun;
@@ -30,22 +26,11 @@ export interface FigureInput {
   readonly follow?: string | null;
 }
 
-/** What stands before a link, and the link. Mail may have broken it into lines. */
-const LINK = /^\s*(\S*#|)([djl]\d+(?::|%(?:25)*3a)[^]*)$/i;
-
 export async function figureInputOf(file: string, encoding?: string): Promise<FigureInput> {
-  const input = LINK.test(file) ? { name: 'the link', text: file } : textIn(file, encoding);
-  const saved = savedRunIn(input);
-  if (saved) {
-    checkSavedHash(input.name, saved);
-    return { run: saved };
-  }
-  const [, address = '', link] = LINK.exec(input.text) ?? [];
-  if (link === undefined) return ofTranscript(input);
-  const run = await readLink(link);
-  if (isRefusal(run)) throw new UsageError(`${input.name}: ${english.share.why(run)}`);
-  checkSavedHash(input.name, run);
-  return { run, follow: parseQuery(/\?[^#]*/.exec(address)?.[0] ?? '').follow };
+  const { saved, follow = null, ...input } = await runInputOf(file, encoding);
+  if (!saved) return ofTranscript(input);
+  checkSavedHash(input.name, saved);
+  return { run: saved, follow };
 }
 
 function ofTranscript({ name, text }: Input): FigureInput {

@@ -170,6 +170,6 @@ test.each([
   [['-', '--ledger', '/nowhere/x.csv'], 'cannot write /nowhere/x.csv: ENOENT'],
   [['-', '--ledger', folder], `cannot write ${folder}: EISDIR`],
   [['-', '--seed', '1', '--seeds', '1..2'], '--seed and --seeds cannot be used together'],
-])('run %j is refused before any input is read', (argv, words) => {
-  expect(() => runCommand(argumentsOf(commands.run, argv))).toThrow(words);
+])('run %j is refused before any input is read', async (argv, words) => {
+  await expect(async () => runCommand(argumentsOf(commands.run, argv))).rejects.toThrow(words);
 });

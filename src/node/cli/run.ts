@@ -17,14 +17,14 @@ import {
 import type { Finished, Mistake, Script } from '../../runs/transcript';
 import { ledgerCsv } from '../../runs/share/ledgerCsv';
 import { hashNamedIn } from '../../runs/share/storedHash';
-import { textIn } from './input';
 import { parseCount, parseRange, UsageError } from './options';
 import type { Arguments } from './options';
 import { mustBeWritable, save, warn } from './output';
-import { checkSavedHash, savedRunIn, warnIfOther } from './savedRun';
+import { runInputOf } from './runInput';
+import { checkSavedHash, warnIfOther } from './savedRun';
 import { isDefault, versionsOfScript } from './versions';
 
-export function run({ files, flags, values }: Arguments): number {
+export async function run({ files, flags, values }: Arguments): Promise<number> {
   const [file = '-'] = files;
   const seed = values.get('seed');
   const seeds = values.get('seeds');
@@ -34,8 +34,7 @@ export function run({ files, flags, values }: Arguments): number {
   if (ledger !== null && seeds !== undefined)
     throw new UsageError('--ledger and --seeds cannot be used together');
   if (ledger !== null) mustBeWritable(ledger);
-  const { name, text: input } = textIn(file, values.get('encoding'));
-  const saved = savedRunIn({ name, text: input });
+  const { name, text: input, saved } = await runInputOf(file, values.get('encoding'));
   const text = saved ? copyRun({ ...saved, end: saved.at as Instant }) : input;
   const script = parseTranscript(text);
   if (isMistake(script)) return complain(name, describeMistake(script));

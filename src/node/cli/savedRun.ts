@@ -19,7 +19,9 @@ export function savedRunIn({ name, text }: Input): SharedRun | null {
   const { format: _, ...written } = JSON.parse(text) as { format: string; config: object };
   const ignored = [
     ...unknownIn(written, saved),
-    ...unknownIn(written.config, configFields).map((field) => `config.${field}`),
+    ...unknownIn(written.config, { ...configFields, lab: true, masterName: true }).map(
+      (field) => `config.${field}`,
+    ),
   ];
   if (ignored.length > 0) warn([`${name}: unknown names are ignored: ${ignored.join(', ')}`]);
   return saved;

@@ -4,8 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { auditOf, damageOf } from '../../audit/verdict';
 import { isTopology } from '../../audit/read';
 import type { Config } from '../../engine';
-import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { describeMistake, isMistake, parseTranscript, unfenced, runTranscript } from '../../runs/transcript';
 import { printScenario } from '../../audit/trials/printScenario';
+import { settingsOf } from '../../runs/transcript/settings';
 import { printWorld } from '../../runs/transcript/world';
 import type { Bridge } from '../bridge';
 import { textIn } from './input';
@@ -52,7 +53,7 @@ function ofReported(
 }
 
 function ofTranscript({ name, text }: Input): ServedWorld {
-  const script = parseTranscript(text);
+  const script = parseTranscript(unfenced(text));
   if (isMistake(script)) throw new UsageError(`${name}: ${describeMistake(script)}`);
   const { config, seed } = script.world;
   if (config.lab)
@@ -71,9 +72,9 @@ function ofTranscript({ name, text }: Input): ServedWorld {
 
 function optionsOf(config: Config): ServedWorld['options'] {
   const [first = '', ...servers] = printWorld({ config, seed: 0 }).split('\n');
-  const pairs = [...first.matchAll(/ ([\w-]+)=(\S*)/g)].map(
-    ([, name = '', value = '']) => [name, value] as const,
-  );
+  const pairs = settingsOf(first)
+    .slice(1)
+    .map(({ text }) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)] as const);
   return {
     ...Object.fromEntries(pairs.filter(([name]) => !['ip', 'port', 'seed'].includes(name))),
     deployment: config.deployment,

@@ -1,6 +1,6 @@
 // A transcript as a figure: how long it may be, and where it starts. The element and the Markdown plugins both go by this.
 import type { TimedAction } from '../../engine/record';
-import { isMistake, linesOf, parseTranscript } from '../transcript';
+import { isMistake, linesOf, parseTranscript, unfenced } from '../transcript';
 import type { Mistake, Script } from '../transcript';
 import { isStatement } from '../transcript/parse';
 import { withSetting } from '../transcript/world';
@@ -28,7 +28,7 @@ export function parseFigureScript(
   text: string,
   { seed = null, version = null }: Partial<Query> = {},
 ): Script | Mistake {
-  const script = parseAs(text, version);
+  const script = parseAs(unfenced(text), version);
   if (isMistake(script)) return { ...script, line: Math.max(1, script.line) };
   let now = 0;
   for (const { number, text: written, statement } of script.lines) {

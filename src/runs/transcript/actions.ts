@@ -20,6 +20,7 @@ const verbs: Readonly<Record<string, { readonly type: string; readonly of?: stri
 const renamed: ReadonlySet<string> = new Set(Object.values(verbs).map(({ type }) => type));
 const types = [...new Set(Object.keys(actionTable).map((key) => key.split(' ', 1)[0] ?? ''))];
 const known = [...types.filter((type) => !renamed.has(type)), ...Object.keys(verbs)];
+export const isVerb = (word: string): boolean => known.includes(word);
 const expectedVerb = `expected ${known.join(', ')}`;
 
 const examples: Readonly<Record<string, string>> = {

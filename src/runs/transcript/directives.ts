@@ -1,8 +1,9 @@
 // Parameters of redis.conf in a line, both ways: save=3600,1,300,100. Source: the transcript format; redis.conf 7.0.
 // Boundary: the engine says which values are valid.
 import { wrongDirective } from '../../engine/directives';
-import { textOf } from './idle';
+import { lists, textOf } from './idle';
 import { Wrong } from './script';
+import { printValue } from './settings';
 
 const NOT_SIMULATED = 'not simulated'; // the engine's own refusals begin with this
 
@@ -16,4 +17,4 @@ export function parseDirective(name: string, value: string, column: number): str
 }
 
 export const printDirective = ([name, text]: readonly [string, string]): string =>
-  `${name}=${name === 'save' && text === '' ? 'no' : text.replaceAll(' ', ',')}`;
+  `${name}=${name === 'save' && text === '' ? 'no' : lists.test(name) ? text.replaceAll(' ', ',') : printValue(text)}`;

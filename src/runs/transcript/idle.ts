@@ -3,7 +3,7 @@
 import { isIdleDirective } from '../../engine/directives';
 
 /** Parameters whose value is several words. */
-const lists =
+export const lists =
   /^(?:bind|save|shutdown-on-sig(?:int|term)|client-output-buffer-limit|latency-tracking-info-percentiles|oom-score-adj-values)$/;
 
 /** The text of a value without blanks: `save=3600,1,300,100`, and `save=no` for none. Two quotes are the empty value. */

@@ -2,6 +2,7 @@
 export { isWrongAction, readAction } from './actionJson';
 export type { WrongAction } from './actionJson';
 export { copyRun } from './copy';
+export { beginsWithWorld, unfenced } from './fenced';
 export { endToJson, isNoteType, noteToJson, printNote } from './notes';
 export { describeHint, hintsOn, hintsOnConfig, hintsOnWorld } from './hints';
 export type { Hint } from './hints';

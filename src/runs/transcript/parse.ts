@@ -9,6 +9,8 @@ import { parseTime, TIME_EXAMPLE } from './quantities';
 import { tokensOf, Wrong } from './script';
 import type { Line, LineHint, Mistake, Script, Show, Statement, Token, SeededWorld } from './script';
 import { parseServer } from './servers';
+import { settingsOf } from './settings';
+import { missingPrompt } from './shellLines';
 import { isWorldWord, parseWorld } from './world';
 
 const RULE = '----';
@@ -47,7 +49,8 @@ export function parseTranscript(text: string): Script | Mistake {
       hints.push(...hintsAbout(read));
     } catch (wrong) {
       if (!(wrong instanceof Wrong)) throw wrong;
-      return { line: wrong.line ?? line.number, column: wrong.column, message: wrong.message };
+      const { column, message } = missingPrompt(lines, line.text) ?? wrong;
+      return { line: wrong.line ?? line.number, column, message };
     }
   }
   if (!world) {
@@ -73,7 +76,7 @@ function serversBehind(texts: readonly string[], start: number): readonly Listed
   for (let i = start; i < texts.length; i++) {
     const text = texts[i]?.trimEnd() ?? '';
     if (!isStatement(text)) continue;
-    const [head, ...rest] = tokensOf(text);
+    const [head, ...rest] = settingsOf(text);
     if (head?.text !== 'server') break;
     try {
       found.push({ number: i + 1, server: parseServer(rest, text.length + 1) });
@@ -90,7 +93,11 @@ const sends: ReadonlySet<string> = new Set(['command', 'operate']);
 function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
   const hints =
     statement?.type === 'world'
-      ? [...hintsOnWorld(tokensOf(text)), ...hintsOnConfig(statement.world.config)]
+      ? [
+          ...hintsOnWorld(settingsOf(text)),
+          ...hintsOn(text).filter(({ why }) => why === 'quote'),
+          ...hintsOnConfig(statement.world.config),
+        ]
       : statement !== null && 'action' in statement && sends.has(statement.action.type)
         ? hintsOn(text)
         : text.trimStart().startsWith('$')
@@ -101,7 +108,7 @@ function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
 
 /** Of the words behind `server`, only parameters of redis.conf can be idle. */
 const hintsOnServer = ({ number, text }: Pick<Line, 'number' | 'text'>): readonly LineHint[] =>
-  hintsOnWorld([{ text: 'cluster', column: 1 }, ...tokensOf(text).slice(1)]).map((hint) => ({
+  hintsOnWorld([{ text: 'cluster', column: 1 }, ...settingsOf(text).slice(1)]).map((hint) => ({
     ...hint,
     line: number,
   }));
@@ -141,7 +148,7 @@ function parseLine(line: { number: number; text: string }, before: Before): Line
   if (!isStatement(line.text)) {
     return { ...line, statement: null, show: null };
   }
-  const all = tokensOf(line.text);
+  const all = first ? settingsOf(line.text) : tokensOf(line.text);
   const shown = findShow(all, first);
   const tokens = all.filter((token) => token !== shown);
   const last = tokens.at(-1);

@@ -3,8 +3,9 @@
 import type { GivenServer, PlacedServer } from '../../engine/servers';
 import { parseDirective, printDirective } from './directives';
 import { parseInteger } from './quantities';
-import { tokensOf, Wrong } from './script';
+import { Wrong } from './script';
 import type { Mistake, Token } from './script';
+import { settingsOf } from './settings';
 
 const BUS_OFFSET = 10_000;
 const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'full', 'version'];
@@ -20,7 +21,7 @@ export function parseServer([first, ...tokens]: readonly Token[], end: number): 
     ...(tokens.some(({ text }) => !own.includes(text.split('=', 1)[0] ?? '')) && { parameters }),
   };
   for (const { text, column } of tokens) {
-    const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(text) ?? [];
+    const [, name = '', value = ''] = /^([\w-]+)=(.*)$/s.exec(text) ?? [];
     if (name === '') throw new Wrong(column, `expected name=value, not ${text}`);
     if (name in input || name in parameters) throw new Wrong(column, `${name} is given twice`);
     if (own.includes(name)) input[name] = readValue(name, value, column);
@@ -56,7 +57,7 @@ function readSlots(value: string, column: number): PlacedServer['slots'] {
 /** A line by itself. */
 export function readServer(text: string): GivenServer | Mistake {
   try {
-    const [head, ...rest] = tokensOf(text);
+    const [head, ...rest] = settingsOf(text);
     if (head?.text !== 'server') throw new Wrong(1, 'expected a line such as server cache-0 10.0.0.1:6379');
     return parseServer(rest, text.length + 1);
   } catch (wrong) {

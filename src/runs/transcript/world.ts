@@ -8,6 +8,7 @@ import type { GivenServer } from '../../engine/servers';
 import { parseDirective, printDirective } from './directives';
 import { printServer } from './servers';
 import { Wrong } from './script';
+import { settingsOf } from './settings';
 import type { Token, SeededWorld } from './script';
 
 export const DEFAULT_SEED = 1;
@@ -38,7 +39,7 @@ export function parseWorld(tokens: readonly Token[], servers: readonly GivenServ
   const columns = new Map<string, number>();
   let seed = DEFAULT_SEED;
   for (const token of pairs) {
-    const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(token.text) ?? [];
+    const [, name = '', value = ''] = /^([\w-]+)=(.*)$/s.exec(token.text) ?? [];
     if (name === '') throw new Wrong(token.column, `expected name=value, not ${token.text}`);
     if (columns.has(name)) throw new Wrong(token.column, `${name} is given twice`);
     columns.set(name, token.column);
@@ -161,6 +162,10 @@ export const withSeed = (line: string, seed: number): string =>
 
 /** The same line with that setting at its end. */
 export function withSetting(line: string, name: string, value: string): string {
-  const others = line.split(/(?=\s)/).filter((word) => !word.trim().startsWith(`${name}=`));
+  const others = settingsOf(line).map(({ text, column }, i, all) =>
+    text.startsWith(`${name}=`)
+      ? ''
+      : line.slice(i === 0 ? 0 : column - 1, (all[i + 1]?.column ?? Infinity) - 1),
+  );
   return `${others.join('').trimEnd()} ${name}=${value}`;
 }

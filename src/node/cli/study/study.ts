@@ -3,13 +3,13 @@
 import { auditOf } from '../../../audit/verdict';
 import type { Instant } from '../../../engine';
 import { copyRun } from '../../../runs/transcript';
-import { textIn } from '../input';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
 import { mustBeWritable, outliveReader, warn } from '../output';
 import { readReported } from '../reported/read';
 import { remarksOn } from '../reported/remarks';
-import { checkSavedHash, savedRunIn } from '../savedRun';
+import { runInputOf } from '../runInput';
+import { checkSavedHash } from '../savedRun';
 import { openBook } from './book';
 import type { Book, Keeping } from './book';
 import { likenessOf } from './earlier';
@@ -47,7 +47,7 @@ export async function study(args: Arguments): Promise<number> {
   }
   const from = args.values.get('from');
   const { blocks, remarks, likeness } =
-    from === undefined ? readTranscript(options) : await readFrom(from, options);
+    from === undefined ? await readTranscript(options) : await readFrom(from, options);
   const wanted: Study = { by: maker, blocks, remarks, firstSeed, runs };
   const isPrinted = shard !== null || print === 'json';
   const book = openBook(wanted, shard ?? WHOLE, {
@@ -64,9 +64,8 @@ export async function study(args: Arguments): Promise<number> {
 
 type Subject = Pick<Study, 'blocks' | 'remarks'> & Pick<Keeping, 'likeness'>;
 
-function readTranscript({ args }: StudyOptions): Subject {
-  const { name, text } = textIn(args.files[0] ?? '-', args.values.get('encoding'));
-  const saved = savedRunIn({ name, text });
+async function readTranscript({ args }: StudyOptions): Promise<Subject> {
+  const { name, text, saved } = await runInputOf(args.files[0] ?? '-', args.values.get('encoding'));
   if (saved) checkSavedHash(name, saved);
   const transcript = saved ? copyRun({ ...saved, end: saved.at as Instant }) : text;
   return { blocks: blocksOf(name, transcript, args.lists.get('vary') ?? []) };

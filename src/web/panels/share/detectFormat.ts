@@ -1,6 +1,13 @@
 // Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a lesson, the output of servers, or a link.
 // Boundary: says what it is, and opens nothing.
-import { isMistake, isNotText, parseTranscript, readText } from '../../../runs/transcript';
+import {
+  beginsWithWorld,
+  isMistake,
+  isNotText,
+  parseTranscript,
+  readText,
+  unfenced,
+} from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
 import { isTopology } from '../../../audit/read';
 import { readLessonLink, readLink } from '../../../runs/share/codec';
@@ -21,12 +28,6 @@ export type Detected =
 
 const link = /(?:^|[\s#])([dl]\d+:\S+)/;
 
-/** The world comes after comments and blank lines. */
-function beginsWithWorld(text: string): boolean {
-  const [first = ''] = /^[^\S\r\n]*[^\s#].*/m.exec(text) ?? [];
-  return /^\s*(?:cluster|standalone|replication|sentinel)\b/.test(first);
-}
-
 /** A lesson begins with its title, after any front matter. A transcript may begin with a comment, but its world follows at once. */
 function isLesson(whole: string): boolean {
   const text = whole.replace(/^\ufeff?---[ \t\r]*\n[^]*?\n---[ \t\r]*\n/, '');
@@ -40,7 +41,11 @@ function isLesson(whole: string): boolean {
 
 /** Whether a pasted text is meant for the page. */
 export const isMeant = (text: string): boolean =>
-  /^\s*\{/.test(text) || link.test(text) || beginsWithWorld(text) || isLesson(text) || isTopology(text);
+  /^\s*\{/.test(text) ||
+  link.test(text) ||
+  beginsWithWorld(unfenced(text)) ||
+  isLesson(text) ||
+  isTopology(text);
 
 /** How large a file may be that begins with these bytes. */
 const limitOfFile = (start: Uint8Array): number =>
@@ -58,14 +63,15 @@ export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
   if (run && !(isRefusal(run) && run.why === 'notARun' && isTopology(text))) return opened(run);
   if (isLesson(text)) return { lesson: text };
   if (run || isTopology(text)) return { report: text };
-  const [, shared] = beginsWithWorld(text) ? [] : (link.exec(text) ?? []);
+  const transcript = unfenced(text);
+  if (beginsWithWorld(transcript)) return scriptOf(transcript);
+  const [, shared] = link.exec(text) ?? [];
   if (shared !== undefined && isLessonLink(shared)) {
     const unpacked = await readLessonLink(shared);
     return isRefusal(unpacked) ? unpacked : { lesson: unpacked.text };
   }
   if (shared !== undefined) return opened(await readLink(shared));
-  if (!beginsWithWorld(text) && !/^[^\S\r\n]*(?:run|at|client|node|kill)\b/m.test(text))
-    return { why: 'notARun' };
+  if (!/^[^\S\r\n]*(?:run|at|client|node|kill)\b/m.test(text)) return { why: 'notARun' };
   return scriptOf(text);
 }
 

@@ -1,0 +1,45 @@
+// What `run`, `study` and `figure` are given: a transcript, a saved run or a link.
+// Boundary: mistakes are thrown, warnings go to standard error.
+import { english } from '../../i18n';
+import { linksIn } from '../../lessons/pasted';
+import { readLink } from '../../runs/share/codec';
+import { parseQuery } from '../../runs/share/query';
+import { isRefusal } from '../../runs/share/refusal';
+import type { SharedRun } from '../../runs/share/run';
+import { beginsWithWorld, unfenced } from '../../runs/transcript';
+import { textIn } from './input';
+import type { Input } from './input';
+import { UsageError } from './options';
+import { warn } from './output';
+import { savedRunIn } from './savedRun';
+
+export interface RunInput extends Input {
+  /** Null if the text is a transcript. */
+  readonly saved: SharedRun | null;
+  /** Of a link: the key that it follows. */
+  readonly follow?: string | null;
+}
+
+/** What stands before a link, and the link. Mail may have broken it into lines. */
+const LINK = /^\s*(?:\S*#|)([djl]\d+(?::|%(?:25)*3a)[^]*)$/i;
+
+/** `file` may be the link itself. */
+export async function runInputOf(file: string, encoding?: string): Promise<RunInput> {
+  const input = LINK.test(file) ? { name: 'the link', text: file } : textIn(file, encoding);
+  const { name } = input;
+  const text = unfenced(input.text);
+  const [, options] = text === input.text ? [] : (/^\s*[`~]{3,}\s*hashslot +(\S.*)/m.exec(input.text) ?? []);
+  if (options) warn([`${name}: the options of the code block are ignored: ${options.trimEnd()}`]);
+  const saved = savedRunIn(input);
+  const link = saved || beginsWithWorld(text) ? undefined : linkIn(input);
+  if (link === undefined) return { name, text, saved };
+  const run = await readLink(link);
+  if (isRefusal(run)) throw new UsageError(`${name}: ${english.share.why(run)}`);
+  return { name, text, saved: run, follow: parseQuery(/\?[^#\s]*(?=#)/.exec(text)?.[0] ?? '').follow };
+}
+
+function linkIn({ name, text }: Input): string | undefined {
+  const links = [...new Set(linksIn(text).map(({ link }) => link))];
+  if (links.length > 1) throw new UsageError(`${name}: expected one link, not ${links.length}`);
+  return LINK.exec(text)?.[1] ?? links[0];
+}
