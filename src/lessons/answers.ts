@@ -32,9 +32,19 @@ export function answer({ question, does }: Asking, segment: Segment, names: Set<
     name,
     text: words.trimEnd(),
     isRight,
-    fact: fact && writtenFact(fact[1] ?? '', fact.index + 1, (column) => positionOf(segment, column)),
+    facts: fact ? factsOfAnswer(fact[1] ?? '', fact.index + 1, (column) => positionOf(segment, column)) : [],
   });
 }
+
+/** A single fact may have a comma in its value. */
+const factsOfAnswer: typeof factsIn = (text, before, place) => {
+  try {
+    return [writtenFact(text, before, place)];
+  } catch (wrong) {
+    if (!text.includes(',')) throw wrong;
+    return factsIn(text, before, place);
+  }
+};
 
 /** A `why:` line belongs to the answer above it. Before the first answer, it is the rest of a wrapped question. */
 export function explain(question: OpenQuestion | null, line: string, why: string): void {

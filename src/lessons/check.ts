@@ -50,16 +50,13 @@ function checkSteps(part: Part, count: number, seed: number): readonly Mistake[]
 }
 
 const wrongAnswers = (step: Step, holds: Holds): readonly Mistake[] =>
-  (step.question?.answers ?? []).flatMap(({ text, isRight, fact }) =>
-    fact && holds(fact) !== isRight
-      ? [
-          complaint(
-            fact,
-            `"${text}" is ${isRight ? 'right' : 'wrong'}, but ${fact.text} ${isRight ? 'does not hold' : 'holds'}`,
-          ),
-        ]
-      : [],
-  );
+  (step.question?.answers ?? []).flatMap(({ text, isRight, facts }) => {
+    const missed = facts.filter((fact) => !holds(fact));
+    if (isRight)
+      return missed.map((fact) => complaint(fact, `"${text}" is right, but ${fact.text} does not hold`));
+    const all = facts.map((fact) => fact.text).join(', ');
+    return facts[0] && missed.length === 0 ? complaint(facts[0], `"${text}" is wrong, but ${all} holds`) : [];
+  });
 
 type Holds = (fact: WrittenFact) => boolean;
 

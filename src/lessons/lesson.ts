@@ -63,8 +63,8 @@ export interface Answer {
   readonly isRight: boolean;
   /** Why one might think so. A student who has chosen it reads this afterwards. */
   readonly why?: string;
-  /** Holds after the step if the answer is right, and must not if it is wrong. It may have none. */
-  readonly fact: WrittenFact | null;
+  /** All hold after the step if the answer is right. If it is wrong, at least one does not. It may have none. */
+  readonly facts: readonly WrittenFact[];
 }
 
 /** What the button does, and what it says; null: the page finds words. */

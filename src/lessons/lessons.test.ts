@@ -19,7 +19,11 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
     world: world.lines,
     steps: steps.map(({ name, question, does, challenge }) => ({
       name,
-      answers: question?.answers.map((answer) => [answer.name, answer.isRight, answer.fact?.fact]),
+      answers: question?.answers.map((answer) => [
+        answer.name,
+        answer.isRight,
+        answer.facts.map(({ fact }) => fact),
+      ]),
       does: does?.lines,
       goal: challenge?.goal.map(({ fact }) => fact),
       hints: challenge?.hints.length,

@@ -196,7 +196,7 @@ test('a question of knowledge needs no fact and no event, and the text below it 
   expect(lessonOf(text).parts[0]?.steps).toMatchObject([
     {
       text: ['Before.'],
-      question: { answers: [{ why: 'Hm.' }, { isRight: true, fact: null }] },
+      question: { answers: [{ why: 'Hm.' }, { isRight: true, facts: [] }] },
       because: ['Because:\n\n- one\n- two'],
     },
   ]);

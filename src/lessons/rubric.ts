@@ -31,7 +31,9 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
       name,
       ...(does && { does: does.lines }),
       ...(question && {
-        answers: question.answers.map((one) => [one.name, one.isRight, one.fact?.text ?? null] as const),
+        answers: question.answers.map(
+          (one) => [one.name, one.isRight, one.facts.map(({ text }) => text).join(', ') || null] as const,
+        ),
       }),
       ...(challenge && { goal: challenge.goal.map(({ text }) => text) }),
     })),

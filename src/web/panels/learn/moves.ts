@@ -73,9 +73,12 @@ export async function run(place: LessonPlace): Promise<void> {
 
 /** The run has the last word on which answer is right. */
 async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> {
-  const right = step.question?.answers.find(({ isRight }) => isRight)?.fact;
-  const seen = right ? await controls.look(front, { kind: 'facts', facts: [right.fact] }) : null;
-  updateStepState(place, { phase: 'answered', isOther: seen?.facts[0]?.holds === false });
+  const right = step.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
+  const seen =
+    right.length > 0
+      ? await controls.look(front, { kind: 'facts', facts: right.map(({ fact }) => fact) })
+      : null;
+  updateStepState(place, { phase: 'answered', isOther: seen?.facts.some(({ holds }) => !holds) === true });
   done(place);
 }
 
