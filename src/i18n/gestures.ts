@@ -50,6 +50,8 @@ export interface GestureTexts {
   /** The names of the target's version and of the source's. */
   readonly wentDown: Readonly<Record<'source' | 'target', (node: string) => string>>;
   readonly cannotRead: (target: string, own: string, other: string) => string;
+  /** The button that goes on with an interrupted move. */
+  readonly finish: (slots: number, to: string) => string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
   /** Time stands still before the command has done anything, or in the middle of its work. */
   readonly paused: string;

@@ -150,7 +150,7 @@ export function answer(question: Question, looked: Looked): Answer | null {
     case 'report':
       return readReport(question, looked);
     case 'reshard':
-      return readReshard(looked);
+      return readReshard(looked, question.withFixes);
     case 'said':
       return readSaid(question, looked);
     case 'screen':

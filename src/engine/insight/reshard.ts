@@ -15,6 +15,8 @@ import type { Looked } from './looked';
 
 export interface ReshardQuestion {
   readonly kind: 'reshard';
+  /** A later `--cluster fix` counts as part of the move. */
+  readonly withFixes?: boolean;
 }
 
 export interface ReshardProgress {
@@ -152,15 +154,19 @@ function firstMigrate(
   return { slot, keys: [...keys].slice(0, pipelineIn(argv)) };
 }
 
-export function readReshard(looked: Looked): ReshardProgress | null {
+export function readReshard(looked: Looked, withFixes = false): ReshardProgress | null {
   const { run, notes } = looked;
   const operator = run.processes.find(({ name }) => name === OPERATOR);
   if (!operator) return null;
-  const at = notes.findLastIndex(({ type, process }) => type === 'command' && process === OPERATOR);
+  const isCommand = ({ type, process }: Note): boolean => type === 'command' && process === OPERATOR;
+  const isFix = (note: Note): boolean => withFixes && note.type === 'command' && note.argv[2] === 'fix';
+  const at = notes.findLastIndex((note) => isCommand(note) && !isFix(note));
   const command = notes[at];
   if (command?.type !== 'command' || !moves(command.argv)) return null;
   const { slots, keys, error, end } = tally(notes.slice(at), command.n);
   const atomic = movedAtomically(notes.slice(at), command.n);
+  const fixes = notes.slice(at + 1).filter(isCommand);
+  const fixed = fixes.reduce((sum, { n }) => sum + tally(notes.slice(at), n).slots, 0);
   const state = !end ? 'running' : end.type !== 'operatorDone' ? 'stopped' : end.ok ? 'done' : 'failed';
   const { argv } = command;
   const isByHand = argv[0] === MOVE_SLOTS;
@@ -171,7 +177,7 @@ export function readReshard(looked: Looked): ReshardProgress | null {
     argv,
     state,
     endedAt: end?.at ?? null,
-    slots: slots + atomic.slots,
+    slots: slots + atomic.slots + fixed,
     keys: keys.length + atomic.keys,
     total: totalOf((operator.state as OperatorState).jobs),
     error: state === 'failed' ? error : '',

@@ -52,6 +52,7 @@ export const gestures: GestureTexts = {
     target: (node) => `The target, ${node}, went down during the move.`,
   },
   cannotRead: (target, own, other) => `${target} runs ${own} and cannot read keys that come from ${other}.`,
+  finish: (slots, to) => `Finish the move: ${slotCount(slots)} to ${to}`,
   leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',
   pausedMidway: 'It goes on when you press Play.',

@@ -47,15 +47,30 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
   };
 }
 
+const namesApartFrom = ({ name }: ServerView, { cuts }: OfferContext): readonly string[] =>
+  cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []));
+
+/** A replica of a running, trusted master of a cluster. It has no vote, and no election is about it. */
+export function isBystander(name: string | null, context: OfferContext): boolean {
+  const master = serverNamed(context, serverNamed(context, name)?.master ?? null);
+  return context.deployment === 'cluster' && !!master && isUp(master) && hasSlots(master) && !master.failed;
+}
+
+/** A cut does not hinder a node if it only parts it from bystanders of other shards. */
+export const isHinderedByCut = (node: ServerView, context: OfferContext): boolean =>
+  node.cutOff &&
+  (context.isolated.has(node.name) ||
+    namesApartFrom(node, context).some(
+      (name) => !isBystander(name, context) || serverNamed(context, name)?.shard === node.shard,
+    ));
+
 /** A trusted master of a cluster whose cuts part it only from its own replicas. Their suspicions do not count. */
 export const missesOnlyReplicas = (master: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   isUp(master) &&
   hasSlots(master) &&
   !master.failed &&
-  context.cuts
-    .flatMap(({ from, to }) => (from.includes(master.name) ? to : to.includes(master.name) ? from : []))
-    .every((name) => serverNamed(context, name)?.master === master.name);
+  namesApartFrom(master, context).every((name) => serverNamed(context, name)?.master === master.name);
 
 /** A sentinel would send clients to a master that the others have replaced. */
 export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): boolean {

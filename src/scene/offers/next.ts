@@ -4,7 +4,7 @@
 import { isAllServed, isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
-import { missesOnlyReplicas } from './disputes';
+import { isBystander } from './disputes';
 import { guideOf } from './guide';
 import type { Suggestion } from './guide';
 import { networkRepairs } from './networkRepairs';
@@ -87,15 +87,16 @@ function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContex
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
-/** The offer only heals the link between a master and its replica, and clients wait for something else. */
-const isBesideOutage = ({ kind, who, whom }: Offer, context: OfferContext): boolean =>
-  kind === 'healLink' &&
-  context.blockers.length > 0 &&
-  context.blockers.every(({ cause }) => cause !== 'noReplicas') &&
-  [who, whom].some((name) => {
-    const master = serverNamed(context, name);
-    return master !== undefined && missesOnlyReplicas(master, context);
-  });
+/** The offer only brings back a replica of a working master, and clients wait for something else. */
+function isBesideOutage({ kind, who }: Offer, context: OfferContext): boolean {
+  const { blockers, cuts } = context;
+  if (blockers.length === 0 || blockers.some(({ cause }) => cause === 'noReplicas')) return false;
+  if (kind === 'restart' || kind === 'thaw') return isBystander(who, context);
+  const isAside = (side: readonly string[]): boolean => side.every((name) => isBystander(name, context));
+  return (
+    (kind === 'healLink' || kind === 'healAll') && cuts.every(({ from, to }) => isAside(from) || isAside(to))
+  );
+}
 
 /** The master's FAILOVER waits for its target. Only an abort or the target's return ends that. Null if there is no such wait. */
 function handoverEnds(context: OfferContext): readonly Offer[] | null {
@@ -136,8 +137,8 @@ export function nextOffers(
   const isRisky = repairs.some((offer) => !isHarmless(offer, context));
   const saving = isRisky ? precautions(context) : [];
   const all = [...repairs, ...saving];
-  const harmless = all.filter((offer) => isHarmless(offer, context));
-  const helpful = harmless.filter((offer) => !isBesideOutage(offer, context));
+  const relevant = all.filter((offer) => !isBesideOutage(offer, context));
+  const helpful = relevant.filter((offer) => isHarmless(offer, context));
   const mayKill =
     !isScripted && isServed && !isRisky && !context.servers.some(isUnsettled) && !isScaling(context);
   const victim = mayKill ? usedFirst(context).find((node) => isReplaceable(node, context)) : undefined;
@@ -151,11 +152,11 @@ export function nextOffers(
     ...(context.blockers.every(({ cause }) => cause === 'clusterDown') ? staleImports(context) : []),
     ...helpful.filter((offer) => isSafe(offer, context)),
     ...helpful,
-    ...harmless,
     // Of the others, a rescue comes first. If no act keeps all writes, service still has to come back.
     ...saving,
     // The old master's return would replace the replicas' data with what its disk has.
     ...all.filter(({ kind }) => kind === 'rewatch'),
+    ...relevant,
     ...all,
     ...onward,
     ...(victim ? lifeOffers(victim).filter(({ kind }) => kind === 'kill') : []),

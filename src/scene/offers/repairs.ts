@@ -13,6 +13,7 @@ import {
   isOutside,
   meetAllOffers,
 } from './clusterRepairs';
+import { isHinderedByCut } from './disputes';
 import { restoreLinkOffers } from './networkOffers';
 import { networkRepairs } from './networkRepairs';
 import {
@@ -246,7 +247,8 @@ const gone: Cure = (node, context) => {
   const replicas = node ? replicasOf(node, context) : [];
   const heirs = deployment === 'cluster' ? replicas : [];
   const survivors = replicas.filter(({ process }) => process !== 'dead');
-  const isHindered = survivors.length > 0 && survivors.every((each) => !isUp(each) || each.cutOff);
+  const isHindered =
+    survivors.length > 0 && survivors.every((each) => !isUp(each) || isHinderedByCut(each, context));
   const master = deployment === 'sentinel' ? actingMaster(context) : undefined;
   // The sentinels have replaced it already. Another failover would not bring the clients to the new master.
   const successor =

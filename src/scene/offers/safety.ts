@@ -7,7 +7,14 @@ import { isUp } from '../run';
 import type { ServerView } from '../run';
 import { isOutside } from './clusterRepairs';
 import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
-import { disputesIn, isReplacedMasterNamed, missesOnlyReplicas, sharesSlots } from './disputes';
+import {
+  disputesIn,
+  isBystander,
+  isHinderedByCut,
+  isReplacedMasterNamed,
+  missesOnlyReplicas,
+  sharesSlots,
+} from './disputes';
 import { offerKinds } from './kinds';
 import {
   actingMaster,
@@ -180,7 +187,11 @@ const isSafeToReconnect: Proof = (offer, context) => {
   const isWaking = failsOver(context) && context.nodes.some(reach.wakes);
   // A master that stays behind a cut may be replaced while it takes writes, once there is a replica or a vote for that.
   const isExposed = (node: ServerView): boolean =>
-    isWaking && hasSlots(node) && reach.runs(node) && node.cutOff && !missesOnlyReplicas(node, context);
+    isWaking &&
+    hasSlots(node) &&
+    reach.runs(node) &&
+    isHinderedByCut(node, context) &&
+    !missesOnlyReplicas(node, context);
   const isConcerned = (node: ServerView): boolean =>
     reach.touches(node) ||
     (mayVote && hasSlots(node) && (!isUp(node) || node.failed || isReplica(node) || isExposed(node)));
@@ -214,12 +225,20 @@ const hasRival = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   shardOf(node, context).some(
     (one) =>
-      one !== node && isUp(one) && (one.election !== null || node.cutOff || (isReplica(one) && one.cutOff)),
+      one !== node &&
+      isUp(one) &&
+      (one.election !== null ||
+        isHinderedByCut(node, context) ||
+        (isReplica(one) && isHinderedByCut(one, context))),
   );
 
 /** As a master it has the vote that its own master could not give, so a stale replica of another shard may be elected. */
 function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
-  const isMissed = (one: ServerView): boolean => !isReached(one, context) || one.state !== 'up';
+  const isMissed = (one: ServerView): boolean =>
+    !isReached(one, context) ||
+    (one.state === 'suspected'
+      ? !one.suspectedBy.every((name) => isBystander(name, context))
+      : one.state !== 'up');
   const master = serverNamed(context, node.master);
   if (context.deployment !== 'cluster' || (master && !isMissed(master))) return false;
   return context.servers

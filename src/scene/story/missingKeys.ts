@@ -9,14 +9,27 @@ import type { HeadlineRow } from './kinds';
 
 type Any = Situation | SlotlessSituation;
 
+/** The replica has come from another shard. Its keys are those of its former master, and this one has its own. */
+const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolean =>
+  run.config.deployment === 'cluster' &&
+  nodes.some(
+    (node) =>
+      node.name === name &&
+      node.role === 'replica' &&
+      !node.relations.outlivedMaster &&
+      node.relations.lacksWritesOf.includes(master),
+  );
+
 /** A serving master lacks data that is not lost yet. Acknowledged writes among it would count as at risk. */
-function lackIn(situation: Any, { run, nodes }: Known, texts: InitialKeysTexts): string | null {
+function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string | null {
+  const { run, nodes } = known;
   if (run.config.preload === 0) return null;
   if (situation.type === 'back' && situation.keepers[0])
     return texts.willLose(situation.node, situation.keepers[0]);
   for (const { name, process, slots, relations } of nodes) {
-    const [holder] = relations.lacksWritesOf;
-    if (holder && process === 'up' && slots.length > 0) return texts.lacks(name, holder);
+    if (process !== 'up' || slots.length === 0) continue;
+    const holder = relations.lacksWritesOf.find((other) => !isNewcomer(other, name, known));
+    if (holder) return texts.lacks(name, holder);
   }
   return null;
 }

@@ -1,16 +1,18 @@
 // A box in a free corner of the stage, or below it: how far a reshard or a moved replica has come, or what an atomic migration
 // has moved, and the commands that were sent. It stays until it is closed, or until the next action after its end.
+// An interrupted reshard comes back when it can be finished.
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
 import { freeCorner } from '../../../scene/diagram/spot';
-import { isBareNow } from '../../../scene/offers/gestures';
+import { isBareNow, reshardOf } from '../../../scene/offers/gestures';
 import { migratedIn, migrationLines } from '../../../scene/offers/migrated';
 import type { Migrated } from '../../../scene/offers/migrated';
 import { serverNamed } from '../../../scene/offers/offer';
 import { pausedText, replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
+import { isInterrupted, restOfMove } from '../../../scene/offers/restOfMove';
 import { typedMove } from '../../../scene/offers/typed';
 import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
@@ -18,6 +20,7 @@ import { focusNextSteps, focusPlay, isByKeyboard } from '../../ui/focus';
 import { useLook } from '../../ui/look';
 import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { takeStep } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
 import { outcome, tell } from '../act/gesturing';
 import type { MovedReplica } from '../act/gesturing';
@@ -109,14 +112,22 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
-function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: Reshard }) {
+interface ReshardProps {
+  readonly layout: Layout;
+  readonly seen: Reshard;
+  readonly isNews: boolean;
+  readonly isOwn: boolean;
+}
+
+function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
   const texts = useWords().gestures;
   const context = useOfferContext();
   const playing = useStore((state) => state.playing);
   const [isClosed, close] = useState(false);
+  const rest = isOwn && !isClosed ? restOfMove(seen, context) : null;
   const { state, slots, total } = seen;
   const isRunning = state === 'running';
-  if (isClosed && !isRunning) return null;
+  if ((isClosed && !isRunning) || (!isNews && !rest)) return null;
   const { slot, lines } = typedMove(seen, context, texts);
   const commands = (
     <>
@@ -137,6 +148,15 @@ function ReshardBox({ layout, seen }: { readonly layout: Layout; readonly seen: 
       onClose={() => close(true)}
     >
       {isRunning && <progress aria-label={texts.progress} value={slots} max={total ?? 1} />}
+      {rest && (
+        <button
+          type="button"
+          className="progress-finish"
+          onClick={() => takeStep([reshardOf(rest, context)], focusPlay)}
+        >
+          {texts.finish(rest.count, rest.to)}
+        </button>
+      )}
     </Box>
   );
 }
@@ -204,7 +224,7 @@ export function Progress({ layout }: { readonly layout: Layout }) {
   const notes = useRunState((state) => state.notes);
   const last = useRunLive(({ at }) => actions.findLast((each) => each.at <= at));
   const isOperated = actions.some(({ action }) => action.type === 'operate');
-  const seen = useLook(isOperated ? { kind: 'reshard' } : null);
+  const seen = useLook(isOperated ? { kind: 'reshard', withFixes: true } : null);
   const migrated = useMemo(() => migratedIn(notes), [notes]);
   const isLast = (moved: MovedReplica): boolean =>
     moved.run === run && JSON.stringify(last?.action) === JSON.stringify(moved.offer.actions.at(-1));
@@ -213,7 +233,11 @@ export function Progress({ layout }: { readonly layout: Layout }) {
   if (presenting) return null;
   if (isOwn && replica && isLast(replica))
     return <ReplicaBox key={replica.line} layout={layout} moved={replica} />;
-  if (seen && isNews(seen)) return <ReshardBox key={`${run} ${seen.n}`} layout={layout} seen={seen} />;
+  const isAwaited = seen && isInterrupted(seen) && (!migrated || migrated.n < seen.n);
+  if (seen && (isNews(seen) || isAwaited))
+    return (
+      <ReshardBox key={`${run} ${seen.n}`} layout={layout} seen={seen} isNews={isNews(seen)} isOwn={isOwn} />
+    );
   if (!migrated || !isNews(migrated)) return null;
   return <MigratedBox key={`${run} ${migrated.n}`} layout={layout} migrated={migrated} />;
 }

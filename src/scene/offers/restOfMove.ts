@@ -1,0 +1,51 @@
+// What is left of a move of slots that a fault has interrupted. Pure.
+// Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
+import type { AnswerTo } from '../../engine';
+import type { SlotMove } from '../diagram/boundaries';
+import { hasSlots } from '../diagram/servers';
+import { isUp } from '../run';
+import type { Range, ServerView } from '../run';
+import { whyNoMove } from './gestures';
+import { isMaster } from './offer';
+import type { OfferContext } from './offer';
+import { MOVE_SLOTS } from './typed';
+
+type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+
+/** A server that cannot read the keys would fail again. */
+export const isInterrupted = ({ state, down, slots, error }: Reshard): boolean =>
+  state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
+
+/** The master that a command named, or the one that has replaced it. */
+function masterFor(word: string, { servers }: OfferContext): ServerView | undefined {
+  const named = servers.find(({ name, id }) => word === name || word === id);
+  const masters = servers.filter((node) => node.shard === named?.shard && isUp(node) && isMaster(node));
+  return masters.find(hasSlots) ?? masters[0];
+}
+
+const slotsIn = (ranges: readonly Range[]): number[] =>
+  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+
+function rangesOf(slots: readonly number[]): Range[] {
+  const lasts = slots.filter((slot, i) => slots[i + 1] !== slot + 1);
+  return slots.filter((slot, i) => slots[i - 1] !== slot - 1).map((first, i) => [first, lasts[i] ?? first]);
+}
+
+/** Null if nothing is left, or if the cluster is not ready for it. */
+export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | null {
+  if (!isInterrupted(seen)) return null;
+  const { argv } = seen;
+  const option = (name: string): string => (argv.includes(name) && argv[argv.indexOf(name) + 1]) || '';
+  const [source, target] = ['--cluster-from', '--cluster-to'].map((name) => masterFor(option(name), context));
+  if (!source || !target || source === target || whyNoMove([source.name, target.name], context)) return null;
+  const owned = slotsIn(source.slots);
+  const named = (argv[2] ?? '').split(',').map((range) => range.split('-').map(Number));
+  // redis-cli takes the lowest slots of the source.
+  const rest =
+    argv[0] === MOVE_SLOTS
+      ? owned.filter((slot) => named.some(([first = 0, last = first]) => first <= slot && slot <= last))
+      : owned.slice(0, Math.max(0, Number(option('--cluster-slots')) - seen.slots));
+  return rest.length > 0
+    ? { from: source.name, to: target.name, count: rest.length, ranges: rangesOf(rest) }
+    : null;
+}
