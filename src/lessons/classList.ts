@@ -19,8 +19,12 @@ export function readClassFile(bytes: Uint8Array, encoding: string | null = null)
 
 export function readStudents(text: string): readonly Student[] {
   const lines = linesOf(text.normalize('NFKC')).filter((line) => line.trim() && !line.startsWith('```'));
-  const students = studentsInTable(lines);
-  return students.length > 0 ? students : studentsInLines(lines.slice(firstEntry(lines)));
+  const headings = headingsIn(lines);
+  if (headings?.filled === 1) return studentsInLines(lines.slice(headings.row + 1));
+  const students = headings ? studentsInTable(lines, headings) : [];
+  // Without headings, a role such as "Student" after each name looks like one.
+  const isTable = students.length > 0 || (headings?.columns[0] && lines.at(-1)?.includes(headings.separator));
+  return isTable ? students : studentsInLines(lines.slice(firstEntry(lines)));
 }
 
 /** One student a line. A single line has commas between its students. */
@@ -56,8 +60,16 @@ const MOST_TITLE_ROWS = 50;
 const hasNames = (columns: readonly (Column | null)[]): boolean =>
   columns.some((column) => column === 'name' || column === 'first' || column === 'last');
 
+interface Headings {
+  readonly separator: string;
+  readonly row: number;
+  readonly columns: readonly (Column | null)[];
+  /** How many of its cells have a text. */
+  readonly filled: number;
+}
+
 /** The row with the most known headings, under the separator that gives it most cells. */
-function headingsIn(lines: readonly string[]) {
+function headingsIn(lines: readonly string[]): Headings | undefined {
   const candidates = separators.flatMap((separator) =>
     rowsOf(lines.slice(0, MOST_TITLE_ROWS), separator).flatMap((cells, row) => {
       const columns = cells.map(columnOf);
@@ -76,28 +88,34 @@ const NO_STUDENT =
   /^(?:points possible|student, test|test student|(?:totals?|count|average|합계|총계|계|총원|총 ?인원|총|평균)(?![ ]?\p{L}).*|\d+ ?(?:students|명))$/iu;
 const STAFF = /teacher|instructor|professor|assistant|observer|designer|^ta\b|교수|교사|강사|조교/i;
 
-function studentsInTable(lines: readonly string[]): readonly Student[] {
-  const headings = headingsIn(lines);
-  if (!headings) return [];
-  const { separator, row, columns, filled } = headings;
-  // Under a single heading, a comma is part of a name.
-  const rows = filled === 1 && columns.length === 1 ? rowsOf(lines, '\n') : rowsOf(lines, separator);
-  return rows.slice(row + 1).flatMap((cells) => {
-    const cell = (column: Column): string | undefined => cells[columns.indexOf(column)];
-    const name = nameIn(cell);
-    const isHeading = columns.every((column, i) => !column || column === columnOf(cells[i] ?? ''));
-    const student = isHeading || NO_STUDENT.test(name) ? null : studentIn(name);
-    if (!student || STAFF.test(cell('role') ?? '')) return [];
-    // Beside student IDs, a serial number only counts the rows.
-    const numbers = numbersIn(cell('number') ?? (columns.includes('id') ? '' : cell('serial')));
-    const [own] = numbersIn(cell('studentNumber'));
-    const [number = own !== undefined && own < 1000 ? own : student.number] = [
-      ...numbersIn(cell('seed')),
-      ...numbers.filter((one) => !isId(one)),
-    ];
-    const id = [...numbersIn(cell('id')), ...numbers, own ?? 0].find(isId) ?? student.id;
-    return { name: student.name, number, id };
-  });
+/** Spreadsheets write 1 also as 1.0 or 1E+00. */
+const numberCell = (cell = ''): number[] =>
+  [Number(cell.replace(/^['#]|[번.]$/g, '') || NaN)].filter(
+    (number) => Number.isSafeInteger(number) && number >= 0,
+  );
+
+function studentsInTable(
+  lines: readonly string[],
+  { separator, row, columns }: Headings,
+): readonly Student[] {
+  return rowsOf(lines, separator)
+    .slice(row + 1)
+    .flatMap((cells) => {
+      const cell = (column: Column): string | undefined => cells[columns.indexOf(column)];
+      const name = nameIn(cell);
+      const isHeading = columns.every((column, i) => !column || column === columnOf(cells[i] ?? ''));
+      const student = isHeading || NO_STUDENT.test(name) ? null : studentIn(name);
+      if (!student || STAFF.test(cell('role') ?? '')) return [];
+      // Beside student IDs, a serial number only counts the rows.
+      const numbers = numberCell(cell('number') ?? (columns.includes('id') ? '' : cell('serial')));
+      const [own] = numberCell(cell('studentNumber'));
+      const [number = own !== undefined && own < 1000 ? own : student.number] = [
+        ...numberCell(cell('seed')),
+        ...numbers.filter((one) => !isId(one)),
+      ];
+      const id = [...numberCell(cell('id')), ...numbers, own ?? 0].find(isId) ?? student.id;
+      return { name: student.name, number, id };
+    });
 }
 
 /** Beside a column for one half of the name, "Name" and "이름" are the other half, unless they have both. */

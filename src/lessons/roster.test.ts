@@ -22,6 +22,8 @@ test.each([
   ['Student number,Name\n20261234,Ada\n7,Grace', 'null Ada|7 Grace'],
   ['"First name","Last name","ID number",Groups\nAda,King,4711,"A\nB"', 'null Ada King'],
   ['Surname\tName\tParent name\nKing\tAda\tAnne Byron', 'null Ada King'],
+  ['No,Name\n1E+00,Ada\n#DIV/0!,Grace', '1 Ada|null Grace'],
+  ['Name,Major\n,Physics', ''],
   ['Name,Surname\nAda King,King', 'null Ada King'],
   [
     'Student,ID,Section,Quiz 1 (17)\n  Points Possible,,,10\n"King, Ada",31,CS,9\n"Student, Test",32,CS,',
