@@ -85,7 +85,7 @@ export const commands = {
     options: {
       lesson: { value: 'FILE', repeats: true, help: 'judges by your own lesson: its Markdown, or its link' },
       numbers: { value: 'A..B', help: 'the numbers that you gave out; shows which are missing' },
-      names: { value: 'FILE', help: 'your students, one a line; shows who is missing' },
+      names: { value: 'FILE', help: 'your students, one a line or as a table; shows who is missing' },
       summary: { help: 'prints only who is missing and how each question went' },
       json: { help: 'prints a JSON object for each link' },
       csv,
