@@ -1,6 +1,32 @@
 // The shell functions with which the script of a fix asks the live servers whether its steps can work, before it sends any.
 // Source: POSIX sh; the obstacles of audit/verdict/copying.ts. Boundary: they only read, and print no password.
 
+export const ACCESS = `
+# log_in HOST:PORT: after a wrong password, the client goes on as the default user, so its warning is read too
+log_in() {
+  reply=$(cli "$1" PING 2>&1 </dev/null) || deny "$1 does not answer\${reply:+: $reply}"
+  case $reply in
+    *WRONGPASS*NOAUTH*) ;;
+    # Sentinels without a password let in a client that tries the login of the servers.
+    *WRONGPASS*) case $login in SENTINEL*) [ -n "\${SENTINEL_AUTH:-}" ] || return 0 ;; esac ;;
+    *NOAUTH*) deny "$1 wants a password (NOAUTH)" ;;
+    *) return 0 ;;
+  esac
+  deny "$1 refuses the user or the password (WRONGPASS)"
+}
+
+# may HOST:PORT COMMAND...: the command has an invalid value, so it changes nothing. A server checks permissions before values.
+may() {
+  address=$1
+  shift
+  reply=$(cli "$address" "$@" </dev/null) || fail "$address does not answer $1 $2"
+  case $reply in
+    NOAUTH* | WRONGPASS* | NOPERM*) deny "$address refuses $1 $2: $reply" ;;
+    'ERR '[Uu]nknown\\ command* | 'ERR '[Uu]nknown\\ subcommand*) fail "$address does not have the command $1 $2." ;;
+    'ERR No such master'*) [ "$2" = FAILOVER ] || fail "$address watches no master named $3." ;;
+  esac
+}`;
+
 export const CHECKS = `
 # try HOST:PORT COMMAND...: prints the reply, or nothing if the server refuses the command
 try() { (ask "$@") 2>/dev/null || true; }
@@ -34,7 +60,7 @@ can_log_in() {
     rules=$(try "$2" ACL GETUSER default)
     [ -z "$wanted" ] && { [ -z "$rules" ] || [ "$(printf '%s\\n' "$rules" | grep -c -x -e on -e nopass)" = 2 ]; }
   elif [ -n "$user" ] || [ "$password" != "$wanted" ]; then
-    [ "$(printf %s "$password" | $limit $CLI \${CLI_OPTIONS:-} -h "\${2%:*}" -p "\${2##*:}" --raw -x AUTH $user 2>/dev/null)" = OK ] &&
+    [ "$(printf %s "$password" | cli "$2" -x AUTH $user 2>/dev/null)" = OK ] &&
       ! try "$2" ACL DRYRUN "\${user:-default}" PSYNC '?' -1 | grep -q 'no permissions'
   fi
 }

@@ -4,15 +4,16 @@ import type { Cli } from '../../verdict/step';
 
 export const HEAD = `#!/bin/sh
 # Written by Hashslot. Read it before you run it: it changes a live deployment.
-# It stops at the first error, and changes nothing unless the deployment is still as pasted,
-# and the servers can copy their new masters. If it stops later, it says how to undo its steps.
+# It changes nothing unless it may send all its commands, the deployment is still as pasted, and the
+# servers can copy their new masters. After an error it stops, and says how to undo its steps.
 #
-#   REDISCLI_AUTH  the password
-#   SENTINEL_AUTH  that of the sentinels, if it is another one
-#   CLI_OPTIONS    more options, such as '--user admin --tls --cacert ca.crt'
-#   CLI            the program (redis-cli or valkey-cli)
-#   WAIT_SECONDS   the longest wait for one copy (600)
-#   NODE_1 ...     another HOST:PORT for a server below
+#   REDISCLI_AUTH     the password
+#   CLI_OPTIONS       more options, such as '--user admin --tls --cacert ca.crt'
+#   SENTINEL_AUTH     the password of the sentinels, if it is another one; empty for none
+#   SENTINEL_OPTIONS  the options for the sentinels, if they are others; empty for none
+#   CLI               the program (redis-cli or valkey-cli)
+#   WAIT_SECONDS      the longest wait for one copy (600)
+#   NODE_1 ...        another HOST:PORT for a server below
 set -eu
 set -f # options and addresses are split into words, but never match files`;
 
@@ -37,6 +38,7 @@ fail() {
 current=
 undo=
 barriers=
+is_restored=yes
 step() {
   say "$1"
   current=$1
@@ -49,14 +51,14 @@ finish() {
   [ -z "$barriers" ] || resume_migration
   [ "$status" != 0 ] || return 0
   if [ -z "$current" ]; then
-    echo 'Nothing was changed.' >&2
+    if [ "$is_restored" = yes ]; then echo 'Nothing was changed.'; else echo 'No step was sent.'; fi >&2
   else
     printf '%s\\n' "$current" 'The steps before this one were sent, this one may have been, and no later one was.' \\
       'A replica that has not finished its copy cannot take over, so its master may have none that can.' \\
       'A copy goes on by itself: see INFO replication and the log of the replica. To go back, in this order:' >&2
     printf %s "$undo" >&2
   fi
-  exit "$status"
+  exit 1
 }
 trap finish EXIT
 trap 'exit 1' HUP INT TERM
@@ -65,13 +67,31 @@ trap 'exit 1' HUP INT TERM
 limit=
 if command -v timeout >/dev/null 2>&1; then limit='timeout 30'; fi
 
+case \${WAIT_SECONDS:-600} in *[!0-9]* | 0?*) fail 'WAIT_SECONDS must be a number of seconds.' ;; esac
+
+# cli HOST:PORT COMMAND...
+cli() {
+  address=$1
+  shift
+  $limit $CLI \${CLI_OPTIONS:-} -h "\${address%:*}" -p "\${address##*:}" --raw "$@"
+}
+
+login='REDISCLI_AUTH and CLI_OPTIONS'
+DENIED=77
+
+# deny WORDS: stops with a status of its own, since waiting does not help
+deny() {
+  printf 'Stopped: %s. Check %s.\\n' "\${1%.}" "$login" >&2
+  exit $DENIED
+}
+
 # ask HOST:PORT COMMAND...: prints the reply
 ask() {
   address=$1
   shift
-  reply=$($limit $CLI \${CLI_OPTIONS:-} -h "\${address%:*}" -p "\${address##*:}" --raw "$@" </dev/null) ||
-    fail "$address does not answer $*"
+  reply=$(cli "$address" "$@" </dev/null) || fail "$address does not answer $*"
   case $reply in
+    NOAUTH* | WRONGPASS* | NOPERM*) deny "$address answers $* with: $reply" ;;
     ERR* | NO[A-Z]* | WRONGPASS* | DENIED* | LOADING* | BUSY* | INPROG*) fail "$address answers $* with: $reply" ;;
   esac
   printf '%s\\n' "$reply" | tr -d '\\r'
@@ -83,8 +103,16 @@ send() {
   [ "$answer" = OK ] || { address=$1 && shift && fail "$address answers $* with: $answer"; }
 }
 
+# keep FUNCTION...: keeps what it prints in $seen
+is_denied=no
+keep() {
+  seen=$("$@") && return
+  [ $? != $DENIED ] || is_denied=yes
+  return 1
+}
+
 # look HOST:PORT COMMAND...: keeps the reply in $seen
-look() { seen=$(ask "$@"); }
+look() { keep ask "$@"; }
 
 # field NAME: a field of the INFO in $seen
 field() { printf '%s\\n' "$seen" | sed -n "s/^$1://p"; }
@@ -110,6 +138,7 @@ wait_for() {
   deadline=$(($(date +%s) + \${WAIT_SECONDS:-600}))
   until "$@" 2>/dev/null; do
     found=
+    [ "$is_denied" = no ] || expect "$@" # again, so that its error is shown
     [ "$(date +%s)" -lt "$deadline" ] || "$@" || fail "waited \${WAIT_SECONDS:-600} s for $what\${found:+: $found}."
     sleep 1
   done
@@ -207,8 +236,11 @@ pause_migration() {
 
 resume_migration() {
   for saved in $barriers; do
-    [ "$(ask "\${saved%=*}" CONFIG SET cluster-migration-barrier "\${saved##*=}")" = OK ] ||
-      echo "Set cluster-migration-barrier back to \${saved##*=} on \${saved%=*}." >&2
+    node=\${saved%=*} barrier=\${saved##*=}
+    [ "$(ask "$node" CONFIG GET cluster-migration-barrier 2>/dev/null | sed -n 2p)" != "$barrier" ] || continue
+    [ "$(ask "$node" CONFIG SET cluster-migration-barrier "$barrier")" != OK ] || continue
+    echo "Set cluster-migration-barrier back to $barrier on $node." >&2
+    is_restored=no
   done
   barriers=
 }`;
@@ -222,16 +254,30 @@ is_replica_of() {
   [ "$copied" = "$(field master_replid)" ] || differs "$1 is a replica of $source, and does not have the history of $2"
 }
 
-# Sentinels may have another password than the servers.
+# Sentinels may have another login than the servers.
 as_sentinel() (
+  login='SENTINEL_AUTH and SENTINEL_OPTIONS'
+  CLI_OPTIONS=\${SENTINEL_OPTIONS-\${CLI_OPTIONS:-}}
   if [ -n "\${SENTINEL_AUTH+set}" ]; then export REDISCLI_AUTH="$SENTINEL_AUTH"; fi
   [ -n "\${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
   "$@"
 )
 
+run_id() { ask "$1" INFO server | sed -n 's/^run_id://p'; }
+
+# sees_replica SENTINEL REPLICA
+sees_replica() {
+  keep as_sentinel ask "$1" SENTINEL REPLICAS "$MASTER_NAME" || return 1
+  printf '%s\\n' "$seen" | awk -v wanted="$(run_id "$2")" '
+    NR % 2 { key = $0; next }
+    key == "runid" { id = $0 }
+    key == "flags" && $0 == "slave" && id == wanted { ok = 1 }
+    END { exit !ok }' || differs "$1 does not list $2 as a replica that answers"
+}
+
 # would_choose SENTINEL RUN_ID: that replica alone has the lowest priority above 0. A sentinel reads priorities every 10 s.
 would_choose() {
-  seen=$(as_sentinel ask "$1" SENTINEL REPLICAS "$MASTER_NAME") || return 1
+  keep as_sentinel ask "$1" SENTINEL REPLICAS "$MASTER_NAME" || return 1
   printf '%s\\n' "$seen" | awk -v wanted="$2" '
     NR % 2 { key = $0; next }
     key == "runid" { id = $0 }
@@ -246,8 +292,7 @@ would_choose() {
 
 # sentinel_failover SENTINEL REPLICA
 sentinel_failover() {
-  run_id=$(ask "$2" INFO server | sed -n 's/^run_id://p')
-  wait_for "the sentinel to prefer $2" would_choose "$1" "$run_id"
+  wait_for "the sentinel to prefer $2" would_choose "$1" "$(run_id "$2")"
   as_sentinel send "$1" SENTINEL FAILOVER "$MASTER_NAME"
   wait_for "$2 to become the master" is_master "$2"
 }`;

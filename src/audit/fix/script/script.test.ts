@@ -15,6 +15,9 @@ const standIn = (cases: string): string => `
 printf '%s\\n' "$*" >>log
 case "$*" in
   ${cases}
+  *permission-check) echo 'ERR invalid' ;;
+  *REPLICAS*) printf 'runid\\n1\\nflags\\nslave\\n' ;;
+  *'INFO server') printf 'redis_version:7.0.15\\nrun_id:1\\n' ;;
   *'INFO replication') printf 'role:master\\r\\nmaster_link_status:up\\r\\nmaster_replid:1\\r\\n' ;;
   *'GETUSER default') printf 'on\\nnopass\\n' ;;
   *) echo OK ;;
@@ -32,7 +35,7 @@ function run(model: Model, cases = '', more: Readonly<Record<string, string>> = 
     return {
       status,
       stderr,
-      sent: readFileSync(join(folder, 'log'), 'utf8'),
+      sent: readFileSync(join(folder, 'log'), 'utf8').replace(/.*permission-check\n/g, ''),
       hasRunText: existsSync(join(folder, 'ran')),
     };
   } finally {
@@ -55,6 +58,31 @@ if (process.platform !== 'win32')
       expect(
         sent.match(/^--tls --user admin -h 10\.1\.0\.\d -p 26379 --raw SENTINEL SET shop quorum 2$/gm),
       ).toHaveLength(3);
+    });
+    test('gives the sentinels options of their own', () => {
+      const { status, sent } = run(highQuorum, '', { CLI_OPTIONS: '--tls', SENTINEL_OPTIONS: '' });
+      expect(status).toBe(0);
+      expect(sent).toMatch(/^--tls .* INFO/m);
+      expect(sent).not.toMatch(/^--tls .* 26379/m);
+    });
+    test.each([
+      ['NOAUTH.*SENTINEL_AUTH', `*26379*) echo NOAUTH Authentication required. ;;`],
+      ['WRONGPASS.*REDISCLI_AUTH', `*PING) echo 'AUTH failed: WRONGPASS' >&2; echo PONG ;;`],
+      ['does not answer: I/O error.*SENTINEL_OPTIONS', `*26379*) echo I/O error >&2; exit 1 ;;`],
+      ['SENTINEL FAILOVER: NOPERM', `*'SENTINEL FAILOVER'*) echo NOPERM ;;`],
+      ['SENTINEL REPLICAS shop with: NOPERM', `*REPLICAS*) echo NOPERM ;;`],
+      ['CONFIG SET: NOPERM', `*'CONFIG SET'*) echo NOPERM ;;`],
+      ['does not have the command CONFIG SET', `*CONFIG*) echo "ERR unknown command 'CONFIG'" ;;`],
+      ['does not list', `*REPLICAS*) printf 'runid\\n1\\nflags\\ns_down,slave\\n' ;;`],
+    ])('changes nothing unless it can send every command: %s', (reason, cases) => {
+      const { status, stderr, sent } = run(groupIn('a a b | a a b'), cases);
+      expect(stderr).toMatch(new RegExp(`^Stopped: .*${reason}.*\\nNothing was changed.\\n$`));
+      expect([status, /SET|FAILOVER/.test(sent)]).toEqual([1, false]);
+    });
+    test('does not wait for a process that has begun to refuse it', () => {
+      const revoked = `*'priority 1') touch revoked; echo OK ;; *REPLICAS*) [ -f revoked ] && echo NOPERM || printf 'runid\\n1\\nflags\\nslave\\n' ;;`;
+      const { stderr } = run(groupIn('a a b | a a b'), revoked, { WAIT_SECONDS: '5' });
+      expect(stderr).toMatch(/^Stopped: .*NOPERM.*\nStep 2/);
     });
     test('uses valkey-cli for Valkey', () => {
       const valkey: Model = { ...highQuorum, config: { ...highQuorum.config, version: 'valkey-9.1' } };
@@ -84,7 +112,10 @@ if (process.platform !== 'win32')
       expect(run(model, '', { NODE_3: '::1:26379' }).sent).toContain('-h ::1 -p 26379 --raw SENTINEL SET');
     });
     test('stops at the first error reply', () => {
-      const { status, stderr, sent } = run(highQuorum, `*SET*) echo 'ERR No such master with that name' ;;`);
+      const { status, stderr, sent } = run(
+        highQuorum,
+        `*'quorum 2') echo 'ERR No such master with that name' ;;`,
+      );
       expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('No such master') });
       expect(sent.match(/SET/g)).toHaveLength(1);
     });

@@ -1,5 +1,5 @@
 // A fix as a script for a POSIX shell. It checks that the deployment is still as pasted, sends the steps, and waits for each.
-// Boundary: names and addresses are untrusted text, so they appear only in single quotes. fixFunctions.ts has the fixed parts.
+// Boundary: names and addresses are untrusted text, so they appear only in single quotes. functions.ts has the fixed parts.
 import type { Model } from '../../verdict';
 import { cliOf } from '../../verdict/cli';
 import { copiesOf } from '..';
@@ -7,7 +7,7 @@ import type { Fix, FixStep } from '..';
 import { directiveOf } from '../../verdict/layout';
 import { isSentinelName } from '../../../engine/names';
 import type { PlacedServer } from '../../../engine/servers';
-import { CHECKS } from './checks';
+import { ACCESS, CHECKS } from './checks';
 import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL, chooseCli } from './functions';
 
 /** Control characters could drive the terminal that shows the script. */
@@ -38,10 +38,12 @@ export function fixScript(model: Model, fix: Fix): string {
     [isCluster ? allNodes(script) : masterName(model)],
     [
       COMMON,
+      ACCESS,
       isCluster ? CLUSTER : SENTINEL,
       ...(fix.pausesMigration ? [MIGRATION] : []),
       ...(checks.length > 0 ? [CHECKS] : []),
     ],
+    ["echo 'Checking logins and permissions'", ...access(script, fix)],
     ["echo 'Checking that the deployment is still as pasted'", ...identify(script), ...check(script, model)],
     checks.length > 0 ? ["echo 'Checking that the servers can take their new roles'", ...checks] : [],
     fix.pausesMigration ? ['pause_migration'] : [],
@@ -99,6 +101,41 @@ const masterName = ({ topology: { watched } }: Model): string =>
     ? `[ -n "\${MASTER_NAME:-}" ] || MASTER_NAME=${quote(watched.name)}`
     : ': "${MASTER_NAME:?Set it to the name by which the sentinels know the master.}"';
 
+const INVALID = 'only-a-permission-check';
+
+/** Each process that the script needs, with each command that it will get. */
+function access(script: Script, { steps, pausesMigration }: Fix): readonly string[] {
+  const { model, running } = script;
+  const isCluster = model.config.deployment === 'cluster';
+  return running.flatMap(({ name }) => {
+    const node = at(script, name);
+    const changes = steps
+      .filter(({ on }) => on === name || (on === null && isSentinelName(name)))
+      .map((step) => `may ${node} ${invalidFormOf(step)}`);
+    if (isSentinelName(name))
+      return [...new Set([`log_in ${node}`, ...changes])].map((line) => `as_sentinel ${line}`);
+    const isReliedOn = !model.unsynced.includes(name);
+    if (!isCluster && !isReliedOn && changes.length === 0) return [];
+    const reads = [
+      ...(isReliedOn ? ['INFO replication'] : []),
+      ...(isCluster ? ['CLUSTER NODES', 'CLUSTER INFO'] : []),
+      ...(pausesMigration ? ['CONFIG GET cluster-migration-barrier'] : []),
+    ];
+    return [
+      `log_in ${node}`,
+      ...reads.map((command) => `look ${node} ${command}`),
+      ...(pausesMigration ? [`may ${node} CONFIG SET cluster-migration-barrier ${INVALID}`] : []),
+      ...new Set(changes),
+    ];
+  });
+}
+
+/** The command of a step, with a value that every server rejects. */
+function invalidFormOf({ type, argv }: FixStep): string {
+  if (type === 'quorum') return `SENTINEL SET "$MASTER_NAME" quorum ${INVALID}`;
+  return [...argv.slice(0, argv[0] === 'CONFIG' ? 3 : 2), INVALID].join(' ');
+}
+
 function identify(script: Script): readonly string[] {
   const { model, running } = script;
   if (model.config.deployment !== 'cluster') return [];
@@ -140,7 +177,8 @@ function preflight(script: Script, { steps }: Fix): readonly string[] {
       .flatMap(({ replica, master }) => call('can_copy', replica, master)),
     ...steps.flatMap((step) => {
       if (step.type === 'failover') return call('can_replace', step.on, step.master);
-      return step.type === 'sentinelFailover' ? call('can_replace', step.to, step.master) : [];
+      if (step.type !== 'sentinelFailover') return [];
+      return [...call('can_replace', step.to, step.master), ...call('expect sees_replica', step.on, step.to)];
     }),
   ];
 }

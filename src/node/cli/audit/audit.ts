@@ -8,6 +8,7 @@ import { parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
 import { mustBeWritable, printable, save, warn } from '../output';
 import { readReported } from '../reported/read';
+import { howToApply } from './apply';
 import { gateOf, thresholdIn } from './gate';
 import { reportOf, withAdviceOnce } from './report';
 import { printReport } from './text';
@@ -31,10 +32,11 @@ export async function audit(args: Arguments): Promise<number> {
   const fix = planFix(model);
   const gate = gateOf(reported, audited, results, threshold);
   const report = reportOf({ reported, audit: audited, results, fix, gate });
+  const howTo = script === undefined ? undefined : howToApply(script, fix, args);
   process.stdout.write(
     flags.has('json')
       ? `${JSON.stringify(report)}\n`
-      : printable(printReport(withAdviceOnce(report, audited), script)),
+      : printable(printReport(withAdviceOnce(report, audited), howTo)),
   );
   if (script !== undefined) save(script, fixScript(model, fix));
   warn([

@@ -17,8 +17,8 @@ const indent = (lines: Lines): Lines => lines.flatMap((line) => (line === '' ? [
 const section = (title: string, lines: Lines): Lines =>
   lines.length > 0 ? ['', title, ...indent(lines)] : [];
 
-/** `script` is the file in which the fix is saved. */
-export function printReport(report: Report, script: string | undefined): string {
+/** `howToApply` says how to run the script of the fix, if it is saved. */
+export function printReport(report: Report, howToApply: Lines | undefined): string {
   const { verdict, ignored, unread, refused } = report;
   const losses = section('Losses', lossLines(report));
   const findings = section('Findings', findingLines(report));
@@ -30,7 +30,7 @@ export function printReport(report: Report, script: string | undefined): string 
     rulesLine(report),
     ...section('Sentinels', sentinelLines(report)),
     ...(isIncident ? [...findings, ...losses] : [...losses, ...findings]),
-    ...section('Fix', fixLines(report, script)),
+    ...section('Fix', fixLines(report, howToApply)),
     ...section('Assumptions (change one with --assume KEY=VALUE)', assumptionLines(report)),
     ...section('Ignored', ignoredInShort(ignored)),
     ...section(
@@ -105,16 +105,14 @@ function findingLines({ findings, placed, verdict }: Report): Lines {
 
 function fixLines(
   { fix: { text, commands, stillFatal, missing } }: Report,
-  script: string | undefined,
+  howToApply: Lines = ['--script FILE saves these commands as a script.'],
 ): Lines {
-  const saved =
-    script === undefined ? '--script FILE saves these commands as a script.' : `To apply it: sh ${script}`;
   return [
     text,
     ...commands.flatMap((command, i) => [`${i + 1}. ${printStep(command)}`, `   ${command.text}`]),
     stillFatal.length > 0 ? `${words.fix.stillFatal}: ${stillFatal.join('; ')}.` : '',
     ...missing,
-    commands.length > 0 ? saved : '',
+    ...(commands.length > 0 ? howToApply : []),
   ];
 }
 
