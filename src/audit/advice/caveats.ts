@@ -2,7 +2,7 @@
 import { stops } from '../verdict';
 import { sentinelName } from '../verdict/members';
 import { lastCopyIn } from '../verdict/symptoms';
-import type { Assumption, Audit, Loss } from '../verdict';
+import type { Assumption, Audit, AuditVerdict, Loss, Ruling } from '../verdict';
 import type { Names, Topology } from '../read';
 
 /** The processes that are dead now, and without which this loss would end otherwise. */
@@ -29,6 +29,28 @@ export const otherPairs = ({ losses }: Audit, loss: Loss): number =>
 
 /** An empty replica takes over, so the service goes on. */
 export const promotesEmpty = ({ ruling }: Loss): boolean => ruling.rule === 'emptyHeir';
+
+/** The text shows no data on one of the replicas that would be promoted. */
+export const mayLoseAll = ({ layout }: Audit, ruling: Ruling): boolean =>
+  ruling.rule !== 'emptyHeir' ||
+  ruling.heirs.some((name) => layout.mayBeEmpty.includes(name) || layout.emptyReplicas.includes(name));
+
+/** The replicas that the text shows out of sync. They come before a verdict about what might fail. */
+export const unsyncedBefore = ({ model }: Audit, { type }: AuditVerdict): Names =>
+  type === 'fatal' || type === 'survives'
+    ? model.topology.servers.flatMap(({ name, link }) =>
+        link === 'down' && model.unsynced.includes(name) ? name : [],
+      )
+    : [];
+
+/** The sentinels that run and do not vote, by the reason that the verdict gives. */
+export function abstainersOf({ model }: Audit): Readonly<Record<'sharedId' | 'unreached' | 'other', Names>> {
+  const whyOf = (name: string) => model.topology.sentinels.find((_, i) => sentinelName(i) === name)?.abstains;
+  const those = (why: string): Names => model.abstaining.filter((name) => whyOf(name) === why);
+  const [sharedId, unreached] = [those('sharedId'), those('unreached')];
+  const other = model.abstaining.filter((name) => !sharedId.includes(name) && !unreached.includes(name));
+  return { sharedId, unreached, other };
+}
 
 const countPairs = (losses: readonly Loss[]): number =>
   losses.reduce((sum, { of, cases }) => sum + (of === 'pair' ? cases.length : 0), 0);

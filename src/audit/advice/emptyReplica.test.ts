@@ -32,7 +32,8 @@ test.each([
   ['emptied-replica-valkey', '21343', '21340'],
 ])('%s: the loss of the master can lose the data, so the replica is barred', (name, master, replica) => {
   const { title, line, commands, advice } = audited(incident(name));
-  expect(title).toBe(`If server ${master} fails, all data of a shard can be lost`);
+  expect(title).toBe(`Replica ${replica} is not in sync now`);
+  expect(line).toContain(`If server ${master} fails, all data of a shard can be lost`);
   expect(line).not.toMatch(/guess|Sentinels/);
   expect(commands[0]).toBe(`${replica}> ${BAR}`);
   expect(advice).toContain(`upgrade ${replica}`);
@@ -41,7 +42,7 @@ test.each([
 
 test('once the master is down, nothing says to wait for the failover', () => {
   const { title, commands, advice } = audited(orphaned);
-  expect(title).toBe('21383 is down, and the failover can lose all data of a shard');
+  expect(title).toBe('21383 does not answer, and the failover can lose all data of a shard');
   expect(commands[0]).toBe(`21380> ${BAR}`);
   expect(advice).not.toMatch(/Look again|promote a replica first|replica-priority/i);
 });
@@ -95,7 +96,7 @@ test('sentinels promote an emptied replica once the one in sync is lost, too', (
   const model = modelOf(read(watched), Object.fromEntries(hosts));
   if ('why' in model) throw new Error(model.why);
   const { title, line } = yours.verdict(auditOf(model));
-  expect(title).toBe('If two servers fail at once, all data can be lost');
+  expect(`${title}. ${line}`).toContain('not in sync now. If two servers fail at once, all data can be lost');
   expect(line).toContain('21222 is empty');
   expect(`${line} ${audited(watched).advice}`).not.toMatch(/never synced|cluster-replica-no-failover/);
   expect(watchedRule(watched, '21221')).toBe('open');

@@ -90,6 +90,8 @@ const latent: ReadonlySet<Symptom['kind']> = new Set([
   'noGoodReplica',
   'fullMemory',
   'loopback',
+  'sharedId',
+  'noStart',
 ]);
 
 export const urgencyOf = (finding: Finding): Urgency =>

@@ -16,6 +16,7 @@ function outcomeOf({ outcome, steps: commands, after: { topology }, missing }: F
   if (outcome === 'managed') return ['changeInConsole', topology.managed];
   const lack = missing[0]?.type;
   if (lack === 'masterless') return 'giveMasterFirst';
+  if (lack === 'repair' && missing.length === 1) return 'repairFirst';
   return lack === 'reset' && missing.length === 1
     ? 'deadSentinelsCount'
     : ['needsServers', lack === 'repair'];

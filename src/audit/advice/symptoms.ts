@@ -8,6 +8,7 @@ export function caseOf({ kind, sign }: Symptom) {
     return sign === 'ERR No such master' ? 'noSuchMaster' : 'error';
   if (kind === 'badSetting' || kind === 'riskySetting')
     return sign.includes('endpoint') ? 'badEndpoint' : 'badSetting';
+  if (kind === 'noStart') return sign.endsWith('#') ? 'trailingComment' : 'refusedLine';
   if (kind === 'untitledInfo' || kind === 'unplacedInfo')
     return sign === '' ? 'unmatchedInfo' : sign.includes(':') ? 'unsyncedInfo' : 'refusingInfo';
   return kind === 'disagreement' && sign === '' ? 'checkDisagrees' : kind;

@@ -157,6 +157,8 @@ export const twoMasters: Rule = (facts) => {
 
 /** No other finding says what these do, so they are listed whatever the verdict is. */
 const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
+  'noStart',
+  'sharedId',
   'staleImport',
   'likelyStaleImport',
   'blockedCommand',

@@ -61,7 +61,8 @@ export const sentinelDown: Rule = (facts) => {
       : [];
   const sentinels = dead.map((name) => labelOf(facts, name));
   const needed = votesNeeded(layout, new Set(model.dead));
-  return [{ type: 'sentinelDown', severity: 'risk', sentinels, left: running.length, needed, commands }];
+  const severity = facts.now.rule === 'noMajority' ? 'down' : 'risk';
+  return [{ type: 'sentinelDown', severity, sentinels, left: running.length, needed, commands }];
 };
 
 export const abstaining: Rule = (facts) => {

@@ -143,5 +143,7 @@ function missingIn(model: Model, layout: Layout, domains: Domains): readonly Mis
   const names = [...unusableIn(layout)]
     .filter((name) => !masterless.includes(name))
     .filter((name) => (layout.voters.has(name) ? lacksSentinels : lacksServers));
-  return [...unattached, ...(names.length > 0 ? [{ type: 'repair', names } as const] : []), ...missing];
+  // More sentinels would not vote either, for the same reason.
+  const more = missing.filter(({ type }) => type !== 'sentinel' || model.abstaining.length === 0);
+  return [...unattached, ...(names.length > 0 ? [{ type: 'repair', names } as const] : []), ...more];
 }

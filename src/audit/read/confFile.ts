@@ -2,6 +2,7 @@
 // Boundary: where a file begins and ends, and the settings of a redis.conf. sentinelConf.ts reads the other.
 import { usualName } from './config';
 import type { Line } from './lines';
+import { refusedLinesIn } from './refusedLines';
 import {
   hasSeveralValues,
   isParameter,
@@ -27,12 +28,15 @@ function directiveIn({ number: line, text }: Line): Directive | null {
   const [, word = '', rest = ''] = /^([a-zA-Z][\w.-]{0,80}) +([^\s:=].*)$/.exec(text) ?? [];
   const name = word.toLowerCase();
   if (name !== 'sentinel' && !mayBeParameter(name)) return null;
-  const values = (rest.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((one) => one.replace(/^(["'])(.*)\1$/, '$2'));
-  const comment = values.findIndex((value, i) => i > 0 && value.startsWith('#'));
+  const words: readonly string[] = rest.match(/"[^"]*"|'[^']*'|\S+/g) ?? [];
+  const values = words.map((one) => one.replace(/^(["'])(.*)\1$/, '$2'));
+  // A new name of a command may begin with #.
+  const first = name === 'rename-command' ? 2 : values[0] === 'rename-command' ? 4 : 1;
+  const comment = words.findIndex((one, i) => i >= first && one.startsWith('#'));
   const args = comment < 0 ? values : values.slice(0, comment);
   const hasSeveral = hasSeveralValues(name) || isUser({ name, args });
   const fits = name === 'sentinel' ? isSentinelOption(args) : args.length === 1 || hasSeveral;
-  return fits ? { line, name, args } : null;
+  return fits ? { line, name, args, ...(comment >= 0 && { hasComment: true }) } : null;
 }
 
 /** redis-cli -3 --raw prints CONFIG GET like a file, and a name alone where the value is empty. */
@@ -80,7 +84,8 @@ export function readConfFile(lines: readonly Line[], at: number): Taken | null {
   }
   if (!isRedis) return null;
   const isSentinel = directives.some(({ name }) => name === 'sentinel');
-  return { next, found: isSentinel ? readSentinelConf(directives) : ofServer(directives) };
+  const refused = refusedLinesIn(directives).map((symptom) => ({ type: 'symptom', symptom }) as const);
+  return { next, found: [...(isSentinel ? readSentinelConf(directives) : ofServer(directives)), ...refused] };
 }
 
 const isTitle = (comment: string): boolean =>

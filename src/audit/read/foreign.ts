@@ -7,7 +7,7 @@ import { allOf } from './sighting';
 import type { Scanned, Info, Sighting } from './sighting';
 import type { Locate } from './directory';
 import { SLOTS } from './slotOwners';
-import type { NoTopology } from './topology';
+import type { NoTopology } from './noTopology';
 
 type Second = Extract<NoTopology, { why: 'twoDeployments' }>;
 

@@ -55,7 +55,8 @@ export function withHeadings(items: readonly Scanned[]): readonly Scanned[] {
       return [{ type: 'source', source: 'CONFIG GET' }];
     if (item.type === 'settings')
       return [{ ...item, owner: ownerOf(/conf/i), isFile: item.isFile && !isReply }];
-    if (item.type === 'unknownCommand' || item.type === 'keyCount')
+    if (item.type === 'symptom' && isReply) return [];
+    if (item.type === 'unknownCommand' || item.type === 'keyCount' || item.type === 'sentinelFile')
       return [{ ...item, owner: heading.owner }];
     if (item.type === 'info') {
       // A second server's INFO follows without a title of its own.

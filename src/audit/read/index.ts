@@ -4,6 +4,8 @@ export { isTopology } from './beginning';
 export { isSameDeployment, laterNames } from './sameDeployment';
 export { withLaterText } from './supersede';
 export { withoutSecrets } from './secrets';
+export { bareMasters, failsNow } from './clusterCounts';
 export { readTopology } from './readTopology';
 export { emptyServer, sources } from './topology';
+export type * from './noTopology';
 export type * from './topology';

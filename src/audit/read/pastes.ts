@@ -1,16 +1,12 @@
 // A text that was pasted in parts has a line between them. What stands above it may no longer be true.
 // Boundary: reads these lines. supersede.ts writes them, and audit/earlier.ts states what is assumed.
+import { CHANGED, isBreak } from './breaks';
 import type { Line } from './lines';
 import { podFinder } from './placement';
 import { blocksIn } from './scan';
 import { allOf, isIp } from './sighting';
 import type { Scanned, Pod, Sighting } from './sighting';
 import type { Earlier, SourceName } from './topology';
-
-export const LATER = '# Pasted later:';
-export const CHANGED = '# Pasted later, after a change:';
-
-export const isBreak = (text: string): boolean => text === LATER || text === CHANGED;
 
 /** Settings and placement outlast a failover. */
 export const isLasting = (source: SourceName): boolean =>

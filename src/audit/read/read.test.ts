@@ -106,7 +106,10 @@ describe('real outputs', () => {
       parallelSyncs: 1,
     });
     const others = read(file('16-sentinel-sentinels-2.8.txt')).sentinels;
-    expect(others).toMatchObject([{ ip: '192.168.220.250', port: 26_379, isDown: true }, { isDown: false }]);
+    expect(others).toMatchObject([
+      { ip: '192.168.220.250', port: 26_379, abstains: 'unreached' },
+      { isDown: false },
+    ]);
   });
 });
 

@@ -1,5 +1,6 @@
 // Reads what engineers paste of their own deployment, and puts it together into one.
 // Boundary: text in, data out. audit/findings says what is wrong with the deployment.
+import { troubledCountsIn } from './clusterCounts';
 import { otherClusterIn, viewsIn } from './clusterViews';
 import { directoryOf } from './directory';
 import type { Locate } from './directory';
@@ -18,6 +19,8 @@ import { managedBy } from './managed';
 import { isOfLoneNode } from './loneNodes';
 import type { Merged } from './merge';
 import { migrationsIn } from './migrations';
+import type { NoTopology } from './noTopology';
+import { otherFormatIn } from './otherFormats';
 import { withInfos } from './owners';
 import { partialIn } from './partialLists';
 import { movedPods, partitionIn, suspicionsIn, withMovedPods } from './partition';
@@ -30,7 +33,7 @@ import { mergeWithRefused } from './refusedReplicas';
 import { withReplicasOnce } from './replicaAliases';
 import { scanLines } from './scan';
 import { hideSecrets } from './secrets';
-import { loneLeaders, sentinelsOf, whetherHeard } from './sentinelList';
+import { loneLeaders, sentinelsOf, sharedIds, whetherHeard } from './sentinelList';
 import { withViews } from './sentinelViews';
 import { nameServers } from './serverNames';
 import { allOf, isIp, isMask } from './sighting';
@@ -38,15 +41,7 @@ import type { Scanned, Info, Pod, SeenOpenSlot, Sighting } from './sighting';
 import { strandedKeysIn } from './strandedKeys';
 import { disagreementsIn, staleViewsIn, withRepairedViews } from './staleViews';
 import { failedConnections, symptomsOf } from './symptoms';
-import type {
-  IgnoredFact,
-  NoTopology,
-  Sentinel,
-  Server,
-  Topology,
-  UnreadLine,
-  UnreadReason,
-} from './topology';
+import type { IgnoredFact, Sentinel, Server, Topology, UnreadLine, UnreadReason } from './topology';
 import { isUsed, namedVersions, versionSignIn, withImages } from './versionSigns';
 import { chooseGroup, failoverOrPromotion } from './watched';
 import type { ServerGroup } from './watched';
@@ -66,6 +61,8 @@ export function readTopology(text: string): Topology | NoTopology {
   const found = withLaterHealth(scanLines(lines), lines);
   const line = otherClusterIn(found);
   if (line !== undefined) return { why: 'twoClusters', line };
+  const other = otherFormatIn(text, lines, found);
+  if (other) return other;
   if (found.some(({ type }) => type === 'source')) return withStaleViews(found, lines);
   if (found.some(({ type }) => type === 'log')) return { why: 'log' };
   if (lines.some((one) => denial.test(one.text))) return { why: 'denied' };
@@ -157,10 +154,12 @@ const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Par
     };
   },
   // A symptom is what the passes above do not explain. Of several doubts, the verdict names the first.
-  symptoms: (known, { found, group, once, merged, facts, evidence, witnesses }) => ({
+  symptoms: (known, { found, lines, group, once, merged, facts, evidence, witnesses }) => ({
     symptoms: [
       ...failoverOrPromotion(group, known, merged),
       ...symptomsOf(known, evidence),
+      ...allOf(found, 'symptom').map(({ symptom }) => symptom),
+      ...sharedIds(found, lines, known.sentinels),
       ...unprovenMasters(found, merged),
       ...loneLeaders(group),
       ...suspicionsIn(witnesses),
@@ -177,6 +176,7 @@ const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Par
 /** The fields that the texts give directly. */
 function draftOf(reading: Reading): Topology {
   const { found, lines, group, merged, servers, sentinels, sentinelPods } = reading;
+  const counts = servers.every(({ slots }) => slots.length === 0) && troubledCountsIn(reading.infos);
   return {
     deployment: deploymentOf(found),
     servers,
@@ -184,6 +184,7 @@ function draftOf(reading: Reading): Topology {
     watched: group.watched && { ...group.watched, master: watchedMaster(group, merged, servers) },
     settings: reading.facts.shared,
     clusterState: clusterStateIn(reading.infos, servers),
+    ...(counts && { counts }),
     ...migrationsIn(found, servers),
     ...whetherHeard(reading, group, sentinels),
     ...versionSignIn(lines, found, reading.named),

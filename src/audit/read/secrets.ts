@@ -13,6 +13,13 @@ const nameAlone = new RegExp(String.raw`^(?:\d{1,6}\) ){0,3}["']?[\w.-]{0,60}${n
 const quoted = String.raw`"(?:[^"\\]|\\.){1,2000}"|'[^']{1,2000}'`;
 
 const inline: readonly (readonly [secret: RegExp, shown: string])[] = [
+  // The sign of a comment stays, since no server starts with it.
+  [
+    new RegExp(
+      String.raw`^(?:(requirepass|masterauth|primaryauth)|(sentinel auth-pass) \S+) +(?:${quoted}|[^\s"']\S*) +#.*`,
+    ),
+    `$1$2 ${HIDDEN} #`,
+  ],
   [new RegExp(String.raw`(${names}["'] {0,9}(?:=>|[:,])? {0,9})(?:${quoted})`, 'gi'), `$1"${HIDDEN}"`],
   [new RegExp(String.raw`((?:^| )(?:-a|--pass) {1,9})(?:${quoted}|\S+)`, 'g'), `$1${HIDDEN}`],
   [/(-cli (?:\S{1,200} ){0,20}?-a)\S+/, `$1 ${HIDDEN}`],

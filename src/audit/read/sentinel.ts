@@ -7,6 +7,10 @@ import type { Scanned, Sighting, Taken } from './sighting';
 import type { Server, Settings } from './topology';
 import type { Word } from './words';
 
+/** A sentinel sends a hello message every 2 s, and is pinged every second. */
+const RECENT_HELLO_MS = 4000;
+const PING_GAP_MS = 1500;
+
 const isName = (word: string): boolean =>
   isSentinelName(word) || (isDashed(word) && !isRelevantParameter(word));
 
@@ -35,9 +39,11 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Scann
   if (flags.includes('sentinel')) {
     const isDown = flags.includes('s_down') || flags.includes('o_down');
     const helloMs = toCount(fields.get('last-hello-message'));
+    const silentMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
+    const isHeard = helloMs !== null && helloMs < RECENT_HELLO_MS && silentMs > helloMs + PING_GAP_MS;
     return [
       { type: 'source', source: 'SENTINEL sentinels' },
-      { type: 'sentinel', line, host, port, runId, isDown, helloMs, group: null },
+      { type: 'sentinel', line, host, port, runId, isDown, helloMs, isHeard, group: null },
     ];
   }
   const known = { host, port, runId, state: stateOf(flags), ...errorsIn(fields) };

@@ -2,6 +2,7 @@
 // Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
 import { usableIn } from './errors';
 import type { Line } from './lines';
+import { sharingIn } from './sharedIds';
 import { allOf, firstLabel, isIp, isLocal, isMask, keyOf } from './sighting';
 import type { Scanned, HostAndPort } from './sighting';
 import { failedConnections } from './symptoms';
@@ -19,14 +20,19 @@ export function sentinelsOf(
   const all = allOf(found, 'sentinel').filter(
     (one) => !watched || (one.group ?? watched.name) === watched.name,
   );
-  const listed = new Map<string, HostAndPort & { readonly isDown: boolean }>();
-  for (const { host, port, runId, line, isDown } of all) {
+  const listed = new Map<string, HostAndPort & Pick<Sentinel, 'isDown' | 'abstains'>>();
+  for (const { host, port, runId, line, isDown, isHeard } of all) {
     const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
-    listed.set(key, { host, port, isDown: isDown || listed.get(key)?.isDown === true });
+    const before = listed.get(key) ?? { host, port, isDown: false };
+    listed.set(key, { ...before, ...(isDown && (isHeard ? { abstains: 'unreached' } : { isDown })) });
   }
   // Without a count, a list in which none comes twice is that of one sentinel.
   const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
-  const counted = watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast;
+  const sharing = sharingIn(found, lines).length;
+  const counted = Math.max(
+    sharing,
+    watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast,
+  );
   const count =
     loneIn(group).length > 0
       ? Math.max(askedIn(group).length, ...askedIn(group).map((one) => one.sentinels ?? 0))
@@ -68,9 +74,23 @@ export function sentinelsOf(
       isDown: false,
     })),
   ];
-  return [...listed.values(), ...unlisted].map(({ host, port, isDown }) => {
-    return { ip: isMask(host) ? '' : host, port, isDown, host: null, zone: null };
+  // With a quorum of 1 each fails over on its own, and some that share an id still vote with the others.
+  const isShared = sharing >= listed.size + missing && watched?.quorum !== 1;
+  return [...listed.values(), ...unlisted].map(({ host, port, isDown, ...own }) => {
+    const why = isShared ? { abstains: 'sharedId' as const } : own;
+    return { ip: isMask(host) ? '' : host, port, isDown, host: null, zone: null, ...(!isDown && why) };
   });
+}
+
+/** A shared myid whose effect the model does not have. */
+export function sharedIds(
+  found: readonly Scanned[],
+  lines: readonly Line[],
+  sentinels: readonly Sentinel[],
+): readonly Symptom[] {
+  const [, line] = sharingIn(found, lines);
+  const isModelled = sentinels.some(({ abstains }) => abstains === 'sharedId');
+  return line === undefined || isModelled ? [] : [{ kind: 'sharedId', line, sign: '', name: '' }];
 }
 
 const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;

@@ -70,7 +70,7 @@ export function withViews(read: Views, found: readonly Scanned[], group: ServerG
       const quorum = quorums.all.length > 1 ? quorums.own.get(index) : undefined;
       const downAfterMs = timeouts.all.length > 1 ? timeouts.own.get(index) : undefined;
       const known = sentinels.some(({ isDown }) => isDown) ? counts.own.get(index) : undefined;
-      const abstains = one.isDown ? undefined : abstentions.get(index);
+      const abstains = one.isDown ? undefined : (one.abstains ?? abstentions.get(index));
       return {
         ...one,
         ...(quorum !== undefined && { quorum }),

@@ -1,7 +1,16 @@
 // What one text says about one server, sentinel or setting, before all texts are put together.
 // Boundary: types and small checks of single words. The readers make these, merge.ts joins them.
 import type { Migration } from './migration';
-import type { IgnoredFact, Range, Server, Settings, SourceName, UnreadReason, Watched } from './topology';
+import type {
+  IgnoredFact,
+  Range,
+  Server,
+  Settings,
+  SourceName,
+  Symptom,
+  UnreadReason,
+  Watched,
+} from './topology';
 
 /** A server as a text refers to it: by its node id, by the run id of its process, or by its address. */
 export type Reference = { readonly id: string } | { readonly runId: string } | HostAndPort;
@@ -107,6 +116,8 @@ export interface Directive {
   readonly line: number;
   readonly name: string;
   readonly args: readonly string[];
+  /** A comment follows the values. */
+  readonly hasComment?: true;
 }
 
 export type Scanned =
@@ -120,6 +131,8 @@ export type Scanned =
       readonly isDown: boolean;
       /** The age of its last hello message. */
       readonly helloMs?: number | null;
+      /** It has sent one since it last answered a ping, so it runs. */
+      readonly isHeard?: boolean;
       readonly group: string | null;
     })
   | {
@@ -148,7 +161,13 @@ export type Scanned =
       readonly isFile: boolean;
     }
   /** Each is named by its option, without the word `sentinel`. */
-  | { readonly type: 'sentinelFile'; readonly directives: readonly Directive[] }
+  | {
+      readonly type: 'sentinelFile';
+      readonly directives: readonly Directive[];
+      readonly owner?: Owner | null;
+    }
+  /** Of a file. */
+  | { readonly type: 'symptom'; readonly symptom: Symptom }
   /** An error reply. The command is in lower case. */
   | {
       readonly type: 'unknownCommand';

@@ -39,6 +39,8 @@ export interface Topology {
   readonly settings: Settings;
   /** What CLUSTER INFO says; `fail` if any of them does. */
   readonly clusterState: 'ok' | 'fail' | null;
+  /** Of a CLUSTER INFO that shows trouble, if no text gives slots to a server. */
+  readonly counts?: ClusterCounts;
   /** This list lacks masters, whose slots only seem to have no owner. */
   readonly partial?: 'CLUSTER NODES' | 'CLUSTER SHARDS';
   readonly partition?: Partition;
@@ -61,6 +63,17 @@ export interface Topology {
   readonly read: readonly SourceName[];
   /** The first thousand. */
   readonly unread: readonly UnreadLine[];
+}
+
+export interface ClusterCounts {
+  /** cluster_state:fail */
+  readonly isDown: boolean;
+  /** Slots whose master is flagged as failed. */
+  readonly failed: number;
+  readonly unowned: number;
+  readonly nodes: number;
+  /** Those with slots. */
+  readonly masters: number;
 }
 
 export interface VersionSign {
@@ -248,6 +261,8 @@ export interface Symptom {
     | 'lastCopy'
     | 'failoverInProgress'
     | 'loneSentinels'
+    | 'sharedId'
+    | 'noStart'
     | 'loneNode'
     | Disagreement
     | Hazard
@@ -320,9 +335,9 @@ export interface Sentinel extends Placement {
 /**
  * Why a running sentinel does not report this master as down. unaware: it does not watch it · tilt: it is in TILT mode ·
  * otherMaster: it names another server · silent: it answers pings, but has stopped its hello messages about this master ·
- * alone: it knows no other sentinel.
+ * alone: it knows no other sentinel · sharedId: all have the same myid · unreached: its hello messages arrive, but pings get no answer.
  */
-export type Abstention = 'unaware' | 'tilt' | 'otherMaster' | 'silent' | 'alone';
+export type Abstention = 'unaware' | 'tilt' | 'otherMaster' | 'silent' | 'alone' | 'sharedId' | 'unreached';
 
 export interface Watched {
   readonly name: string;
@@ -362,21 +377,3 @@ export interface UnreadLine {
  * error: an error reply.
  */
 export type UnreadReason = 'log' | 'error' | 'unknown' | 'cut' | 'slots' | 'address' | 'id' | 'twice';
-
-/** The text is none of these outputs, a log of a server or sentinel, or more than is read: characters, lines or servers. */
-export type NoTopology =
-  | { readonly why: 'nothing'; readonly first: UnreadLine | null }
-  | { readonly why: 'log' }
-  /** The server has answered NOAUTH, WRONGPASS or NOPERM. */
-  | { readonly why: 'denied' }
-  /** The CLUSTER NODES that begins at this line has no node in common with an earlier one. */
-  | { readonly why: 'twoClusters'; readonly line: number }
-  /** A cluster beside another one, sentinels or a server without a cluster; or two groups. `line` is one of the latter. */
-  | {
-      readonly why: 'twoDeployments';
-      readonly pair: 'clusters' | 'sentinel' | 'standalone' | 'groups';
-      readonly line: number;
-    }
-  | { readonly why: 'tooLarge'; readonly limit: number }
-  | { readonly why: 'tooLong'; readonly limit: number }
-  | { readonly why: 'tooMany'; readonly count: number; readonly limit: number };

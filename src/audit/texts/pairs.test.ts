@@ -6,7 +6,7 @@ import { sampleNamed } from '../testdata/private';
 import { yours } from './en/yours';
 import { yours as korean } from './ko/yours';
 
-test('where a pair lets an empty replica take over, the headline says that data is lost', () => {
+test('where a pair lets an empty replica take over, the verdict says that data is lost', () => {
   const replica = (end: number, link: string): string =>
     `name 10.5.0.${end}:6379 ip 10.5.0.${end} port 6379 flags slave master-host 10.5.0.11 master-port 6379 slave-priority 100 ${link}`;
   const text = (others: number): string =>
@@ -18,13 +18,15 @@ test('where a pair lets an empty replica take over, the headline says that data 
       .join(' ')
       .replaceAll(' ', '\n');
   const audit = advised(text(2));
-  expect(yours.verdict(audit).title).toBe('If two servers fail at once, all data can be lost');
-  expect(yours.verdict(audit).line).toMatch(/^One pair can cause that: .* may be empty/);
-  expect(korean.verdict(audit).title).toMatch(/2대.*유실/);
+  expect(yours.verdict(audit).title).toBe('10.5.0.13 is not in sync now');
+  expect(yours.verdict(audit).line).toMatch(
+    /^If two servers fail at once, all data can be lost. One pair can cause that: .* may be empty/,
+  );
+  expect(korean.verdict(audit).line).toMatch(/2대.*유실/);
   // With two sentinels, a master and one of them stop it.
   const mixed = yours.verdict(advised(text(1)));
   expect(`${mixed.title} ${mixed.line}`).toMatch(/stop your Redis/);
-  expect(`${mixed.title} ${mixed.line}`).toMatch(/all data/);
+  expect(`${mixed.title} ${mixed.line}`).toMatch(/data can be lost/);
   expect(mixed.line).not.toMatch(/3 pairs/);
 });
 

@@ -49,7 +49,7 @@ describe('the verdict', () => {
 
   test('names a dead server that is part of the loss', () => {
     const audit = audited('03');
-    expect(english.verdict(audit).line).toContain(`${audit.model.dead[0]} is down already.`);
+    expect(english.verdict(audit).line).toContain(`${audit.model.dead[0]} does not answer now.`);
   });
 
   test('is no all-clear where hosts or zones are unknown', () => {

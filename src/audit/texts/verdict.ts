@@ -15,8 +15,8 @@ export interface VerdictSentences {
 export interface VerdictTexts {
   /** `verdict` may know more than `audit.verdict`; `summary` then has the runs of its loss. */
   readonly verdict: (audit: Audit, verdict?: AuditVerdict, summary?: Summary | null) => VerdictSentences;
-  /** What the rules say of the first case of a loss, without a full stop. */
-  readonly ifLost: (audit: Audit, loss: Loss) => string;
+  /** What the rules, or stuck trials, say of the first case of a loss, without a full stop. */
+  readonly ifLost: (audit: Audit, loss: Loss, summary?: Summary | null) => string;
   /** What cannot be judged because hosts or zones are unknown. '' if all are known. */
   readonly unplaced: (audit: Audit) => string;
   /** What a person can do about the present state. '' if it serves. */
@@ -56,7 +56,8 @@ export interface AssumptionTexts {
   readonly assumption: (assumption: Assumption) => string;
   /** One line for each kind of fact. */
   readonly ignored: (facts: readonly IgnoredFact[]) => readonly string[];
-  readonly noModel: (refusal: NoModel) => string;
+  /** `place` names the line of a refused file, if its number is not enough. */
+  readonly noModel: (refusal: NoModel, place?: string) => string;
 }
 
 /** Names that are ports or ends of addresses do not read as names. */
@@ -72,6 +73,10 @@ export function withDataLoss(
   if (type === 'survives') return { title: loss.title, line: `${loss.line} ${title}.` };
   return { title, line: `${line} ${loss.title}. ${loss.line}` };
 }
+
+/** What is wrong now takes the headline, and the line goes on with what might fail. */
+export const withTroubleFirst = (said: VerdictSentences, trouble: string | false): VerdictSentences =>
+  trouble ? { title: trouble, line: `${said.title}. ${said.line}` } : said;
 
 /** µs as seconds: tenths below ten, and never 0 for a time that is not. */
 export function roundedSeconds(us: number): string {

@@ -1,7 +1,7 @@
 // The shape of a language's texts for the panel about a person's own cluster. verdict.ts has the sentences about it.
 import type { Fault, Loss, Model } from '../verdict';
 import type { ServersKey } from '../verdict/assumptions';
-import type { NoTopology, UnreadReason } from '../read/topology';
+import type { NoTopology, UnreadReason } from '../read';
 import type { AssumptionTexts, LossTexts, VerdictTexts } from './verdict';
 
 /** What a text did to the one before. updated: it has superseded older output. alone: it was chosen instead of both. */
@@ -35,6 +35,8 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   /** The two lines in the middle of the ring. */
   readonly centre: (loss: Loss, fault: Fault) => { readonly title: string; readonly line: string };
   readonly present: { readonly title: string; readonly line: string };
+  /** On the stage, for a process that does not answer and for a link that does not work. */
+  readonly symptoms: { readonly silent: string; readonly unlinked: string };
   readonly back: string;
   /** The row of a deployment that does not serve now. */
   readonly now: string;

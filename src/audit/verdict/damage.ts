@@ -1,7 +1,7 @@
 // What brings a healthy world into the pasted state.
 // Boundary: lines of a transcript. scenarios.ts adds the losses, and unsimulated.ts lists what is missing.
 import { isSentinelName } from '../../engine/names';
-import type { Names } from '../read/topology';
+import type { Abstention, Names } from '../read/topology';
 import { sentinelName } from './members';
 import type { Model } from './model';
 
@@ -38,7 +38,7 @@ export function damageOf(model: Model, later: Names = []): Names {
     ),
     ...cutsOf(model),
     ...explained(
-      'These are down already.',
+      'A kill stands in for whatever keeps these from answering.',
       model.stopped.flatMap((name) =>
         later.includes(name) || forgotten.includes(name) ? [] : `kill ${name}`,
       ),
@@ -89,12 +89,12 @@ function remarksOn(model: Model): Names {
   ];
 }
 
+const ISOLATING: ReadonlySet<Abstention> = new Set(['tilt', 'alone', 'sharedId', 'unreached']);
+
 /** These watch the master and do not vote. TILT ends by itself, and sentinels soon meet, so a cut from the others stands in. */
 export const isolatedIn = ({ topology, abstaining }: Model): Names =>
   topology.sentinels
-    .flatMap(({ abstains }, index) =>
-      abstains === 'tilt' || abstains === 'alone' ? sentinelName(index) : [],
-    )
+    .flatMap(({ abstains }, index) => (abstains && ISOLATING.has(abstains) ? sentinelName(index) : []))
     .filter((name) => abstaining.includes(name));
 
 /** The side of a partition that is known. Where every view is cut off, no text says who reaches whom. */
@@ -125,7 +125,7 @@ function cutsOf(model: Model): Names {
       ),
     ),
     ...explained(
-      'A cut stands in for TILT mode, or for not knowing the other sentinels.',
+      'A cut stands in for TILT mode, or for whatever keeps the sentinels apart.',
       isolatedIn(model).flatMap((name) => cut([name], sentinels)),
     ),
     ...explained(

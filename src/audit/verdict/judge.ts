@@ -66,15 +66,8 @@ export type Ruling =
   | { readonly rule: 'openSlot'; readonly masters: Names; readonly slot: number; readonly other: string }
   | Refusing;
 
-/** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. restarted: never synced, but has data. */
-export type Barrier =
-  | 'noFailover'
-  | 'priority'
-  | 'unsynced'
-  | 'stuck'
-  | 'neverSynced'
-  | 'restarted'
-  | 'empty';
+/** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. ownData: never synced, but has data. */
+export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'ownData' | 'empty';
 
 /** Some keys cannot be written until a person acts, or all data is gone. */
 export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
@@ -189,7 +182,7 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
 function barrierOf(layout: Layout, name: string): Barrier {
   const { config, stuck, unsynced, neverSynced, mayBeEmpty, emptyReplicas } = layout;
   if (emptyReplicas.includes(name)) return 'empty';
-  if (neverSynced.includes(name)) return mayBeEmpty.includes(name) ? 'neverSynced' : 'restarted';
+  if (neverSynced.includes(name)) return mayBeEmpty.includes(name) ? 'neverSynced' : 'ownData';
   if (stuck.includes(name)) return 'stuck';
   if (unsynced.includes(name)) return 'unsynced';
   return config.deployment === 'cluster' ? 'noFailover' : 'priority';

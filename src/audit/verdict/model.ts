@@ -2,7 +2,7 @@
 // The picture, the verdict, the findings, the trials and the reports read this. Boundary: it judges nothing.
 import { isConfigError, parseConfig, wrongInWorld } from '../../engine';
 import type { Config, ConfigError } from '../../engine';
-import type { IgnoredFact, SourceName, Topology } from '../read';
+import type { ClusterCounts, IgnoredFact, SourceName, Symptom, Topology } from '../read';
 import type { Cli } from './step';
 import { collectAssumptions, withoutStandIn } from './assumptions';
 import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
@@ -49,7 +49,11 @@ export type NoModel =
       /** The server's memory is full, and it may have no key to evict. */
       readonly isFull?: true;
       readonly partial?: NonNullable<Topology['partial']>;
+      /** The trouble that CLUSTER INFO shows by itself. */
+      readonly counts?: ClusterCounts;
     }
+  /** There are only files, and no server starts with one of them. */
+  | { readonly why: 'noStart'; readonly symptom: Symptom }
   /** CLUSTER NODES lacks the line of this replica's master. */
   | { readonly why: 'missingMaster'; readonly replica: string }
   /** Redis 8 and Valkey in one cluster, which is left out. */
@@ -65,7 +69,7 @@ const placing: readonly SourceName[] = [
 ];
 
 export function modelOf(topology: Topology, answers: Answers = {}): Model | NoModel {
-  const missing = missingSource(topology) ?? missingMasters(topology);
+  const missing = refusedFile(topology) ?? missingSource(topology) ?? missingMasters(topology);
   if (missing) return missing;
   const gaps = collectAssumptions(answers);
   assumeComplete(topology, gaps);
@@ -136,8 +140,14 @@ function unknownIn(
   return unknown.map(([key, value]) => ({ key, value, input: null }));
 }
 
+function refusedFile({ read, symptoms }: Topology): NoModel | null {
+  const symptom = symptoms.find(({ kind }) => kind === 'noStart');
+  const areFiles = read.every((source) => source === 'redis.conf' || source === 'sentinel.conf');
+  return symptom && areFiles ? { why: 'noStart', symptom } : null;
+}
+
 /** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
-function missingSource({ deployment, servers, read, symptoms }: Topology): NoModel | null {
+function missingSource({ deployment, servers, read, symptoms, counts }: Topology): NoModel | null {
   if (deployment === 'sentinel') return null;
   const isCluster = deployment === 'cluster';
   const [first, second] = servers.filter(({ state }) => state !== 'handshake');
@@ -151,6 +161,7 @@ function missingSource({ deployment, servers, read, symptoms }: Topology): NoMod
     read,
     paste: isCluster ? 'CLUSTER NODES' : 'INFO replication',
     ...(isFull && { isFull }),
+    ...(counts && { counts }),
   };
 }
 

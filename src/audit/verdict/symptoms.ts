@@ -40,6 +40,8 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   otherMaster: 'doubt',
   sameMaster: 'doubt',
   loneSentinels: 'doubt',
+  sharedId: 'doubt',
+  noStart: 'doubt',
   loneNode: 'doubt',
   noEndpoint: 'down',
   blockedCommand: 'doubt',

@@ -16,6 +16,7 @@ import { migrationShapes, segmentShapes } from './segments';
 import { isServer, shardOf } from './servers';
 import type { Scene, SpokeShape } from './shapes';
 import type { Exchange, ServerView, StageInput } from './stage';
+import { withSymptomTexts } from './symptomTexts';
 import { tagShapes } from './tags';
 import { roughly } from './type';
 import type { Measure, TypeScale } from './type';
@@ -83,7 +84,8 @@ function clientOf({ processes, selection, texts }: StageInput, exchange: Exchang
 }
 
 export function scene(request: SceneRequest): Scene {
-  const { input, layout, type, exchange, quiet = false, head = 11, measure = roughly } = request;
+  const { layout, type, exchange, quiet = false, head = 11, measure = roughly } = request;
+  const input = withSymptomTexts(request.input);
   const drawn = { layout, texts: input.texts, type, measure };
   const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout, head);
   const client = input.whatIf ? null : clientOf(input, exchange);

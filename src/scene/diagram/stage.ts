@@ -94,6 +94,8 @@ export interface WhatIf {
   /** The two lines in the middle: "what if", "zone a is lost". */
   readonly title: string;
   readonly line: string;
+  /** The words in place of "dead" and "cut". */
+  readonly symptoms?: { readonly silent: string; readonly unlinked: string };
 }
 
 /** Only a cluster has slots and a bus. Besides it, only sentinels talk over the track. */

@@ -4,7 +4,7 @@ import { count, list } from '../../../i18n/en/format';
 import { sayWith } from '../findings';
 import { lossSteps, lostMasterSteps } from './adviceMasters';
 import { slotSteps } from './adviceSlots';
-import { at, names, them } from './grammar';
+import { at, names, startIfStopped, them } from './grammar';
 
 export const advice: RowsOf = {
   ...lostMasterSteps,
@@ -56,7 +56,7 @@ export const advice: RowsOf = {
   allowWhenSynced: 'Set the value back to no once it shows master_link_status:up and has the keys.',
   checkIfRunning: 'If a server runs and counts as down, check its password and the network.',
   startReplaced: (replaced) =>
-    `Start ${names(replaced)} again, with nodes.conf in place: a replaced master becomes a replica of its successor.`,
+    `Start ${names(replaced)} again if stopped, with nodes.conf in place: a replaced master becomes a replica of its successor.`,
   dropImportMark:
     'Before the start, find the line with “myself” in its nodes.conf, and delete each part in square brackets of the form [SLOT-<-NODE_ID] at its end. Such a part marks a slot that the server was importing: with it, Valkey can take the shard back with old data, and wipe its successor.',
   moveSpareServers: (isOtherwise) =>
@@ -64,18 +64,19 @@ export const advice: RowsOf = {
   addReplica: (masters) => `Add a replica for ${names(masters)}.`,
   addReplicaIfMissing: 'Add a replica only where one is still missing after that.',
   joinWithNewId: (oldIds) =>
-    `The server that had the id ${oldIds.length === 1 ? oldIds[0] : `${oldIds[0]} (or another old id)`} has lost its nodes.conf or was reset, so it does not come back by itself. If CLUSTER NODES on it lists only itself, it can be the new replica: stop it, move the files in its data directory to a safe place, and start it empty, with the version of its future master. Then send it CLUSTER MEET with the address of that master and, a few seconds later, CLUSTER REPLICATE with that master’s id.`,
+    `The server that had the id ${oldIds.length === 1 ? oldIds[0] : `${oldIds[0]} (or another old id)`} no longer answers with that id, as after a reset or the loss of its nodes.conf, so it does not come back by itself. If CLUSTER NODES on it lists only itself, it can be the new replica: stop it, move the files in its data directory to a safe place, and start it empty, with the version of its future master. Then send it CLUSTER MEET with the address of that master and, a few seconds later, CLUSTER REPLICATE with that master’s id.`,
   joinLoneNode:
     'If it belongs to this cluster, this joins it. Wait after CLUSTER MEET until its CLUSTER NODES lists the others.',
-  startOrForget: (master) => `Start ${master} again, or remove it with CLUSTER FORGET on every node.`,
+  startOrForget: (master) =>
+    `Start ${master} again if it has stopped, or remove it with CLUSTER FORGET on every node.`,
   upgradeUnsynced: (replicas) =>
     `Waiting does not help if the log says “Can't handle RDB format version”: a replica cannot read the full copy of a newer master. Compare DBSIZE on both, since a replica takes over its master’s data. Then upgrade ${names(replicas)} to the version of ${replicas.length === 1 ? 'its master' : 'their masters'}. Until then, promote no such replica: it may be empty.`,
   barUntilSynced: 'With sentinels, set its replica-priority to 0 now, and back once it is in sync.',
   waitForLink: (replicas) =>
-    `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the log of ${names(replicas)}: often masterauth is missing, the master’s port is closed, the master has a newer version, or client-output-buffer-limit breaks off each copy. Before you repair the link, compare DBSIZE on both: a replica takes over its master’s data.`,
+    `Wait until INFO replication shows master_link_status:up, and on the master a lag of 0 or 1. If it does not, read the logs of ${names(replicas)} and of the master: often masterauth is missing, the master’s port is closed, the master has a newer version, or client-output-buffer-limit breaks off each copy. Before you repair the link, compare DBSIZE on both: a replica takes over its master’s data.`,
   makeReplica: 'If you do not mean to give it slots, this makes it a replica.',
   rebalance: (cli) => `Give it slots with ${cli} --cluster rebalance --cluster-use-empty-masters.`,
-  startReplicas: (replicas) => `Start ${them(replicas)} again.`,
+  startReplicas: startIfStopped,
   replicateIfUnchanged: (replica, isMasterKnown) =>
     `Look again in a few seconds. If nothing has changed, send CLUSTER REPLICATE to ${replica}, with the id of ${isMasterKnown ? 'the' : 'its'} master.`,
   copyOwnerOfSlots: 'This gives it to a master with slots.',
@@ -96,7 +97,8 @@ export const advice: RowsOf = {
   setQuorum: 'This sets the quorum to the majority.',
   keepQuorum:
     'Keep the quorum: with 1, each sentinel would fail over on its own. After SENTINEL MONITOR or RESET, sentinels need some seconds to find each other, so ask again. If it still knows no other one, add sentinels, or check that they can log in to the master.',
-  startSentinels: (sentinels) => `Start ${them(sentinels)} again, or open the port.`,
+  startSentinels: (sentinels) =>
+    `${startIfStopped(sentinels)} Otherwise check the address, the port and the password between the sentinels.`,
   forgetSentinels: (sentinels) =>
     `If ${sentinels.length === 1 ? 'it is' : 'they are'} gone for good, this makes the others forget ${them(sentinels)}. Wait 30 s between two sentinels.`,
   doNotReset:
@@ -124,7 +126,7 @@ export const advice: RowsOf = {
     `After ${count(commands, 'command', 'commands')}, fewer losses stop it. The others need more servers.`,
   giveMasterFirst:
     'A replica without a known master is not counted. Give it a master first, then paste the output again.',
-  deadSentinelsCount: 'Sentinels that are down still count. No server has to be added.',
+  deadSentinelsCount: 'Sentinels that do not answer still count. No server has to be added.',
   needsServers: (areSomeDown) =>
     `No failover or move of a replica is enough. It needs more ${areSomeDown ? 'working ' : ''}servers.`,
   repairFirst: 'Something is wrong now. Repair that first, as the findings say, then paste it again.',

@@ -2,7 +2,7 @@
 import type { LossSteps, LostMasterSteps, PromotionSteps, RowsOf } from '../../advice/steps';
 import type { Names } from '../../read/topology';
 import { inSafeOrder } from './adviceSlots';
-import { few, has, names } from './grammar';
+import { few, has, names, startIfStopped } from './grammar';
 import { refusals } from './refusals';
 
 const copyDump = (replicas: string): string =>
@@ -41,11 +41,11 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
   copyDump: (replicas) => copyDump(names(replicas)),
   countKeys: (replicas) => countKeys(names(replicas)),
   skipEmptyHeir: (master, heir) =>
-    `Check whether ${master} runs. Do not promote ${heir}: it has never synced since it started, and may be empty.`,
+    `Check whether ${master} runs. Do not promote ${heir}: it has not synced with its master yet, and may be empty.`,
   skipEmptyReplicas: (master, neverSynced) =>
     `Check whether ${master} runs: a wrong masterauth or the network is as likely as a dead master. Do not promote ${names(neverSynced)}: a replica that has never synced may be empty.`,
-  start: (servers) => `Start ${names(servers)} again.`,
-  startWithData: (master) => `Start ${master} again, with its data.`,
+  start: startIfStopped,
+  startWithData: (master) => `Start ${master} again if it has stopped, with its data.`,
   otherwiseStart: (master) => `Otherwise start ${master} with its data.`,
   neverRestart: 'If it still runs, do not restart it: check passwords and the network instead.',
   forceStartedReplica:
@@ -126,7 +126,7 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
 };
 
 export const lossSteps: RowsOf<LossSteps> = {
-  startLost: 'Start the lost servers again.',
+  startLost: 'Start the lost servers again if they have stopped.',
   startForNextLoss: 'Start the lost servers again, to be ready for the next loss.',
   startAfterFailover: 'Start the lost servers again only after the failover, to be ready for the next loss.',
   startWhenListed: 'Start the lost servers again only when CLUSTER NODES shows the new masters.',
@@ -150,7 +150,7 @@ export const lossSteps: RowsOf<LossSteps> = {
   promoteSyncedFirst:
     'Promote a replica that has synced first, where there is one. Only then bring back the lost servers with their data.',
   startAndSkipEmpty:
-    'Start the lost servers again, with their data. Do not promote an empty replica: the other servers of its shard would delete their keys.',
+    'Start the lost servers again if they have stopped, with their data. Do not promote an empty replica: the other servers of its shard would delete their keys.',
   onlyDiskIsLeft: 'Only what they saved to disk is left.',
   othersHaveOnlyDisk: 'A master without a running replica has only what it saved to disk.',
   barEmptyInCluster: (heirs) =>
@@ -160,8 +160,8 @@ export const lossSteps: RowsOf<LossSteps> = {
   raiseMigrationBarrier:
     'Raise cluster-migration-barrier to min-replicas-to-write on the replicas of that shard. Then send the one that has left back with CLUSTER REPLICATE.',
   bringBackReplicas: 'Bring the replicas back, add one, or lower min-replicas-to-write.',
-  startOrForce: 'Start the master again, or force a failover.',
-  startOrPromote: 'Start the master again, or promote a replica by hand.',
+  startOrForce: 'Start the master again if it has stopped, or force a failover.',
+  startOrPromote: 'Start the master again if it has stopped, or promote a replica by hand.',
   askWhyOverdue: () => 'The sentinels’ logs and SENTINEL CKQUORUM tell why no failover has come.',
   checkSentinelAccess:
     'Do not restart it. Check auth-pass on every sentinel, what the master answers to PING, and the network between them.',
@@ -172,7 +172,7 @@ export const lossSteps: RowsOf<LossSteps> = {
   endMove: `End the move once all masters answer: ${inSafeOrder}`,
   endRefusal: (cause) => refusals[cause].todo,
   ownerMayBeAway:
-    'Their owner may only be away. Start the lost servers again, and ask another node before you assign any slot.',
+    'Their owner may only be away. Start any server that has stopped, and ask another node before you assign any slot.',
   doNotRely: 'Do not rely on a recovery: bring the lost servers back, and see the findings.',
   restoreNetwork: 'Restore the network. A master that was replaced drops the writes that it took meanwhile.',
 };

@@ -33,13 +33,13 @@ export const slotSteps: RowsOf<SlotSteps> = {
   rejoinEmpty: (servers) =>
     `Do not start ${names(servers)} with the old nodes.conf: it brings the old master’s id back, which can take the slots away again. Move nodes.conf and the data files to a safe place, as they may have newer writes. Then start the empty server with the version of its future master, send it CLUSTER MEET and CLUSTER REPLICATE, and remove its old id with CLUSTER FORGET on every node.`,
   checkHeirHasKeys: (master, heir) =>
-    `Do not promote ${heir} unless DBSIZE shows its keys: it has never synced since it started, and may be empty. Look for the data of ${master} on its disk or in a backup first.`,
+    `Do not promote ${heir} unless DBSIZE shows its keys: it has not synced with its master yet, and may be empty. Look for the data of ${master} on its disk or in a backup first.`,
   forceAfterVoters: (heir) =>
     `First bring back the other masters. Then send CLUSTER FAILOVER FORCE to ${heir}.`,
   bringBackMasters: (unreachable, cli) =>
     `Promote the replica of a dead master before you start that master, or the replica may lose its data. Then bring back ${names(unreachable)}: ${cli} fixes slots only while it reaches all masters.`,
   clearSlotless: (unreachable, cli) =>
-    `${cli} fixes slots only while it reaches all masters, even those without slots, such as ${names(unreachable)}. Start ${them(unreachable)} again, or remove ${them(unreachable)} with CLUSTER FORGET on every node. Then paste the cluster again.`,
+    `${cli} fixes slots only while it reaches all masters, even those without slots, such as ${names(unreachable)}. Start ${them(unreachable)} again if stopped, or remove ${them(unreachable)} with CLUSTER FORGET on every node. Then paste the cluster again.`,
   addSlotsByHand: (cli) =>
     `Check that CLUSTER NODES on another node says the same. Then send CLUSTER ADDSLOTS with these slots to the master that had them, which may still have their keys. Do not use ${cli} --cluster fix: other slots are half moved, and it can delete their keys.`,
   askForOwner:
@@ -50,7 +50,7 @@ export const slotSteps: RowsOf<SlotSteps> = {
   removeMarks: (from) =>
     `${from} no longer has these slots. This takes away the marks that are left, and deletes no key.`,
   startOldTarget: (to) =>
-    `${to} has no slots any more, and its successor, if it has one, has the keys that have moved. Start ${to} again, and paste the cluster again to get the commands.`,
+    `${to} has no slots any more, and its successor, if it has one, has the keys that have moved. Start ${to} again if it has stopped, and paste the cluster again to get the commands.`,
   leaveWithOtherSide: 'One side is gone. This leaves the slots with the other one.',
   askEveryMaster:
     'This text does not show one running owner of these slots. Paste CLUSTER NODES of every master.',

@@ -1,6 +1,6 @@
 // English: what is assumed about a pasted deployment, and which of its facts are not used.
 import { namesIn } from '../../verdict';
-import type { Assumption } from '../../verdict';
+import type { Assumption, NoModel } from '../../verdict';
 import type { IgnoredFact } from '../../read';
 import { byKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
@@ -9,6 +9,8 @@ import { openNamesOf } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
 import { counted, few, they } from './grammar';
+import { symptomText } from './symptoms';
+import { clusterCounts } from './unmodelled';
 
 type Verbs = readonly [one: string, many: string];
 
@@ -46,8 +48,8 @@ const states: Partial<Record<Assumption['key'], readonly [listed: Verbs, others:
     ['still watches this master', 'still watch this master'],
   ],
   'not-counting': [
-    ['does not count the dead sentinels', 'do not count the dead sentinels'],
-    ['counts the dead sentinels, too', 'count the dead sentinels, too'],
+    ['does not count the silent sentinels', 'do not count the silent sentinels'],
+    ['counts the silent sentinels, too', 'count the silent sentinels, too'],
   ],
   'no-failover': [
     ['may not be promoted', 'may not be promoted'],
@@ -170,19 +172,27 @@ const partialLists = {
     'The output of CLUSTER SHARDS is incomplete: it lacks the masters of some slots. During an upgrade, Valkey can leave out masters that still run Redis 7.0. Add the output of CLUSTER NODES.',
 };
 
+function noModel(refusal: NoModel, place?: string): string {
+  switch (refusal.why) {
+    case 'incomplete':
+      if (refusal.isAlone)
+        return `This node knows no other node and has no slots: it is new, was reset, or has lost its nodes.conf. It says nothing about your cluster, so assign it no slots. Use the output of ${refusal.paste} from another node.`;
+      if (refusal.partial) return partialLists[refusal.partial];
+      if (refusal.counts) return clusterCounts(refusal.counts);
+      return `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`;
+    case 'noStart':
+      return `No server starts with this file. Look at ${place ?? `line ${refusal.symptom.line}`}. ${symptomText(refusal.symptom).join('. ')}`;
+    case 'missingMaster':
+      return `The text is incomplete: the line of the master of ${refusal.replica} is missing or damaged. Add all of the output of CLUSTER NODES.`;
+    case 'mixedProducts':
+      return 'This cluster has both Redis 8 and Valkey, which is left out: the two misread each other’s heartbeats, and clients may be sent to wrong addresses. Run one of them on all nodes.';
+    case 'impossible':
+      return `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`;
+  }
+}
+
 export const assumptions: AssumptionTexts = {
   assumption,
   ignored: (facts) => byKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
-  noModel: (refusal) =>
-    refusal.why === 'incomplete' && refusal.isAlone
-      ? `This node knows no other node and has no slots: it is new, was reset, or has lost its nodes.conf. It says nothing about your cluster, so assign it no slots. Use the output of ${refusal.paste} from another node.`
-      : refusal.why === 'missingMaster'
-        ? `The text is incomplete: the line of the master of ${refusal.replica} is missing or damaged. Add all of the output of CLUSTER NODES.`
-        : refusal.why === 'incomplete' && refusal.partial
-          ? partialLists[refusal.partial]
-          : refusal.why === 'incomplete'
-            ? `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`
-            : refusal.why === 'mixedProducts'
-              ? 'This cluster has both Redis 8 and Valkey, which is left out: the two misread each other’s heartbeats, and clients may be sent to wrong addresses. Run one of them on all nodes.'
-              : `${refusal.error.value} cannot be simulated: expected ${refusal.error.allowed}.`,
+  noModel,
 };

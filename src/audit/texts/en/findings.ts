@@ -59,12 +59,12 @@ export const findings: FindingTexts = {
     failedMaster: ({ master, slots, why, addresses, cli = usualCli }) => ({
       title: {
         noReplica: `${master} has failed, and no replica can replace it`,
-        noMajority: `${master} is down, and too few masters run to replace it`,
+        noMajority: `${master} does not answer, and too few masters do to replace it`,
         forbidden: `${master} has failed, and its replicas may not replace it`,
         oldData: `${master} has failed, and no replica has replaced it`,
         suspected: `${master} does not answer the server that was asked`,
         soon: `${master} has failed, and no replica has replaced it yet`,
-        managed: `${master} is down`,
+        managed: `${master} does not answer`,
       }[why],
       cost: sentences(
         why === 'suspected'
@@ -151,7 +151,7 @@ export const findings: FindingTexts = {
       todo: `Add a third master and a replica with ${cli} --cluster add-node, then give it slots with --cluster rebalance --cluster-use-empty-masters.`,
     }),
     noReplica: ({ masters, down }) => ({
-      title: `${names(masters)} ${has(masters)} no ${down.length > 0 ? 'running ' : ''}replica`,
+      title: `${names(masters)} ${has(masters)} no replica${down.length > 0 ? ' that answers' : ''}`,
       cost: `If ${masters.length === 1 ? 'it' : 'one of them'} fails, its data is missing until it is started again.`,
       rule: 'Only a running replica can take the place of a failed master.',
     }),
@@ -207,7 +207,7 @@ export const findings: FindingTexts = {
       todo: 'This removes the old id from every node.',
     }),
     emptyMaster: ({ master, runs }) => ({
-      title: runs ? `${master} is a master without slots` : `${master} does not run, and has no slots`,
+      title: runs ? `${master} is a master without slots` : `${master} does not answer, and has no slots`,
       cost: runs ? 'It has no keys and no vote, and protects no data.' : 'Its successor may lack a replica.',
       rule: runs
         ? 'Only masters with slots vote.'
@@ -216,7 +216,7 @@ export const findings: FindingTexts = {
     unsynced: ({ replicas, masters, heirs }) => ({
       title: `${names(replicas)} ${replicas.length === 1 ? 'is not in sync with its master' : 'are not in sync with their masters'}`,
       cost: heirs
-        ? `If the master fails now, the sentinels may promote ${names(heirs)}, and the writes since the link broke are lost. Once the link has been down for about nine times down-after-milliseconds, they no longer do.`
+        ? `If the master fails now, the sentinels may promote ${names(heirs)}, and the writes that are missing there are lost. Once the link has been down for about nine times down-after-milliseconds, they no longer do.`
         : masters.length > 0
           ? `${names(masters)} ${has(masters)} no replica in sync that can take over.`
           : 'Fewer replicas can take over when a master fails.',

@@ -3,16 +3,19 @@ import type { FindingRows } from '../findings';
 import { count } from '../../../i18n/en/format';
 import type { Names } from '../../read/topology';
 import { names, them } from './grammar';
+import { newIds, sameId } from './symptoms';
 
 const theSentinels = (all: Names, one: string, many: string): string =>
   all.length === 1 ? `The sentinel ${names(all)} ${one}` : `The sentinels ${names(all)} ${many}`;
 const votes = (needed: number, left: number, state: string): string =>
-  `A failover needs ${count(needed, 'sentinel', 'sentinels')}, and ${left} ${state}.${left < needed ? ' A failed master is not replaced.' : ''}`;
+  `A failover needs ${count(needed, 'sentinel', 'sentinels')}, and ${left || 'none'} ${state}.${left < needed ? ' A failed master is not replaced.' : ''}`;
 const monitorAgain =
   'add the master there with SENTINEL MONITOR, with the same settings and password as on the others.';
 
+const votesIfWatching =
+  'A sentinel votes only on a master that it watches. The others still count it, since it answers their pings.';
 const sentinelMajority =
-  'The leader of a failover needs the votes of a majority of all known sentinels, and dead ones count.';
+  'The leader of a failover needs the votes of a majority of all known sentinels, also of those that do not answer.';
 
 export const sentinelFindings = {
   fewSentinels: ({ sentinels }) => ({
@@ -29,7 +32,7 @@ export const sentinelFindings = {
   }),
   sentinelDown: ({ sentinels, left, needed }) => ({
     title: `${theSentinels(sentinels, 'does', 'do')} not answer`,
-    cost: votes(needed, left, left === 1 ? 'runs' : 'run'),
+    cost: votes(needed, left, left === 1 ? 'answers' : 'answer'),
     rule: sentinelMajority,
   }),
   sentinelAbstains: ({ sentinels, why, left, needed }) => ({
@@ -37,21 +40,30 @@ export const sentinelFindings = {
       unaware: `${theSentinels(sentinels, 'does', 'do')} not watch this master`,
       silent: `${theSentinels(sentinels, 'seems', 'seem')} not to watch this master any more`,
       alone: theSentinels(sentinels, 'knows no other sentinel', 'do not know each other'),
+      sharedId: `The sentinels ${names(sentinels)} share one myid, and ignore each other`,
+      unreached: `${theSentinels(sentinels, 'runs', 'run')}, but cannot be reached`,
       tilt: `${theSentinels(sentinels, 'is', 'are')} in TILT mode`,
       otherMaster: `${theSentinels(sentinels, 'watches', 'watch')} another server under this name`,
     }[why],
     cost: votes(needed, left, 'can vote'),
-    rule:
-      why === 'tilt'
-        ? 'After a jump of its clock or a long pause, a sentinel reports no master as down for 30 s.'
-        : why === 'alone'
-          ? 'A sentinel that knows no other one never reaches a quorum above 1. With a quorum of 1, each fails over on its own, and they may promote different replicas.'
-          : 'A sentinel votes only on a master that it watches. The others still count it, since it answers their pings.',
+    rule: {
+      unaware: votesIfWatching,
+      silent: votesIfWatching,
+      otherMaster: votesIfWatching,
+      alone:
+        'A sentinel that knows no other one never reaches a quorum above 1. With a quorum of 1, each fails over on its own, and they may promote different replicas.',
+      sharedId: sameId,
+      unreached:
+        'Sentinels find each other through the master, but ask for votes at the address that each announces.',
+      tilt: 'After a jump of its clock or a long pause, a sentinel reports no master as down for 30 s.',
+    }[why],
     todo: {
       unaware: `Once a master runs, ${monitorAgain}`,
       silent: `No hello message has come for over 10 s. Ask ${them(sentinels)} for INFO sentinel. If this master is missing, wait until a master runs, and ${monitorAgain}`,
       alone:
         'Sentinels find each other on the master’s channel __sentinel__:hello. Check that each can log in there and may publish and subscribe, and that no two have the same myid from a copied sentinel.conf.',
+      sharedId: newIds,
+      unreached: `Hello messages from ${them(sentinels)} still arrive, but pings to the announced address get no valid answer. Check sentinel announce-ip and announce-port, bind, the firewall, and the password between the sentinels. This is the view of the sentinel that was asked, so ask the others, too.`,
       tilt: 'Look again in 30 s. If it lasts, check the clock and the load of that machine.',
       otherMaster: 'Look again in a few seconds. If it lasts, check the network between the sentinels.',
     }[why],

@@ -94,7 +94,7 @@ export const settingFindings = {
     title: `${names(masters)} ${has(masters)} fewer replicas than min-replicas-to-write asks for (${needed})`,
     cost: 'All writes there are refused with NOREPLICAS.',
     rule: 'A master accepts writes only while that many replicas have answered within min-replicas-max-lag.',
-    todo: `Start or add replicas. Until then, this accepts writes with ${running === 0 ? 'no replica' : count(running, 'replica', 'replicas')}. ${restart}`,
+    todo: `Bring replicas back in sync, or add some. Until then, this accepts writes with ${running === 0 ? 'no replica' : count(running, 'replica', 'replicas')}. ${restart}`,
   }),
   noSpareReplica: ({ masters, needed, heirs }) => ({
     title: heirs

@@ -46,13 +46,13 @@ function missing(what: Missing): string {
     case 'minReplicas':
       return `${what.heir} would replace ${what.master}, and min-replicas-to-write would drop from ${what.from} to ${what.to}. Give both the value that you want first.`;
     case 'reset':
-      return `Bring back ${names(what.names)}: a dead sentinel still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
+      return `Bring back ${names(what.names)}: a sentinel that does not answer still counts when a majority is needed. For those that are gone for good, send SENTINEL RESET ${what.watched} to each running sentinel instead, 30 s apart.`;
     case 'masterless':
       return what.areDown
         ? say([['rejoinEmpty', what.names]])
         : `First send CLUSTER REPLICATE to ${names(what.names)}, with the id of a master that lacks a replica, which may be enough. That replaces the data there, so check DBSIZE and save what you need.`;
     case 'repair':
-      return `Bring back ${names(what.names)} first, as the findings say. That may be enough: servers that are down or not in sync are not counted.`;
+      return `Repair ${names(what.names)} first, as the findings say. That may be enough: what does not answer, vote or sync is not counted.`;
   }
 }
 

@@ -15,3 +15,6 @@ export const they = (all: Names, one: string, many: string): string =>
 export const has = (all: Names): string => (all.length === 1 ? 'has' : 'have');
 export const them = (all: Names): string => (all.length === 1 ? 'it' : 'them');
 export const at = { host: 'on', zone: 'in' };
+/** A text shows that a process does not answer, but not whether it runs. */
+export const startIfStopped = (all: Names): string =>
+  `Start ${names(all)} again if ${all.length === 1 ? 'it has' : 'they have'} stopped.`;

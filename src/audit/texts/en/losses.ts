@@ -8,6 +8,7 @@ import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds
 import type { LossTexts } from '../verdict';
 import { list, number } from '../../../i18n/en/format';
 import { sentences } from '../../../i18n/sentences';
+import { mayLoseAll } from '../../advice/caveats';
 import { adviceOnLoss } from '../../advice/losses';
 import { say } from './advice';
 import { counted, few, they } from './grammar';
@@ -73,8 +74,10 @@ function served(audit: Audit, { bare, isGuarded }: Ruling & { rule: 'served' }, 
 }
 
 function stopping(audit: Audit, { ruling, cases }: Loss, until: string): string {
+  if (!mayLoseAll(audit, ruling))
+    return 'A replica with older data may take over, and newer data is then lost.';
   if (ruling.rule === 'emptyHeir')
-    return `An empty replica may take over, and all data${audit.model.config.deployment === 'cluster' ? ' of its shard' : ''} is then lost.`;
+    return `A replica that may be empty can take over, and all data${audit.model.config.deployment === 'cluster' ? ' of its shard' : ''} is then lost.`;
   const extent = extentOf(audit.layout, ruling);
   if (extent === 'all') return `Down ${until}.`;
   if (extent === 'someKeys') return `Some keys are down ${until}.`;

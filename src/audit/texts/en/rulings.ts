@@ -3,7 +3,7 @@ import type { Audit, Barrier, Loss, Ruling } from '../../verdict';
 import { failsOldIds } from '../../verdict/keyHolders';
 import { versionName } from '../../../engine/versions';
 import { number } from '../../../i18n/en/format';
-import { deadInLoss, lostTarget, missingMaster } from '../../advice/caveats';
+import { abstainersOf, deadInLoss, lostTarget, mayLoseAll, missingMaster } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { counted, few, they } from './grammar';
 import { refusals } from './refusals';
@@ -13,12 +13,12 @@ const barriers: Readonly<Record<Barrier, readonly [string, string]>> = {
   priority: ['has replica-priority 0', 'have replica-priority 0'],
   unsynced: ['is not in sync', 'are not in sync'],
   empty: ['is empty', 'are empty'],
-  neverSynced: ['has never synced since it started', 'have never synced since they started'],
-  restarted: ['has not synced since it was restarted', 'have not synced since they were restarted'],
-  stuck: [
-    'has not taken over, so its data is probably too old',
-    'have not taken over, so their data is probably too old',
+  neverSynced: ['has not synced with its master yet', 'have not synced with their master yet'],
+  ownData: [
+    'has data, but has not synced with its master yet',
+    'have data, but have not synced with their master yet',
   ],
+  stuck: ['has not taken over', 'have not taken over'],
 };
 
 function noMajority({ layout }: Audit, { voters, have, need }: Ruling & { rule: 'noMajority' }): string {
@@ -28,6 +28,8 @@ function noMajority({ layout }: Audit, { voters, have, need }: Ruling & { rule: 
     return 'Only masters vote in a failover, and there is no other master.';
   const needs = `A failover needs the ${need === 1 ? 'vote' : 'votes'} of ${counted(need, voters.slice(0, -1))}`;
   if (have === all) return `${needs}, and there ${all === 1 ? 'is' : 'are'} only ${all}.`;
+  if (layout.abstaining.length > 0)
+    return `${needs}, and ${have === 0 ? 'none' : `only ${have} of ${all}`} can give one.`;
   return `${needs}, and ${have === 0 ? 'none is' : `only ${have} of ${all} ${have === 1 ? 'is' : 'are'}`} left.`;
 }
 
@@ -51,8 +53,15 @@ function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusin
   return `A replica that refuses writes ${isChance ? 'may be the one to replace' : 'replaces'} ${few(masters)}: ${why}`;
 }
 
-const abstaining = ({ layout }: Audit): string | false =>
-  layout.abstaining.length > 0 && `${they(layout.abstaining, 'runs, but does', 'run, but do')} not vote.`;
+function abstaining(audit: Audit): string {
+  const { sharedId, unreached, other } = abstainersOf(audit);
+  return sentences(
+    sharedId.length > 0 && `${few(sharedId)} share one myid, and ignore each other.`,
+    unreached.length > 0 &&
+      `${they(unreached, 'runs', 'run')}, but cannot be reached at the announced address.`,
+    other.length > 0 && `${they(other, 'runs, but does', 'run, but do')} not vote.`,
+  );
+}
 
 function withoutAddress({ model }: Audit): string {
   const version = failsOldIds(model);
@@ -88,7 +97,7 @@ export function because(audit: Audit, ruling: Ruling): string {
         return `${they(ruling.heirs, ...barriers.empty)}, and can be elected all the same. The old master then returns as a replica, and deletes its keys.`;
       if (ruling.heirs.every((name) => audit.model.emptyReplicas.includes(name)))
         return `${they(ruling.heirs, ...barriers.empty)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
-      return `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data. Sentinels promote such a replica all the same, and the other servers then copy it.`;
+      return `${mayLoseAll(audit, ruling) ? `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data` : they(ruling.heirs, ...barriers.ownData)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
       if (ruling.byMigration)
         return `${they(ruling.masters, 'has', 'have')} min-replicas-to-write ${ruling.need}. Replica migration ${ruling.isChance || ruling.masters.length > 1 ? 'may take' : 'takes'} a replica from there for a master that has none, and too few are left to take writes (NOREPLICAS).`;
@@ -116,6 +125,6 @@ export function whyOf(audit: Audit, loss: Loss): string {
   const dead = deadInLoss(audit, loss);
   return sentences(
     because(audit, loss.ruling),
-    dead.length > 0 && `${they(dead, 'is', 'are')} down already.`,
+    dead.length > 0 && `${they(dead, 'does', 'do')} not answer now.`,
   );
 }

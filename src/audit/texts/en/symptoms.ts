@@ -14,8 +14,12 @@ const announceHostname =
 const meetMaster =
   'If it has forgotten that master, send it CLUSTER MEET with the master’s address. Do not assign slots anew.';
 
+export const sameId = 'A sentinel takes a hello message with its own myid for its own, and ignores it.';
+export const newIds =
+  'Stop one sentinel at a time, delete the line sentinel myid from its file, and start it again: it then picks an id of its own.';
+
 export const lastCopy = {
-  cost: 'The master has lost all or most of its keys. A replica that reconnects to it deletes its own data within seconds.',
+  cost: 'The master has no keys, or far fewer than its replica. A replica that reconnects to it deletes its own data within seconds.',
   rule: 'In a full sync, a replica replaces its data with that of its master, even if the master is empty.',
 };
 
@@ -52,6 +56,16 @@ export const effects: Partial<
     title: 'A server may refuse writes',
     cost: 'When no key with a TTL is left, a master answers OOM to writes.',
     rule: 'A volatile policy evicts only keys with a TTL.',
+  },
+  sharedId: {
+    title: 'Some sentinels share one myid, and ignore each other',
+    cost: 'A failover may lack votes, or several may run at once.',
+    rule: sameId,
+  },
+  noStart: {
+    title: 'No server starts with one of these files',
+    cost: 'A server or sentinel that is restarted with this file exits at once.',
+    rule: 'A server reads its file only when it starts, and exits at the first invalid line.',
   },
   loneNode: {
     title: 'A node runs alone, outside your cluster',
@@ -96,7 +110,7 @@ const rows: SymptomRows = {
   ],
   noQuorum: ({ sign }) => [
     `A sentinel answered ${sign}`,
-    'Start or reconnect the missing sentinels, or lower a quorum that is above the majority, but never to 1. SENTINEL sentinels shows which are down.',
+    'Start or reconnect the missing sentinels, or lower a quorum that is above the majority, but never to 1. SENTINEL sentinels shows which do not answer.',
   ],
   noGoodReplica: ({ sign }) => [
     `A sentinel answered ${sign}`,
@@ -130,7 +144,7 @@ const rows: SymptomRows = {
     'See kubectl describe pod, and paste new output of the servers.',
   ],
   otherMaster: ({ name }) => [
-    `The sentinels also watch ${name}, which is down`,
+    `The sentinels also watch ${name}, and flag it as down`,
     `To judge it, paste only SENTINEL master ${name} and SENTINEL replicas ${name}.`,
   ],
   container: ({ name }) => [
@@ -165,6 +179,12 @@ const rows: SymptomRows = {
     'The sentinels do not know each other, and with a quorum of 1 each may promote another replica',
     'Check that each can log in to the master and use its channel __sentinel__:hello, and that no two have the same myid.',
   ],
+  sharedId: () => ['The files of several sentinels have the same myid', newIds],
+  trailingComment: ({ sign }) => [
+    `A comment follows the value of ${sign.slice(0, -2)}`,
+    'The server reads it as more values, and exits. Put the comment on a line of its own.',
+  ],
+  refusedLine: ({ sign }) => [`A server exits at the line ${sign}`, 'Correct that line.'],
   missingMaster: ({ name }) => [
     `The line of the master of ${name} is missing`,
     'Paste all of CLUSTER NODES.',
@@ -200,7 +220,7 @@ const rows: SymptomRows = {
   ],
   likelyStaleImport: ({ sign, name }, cli) => [
     `${name} still imports ${slots(sign)} from a failed master, which a replica seems to have replaced`,
-    `That is a guess: see CLUSTER NODES on another master. If it shows no running owner either, start the failed master again. If it shows one, run ${close(sign, name, cli)}`,
+    `That is a guess: see CLUSTER NODES on another master. If it shows no running owner either, start the failed master, if it has stopped. If it shows one, run ${close(sign, name, cli)}`,
   ],
   staleView: ({ sign, name }) => [
     `${name} knows no running owner of ${slots(sign)}, although another node does`,

@@ -5,16 +5,18 @@ import { extentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/topology';
-import { areNumbers, withDataLoss } from '../verdict';
+import { areNumbers, withDataLoss, withTroubleFirst } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/en/format';
 import {
   fatalPairs,
   promotesEmpty,
   lossesOmitVerdict,
+  mayLoseAll,
   mayRefuseNow,
   otherPairs,
   restsOnGuess,
+  unsyncedBefore,
 } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { capital } from '../../../i18n/en/said';
@@ -29,8 +31,10 @@ import { unsimulated } from './unsimulated';
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? 'your cluster' : 'your Redis';
 
-const allData = ({ model }: Audit): string =>
-  model.config.deployment === 'cluster' ? 'all data of a shard' : 'all data';
+function allData(audit: Audit, ruling: Ruling): string {
+  if (!mayLoseAll(audit, ruling)) return 'newer data';
+  return audit.model.config.deployment === 'cluster' ? 'all data of a shard' : 'all data';
+}
 
 /** What stops, and whether it is a plural. */
 function stopped(audit: Audit, ruling: Ruling): readonly [what: string, isMany: boolean, state: string] {
@@ -63,7 +67,7 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when}, ${allData(audit)} can be lost`, line: whyOf(audit, loss) };
+    return { title: `${when}, ${allData(audit, ruling)} can be lost`, line: whyOf(audit, loss) };
   const [what, isMany, state] = stopped(audit, ruling);
   const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
   const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
@@ -76,7 +80,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
   if (promotesEmpty(loss))
     return {
-      title: `If ${two} fail at once, ${allData(audit)} can be lost`,
+      title: `If ${two} fail at once, ${allData(audit, loss.ruling)} can be lost`,
       line: sentences(
         pairs === 1
           ? `One pair can cause that: ${lost(loss)}.`
@@ -98,7 +102,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
       pairs === 1 ? `One pair does: ${lost(loss)}.` : `${number(pairs)} pairs do, such as ${lost(loss)}.`,
       whyOf(audit, loss),
       others > 0 &&
-        `With ${counted(others, 'other pair')}, an empty replica can take over and ${allData(audit)} can be lost.`,
+        `With ${counted(others, 'other pair')}, a replica that is not in sync can take over, and data can be lost.`,
     ),
   };
 }
@@ -106,7 +110,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${they(ruling.masters, 'is', 'are')} down, and the failover can lose ${allData(audit)}`,
+      title: `${they(ruling.masters, 'does', 'do')} not answer, and the failover can lose ${allData(audit, ruling)}`,
       line: because(audit, ruling),
     };
   const [what, isMany, state] = stopped(audit, ruling);
@@ -114,7 +118,7 @@ function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: capital(`${what} ${verb} ${state} now`),
-    line: sentences(isLost && `${they(ruling.masters, 'is', 'are')} down.`, because(audit, ruling)),
+    line: sentences(isLost && `${they(ruling.masters, 'does', 'do')} not answer.`, because(audit, ruling)),
   };
 }
 
@@ -161,7 +165,8 @@ function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
       line: `${shown}. It answers CLUSTERDOWN, even while the other nodes are fine. ${todo}`,
     };
   if (kind === 'noEndpoint' || kind === 'failoverInProgress') return { title: shown, line: todo };
-  if (kind === 'promoted') return { title: shown, line: 'The master that they give to clients is down.' };
+  if (kind === 'promoted')
+    return { title: shown, line: 'The master that they give to clients does not answer.' };
   return {
     title: `${capital(subjectOf(audit))} reports that ${reports[kind] ?? 'it is down'}`,
     line: `${shown}, and the rest of the text does not show why.`,
@@ -176,7 +181,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
       const line = because(audit, verdict.ruling);
       if (masters.length === 0) return { title: 'Some writes are refused for now', line };
-      return { title: `${they(masters, 'is', 'are')} down, and a failover should follow`, line };
+      return { title: `${they(masters, 'does', 'do')} not answer, and a failover should follow`, line };
     }
     case 'unreached':
       return {
@@ -211,7 +216,12 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
 
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
-    const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
+    const unsynced = unsyncedBefore(audit, given);
+    const { title, line } = withTroubleFirst(
+      withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit)),
+      unsynced.length > 0 &&
+        `${areNumbers(unsynced) ? (unsynced.length === 1 ? 'Replica ' : 'Replicas ') : ''}${they(unsynced, 'is', 'are')} not in sync now`,
+    );
     return {
       title,
       line: sentences(
@@ -221,8 +231,8 @@ export const verdict: VerdictTexts = {
       ),
     };
   },
-  ifLost(audit, loss) {
-    if (stops(loss.ruling)) return fatal(audit, loss, null).title;
+  ifLost(audit, loss, summary = null) {
+    if (stops(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
     return `${conditionOf(loss)}, ${subjectOf(audit)} ${loss.ruling.rule === 'served' ? 'goes on' : 'recovers by itself'}`;
   },
   unplaced({ isPlaced: { hosts, zones } }) {

@@ -9,6 +9,7 @@ import { sentences } from '../../../i18n/sentences';
 import { counted, few } from './grammar';
 import { losses } from './losses';
 import { twoDeployments } from './twoDeployments';
+import { otherFormat } from './unmodelled';
 import { verdict } from './verdict';
 
 const isOne = ({ of, roles }: Loss): boolean => of === 'zone' || of === 'host' || roles.length === 1;
@@ -37,6 +38,7 @@ export const yours: YoursTexts = {
       return 'The server refused the command: it wants a password, or a user who may run it. Run redis-cli again with --askpass, and with --user if you have one.';
     if (refusal.why === 'twoClusters')
       return `These are two clusters, with no node in common. The second begins at line ${refusal.line}. Paste one at a time.`;
+    if (refusal.why === 'otherFormat') return otherFormat(refusal);
     if (refusal.why === 'twoDeployments') return twoDeployments(refusal);
     if (refusal.why === 'tooMany')
       return `${number(refusal.count)} servers are more than the ${number(refusal.limit)} that fit on this page.`;
@@ -81,6 +83,7 @@ export const yours: YoursTexts = {
     line: `${shortly(loss)} ${isOne(loss) ? 'is' : 'are'} ${fault === 'partition' ? 'cut off' : 'lost'}`,
   }),
   present: { title: 'now', line: 'as pasted' },
+  symptoms: { silent: 'no answer', unlinked: 'no link' },
   back: 'Back to the verdict',
   now: 'Now',
   noRows: 'Further losses are judged once it serves again: paste the new output then.',

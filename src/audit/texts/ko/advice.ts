@@ -57,7 +57,7 @@ export const advice: RowsOf = {
   allowWhenSynced: 'master_link_status:up 표시가 나오고 키가 채워지면 설정을 no 값으로 되돌리세요.',
   checkIfRunning: '이미 실행 중인데도 장애로 표시된다면 비밀번호와 네트워크를 확인하세요.',
   startReplaced: (replaced) =>
-    `${josa(names(replaced), '을/를')} 기존 nodes.conf 파일 그대로 다시 시작하세요. 교체된 마스터는 새 마스터의 레플리카가 됩니다.`,
+    `${josa(names(replaced), '이/가')} 종료됐다면 기존 nodes.conf 파일 그대로 다시 시작하세요. 교체된 마스터는 새 마스터의 레플리카가 됩니다.`,
   dropImportMark:
     '시작하기 전에 그 노드의 nodes.conf에서 “myself”가 있는 줄을 찾아, 줄 끝에 [슬롯 번호-<-노드 ID] 형태의 항목이 있으면 대괄호까지 모두 지우세요. 가져오던 슬롯의 표시이며, 남아 있으면 Valkey가 오래된 데이터로 샤드를 되찾아 새 마스터의 데이터를 지울 수 있습니다.',
   moveSpareServers: (isOtherwise) =>
@@ -65,19 +65,19 @@ export const advice: RowsOf = {
   addReplica: (masters) => `${names(masters)}에 레플리카를 추가하세요.`,
   addReplicaIfMissing: '그래도 레플리카가 없는 마스터에만 레플리카를 추가하세요.',
   joinWithNewId: (oldIds) =>
-    `이전에 ${names(oldIds)} ID를 쓰던 서버는 nodes.conf 파일이 사라졌거나 초기화돼 자동으로 복귀하지 않습니다. 그 서버의 CLUSTER NODES에 자신만 나온다면 새 레플리카로 쓸 수 있습니다. 서버를 종료하고 데이터 디렉터리의 파일을 안전한 곳으로 옮긴 뒤, 마스터와 같은 버전의 빈 서버로 시작하세요. 그다음 그 서버에서 마스터의 주소로 CLUSTER MEET 명령을, 몇 초 뒤 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.`,
+    `이전에 ${names(oldIds)} ID를 쓰던 서버는 이제 그 ID로 응답하지 않아 자동으로 복귀하지 않습니다. 초기화됐거나 nodes.conf 파일이 사라졌을 수 있습니다. 그 서버의 CLUSTER NODES에 자신만 나온다면 새 레플리카로 쓸 수 있습니다. 서버를 종료하고 데이터 디렉터리의 파일을 안전한 곳으로 옮긴 뒤, 마스터와 같은 버전의 빈 서버로 시작하세요. 그다음 그 서버에서 마스터의 주소로 CLUSTER MEET 명령을, 몇 초 뒤 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.`,
   joinLoneNode:
     '이 클러스터의 노드라면 아래 명령으로 합류시키세요. CLUSTER MEET 뒤에는 CLUSTER NODES에 다른 노드가 나타날 때까지 기다리세요.',
   startOrForget: (master) =>
-    `${josa(master, '을/를')} 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`,
+    `${josa(master, '이/가')} 종료됐다면 다시 시작하거나, 모든 노드에서 CLUSTER FORGET 명령으로 제거하세요.`,
   upgradeUnsynced: (replicas) =>
     `로그에 “Can't handle RDB format version” 오류가 있다면 기다려도 해결되지 않습니다. 레플리카는 버전이 더 높은 마스터의 전체 복사본을 읽지 못합니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로 양쪽의 DBSIZE 값을 비교한 뒤, ${josa(names(replicas), '을/를')} 마스터와 같은 버전으로 업그레이드하세요. 비어 있을 수 있으니 그 전에는 승격하지 마세요.`,
   barUntilSynced: '센티널을 쓴다면 지금 replica-priority 값을 0으로 바꾸고, 동기화된 뒤에 되돌리세요.',
   waitForLink: (replicas) =>
-    `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${names(replicas)}의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, 버전이 더 높은 마스터, client-output-buffer-limit 초과가 흔한 원인입니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.`,
+    `INFO replication에 master_link_status:up 표시가 나오고 마스터에서 본 lag 값이 0 또는 1이 될 때까지 기다리세요. 그대로라면 ${josa(names(replicas), '과/와')} 마스터의 로그를 확인하세요. masterauth 누락, 막힌 마스터 포트, 버전이 더 높은 마스터, client-output-buffer-limit 초과가 흔한 원인입니다. 레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.`,
   makeReplica: '슬롯을 할당할 계획이 없다면 아래 명령으로 레플리카로 바꾸세요.',
   rebalance: (cli) => `${cli} --cluster rebalance --cluster-use-empty-masters로 슬롯을 할당하세요.`,
-  startReplicas: (replicas) => `${josa(names(replicas), '을/를')} 다시 시작하세요.`,
+  startReplicas: (replicas) => `${josa(names(replicas), '이/가')} 종료됐다면 다시 시작하세요.`,
   replicateIfUnchanged: (replica) =>
     `몇 초 뒤에 다시 확인하세요. 그대로라면 ${replica}에서 마스터의 ID로 CLUSTER REPLICATE를 실행하세요.`,
   copyOwnerOfSlots: '아래 명령으로 슬롯이 있는 마스터의 레플리카로 바꾸세요.',
@@ -98,7 +98,8 @@ export const advice: RowsOf = {
   setQuorum: '아래 명령으로 쿼럼을 과반수로 바꾸세요.',
   keepQuorum:
     '쿼럼을 낮추지 마세요. 쿼럼이 1이면 센티널마다 따로 페일오버합니다. SENTINEL MONITOR 명령이나 RESET 명령 직후에는 센티널끼리 서로를 찾는 데 몇 초가 걸리니 다시 조회하세요. 그래도 다른 센티널이 없다면 센티널을 추가하거나, 마스터에 인증할 수 있는지 확인하세요.',
-  startSentinels: () => '다시 시작하거나 포트를 여세요.',
+  startSentinels: () =>
+    '종료됐다면 다시 시작하세요. 실행 중이라면 센티널 사이의 주소, 포트, 비밀번호를 확인하세요.',
   forgetSentinels: () => '완전히 제거한 센티널이라면 나머지 센티널에서 30초 간격으로 아래 명령을 실행하세요.',
   doNotReset:
     '남은 센티널 모두에서 마스터와 레플리카가 정상으로 보일 때까지는 센티널을 초기화하지 마세요. 레플리카 목록이 지워져 페일오버할 수 없게 됩니다.',
@@ -125,7 +126,7 @@ export const advice: RowsOf = {
     `명령 ${number(commands)}개로 중단되는 경우를 줄일 수 있습니다. 나머지는 서버를 추가해야 합니다.`,
   giveMasterFirst:
     '마스터를 알 수 없는 레플리카는 계산에서 제외했습니다. 먼저 마스터를 지정한 뒤 다시 붙여 넣으세요.',
-  deadSentinelsCount: '종료된 센티널이 아직 과반수 계산에 포함됩니다. 서버를 추가할 필요는 없습니다.',
+  deadSentinelsCount: '응답 없는 센티널이 아직 과반수 계산에 포함됩니다. 서버를 추가할 필요는 없습니다.',
   needsServers: (areSomeDown) =>
     `페일오버나 레플리카 이동만으로는 해결할 수 없습니다. ${areSomeDown ? '정상 서버가 더 필요합니다.' : '서버를 추가해야 합니다.'}`,
   repairFirst: '현재 이상이 있습니다. 점검 결과에 따라 먼저 복구한 뒤 다시 붙여 넣으세요.',

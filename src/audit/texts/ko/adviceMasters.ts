@@ -40,11 +40,11 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
   copyDump: (replicas) => copyDump(names(replicas)),
   countKeys: (replicas) => countKeys(names(replicas)),
   skipEmptyHeir: (master, heir) =>
-    `${josa(master, '이/가')} 실행 중인지 확인하세요. ${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
+    `${josa(master, '이/가')} 실행 중인지 확인하세요. ${josa(heir, '은/는')} 아직 마스터와 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
   skipEmptyReplicas: (master, neverSynced) =>
     `${josa(master, '이/가')} 실행 중인지 먼저 확인하세요. masterauth 설정이나 네트워크 문제일 수도 있습니다. 한 번도 동기화되지 않은 레플리카(${names(neverSynced)})는 비어 있을 수 있으니 승격하지 마세요.`,
-  start: (servers) => `${josa(names(servers), '을/를')} 다시 시작하세요.`,
-  startWithData: (master) => `${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.`,
+  start: (servers) => `${josa(names(servers), '이/가')} 종료됐다면 다시 시작하세요.`,
+  startWithData: (master) => `${josa(master, '이/가')} 종료됐다면 기존 데이터로 다시 시작하세요.`,
   otherwiseStart: (master) => `키가 없다면 ${josa(master, '을/를')} 기존 데이터로 다시 시작하세요.`,
   neverRestart: '아직 실행 중이라면 재시작하지 말고 비밀번호와 네트워크를 확인하세요.',
   forceStartedReplica:
@@ -125,7 +125,7 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
 };
 
 export const lossSteps: RowsOf<LossSteps> = {
-  startLost: '종료된 서버를 다시 시작하세요.',
+  startLost: '종료된 서버가 있다면 다시 시작하세요.',
   startForNextLoss: '다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
   startAfterFailover: '페일오버가 끝난 뒤에 다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
   startWhenListed: '종료된 서버는 CLUSTER NODES에 새 마스터가 표시된 뒤에만 다시 시작하세요.',
@@ -163,8 +163,8 @@ export const lossSteps: RowsOf<LossSteps> = {
   raiseMigrationBarrier:
     '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.',
   bringBackReplicas: '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.',
-  startOrForce: '마스터를 다시 시작하거나 강제로 페일오버하세요.',
-  startOrPromote: '마스터를 다시 시작하거나 레플리카를 직접 승격하세요.',
+  startOrForce: '마스터가 종료됐다면 다시 시작하거나 강제로 페일오버하세요.',
+  startOrPromote: '마스터가 종료됐다면 다시 시작하거나 레플리카를 직접 승격하세요.',
   askWhyOverdue: (isAfterRecovery) =>
     `${isAfterRecovery ? '페일오버가 없었던 ' : ''}원인은 센티널 로그와 SENTINEL CKQUORUM 명령으로 확인하세요.`,
   checkSentinelAccess:

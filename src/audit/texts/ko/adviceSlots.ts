@@ -34,7 +34,7 @@ export const slotSteps: RowsOf<SlotSteps> = {
   rejoinEmpty: (servers) =>
     `${josa(names(servers), '을/를')} 기존 nodes.conf 파일 그대로 시작하지 마세요. 이전 마스터의 ID가 되살아나 슬롯을 다시 가져갈 수 있습니다. 더 최근의 쓰기가 남아 있을 수 있으니 nodes.conf 파일과 데이터 파일을 안전한 곳으로 옮기세요. 그다음 마스터와 같은 버전의 빈 서버로 시작해 CLUSTER MEET, CLUSTER REPLICATE 명령을 실행하고, 모든 노드에서 CLUSTER FORGET 명령으로 이 서버의 이전 ID를 제거하세요.`,
   checkHeirHasKeys: (master, heir) =>
-    `${josa(heir, '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요. 먼저 디스크나 백업에 ${master}의 데이터가 남아 있는지 확인하세요.`,
+    `${josa(heir, '은/는')} 아직 마스터와 동기화되지 않아 비어 있을 수 있으니 DBSIZE로 키를 확인하기 전에는 승격하지 마세요. 먼저 디스크나 백업에 ${master}의 데이터가 남아 있는지 확인하세요.`,
   forceAfterVoters: (heir) => `먼저 다른 마스터를 복구한 뒤 ${heir}에서 CLUSTER FAILOVER FORCE를 실행하세요.`,
   bringBackMasters: (unreachable, cli) =>
     `종료된 마스터에 레플리카가 있다면 데이터가 지워지지 않도록 레플리카부터 승격하세요. 그다음 ${josa(names(unreachable), '을/를')} 복구하세요. ${josa(cli, '은/는')} 모든 마스터에 연결될 때만 슬롯을 복구합니다.`,

@@ -1,6 +1,6 @@
 // Korean: what is assumed about a pasted deployment, and which of its facts are not used.
 import { namesIn } from '../../verdict';
-import type { Assumption } from '../../verdict';
+import type { Assumption, NoModel } from '../../verdict';
 import type { IgnoredFact } from '../../read';
 import { josa } from '../../../i18n/josa';
 import { byKind } from '../verdict';
@@ -11,6 +11,8 @@ import { openNamesOf } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
 import { few } from './grammar';
+import { symptomText } from './symptoms';
+import { clusterCounts } from './unmodelled';
 
 const about = (names: readonly string[], state: string): string | false =>
   names.length > 0 && `${josa(few(names), '은/는')} ${state}.`;
@@ -35,7 +37,10 @@ const states: Partial<Record<Assumption['key'], readonly [listed: string, others
   stuck: ['데이터가 너무 오래돼 승격할 수 없습니다', '아직 승격할 수 있습니다'],
   unsynced: ['동기화되지 않았습니다', '동기화돼 있습니다'],
   'not-watching': ['이 마스터를 더는 감시하지 않습니다', '아직 이 마스터를 감시합니다'],
-  'not-counting': ['종료된 센티널을 과반수 계산에서 제외합니다', '종료된 센티널도 과반수 계산에 포함합니다'],
+  'not-counting': [
+    '응답 없는 센티널을 과반수 계산에서 제외합니다',
+    '응답 없는 센티널도 과반수 계산에 포함합니다',
+  ],
   'no-failover': ['승격 대상이 아닙니다', '승격 대상입니다'],
 };
 
@@ -155,19 +160,27 @@ const partialLists = {
     'CLUSTER SHARDS 출력이 불완전합니다. 일부 슬롯의 마스터가 빠져 있습니다. 업그레이드 중에는 Valkey 출력에서 Redis 7.0 마스터가 빠질 수 있습니다. CLUSTER NODES 출력을 추가하세요.',
 };
 
+function noModel(refusal: NoModel, place?: string): string {
+  switch (refusal.why) {
+    case 'incomplete':
+      if (refusal.isAlone)
+        return `이 노드에는 다른 노드 정보도 슬롯도 없습니다. 새 노드이거나, 초기화됐거나, nodes.conf 파일이 사라진 경우입니다. 이 출력으로는 클러스터 상태를 알 수 없으니 슬롯을 할당하지 말고 다른 노드의 ${refusal.paste} 출력을 붙여 넣으세요.`;
+      if (refusal.partial) return partialLists[refusal.partial];
+      if (refusal.counts) return clusterCounts(refusal.counts);
+      return `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`;
+    case 'noStart':
+      return `이 파일로는 서버가 시작되지 않습니다. ${place ?? `${refusal.symptom.line}번째 줄`}을 확인하세요. ${symptomText(refusal.symptom).join('. ')}`;
+    case 'missingMaster':
+      return `내용이 불완전합니다. ${refusal.replica}의 마스터 줄이 없거나 손상됐습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.`;
+    case 'mixedProducts':
+      return 'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다. 서로의 하트비트를 잘못 해석해 클라이언트가 엉뚱한 주소로 리다이렉트될 수 있습니다. 모든 노드를 한쪽으로 통일하세요.';
+    case 'impossible':
+      return `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`;
+  }
+}
+
 export const assumptions: AssumptionTexts = {
   assumption,
   ignored: (facts) => byKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
-  noModel: (refusal) =>
-    refusal.why === 'incomplete' && refusal.isAlone
-      ? `이 노드에는 다른 노드 정보도 슬롯도 없습니다. 새 노드이거나, 초기화됐거나, nodes.conf 파일이 사라진 경우입니다. 이 출력으로는 클러스터 상태를 알 수 없으니 슬롯을 할당하지 말고 다른 노드의 ${refusal.paste} 출력을 붙여 넣으세요.`
-      : refusal.why === 'missingMaster'
-        ? `내용이 불완전합니다. ${refusal.replica}의 마스터 줄이 없거나 손상됐습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.`
-        : refusal.why === 'incomplete' && refusal.partial
-          ? partialLists[refusal.partial]
-          : refusal.why === 'incomplete'
-            ? `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`
-            : refusal.why === 'mixedProducts'
-              ? 'Redis 8과 Valkey가 섞인 클러스터는 시뮬레이션하지 않습니다. 서로의 하트비트를 잘못 해석해 클라이언트가 엉뚱한 주소로 리다이렉트될 수 있습니다. 모든 노드를 한쪽으로 통일하세요.'
-              : `${refusal.error.value} 값은 시뮬레이션할 수 없습니다. 허용 값: ${allowedInKorean(refusal.error.allowed)}`,
+  noModel,
 };

@@ -50,11 +50,11 @@ export const findings: FindingTexts = {
     failedMaster: ({ master, slots, why, addresses, cli = usualCli }) => ({
       title: {
         noReplica: `${master} 장애, 승격할 레플리카 없음`,
-        noMajority: `${master} 장애, 마스터 과반수가 없어 페일오버 불가`,
+        noMajority: `${master} 응답 없음, 마스터 과반수가 없어 페일오버 불가`,
         forbidden: `${master} 장애, 레플리카 자동 승격이 꺼져 있음`,
         oldData: `${master} 장애, 승격된 레플리카 없음`,
         suspected: `${master} 장애 의심(PFAIL)`,
-        managed: `${master} 장애`,
+        managed: `${master} 응답 없음`,
         soon: `${master} 장애, 아직 승격된 레플리카 없음`,
       }[why],
       cost: sentences(
@@ -136,7 +136,7 @@ export const findings: FindingTexts = {
       todo: `${cli} --cluster add-node로 세 번째 마스터와 레플리카를 추가한 뒤 --cluster rebalance --cluster-use-empty-masters로 슬롯을 나누세요.`,
     }),
     noReplica: ({ masters, down }) => ({
-      title: `${names(masters)}에 ${down.length > 0 ? '실행 중인 ' : ''}레플리카 없음`,
+      title: `${names(masters)}에 ${down.length > 0 ? '응답하는 ' : ''}레플리카 없음`,
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 다시 시작할 때까지 그 데이터를 쓸 수 없습니다.`,
       rule: '장애가 난 마스터는 실행 중인 레플리카만 대신할 수 있습니다.',
     }),
@@ -203,7 +203,7 @@ export const findings: FindingTexts = {
     unsynced: ({ replicas, masters, heirs }) => ({
       title: `레플리카 ${names(replicas)} 동기화 안 됨`,
       cost: heirs
-        ? `지금 마스터에 장애가 나면 센티널이 ${josa(names(heirs), '을/를')} 승격할 수 있고, 연결이 끊긴 뒤의 쓰기는 유실됩니다. 끊긴 시간이 down-after-milliseconds 값의 약 9배를 넘으면 승격하지 않습니다.`
+        ? `지금 마스터에 장애가 나면 센티널이 ${josa(names(heirs), '을/를')} 승격할 수 있고, 그 레플리카에 없는 쓰기는 유실됩니다. 끊긴 시간이 down-after-milliseconds 값의 약 9배를 넘으면 승격하지 않습니다.`
         : masters.length > 0
           ? `${names(masters)}에는 동기화된 상태로 승격할 수 있는 레플리카가 없습니다.`
           : '마스터에 장애가 났을 때 승격할 수 있는 레플리카가 줄었습니다.',

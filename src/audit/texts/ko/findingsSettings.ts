@@ -91,7 +91,7 @@ export const settingFindings = {
     title: `${names(masters)}의 레플리카 수가 min-replicas-to-write(${needed})보다 적음`,
     cost: '모든 쓰기가 NOREPLICAS 오류로 거부됩니다.',
     rule: 'min-replicas-max-lag 안에 응답한 레플리카 수가 설정값 이상이어야 마스터가 쓰기를 받습니다.',
-    todo: `레플리카를 시작하거나 추가하세요. 그때까지는 아래 명령으로 ${running === 0 ? '레플리카 없이도' : `레플리카 ${running}대로도`} 쓰기를 받을 수 있습니다. ${restart}`,
+    todo: `레플리카의 동기화를 복구하거나 레플리카를 추가하세요. 그때까지는 아래 명령으로 ${running === 0 ? '레플리카 없이도' : `레플리카 ${running}대로도`} 쓰기를 받을 수 있습니다. ${restart}`,
   }),
   noSpareReplica: ({ masters, needed, heirs }) => ({
     title: heirs

@@ -43,13 +43,13 @@ function missing(what: Missing): string {
     case 'minReplicas':
       return `${what.master} 대신 ${josa(what.heir, '을/를')} 승격하면 min-replicas-to-write 값이 ${what.from}대에서 ${what.to}대로 낮아집니다. 먼저 두 서버의 값을 원하는 값으로 맞추세요.`;
     case 'reset':
-      return `종료된 센티널(${names(what.names)})도 과반수 계산에 포함되므로 복구하세요. 더 이상 쓰지 않는다면 실행 중인 센티널마다 30초 간격으로 SENTINEL RESET ${what.watched} 명령을 실행하세요.`;
+      return `응답 없는 센티널(${names(what.names)})도 과반수 계산에 포함되므로 복구하세요. 더 이상 쓰지 않는다면 실행 중인 센티널마다 30초 간격으로 SENTINEL RESET ${what.watched} 명령을 실행하세요.`;
     case 'masterless':
       return what.areDown
         ? say([['rejoinEmpty', what.names]])
         : `먼저 ${names(what.names)}에서 레플리카가 부족한 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하면 해결될 수도 있습니다. 기존 데이터는 지워지므로 DBSIZE를 확인하고 필요하면 백업하세요.`;
     case 'repair':
-      return `먼저 점검 결과의 안내에 따라 ${josa(names(what.names), '을/를')} 복구하면 해결될 수도 있습니다. 종료됐거나 동기화되지 않은 서버는 계산에서 제외했습니다.`;
+      return `먼저 점검 결과의 안내에 따라 ${josa(names(what.names), '을/를')} 복구하면 해결될 수도 있습니다. 응답, 투표 또는 동기화가 안 되는 서버는 계산에서 제외했습니다.`;
   }
 }
 

@@ -9,6 +9,7 @@ import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds
 import type { LossTexts } from '../verdict';
 import { number } from '../../../i18n/ko/format';
 import { sentences } from '../../../i18n/sentences';
+import { mayLoseAll } from '../../advice/caveats';
 import { adviceOnLoss } from '../../advice/losses';
 import { say } from './advice';
 import { few } from './grammar';
@@ -69,7 +70,7 @@ function served(audit: Audit, { bare, isGuarded }: Ruling & { rule: 'served' }, 
 
 const stopping = (audit: Audit, { ruling, cases }: Loss, until: string): string =>
   ruling.rule === 'emptyHeir'
-    ? `빈 레플리카가 승격되어 ${audit.model.config.deployment === 'cluster' ? '그 샤드의 ' : ''}데이터가 모두 유실될 수 있습니다.`
+    ? `동기화되지 않은 레플리카가 승격되어 ${audit.model.config.deployment === 'cluster' ? '그 샤드의 ' : ''}${mayLoseAll(audit, ruling) ? '데이터가 모두' : '최근 데이터가'} 유실될 수 있습니다.`
     : sentences(
         `${until} ${stopped(audit, ruling, cases.length === 1)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}.`,
         extentOf(audit.layout, ruling) === 'slots' && '나머지는 계속 동작합니다.',

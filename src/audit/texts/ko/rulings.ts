@@ -4,7 +4,7 @@ import { failsOldIds } from '../../verdict/keyHolders';
 import { versionName } from '../../../engine/versions';
 import { josa } from '../../../i18n/josa';
 import { number } from '../../../i18n/ko/format';
-import { deadInLoss, lostTarget, missingMaster } from '../../advice/caveats';
+import { abstainersOf, deadInLoss, lostTarget, mayLoseAll, missingMaster } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { few } from './grammar';
 import { refusals } from './refusals';
@@ -24,9 +24,9 @@ const barriers: Readonly<Record<Barrier, string>> = {
   priority: 'replica-priority가 0입니다',
   empty: '비어 있습니다',
   unsynced: '동기화되지 않았습니다',
-  neverSynced: '시작한 뒤 한 번도 동기화되지 않았습니다',
-  restarted: '재시작한 뒤 동기화되지 않았습니다',
-  stuck: '아직 승격되지 않아 데이터가 너무 오래된 것으로 보입니다',
+  neverSynced: '아직 마스터와 동기화된 적이 없습니다',
+  ownData: '데이터는 있지만 아직 마스터와 동기화되지 않았습니다',
+  stuck: '아직 승격되지 않았습니다',
 };
 
 function noMajority({ layout }: Audit, { voters, have, need }: Ruling & { rule: 'noMajority' }): string {
@@ -36,6 +36,8 @@ function noMajority({ layout }: Audit, { voters, have, need }: Ruling & { rule: 
     return '페일오버 투표는 마스터만 할 수 있는데 다른 마스터가 없습니다.';
   const needs = `페일오버에는 ${voters === 'masters' ? '마스터' : '센티널'} ${need}대의 표가 필요한데`;
   if (have === all) return `${needs} 모두 ${all}대뿐입니다.`;
+  if (layout.abstaining.length > 0)
+    return `${needs} ${have === 0 ? '투표할 수 있는 센티널이 없습니다' : `${all}대 중 ${have}대만 투표할 수 있습니다`}.`;
   return `${needs} ${have === 0 ? '남은 서버가 없습니다' : `${all}대 중 ${have}대만 남습니다`}.`;
 }
 
@@ -58,8 +60,15 @@ function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusin
   );
 }
 
-const abstaining = ({ layout }: Audit): string | false =>
-  layout.abstaining.length > 0 && `${josa(few(layout.abstaining), '은/는')} 실행 중이지만 투표하지 않습니다.`;
+function abstaining(audit: Audit): string {
+  const { sharedId, unreached, other } = abstainersOf(audit);
+  return sentences(
+    sharedId.length > 0 && `${josa(few(sharedId), '은/는')} myid가 같아 서로를 무시합니다.`,
+    unreached.length > 0 &&
+      `${josa(few(unreached), '은/는')} 실행 중이지만 스스로 알린 주소로는 연결되지 않습니다.`,
+    other.length > 0 && `${josa(few(other), '은/는')} 실행 중이지만 투표하지 않습니다.`,
+  );
+}
 
 function withoutAddress({ model }: Audit): string {
   const version = failsOldIds(model);
@@ -95,7 +104,7 @@ export function because(audit: Audit, ruling: Ruling): string {
         return `${josa(few(ruling.heirs), '은/는')} 비어 있는데도 승격될 수 있습니다. 그러면 이전 마스터는 레플리카로 복귀하면서 자신의 키를 삭제합니다.`;
       if (ruling.heirs.every((name) => audit.model.emptyReplicas.includes(name)))
         return `${josa(few(ruling.heirs), '은/는')} 비어 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
-      return `${josa(few(ruling.heirs), '은/는')} 시작한 뒤 한 번도 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
+      return `${josa(few(ruling.heirs), '은/는')} ${mayLoseAll(audit, ruling) ? '아직 마스터와 동기화되지 않아 비어 있거나 데이터가 오래됐을 수 있습니다' : barriers.ownData}. 센티널은 이런 레플리카도 승격하고, 나머지 서버는 그 서버를 복제합니다.`;
     case 'minReplicas':
       if (ruling.byMigration)
         return `${few(ruling.masters)}의 min-replicas-to-write 값은 ${ruling.need}입니다. 레플리카 마이그레이션으로 한 대가 레플리카 없는 마스터로 ${ruling.isChance || ruling.masters.length > 1 ? '옮겨 갈 수 있습니다' : '옮겨 갑니다'}. 그러면 남은 레플리카가 부족해 쓰기를 거부합니다(NOREPLICAS).`;
@@ -126,6 +135,6 @@ export function whyOf(audit: Audit, loss: Loss): string {
   const dead = deadInLoss(audit, loss);
   return sentences(
     because(audit, loss.ruling),
-    dead.length > 0 && `${josa(few(dead), '은/는')} 이미 장애 상태입니다.`,
+    dead.length > 0 && `${josa(few(dead), '은/는')} 지금 응답하지 않습니다.`,
   );
 }

@@ -6,16 +6,18 @@ import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/topology';
 import { josa } from '../../../i18n/josa';
-import { areNumbers, withDataLoss } from '../verdict';
+import { areNumbers, withDataLoss, withTroubleFirst } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/ko/format';
 import {
   fatalPairs,
   promotesEmpty,
   lossesOmitVerdict,
+  mayLoseAll,
   mayRefuseNow,
   otherPairs,
   restsOnGuess,
+  unsyncedBefore,
 } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { cliOf } from '../../verdict/cli';
@@ -61,7 +63,7 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when} ${dataOf(audit)}가 모두 유실될 수 있습니다`, line: whyOf(audit, loss) };
+    return { title: `${when} ${dataOf(audit, ruling)} 유실될 수 있습니다`, line: whyOf(audit, loss) };
   const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
   return {
     title: `${when} ${stopped(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
@@ -75,10 +77,10 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
   const otherwise = promotesEmpty(loss)
     ? `${subjectOf(audit)}가 중단`
-    : `빈 레플리카가 승격되어 ${dataOf(audit)}가 모두 유실`;
+    : `동기화되지 않은 레플리카가 승격되어 데이터가 유실`;
   return {
     title: promotesEmpty(loss)
-      ? `${two} 나면 ${dataOf(audit)}가 모두 유실될 수 있습니다`
+      ? `${two} 나면 ${dataOf(audit, loss.ruling)} 유실될 수 있습니다`
       : `${two} 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
     line: sentences(
       `그런 조합은 ${number(pairs)}개입니다(${pairs === 1 ? '' : '예: '}${lost(loss)}).`,
@@ -88,19 +90,24 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   };
 }
 
-const dataOf = ({ model }: Audit): string =>
-  model.config.deployment === 'cluster' ? '샤드의 데이터' : '데이터';
+function dataOf(audit: Audit, ruling: Ruling): string {
+  if (!mayLoseAll(audit, ruling)) return '최근 데이터가';
+  return audit.model.config.deployment === 'cluster' ? '샤드의 데이터가 모두' : '데이터가 모두';
+}
 
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${few(ruling.masters)}에 장애가 났고, 페일오버로 ${dataOf(audit)}가 모두 유실될 수 있습니다`,
+      title: `${josa(few(ruling.masters), '이/가')} 응답하지 않고, 페일오버로 ${dataOf(audit, ruling)} 유실될 수 있습니다`,
       line: because(audit, ruling),
     };
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: `지금 ${stopped(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,
-    line: sentences(isLost && `${few(ruling.masters)}에 장애가 났습니다.`, because(audit, ruling)),
+    line: sentences(
+      isLost && `${josa(few(ruling.masters), '이/가')} 응답하지 않습니다.`,
+      because(audit, ruling),
+    ),
   };
 }
 
@@ -151,7 +158,7 @@ function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
     };
   if (kind === 'noEndpoint' || kind === 'failoverInProgress') return { title: shown, line: todo };
   if (kind === 'promoted')
-    return { title: shown, line: '센티널이 클라이언트에 알려 주는 마스터는 장애 상태입니다.' };
+    return { title: shown, line: '센티널이 클라이언트에 알려 주는 마스터가 응답하지 않습니다.' };
   return {
     title: reports[kind] ?? '클러스터가 중단 상태라고 응답했습니다',
     line: `${josa(shown, '이/가')} 있지만 나머지 내용으로는 원인을 알 수 없습니다.`,
@@ -166,7 +173,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
       const line = because(audit, verdict.ruling);
       if (masters.length === 0) return { title: '지금은 일부 쓰기가 거부됩니다', line };
-      return { title: `${few(masters)}에 장애가 나서 페일오버가 예상됩니다`, line };
+      return { title: `${josa(few(masters), '이/가')} 응답하지 않아 페일오버가 예상됩니다`, line };
     }
     case 'unreached':
       return {
@@ -201,7 +208,11 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
 
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
-    const { title, line } = withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit));
+    const unsynced = unsyncedBefore(audit, given);
+    const { title, line } = withTroubleFirst(
+      withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit)),
+      unsynced.length > 0 && `지금 레플리카 ${josa(few(unsynced), '이/가')} 동기화되지 않은 상태입니다`,
+    );
     return {
       title,
       line: sentences(
@@ -211,8 +222,8 @@ export const verdict: VerdictTexts = {
       ),
     };
   },
-  ifLost(audit, loss) {
-    if (stops(loss.ruling)) return fatal(audit, loss, null).title;
+  ifLost(audit, loss, summary = null) {
+    if (stops(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
     return `${conditionOf(loss)} 나도 ${loss.ruling.rule === 'served' ? '계속 동작합니다' : '자동으로 복구됩니다'}`;
   },
   unplaced(audit) {

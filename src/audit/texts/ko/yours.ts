@@ -9,6 +9,7 @@ import { sentences } from '../../../i18n/sentences';
 import { few } from './grammar';
 import { losses } from './losses';
 import { twoDeployments } from './twoDeployments';
+import { otherFormat } from './unmodelled';
 import { verdict } from './verdict';
 
 /** A list of names does not fit into the ring. */
@@ -38,6 +39,7 @@ export const yours: YoursTexts = {
       return '서버가 명령을 거부했습니다. 비밀번호나 권한이 있는 사용자가 필요합니다. redis-cli에 --askpass를, 사용자가 있다면 --user도 붙여 다시 실행하세요.';
     if (refusal.why === 'twoClusters')
       return `공통 노드가 없는 두 클러스터의 출력입니다. 두 번째 클러스터는 ${refusal.line}번째 줄에서 시작합니다. 하나씩 붙여 넣으세요.`;
+    if (refusal.why === 'otherFormat') return otherFormat(refusal);
     if (refusal.why === 'twoDeployments') return twoDeployments(refusal);
     if (refusal.why === 'tooMany')
       return `서버가 ${number(refusal.count)}대입니다. 이 페이지에는 ${number(refusal.limit)}대까지 표시할 수 있습니다.`;
@@ -82,6 +84,7 @@ export const yours: YoursTexts = {
     line: `${shortly(loss)} ${fault === 'partition' ? '단절' : '장애'}`,
   }),
   present: { title: '현재', line: '붙여 넣은 상태' },
+  symptoms: { silent: '응답 없음', unlinked: '연결 없음' },
   back: '판정으로 돌아가기',
   now: '현재 상태',
   noRows: '서비스가 복구된 뒤 새 출력을 붙여 넣으면 다른 장애도 판단합니다.',

@@ -7,12 +7,14 @@ import { fixScript } from '../../../audit/fix/script/script';
 import { parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
 import { mustBeWritable, printable, save, warn } from '../output';
-import { readReported } from '../reported/read';
+import { NoModelError, readReported } from '../reported/read';
 import { howToApply } from './apply';
 import { gateOf, thresholdIn } from './gate';
+import type { Threshold } from './gate';
 import { reportOf, withAdviceOnce } from './report';
 import { printReport } from './text';
 import { measure, usualRuns } from './trials';
+import { reportWithoutModel } from './unmodelled';
 
 export async function audit(args: Arguments): Promise<number> {
   const { files, flags, values } = args;
@@ -25,7 +27,11 @@ export async function audit(args: Arguments): Promise<number> {
       throw new UsageError(`--script would overwrite ${script}, which is to be read`);
     mustBeWritable(script);
   }
-  const reported = await readReported(files, args);
+  const reported = await readReported(files, args).catch((error: unknown) => {
+    if (error instanceof NoModelError) return error;
+    throw error;
+  });
+  if (reported instanceof NoModelError) return auditWithoutModel(reported, threshold, flags.has('json'));
   const { model } = reported;
   const audited = auditOf(model);
   const results = await measure(audited, count ?? usualRuns(model));
@@ -44,4 +50,13 @@ export async function audit(args: Arguments): Promise<number> {
     ...gate.notJudged.map((gap) => `not judged: ${gap}`),
   ]);
   return gate.exitCode;
+}
+
+function auditWithoutModel(error: NoModelError, threshold: Threshold, isJson: boolean): number {
+  const report = reportWithoutModel(error, threshold);
+  if (!report) throw error;
+  const { title, text } = report.verdict;
+  process.stdout.write(isJson ? `${JSON.stringify(report)}\n` : printable(`${title}.\n${text}\n`));
+  warn([`failed: ${title}`]);
+  return report.exitCode;
 }

@@ -17,26 +17,27 @@ const empty = (priority = 100): string =>
     'slave-priority': priority,
   });
 
-function headlineOf(master: object, ...replicas: readonly string[]): string {
+function verdictOn(master: object, ...replicas: readonly string[]): string {
   const text = [
     watchedMaster('cache', '10.0.0.1', { 'num-slaves': replicas.length, ...master }),
     ...replicas,
   ];
-  return yours.verdict(auditOf(modelOf(read(text.join('\n\n'))) as Model)).title;
+  const { title, line } = yours.verdict(auditOf(modelOf(read(text.join('\n\n'))) as Model));
+  return `${title}. ${line}`;
 }
 
 test('the only replica has never synced: the loss of the master can lose all data', () => {
-  expect(headlineOf({}, empty())).toMatch(/fails, all data can be lost/);
-  expect(headlineOf({ flags: 'master,s_down,o_down' }, empty())).toMatch(/the failover can lose all data/);
+  expect(verdictOn({}, empty())).toMatch(/fails, all data can be lost/);
+  expect(verdictOn({ flags: 'master,s_down,o_down' }, empty())).toMatch(/the failover can lose all data/);
 });
 
 test('a replica in sync wins, unless the empty one has a lower priority', () => {
-  expect(headlineOf({}, empty(), replica('10.0.0.3'))).toMatch(/two servers/);
-  expect(headlineOf({}, empty(10), replica('10.0.0.3'))).toMatch(/all data can be lost/);
+  expect(verdictOn({}, empty(), replica('10.0.0.3'))).toMatch(/two servers/);
+  expect(verdictOn({}, empty(10), replica('10.0.0.3'))).toMatch(/all data can be lost/);
 });
 
 test('priority 0 keeps the empty one from being promoted', () => {
-  expect(headlineOf({}, empty(0))).toMatch(/stays down/);
+  expect(verdictOn({}, empty(0))).toMatch(/stays down/);
 });
 
 test('such a loss fails the gate', () => {

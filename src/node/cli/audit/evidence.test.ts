@@ -131,7 +131,7 @@ describe('a symptom beside a healthy table', () => {
   });
 
   test('another master of the same sentinels that is down is named', () => {
-    expect(audit(sample('other-master-down'))).toMatchObject(saying(3, 'also watch b, which is down'));
+    expect(audit(sample('other-master-down'))).toMatchObject(saying(3, 'also watch b, and flag it as down'));
   });
 });
 
@@ -202,7 +202,7 @@ describe('trouble beside a master that three sentinels call ok', () => {
 test('a replica that has never synced is not offered as the next master', () => {
   const link = 'master_link_status:down\nmaster_link_down_since_seconds:-1';
   const result = audit(`10.0.0.2:6379> info\nrole:slave\nmaster_host:10.0.0.1\nmaster_port:6379\n${link}\n`);
-  expect(result).toMatchObject(saying(1, 'has never synced'));
+  expect(result).toMatchObject(saying(1, 'has not synced with its master yet'));
   expect(findingsOf(result.model)[0]).toMatchObject({ type: 'masterDown', replicas: [], commands: [] });
 });
 

@@ -72,11 +72,7 @@ function failuresIn(audit: Audit, results: readonly LossResult[]): readonly stri
   if (isTroubledNow(audit.verdict)) return [yours.verdict(audit).title];
   return results
     .filter((result) => ['down', 'lost'].includes(endOf(audit.model, result)))
-    .map(({ loss, summary }) =>
-      stops(loss.ruling)
-        ? yours.ifLost(audit, loss)
-        : yours.verdict(audit, { type: 'fatal', loss }, summary).title,
-    );
+    .map(({ loss, summary }) => yours.ifLost(audit, loss, summary));
 }
 
 /** Trouble that the model does not have, and guesses that only more text can replace. */

@@ -2,9 +2,9 @@
 // Boundary: audit/ reads the texts and builds the model; whatever prevents that is a UsageError here.
 import { existsSync } from 'node:fs';
 import { modelOf } from '../../../audit/verdict';
-import type { Model } from '../../../audit/verdict';
+import type { Model, NoModel } from '../../../audit/verdict';
 import { readTopology } from '../../../audit/read';
-import type { NoTopology } from '../../../audit/read';
+import type { NoTopology, Topology } from '../../../audit/read';
 import { yours } from '../../../audit/texts/en/yours';
 import { textIn } from '../input';
 import type { Input } from '../input';
@@ -22,6 +22,20 @@ export interface Reported {
   placeOf(line: number): string;
   /** The commands that a live server has refused. */
   readonly refused: readonly string[];
+}
+
+/** The texts were read, and are not enough for a model. `place` is that of the line that the refusal is about. */
+export class NoModelError extends UsageError {
+  readonly refusal: NoModel;
+  readonly topology: Topology;
+  readonly place: string | undefined;
+
+  constructor(name: string, refusal: NoModel, topology: Topology, place: string | undefined) {
+    super(`${name}: ${yours.noModel(refusal, place)}`);
+    this.refusal = refusal;
+    this.topology = topology;
+    this.place = place;
+  }
 }
 
 /** Each source is a file, `-` or the address of a server. */
@@ -52,15 +66,21 @@ export function reportedIn(inputs: readonly Input[], answers: Model['answers']):
   // A bare prompt ends a reply, so that the next file is not taken for its rest.
   const topology = readTopology(texts.join('\nredis>\n'));
   if ('why' in topology) throw new UsageError(`${name}: ${describe(topology)}`);
-  const model = modelOf(topology, answers);
-  if ('why' in model) throw new UsageError(`${name}: ${yours.noModel(model)}`);
-  checkAnswers(model);
   const lengths = texts.map((text) => text.split('\n').length + 1);
   function placeOf(line: number, index = 0): string {
     const length = lengths[index] ?? Infinity;
     if (line > length) return placeOf(line - length, index + 1);
     return inputs.length > 1 ? `line ${line} of ${inputs[index]?.name}` : `line ${line}`;
   }
+  const model = modelOf(topology, answers);
+  if ('why' in model)
+    throw new NoModelError(
+      name,
+      model,
+      topology,
+      'symptom' in model ? placeOf(model.symptom.line) : undefined,
+    );
+  checkAnswers(model);
   return { name, model, placeOf, refused: [] };
 }
 
@@ -75,6 +95,8 @@ function describe(found: NoTopology): string {
   switch (found.why) {
     case 'nothing':
       return 'expected what CLUSTER NODES, CLUSTER SHARDS, INFO or SENTINEL masters print, or a nodes.conf';
+    case 'otherFormat':
+      return yours.nothing(found);
     case 'tooLarge':
       return `the text is longer than ${found.limit} characters`;
     case 'tooMany':

@@ -113,7 +113,7 @@ export function Paste({ texts, isMore }: Props) {
 }
 
 const isNoModel = (refusal: NoModel | NoTopology): refusal is NoModel =>
-  ['incomplete', 'missingMaster', 'mixedProducts', 'impossible'].includes(refusal.why);
+  ['incomplete', 'noStart', 'missingMaster', 'mixedProducts', 'impossible'].includes(refusal.why);
 
 /** The commands that would tell what is assumed, the deciding ones first. */
 function Asks() {

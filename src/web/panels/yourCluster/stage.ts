@@ -36,7 +36,7 @@ function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict |
     const { now } = audit;
     const troubled =
       now.rule === 'refusing' || now.rule === 'unreached' || now.rule === 'cutOff' ? now.masters : [];
-    const whatIf = { names: loss?.cases[0].names ?? troubled, ...centre };
+    const whatIf = { names: loss?.cases[0].names ?? troubled, ...centre, symptoms: texts.symptoms };
     said.set(language, { headline, line, whatIf });
     return { headline, line, whatIf };
   };

@@ -73,7 +73,8 @@ async function pictureOf(
   }
   const { verdict } = verdictNow(audit, rows, summaries);
   const loss = verdict.type === 'fatal' ? verdict.loss : null;
-  const whatIf = loss && { names: loss.cases[0].names, ...words.yours.centre(loss, 'crash') };
+  const { centre, present, symptoms } = words.yours;
+  const whatIf = { names: loss?.cases[0].names ?? [], ...(loss ? centre(loss, 'crash') : present), symptoms };
   const { end: at, ...triple } = record.triple;
   const engine = await startEngine();
   try {

@@ -1,0 +1,6 @@
+// The lines between the parts of a text that was pasted in parts. Boundary: supersede.ts writes them, and pastes.ts reads them.
+
+export const LATER = '# Pasted later:';
+export const CHANGED = '# Pasted later, after a change:';
+
+export const isBreak = (text: string): boolean => text === LATER || text === CHANGED;
