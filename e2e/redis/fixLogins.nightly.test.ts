@@ -44,7 +44,7 @@ async function worldOf(program: string) {
   const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=tls.test -keyout tls.key -out tls.crt';
   execFileSync('openssl', request.split(' '), { cwd: folder, stdio: 'ignore' });
   const cli = (port: number, line: string): string =>
-    execFileSync('redis-cli', [...`-h ${ip} -p ${port} --user test --no-raw ${line}`.split(' ')], {
+    execFileSync('redis-cli', `-h ${ip} -p ${port} --user test --no-raw ${line}`.split(' '), {
       env: { PATH: process.env['PATH'], REDISCLI_AUTH: 'test' },
       encoding: 'utf8',
     });

@@ -20,12 +20,7 @@ export function sentinelsOf(
   const all = allOf(found, 'sentinel').filter(
     (one) => !watched || (one.group ?? watched.name) === watched.name,
   );
-  const listed = new Map<string, HostAndPort & Pick<Sentinel, 'isDown' | 'abstains'>>();
-  for (const { host, port, runId, line, isDown, isHeard } of all) {
-    const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
-    const before = listed.get(key) ?? { host, port, isDown: false };
-    listed.set(key, { ...before, ...(isDown && (isHeard ? { abstains: 'unreached' } : { isDown })) });
-  }
+  const listed = eachOnce(all);
   // Without a count, a list in which none comes twice is that of one sentinel.
   const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
   const sharing = sharingIn(found, lines).length;
@@ -80,6 +75,16 @@ export function sentinelsOf(
     const why = isShared ? { abstains: 'sharedId' as const } : own;
     return { ip: isMask(host) ? '' : host, port, isDown, host: null, zone: null, ...(!isDown && why) };
   });
+}
+
+function eachOnce(all: readonly Extract<Scanned, { type: 'sentinel' }>[]) {
+  const listed = new Map<string, HostAndPort & Pick<Sentinel, 'isDown' | 'abstains'>>();
+  for (const { host, port, runId, line, isDown, isHeard } of all) {
+    const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
+    const before = listed.get(key) ?? { host, port, isDown: false };
+    listed.set(key, { ...before, ...(isDown && (isHeard ? { abstains: 'unreached' } : { isDown })) });
+  }
+  return listed;
 }
 
 /** A shared myid whose effect the model does not have. */
