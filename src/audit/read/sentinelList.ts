@@ -24,14 +24,11 @@ export function sentinelsOf(
   // Without a count, a list in which none comes twice is that of one sentinel.
   const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
   const sharing = sharingIn(found, lines).length;
-  const counted = Math.max(
-    sharing,
-    watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast,
-  );
+  const printed = watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast;
   const count =
     loneIn(group).length > 0
       ? Math.max(askedIn(group).length, ...askedIn(group).map((one) => one.sentinels ?? 0))
-      : counted;
+      : Math.max(sharing, printed);
   const missing = count > MOST_UNLISTED ? 0 : Math.max(0, count - listed.size);
   const isAllLocal = [...listed.values(), ...watches.flatMap(({ master }) => master ?? [])].every(
     ({ host }) => isLocal(host),
