@@ -21,6 +21,7 @@ import { isServer, serverAt, serverNamed, writerOf } from './world';
 import { strayKey } from './rest';
 import { reviewRisk } from './risk';
 import { forgetFinal } from './undone';
+import { forgetVanished } from './vanished';
 import type { SentinelNote } from './watchers';
 import type { Say, Observed } from './world';
 
@@ -218,6 +219,7 @@ function sweep(state: CheckerState, { world, say, checks }: Watch): void {
   if (state.ledger.adrift.size > 0) judgeAdrift(state.ledger, world, say);
   forgetSafe(state.ledger, world);
   forgetFinal(state.ledger, world);
+  forgetVanished(state.ledger, world);
   reviewRisk(state.ledger, world);
   watchSides(state.ledger.past, world, state.ledger.pending);
   if (state.promises) checks?.checkAll(state.promises, world, say);

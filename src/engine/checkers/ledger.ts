@@ -54,6 +54,8 @@ export interface Ledger {
   readonly deletions: Map<string, Write>;
   /** How many of them and of `drained` were left at the last look. */
   deletionsLeft: number;
+  /** How many entries the last search for vanished keys has left. */
+  entriesLeft: number;
   /** W11. Since the last search, something has happened that may have left writes where no client looks for them. */
   isShaken: boolean;
   /** By database and key: the last write that every server concerned has. */
@@ -103,6 +105,7 @@ export const createLedger = (): Ledger => ({
   pending: [],
   deletions: new Map(),
   deletionsLeft: 0,
+  entriesLeft: 0,
   isShaken: false,
   last: new Map(),
   earlier: createEarlier(),

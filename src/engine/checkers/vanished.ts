@@ -1,0 +1,52 @@
+// Forgets keys that have expired, or were evicted or flushed, so that the ledger does not grow with every key that there ever was.
+// Source: SPEC W5. Boundary: undone.ts forgets deletions, and earlier.ts folds the writes of a key that stays.
+import { eachEntry, keysIn } from '../server/keyspace/dataset';
+import type { Dataset } from '../server/keyspace/dataset';
+import { storesToComeIn } from './copies';
+import { allDrained } from './drained';
+import { dropEarlier } from './earlier';
+import { watchedIn } from './ledger';
+import type { Ledger } from './ledger';
+import type { Observed } from './world';
+import { placeOf, rankOf } from './write';
+import type { Write } from './write';
+
+/** W5. So many entries are kept without a search. */
+const FEW_ENTRIES = 10_000;
+
+const entriesIn = ({ last, earlier, evicted, handed, rows }: Ledger): number =>
+  last.size + earlier.writes.size + evicted.size + handed.size + rows.losses.size;
+
+const countKeys = ({ databases }: Dataset): number => databases.reduce((sum, each) => sum + keysIn(each), 0);
+
+/** W5. It searches again when the entries have grown by a third, unless the stored keys account for them. */
+export function forgetVanished(ledger: Ledger, world: Observed): void {
+  const entries = entriesIn(ledger);
+  if (entries <= Math.max(FEW_ENTRIES, (4 / 3) * ledger.entriesLeft)) return;
+  const datasets = [...storesToComeIn(world), ...ledger.preloaded.shares].map(({ dataset }) => dataset);
+  if (entries <= 2 * datasets.reduce((sum, dataset) => sum + countKeys(dataset), 0)) return;
+  const inUse = new Set(ledger.pending.map(placeOf));
+  for (const { write } of ledger.adrift.values()) inUse.add(placeOf(write));
+  for (const dataset of datasets) eachEntry(dataset, ({ key }, db) => inUse.add(placeOf({ db, key })));
+  forgetKeys(ledger, inUse);
+  if (ledger.rows.losses.size > 0) forgetLosses(ledger);
+  ledger.entriesLeft = entriesIn(ledger);
+}
+
+/** A write stays for as long as its row does, which shows what has become of it. */
+function forgetKeys({ last, earlier, evicted, handed, rows }: Ledger, inUse: ReadonlySet<string>): void {
+  const isOld = (write: Write): boolean => rankOf(write) <= rows.foldedRows;
+  for (const [place, write] of last) if (isOld(write) && !inUse.has(place)) last.delete(place);
+  const isOver = (place: string): boolean => !inUse.has(place) && !last.has(place);
+  for (const place of earlier.writes.keys()) if (isOver(place)) dropEarlier(earlier, place, isOld);
+  for (const places of [evicted, handed])
+    for (const place of places.keys()) if (isOver(place) && !earlier.writes.has(place)) places.delete(place);
+}
+
+/** W3. A loss without a row is needed only while another key of its write can be lost, so that the write counts once. */
+function forgetLosses(ledger: Ledger): void {
+  const { losses, foldedRows } = ledger.rows;
+  const drained = allDrained(ledger).flatMap(({ before, last }) => [...before, last]);
+  const watched = new Set([...watchedIn(ledger), ...drained].map(({ number }) => number));
+  for (const number of losses.keys()) if (number <= foldedRows && !watched.has(number)) losses.delete(number);
+}
