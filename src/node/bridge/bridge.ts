@@ -2,6 +2,7 @@
 // Source: SPEC C80 to C82. Boundary: composes clock, ports, notes and control; no bytes and no rules here.
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { emitWarning } from 'node:process';
 import { create, promises } from '../../engine';
 import type { Config, Service, Simulation } from '../../engine';
 import { CLIENTS } from '../../engine/names';
@@ -108,6 +109,9 @@ interface Parts {
   broken: string | null;
 }
 
+const SLIPPED =
+  "Hashslot gets too little processor time. The servers go on more slowly, and their clocks fall behind the machine's.";
+
 export async function startBridge(options: BridgeOptions): Promise<Bridge> {
   const { config, control } = options;
   const parts = makeParts(options);
@@ -135,6 +139,7 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
     ports.clock = startClock(simulation, {
       epoch: begin === null ? null : config['start-time'] * 1000,
       afterTurn: () => flush(ports, 'ready'),
+      onSlip: () => emitWarning(SLIPPED),
       onPanic(error) {
         parts.broken = error instanceof Error ? (error.stack ?? error.message) : String(error);
         ending.resolve();

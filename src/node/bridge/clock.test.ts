@@ -1,21 +1,22 @@
 // The run's time against the machine's, on clocks that a test moves: a busy machine may stop the process between any two readings.
 import { expect, onTestFinished, test } from 'vitest';
 import { create } from '../../engine';
-import { catchUp, follow, startClock, stopClock } from './clock';
+import { TOO_FAR_BEHIND, behind, catchUp, follow, startClock, stopClock } from './clock';
 
 const EPOCH = 1_767_225_600_000;
 
 function machine(lateMs = 0) {
-  /** `stalls` are the milliseconds that pass after each of the next readings. */
-  const time = { ms: lateMs, stalls: [] as number[] };
+  /** `stalls` are the milliseconds that pass after each of the next readings, and `usual` after the others. */
+  const time = { ms: lateMs, stalls: [] as number[], usual: 0, slips: 0 };
   const read = (): number => {
     const { ms } = time;
-    time.ms += time.stalls.shift() ?? 0;
+    time.ms += time.stalls.shift() ?? time.usual;
     return ms;
   };
   const simulation = create({ rate: 0 }, 7);
   const clocks = { steadyMs: read, unixMs: () => EPOCH + Math.floor(read()) };
-  const clock = startClock(simulation, { epoch: EPOCH, afterTurn() {}, onPanic() {} }, clocks);
+  const onSlip = () => void (time.slips += 1);
+  const clock = startClock(simulation, { epoch: EPOCH, afterTurn() {}, onSlip, onPanic() {} }, clocks);
   onTestFinished(() => stopClock(clock));
   return { time, clock, runMs: () => simulation.now / 1000 };
 }
@@ -49,4 +50,29 @@ test('a run that cannot keep up still leaves the sockets their turns', () => {
   });
   expect(took.map((ms) => ms < 20)).toEqual([false, true, true]);
   expect(took[0]).toBeLessThan(100);
+});
+
+test('a run that is starved lets its clock slip, says so once, and keeps time again afterwards', () => {
+  const { time, clock, runMs } = machine();
+  time.usual = 20;
+  while (time.ms < 30_000) {
+    follow(clock);
+    if (time.ms > 2000) expect(behind(clock)).toBeLessThan(TOO_FAR_BEHIND + 300);
+  }
+  expect(runMs()).toBeLessThan(10_000);
+  expect(time.slips).toBe(1);
+  time.usual = 0;
+  catchUp(clock);
+  const before = runMs();
+  time.ms += 5000;
+  catchUp(clock);
+  expect(runMs() - before).toBeCloseTo(5000, 0);
+});
+
+test('after one long stop the run catches up, and its clock does not slip', () => {
+  const { time, clock, runMs } = machine();
+  Object.assign(time, { ms: 5000, usual: 0.1 });
+  while (behind(clock) > 1) follow(clock);
+  expect(runMs()).toBeGreaterThan(5000);
+  expect(time.slips).toBe(0);
 });

@@ -1,5 +1,6 @@
 // Keeps the run in step with real time: a microsecond there is a microsecond here. It does what is due in turns of a few
-// milliseconds, and sockets get their turn in between. Boundary: knows no sockets.
+// milliseconds, and sockets get their turn in between. If the machine is too slow for that, the run's clock slips.
+// Boundary: knows no sockets.
 import type { Refusal, Simulation } from '../../engine';
 import { refusalText } from '../../engine';
 import type { Action, Instant } from '../../engine/record';
@@ -25,6 +26,11 @@ const LONG_MS = 50;
 const IDLE_MS = 50;
 const PATIENT_MS = 10_000;
 
+/** When the run is more than so many milliseconds behind real time, clients are not read until it has caught up or slipped. */
+export const TOO_FAR_BEHIND = 50;
+/** The run tries for so long to catch up before its clock slips. For so long after a slip, it slips without trying. */
+const CATCH_UP_MS = 1000;
+
 const machine = { steadyMs, unixMs };
 
 export interface WallClock {
@@ -33,11 +39,14 @@ export interface WallClock {
   readonly timeline: Timeline;
   /** When virtual 0 was, in ms of a clock that only goes forward. */
   began: number;
-  /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skipped time moves both. */
+  /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skips and slips move both. */
   epoch: number | null;
   stopped: boolean;
   /** MOST_TURNS were not enough, and the run has not been in time since. */
   isOverloaded: boolean;
+  /** Since when no turn has done all that was due, or null; and when the clock last slipped, or -Infinity. */
+  lateSince: number | null;
+  slippedAt: number;
   timer: NodeJS.Timeout | null;
   /** When the timer ends. */
   timerAt: number;
@@ -50,32 +59,35 @@ export interface WallClock {
   refused: Refusal;
   /** Runs after every turn, so that replies of the run can go out. */
   readonly afterTurn: () => void;
+  /** The clock has slipped for the first time. */
+  readonly onSlip?: () => void;
   /** The engine threw: the run has ended. */
   readonly onPanic: (error: unknown) => void;
 }
 
 export function startClock(
   simulation: Simulation,
-  { afterTurn, onPanic, epoch }: Pick<WallClock, 'afterTurn' | 'onPanic' | 'epoch'>,
+  given: Pick<WallClock, 'afterTurn' | 'onSlip' | 'onPanic' | 'epoch'>,
   clocks = machine,
 ): WallClock {
+  const { epoch } = given;
   const passedMs = epoch === null ? simulation.now / 1000 : clocks.unixMs() - epoch;
   const clock: WallClock = {
+    ...given,
     clocks,
     simulation,
     timeline: createTimeline(),
     began: clocks.steadyMs() - passedMs,
-    epoch,
     stopped: false,
     isOverloaded: false,
+    lateSince: null,
+    slippedAt: -Infinity,
     timer: null,
     timerAt: 0,
     immediate: null,
     askedAt: -Infinity,
     isAsked: false,
     refused: null,
-    afterTurn,
-    onPanic,
   };
   wait(clock);
   return clock;
@@ -135,7 +147,9 @@ export function rest(clock: WallClock): void {
 /** Brings the run up to real time, for an action. If the machine is too slow for the run, it gets as far as one turn does. */
 export function catchUp(clock: WallClock): void {
   const until = wall(clock) + AT_ONCE_US;
-  for (let left = clock.isOverloaded ? 1 : MOST_TURNS; left > 0; left--) if (compute(clock, until)) return;
+  const { slippedAt } = clock;
+  for (let left = clock.isOverloaded ? 1 : MOST_TURNS; left > 0 && clock.slippedAt === slippedAt; left--)
+    if (compute(clock, until)) return;
   clock.isOverloaded = true;
 }
 
@@ -154,11 +168,29 @@ export function skipTurn(clock: WallClock, until: number, isDone: () => boolean)
     while (simulation.step(until as Instant)) if (isDone() || clock.clocks.steadyMs() > enough) return;
     simulation.runUntil(until as Instant);
   });
-  const skippedMs = Math.max(0, simulation.now - wall(clock)) / 1000;
-  clock.began -= skippedMs;
-  if (clock.epoch !== null) clock.epoch -= skippedMs;
+  moveBy(clock, Math.max(0, simulation.now - wall(clock)) / 1000);
   clock.afterTurn();
   wait(clock);
+}
+
+function moveBy(clock: WallClock, ms: number): void {
+  clock.began -= ms;
+  if (clock.epoch !== null) clock.epoch -= ms;
+}
+
+export const isSlipping = ({ clocks, slippedAt }: WallClock): boolean =>
+  clocks.steadyMs() - slippedAt < CATCH_UP_MS;
+
+/** A turn has left something undone. If the run cannot catch up, real time goes on from where the run is. */
+function fallBehind(clock: WallClock): void {
+  const now = clock.clocks.steadyMs();
+  clock.lateSince ??= now;
+  if (now - clock.lateSince < CATCH_UP_MS && !isSlipping(clock)) return;
+  const ms = behind(clock);
+  if (ms < TOO_FAR_BEHIND) return;
+  moveBy(clock, -ms);
+  if (clock.slippedAt === -Infinity) clock.onSlip?.();
+  clock.slippedAt = now;
 }
 
 export function stopClock(clock: WallClock): void {
@@ -210,6 +242,8 @@ function compute(clock: WallClock, instant: number): boolean {
     isDone = true;
     clock.isOverloaded = false;
   });
+  if (isDone) clock.lateSince = null;
+  else fallBehind(clock);
   clock.afterTurn();
   return isDone;
 }

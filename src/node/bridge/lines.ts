@@ -1,13 +1,11 @@
 // The ports of a bridge and the connections of real clients, as data. Boundary: ports.ts reads from them, and output.ts writes.
 import type { Server, Socket } from 'node:net';
+import { isSlipping } from './clock';
 import type { WallClock } from './clock';
 import type { Decoded, Decoder } from './decode';
 import type { Reply } from './encode';
 import type { Restore } from './migrate';
 import type { Intake } from './unread';
-
-/** When the run is more than so many milliseconds behind real time, clients are not read until it has caught up. */
-export const TOO_FAR_BEHIND = 50;
 
 /** The connection of a real client. */
 export interface Line {
@@ -93,6 +91,10 @@ export const clockOf = ({ clock }: Ports): WallClock => {
   if (clock === null) throw new Error('the clock runs before anybody is let in');
   return clock;
 };
+
+/** A clock that slips is never far behind. So that commands do not pile up, a long pipeline then waits for its replies. */
+export const isAhead = ({ isInBurst, owed }: Line, clock: WallClock): boolean =>
+  isInBurst && owed > 0 && isSlipping(clock);
 
 export function drop(line: Line): void {
   line.out = [];

@@ -2,12 +2,12 @@
 // Source: SPEC C88; networking.c. Boundary: encode.ts makes the bytes.
 import process from 'node:process';
 import { limitsAt } from '../../engine';
-import { behind } from './clock';
+import { TOO_FAR_BEHIND, behind, isSlipping } from './clock';
 import type { WallClock } from './clock';
 import { encode } from './encode';
 import type { Reply } from './encode';
 import { encodeInTurns, isLong } from './encodeLong';
-import { TOO_FAR_BEHIND, clockOf, drop } from './lines';
+import { clockOf, drop, isAhead } from './lines';
 import type { Line, Ports } from './lines';
 import { nextTurn, steadyMs, unixMs } from './realTime';
 
@@ -117,7 +117,7 @@ const isInPipeline = ({ owed, length, repliedAt }: Line, { simulation }: WallClo
 
 /**
  * Sends the replies that have come, as far as sockets take them. With `ready`, those of a pipeline wait for the rest: the next event brings another turn.
- * Once the run is in time again, clients that were not read are read again.
+ * Once the run is in time again, or while its clock slips, clients that were not read are read again.
  */
 export function flush(ports: Ports, which: 'all' | 'ready' = 'all'): void {
   const { written, paused } = ports;
@@ -128,7 +128,8 @@ export function flush(ports: Ports, which: 'all' | 'ready' = 'all'): void {
     else if (isDeaf(line)) overflow(line, line.limit);
   }
   for (const line of ports.full) if (isOverLimit(ports, line)) drop(line);
-  if (paused.size === 0 || behind(clockOf(ports)) > TOO_FAR_BEHIND / 5) return;
-  for (const { socket } of paused) socket.resume();
-  paused.clear();
+  if (paused.size === 0) return;
+  const clock = clockOf(ports);
+  if (behind(clock) > TOO_FAR_BEHIND / 5 && !isSlipping(clock)) return;
+  for (const line of paused) if (!isAhead(line, clock) && paused.delete(line)) line.socket.resume();
 }

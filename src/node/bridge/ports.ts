@@ -7,11 +7,11 @@ import { createServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { isStranger, limitsAt } from '../../engine';
 import type { Note } from '../../engine/record';
-import { actNow, behind, catchUp, follow, rest } from './clock';
+import { TOO_FAR_BEHIND, actNow, behind, catchUp, follow, rest } from './clock';
 import { createDecoder, decode } from './decode';
 import type { Decoded } from './decode';
 import type { Reply } from './encode';
-import { TOO_FAR_BEHIND, clockOf, drop } from './lines';
+import { clockOf, drop, isAhead } from './lines';
 import type { Line, Ports } from './lines';
 import { carry, isNobodyThere, readOrder } from './migrate';
 import type { Order } from './migrate';
@@ -110,7 +110,7 @@ function onBytes(ports: Ports, line: Line, bytes: Buffer): void {
   onArrived(clock.simulation, line, all.length);
   for (const found of all) take(ports, line, found);
   follow(clock);
-  if (behind(clock) < TOO_FAR_BEHIND) {
+  if (behind(clock) < TOO_FAR_BEHIND && !isAhead(line, clock)) {
     if (line.decoder.left > 0 && line.kept === null) pauseForTurn(line);
     return;
   }
