@@ -86,14 +86,21 @@ function runOnce(
     ...(json && { onNote: (note) => void process.stdout.write(`${noteToJson(note, seed)}\n`) }),
   });
   if (isMistake(finished)) return finished;
-  const { triple, hash, text } = finished;
-  // In the lab, the name of a program may choose a version, too.
-  const started = held.simulation?.survey().nodes ?? [];
-  const versions = versionsAmong([...versionsOfScript(script).map((version) => ({ version })), ...started]);
-  const end = { seed, end: triple.end, hash, ...(!isDefault(versions) && { versions }) };
-  process.stdout.write(json ? `${endToJson(end)}\n` : text);
+  process.stdout.write(json ? `${lastLine(script, seed, finished, held.simulation)}\n` : finished.text);
   if (ledger !== null && held.simulation) writeLedger(ledger, held.simulation);
   return finished;
+}
+
+function lastLine(
+  script: Script,
+  seed: number,
+  { triple, hash }: Finished,
+  simulation: Simulation | null,
+): string {
+  // In the lab, the name of a program may choose a version, too.
+  const started = simulation?.survey().nodes ?? [];
+  const versions = versionsAmong([...versionsOfScript(script).map((version) => ({ version })), ...started]);
+  return endToJson({ seed, end: triple.end, hash, ...(!isDefault(versions) && { versions }) });
 }
 
 /** Writes the ledger as CSV, and says what it has forgotten. Keys are written byte for byte. */

@@ -10,7 +10,8 @@ import { serverHelp } from './texts/serverHelp';
 type Reply = Extract<Note, { readonly type: 'reply' }>['reply'];
 type Pair = readonly [Reply, Reply];
 
-const documents = readDocuments();
+/** Read at the first COMMAND DOCS, since most runs have none. */
+let documents: ReadonlyMap<string, Document> | undefined;
 const help = [...serverHelp, ...dataHelp, sentinelHelp];
 
 const bulk = (value: string): Reply => ({ type: 'bulk', value });
@@ -60,7 +61,8 @@ const helpOf = (command: string): string[] =>
   help.find((text) => text.startsWith(`${command.toUpperCase()} `))?.split('\n') ?? [];
 
 function describe(names: readonly string[], to: Shapes): Reply {
-  const found = names.map((name) => documents.get(name)).filter((document) => document !== undefined);
+  const all = (documents ??= readDocuments());
+  const found = names.map((name) => all.get(name)).filter((document) => document !== undefined);
   return to.map(found.map((document) => [bulk(document.name), shownDocument(document, to)]));
 }
 

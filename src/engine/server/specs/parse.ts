@@ -77,29 +77,41 @@ export function findSpec(fullName: string, specs: ReadonlyMap<string, CommandSpe
   return container.subcommands.find((sub) => sub.name === name) ?? null;
 }
 
-const linesOf70: readonly string[] = (dataCommandSpecs + serverCommandSpecs).split('\n');
-const laterLines: readonly string[] = [sentinelCommandSpecs, ...Object.values(changedSpecs)]
-  .join('')
-  .split('\n');
-
-function readFrom(lines: readonly string[], fullName: string): CommandSpec | null {
-  const [name = ''] = fullName.toLowerCase().split('|', 1);
-  const own: string[] = [];
+/** By command: its lines and those of its subcommands, each after the line of its group. */
+function byCommand(texts: readonly string[]): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
   let group = '';
-  for (const line of lines) {
+  for (const line of texts.join('').split('\n')) {
+    const [name = ''] = line.split(/[ |]/, 1);
     if (line.startsWith('@')) group = line;
-    else if (line.startsWith(name) && (line[name.length] === ' ' || line[name.length] === '|'))
-      own.push(group, line);
+    else found.set(name, `${found.get(name) ?? ''}${group}\n${line}\n`);
   }
-  return findSpec(fullName, parseSpecs(own.join('\n')));
+  return found;
 }
 
-/** Finds one command of 7.0.15 without parsing all others, so that a server with few commands starts sooner. */
-export const readSpec = (fullName: string): CommandSpec | null => readFrom(linesOf70, fullName);
+/** Parses a command when it is first asked for, so that a server starts sooner. */
+function readerOf(texts: readonly string[]): (fullName: string) => CommandSpec | null {
+  const lines = byCommand(texts);
+  const parsed = new Map<string, ReadonlyMap<string, CommandSpec>>();
+  return (fullName) => {
+    const [name = ''] = fullName.toLowerCase().split('|', 1);
+    const own = lines.get(name);
+    if (own === undefined) return null;
+    const specs = parsed.get(name) ?? parseSpecs(own);
+    parsed.set(name, specs);
+    return findSpec(fullName, specs);
+  };
+}
+
+const textsOf70 = [dataCommandSpecs, serverCommandSpecs];
+
+/** Finds one command of 7.0.15. */
+export const readSpec = readerOf(textsOf70);
+const readLaterSpec = readerOf([...textsOf70, sentinelCommandSpecs, ...Object.values(changedSpecs)]);
 
 /** The same for a command that only a sentinel or a newer version has. */
 export const readAnySpec = (fullName: string): CommandSpec | null =>
-  readSpec(fullName) ?? readFrom([...linesOf70, ...laterLines], fullName);
+  readSpec(fullName) ?? readLaterSpec(fullName);
 
 /** What a client knows beforehand: the command writes, or runs a script that could. */
 export const mayWrite = (spec: CommandSpec | null): boolean =>
