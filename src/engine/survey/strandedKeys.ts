@@ -5,7 +5,7 @@ import type { SeenNode } from '../checkers/world';
 import { iAmMaster } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
-import { databaseAt, findEntry, slotEntries } from '../server/keyspace/dataset';
+import { databaseAt, findEntry, slotEntries, slotsWithKeys } from '../server/keyspace/dataset';
 import { isSlotHidden } from '../server/keyspace/imports';
 import type { Relations } from './view';
 
@@ -28,13 +28,12 @@ export function strandedIn(run: RunState): (index: number) => Relations['strande
     const holder = nodeAt(run, index);
     if (!holder || !serves(holder)) return null;
     const { server, cluster } = holder;
-    for (const group of databaseAt(server.dataset, 0).groups)
-      for (const slot of group?.numbers ?? []) {
-        if (ownerOf(cluster.ownership, slot) === cluster.id || isSlotHidden(server.dataset, slot)) continue;
-        const owner = nodeAt(run, (owners ??= ownersIn(run)).of(slot)?.index ?? -1);
-        const found = owner && strandedAt(holder, owner, slot);
-        if (found) return found;
-      }
+    for (const slot of slotsWithKeys(databaseAt(server.dataset, 0))) {
+      if (ownerOf(cluster.ownership, slot) === cluster.id || isSlotHidden(server.dataset, slot)) continue;
+      const owner = nodeAt(run, (owners ??= ownersIn(run)).of(slot)?.index ?? -1);
+      const found = owner && strandedAt(holder, owner, slot);
+      if (found) return found;
+    }
     return null;
   };
 }

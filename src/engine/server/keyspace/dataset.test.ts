@@ -11,6 +11,7 @@ import {
   putEntry,
   removeEntry,
   slotEntries,
+  slotsWithKeys,
   thawDataset,
 } from './dataset';
 import type { Dataset } from './dataset';
@@ -20,6 +21,19 @@ const entry = (key: string, value: string, expiresAt: number | null = null) =>
   ({ key, value, expiresAt, encoding: null }) as const;
 
 describe('the data set', () => {
+  test('finds each key while the slots of its group fill and empty', () => {
+    const database = databaseAt(createDataset(1), 0);
+    const keys = Array.from({ length: 50_000 }, (_, i) => `${i}`).filter((key) => keySlot(key) >> 7 === 1);
+    for (const key of keys) putEntry(database, entry(key, key), 0);
+    for (const [at, gone] of keys.entries()) {
+      const left = keys.slice(at);
+      expect(left.filter((key) => findEntry(database, key)?.value !== key)).toEqual([]);
+      expect(slotsWithKeys(database)).toEqual([...new Set(left.map(keySlot))].sort((a, b) => a - b));
+      removeEntry(database, gone);
+      expect(findEntry(database, gone)).toBeNull();
+    }
+  });
+
   test('holds what a map would hold, and counts it', () => {
     const key = fc.constantFrom('a', 'b', '{t}1', '{t}2', '{t}3');
     const put = fc.tuple(key, fc.string(), fc.option(fc.nat()));

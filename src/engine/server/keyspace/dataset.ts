@@ -15,8 +15,9 @@ export type { Entry, StringEncoding } from './entry';
 /** Neighbouring slots. Only those with keys are kept. The entries of a slot are in the order of their creation. */
 export interface SlotGroup {
   readonly immutable: true;
-  /** The numbers of these slots, in order. If only a value changes, the new group shares this array with the old one. */
-  readonly numbers: readonly number[];
+  /** A bit for each of the first and of the last 32 slots, set if it has keys. The bits below a slot's own give its place. */
+  readonly low: number;
+  readonly high: number;
   /** A slot with one key, as most have, is just its entry. */
   readonly slots: readonly (Entry | Slot)[];
 }
@@ -69,7 +70,7 @@ export const PRELOADED = 'initial';
 
 /** 64 slots. A write copies a group, a checkpoint copies the list of the 256 groups: both stay cheap. */
 const groupOf = (slot: number): number => slot >> 6;
-const EMPTY_GROUP: SlotGroup = { immutable: true, numbers: [], slots: [] };
+const EMPTY_GROUP: SlotGroup = { immutable: true, low: 0, high: 0, slots: [] };
 const MANY = 8; // keys in a slot
 
 export const createDataset = (databases: number): Dataset => ({
@@ -137,10 +138,38 @@ export const countAt = (slot: Entry | Slot | null): number =>
 
 function slotOf({ groups }: Database, slot: number): Entry | Slot | null {
   const group = groups[groupOf(slot)];
-  if (!group) return null;
-  const { numbers, slots } = group;
-  for (let i = 0; i < numbers.length; i++) if (numbers[i] === slot) return slots[i] as Entry | Slot;
-  return null;
+  return group && hasKeys(group, slot) ? (group.slots[placeIn(group, slot)] as Entry | Slot) : null;
+}
+
+/** A shift takes its count modulo 32. */
+const bitOf = (slot: number): number => 1 << slot;
+const isHigh = (slot: number): boolean => (slot & 32) !== 0;
+
+const hasKeys = ({ low, high }: SlotGroup, slot: number): boolean =>
+  ((isHigh(slot) ? high : low) & bitOf(slot)) !== 0;
+
+function placeIn({ low, high }: SlotGroup, slot: number): number {
+  const below = ~(-1 << slot);
+  return isHigh(slot) ? countBits(low) + countBits(high & below) : countBits(low & below);
+}
+
+/** Adds neighbouring bits, then pairs, then nibbles, then bytes. */
+function countBits(bits: number): number {
+  const pairs = (bits - ((bits >>> 1) & 0x55555555)) | 0;
+  const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
+  return Math.imul((nibbles + (nibbles >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
+}
+
+/** The slots that have keys, in order. */
+export function slotsWithKeys({ groups }: Database): number[] {
+  const found: number[] = [];
+  groups.forEach((group, at) => {
+    [group?.low ?? 0, group?.high ?? 0].forEach((bits, half) => {
+      for (let left = bits; left !== 0; left &= left - 1)
+        found.push(64 * at + 32 * half + 31 - Math.clz32(left & -left));
+    });
+  });
+  return found;
 }
 
 /** The entry as it is stored, expired or not. */
@@ -279,17 +308,16 @@ function replaceSlot({ groups }: Database, number: number, slot: Entry | Slot | 
   groups[group] = withSlot(groups[group] ?? EMPTY_GROUP, number, slot);
 }
 
-function withSlot({ numbers, slots }: SlotGroup, number: number, slot: Entry | Slot | null): SlotGroup {
-  const at = numbers.indexOf(number);
-  if (slot === null)
-    return { immutable: true, numbers: numbers.toSpliced(at, 1), slots: slots.toSpliced(at, 1) };
-  if (at >= 0) return { immutable: true, numbers, slots: slots.with(at, slot) };
-  const later = numbers.findIndex((other) => other > number);
-  const place = later < 0 ? numbers.length : later;
+function withSlot(group: SlotGroup, number: number, slot: Entry | Slot | null): SlotGroup {
+  const { low, high, slots } = group;
+  const at = placeIn(group, number);
+  if (slot !== null && hasKeys(group, number))
+    return { immutable: true, low, high, slots: slots.with(at, slot) };
   return {
     immutable: true,
-    numbers: numbers.toSpliced(place, 0, number),
-    slots: slots.toSpliced(place, 0, slot),
+    low: isHigh(number) ? low : low ^ bitOf(number),
+    high: isHigh(number) ? high ^ bitOf(number) : high,
+    slots: slot === null ? slots.toSpliced(at, 1) : slots.toSpliced(at, 0, slot),
   };
 }
 
