@@ -55,6 +55,8 @@ export interface Framing {
 /** A survey looks at every pair of nodes, so clusters above this size are surveyed less often, the larger the less. */
 const SMALL_CLUSTER = 100;
 const SURVEY_EVERY_MS_PER_NODE = 1;
+/** So many pieces of the ring count as much as a node. */
+const PIECES_PER_NODE = 30;
 /** After a note, a survey is due after this fraction of the usual time. */
 const SOONER = 2;
 const STRIP_EVERY_MS = 250;
@@ -134,7 +136,7 @@ export function paintStrip({ strip }: Framing, { simulation }: Player): void {
 }
 
 function isSurveyDue({ survey, stale, reset, surveyAge }: Framing): boolean {
-  const nodes = survey?.nodes.length ?? 0;
+  const nodes = survey ? Math.max(survey.nodes.length, survey.ring.length / PIECES_PER_NODE) : 0;
   if (nodes <= SMALL_CLUSTER || reset) return true;
   const every = nodes * SURVEY_EVERY_MS_PER_NODE;
   return surveyAge >= (stale ? every / SOONER : every);

@@ -6,7 +6,11 @@ const lists = new Intl.ListFormat('en-GB');
 const rules = new Intl.PluralRules('en');
 
 export const number = (n: number): string => numbers.format(n);
-export const list = (names: readonly string[]): string => lists.format(names);
+/** Intl takes quadratic time, and a master may have thousands of ranges. */
+export const list = (names: readonly string[]): string =>
+  names.length > 3
+    ? `${names.slice(0, -2).join(', ')}, ${lists.format(names.slice(-2))}`
+    : lists.format(names);
 export const count = (n: number, one: string, many: string): string =>
   `${number(n)} ${rules.select(n) === 'one' ? one : many}`;
 

@@ -9,17 +9,39 @@ import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];
 
+const isWell = (node: NodeView | undefined): boolean => node?.process === 'up' && node.state !== 'failed';
+
 /** A ring as one process believes it has no blockers. */
 function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | undefined): Service {
   if (served) return readBlocker ? 'writeOnly' : 'served';
   if (blocker && !readBlocker) return 'readOnly';
-  const isWell = owner?.process === 'up' && owner.state !== 'failed';
-  return isWell && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
+  return isWell(owner) && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
+}
+
+interface Shaped extends Pick<StageInput, 'texts'> {
+  /** All else that the shapes depend on. */
+  readonly given: string;
+  readonly shapes: readonly SegmentShape[];
+}
+
+/** Scattered slots make ten thousand pieces, and the ring changes far less often than the rest of the scene. */
+const latest = new WeakMap<StageInput['ring'], Shaped>();
+
+export function segmentShapes(input: StageInput, isBand: boolean): readonly SegmentShape[] {
+  const { ring, nodes, selection, texts, data } = input;
+  const facts = data ? ringFacts(data, texts) : [];
+  const given = JSON.stringify([isBand, selection, facts, nodes.filter(isWell).map(({ name }) => name)]);
+  const known = latest.get(ring);
+  if (known?.given === given && known.texts === texts) return known.shapes;
+  const shapes = shapesOf(input, facts, isBand);
+  latest.set(ring, { given, texts, shapes });
+  return shapes;
 }
 
 /** Joins neighbouring slots with the same owner and service to one piece. */
-export function segmentShapes(
-  { ring, nodes, selection, texts, data }: StageInput,
+function shapesOf(
+  { ring, nodes, selection, texts }: StageInput,
+  facts: ReturnType<typeof ringFacts>,
   isBand: boolean,
 ): SegmentShape[] {
   const byName = new Map(nodes.map((node) => [node.name, node]));
@@ -32,7 +54,6 @@ export function segmentShapes(
     if (same) open.last = segment.last;
     else pieces.push({ segment, service, last: segment.last });
   }
-  const facts = data ? ringFacts(data, texts) : [];
   return pieces.map(({ segment: { first, owner, shard, served }, service, last }) => {
     const name = slotsName(first, last);
     const partly = service === 'readOnly' || service === 'writeOnly' ? [texts.partly[service]] : [];

@@ -47,8 +47,12 @@ export function statusContextOf(
   const { walled } = divisionOf(cuts, nodes);
   const isCut = cutTest(cuts);
   const byName = new Map(nodes.map((node) => [node.name, node]));
-  const segments = new Map<string | null, Segment[]>(ring.map(({ owner }) => [owner, []]));
-  for (const segment of ring) segments.get(segment.owner)?.push(segment);
+  const segments = new Map<string | null, Segment[]>();
+  for (const segment of ring) {
+    const own = segments.get(segment.owner);
+    if (own) own.push(segment);
+    else segments.set(segment.owner, [segment]);
+  }
   const free = (names: readonly string[]) =>
     new Set(names.filter((name) => byName.has(name) && !walled.has(name)));
   const links = cuts.map(({ from, to }) => [free(from), free(to)] as const);

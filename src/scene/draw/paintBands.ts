@@ -12,10 +12,17 @@ import { bandsOf, mostSegments } from './drawRing';
 function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: Scene, palette: Palette): void {
   const { x, y } = layout.geometry;
   const color = ({ shard }: SegmentShape) => palette.shards[shard % palette.shards.length] ?? palette.quiet;
+  const pixel = 1 / layout.geometry.ring;
+  /** Of the pieces within one pixel, the first stands for all that have its service. */
+  const paintedTo = new Map<SegmentShape['service'], number>();
   for (const segment of segments) {
+    const from = Math.max(segment.from, paintedTo.get(segment.service) ?? -Infinity);
+    if (segment.to <= from) continue;
+    const to = Math.max(segment.to, from + pixel);
+    paintedTo.set(segment.service, to);
     const [inner, outer] = bandsOf(segment.service, layout.geometry).filled;
     pen.beginPath();
-    pen.arc(x, y, (inner + outer) / 2, segment.from - Math.PI / 2, segment.to - Math.PI / 2);
+    pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
     pen.lineWidth = (outer - inner) * (segment.service === 'unserved' ? 0.25 : 1);
     pen.strokeStyle = segment.service === 'unserved' ? palette.failed : color(segment);
     pen.globalAlpha = segment.service === 'down' ? 0.42 : 0.95;
@@ -119,6 +126,10 @@ export function nodeAt(point: Point, layout: Layout): string | null {
 const isPaintedRing = ({ segments }: Scene): boolean => segments.length > mostSegments;
 
 export const hasBands = (scene: Scene): boolean => isPaintedRing(scene) || scene.layout.detail === 'bands';
+
+/** Whether both scenes have the same bands. Cells count as changed. */
+export const hasSameBands = (a: Scene, b: Scene): boolean =>
+  a.segments === b.segments && a.layout === b.layout && a.layout.detail !== 'bands';
 
 export function paintBands(pen: CanvasRenderingContext2D, scene: Scene, palette: Palette): void {
   if (isPaintedRing(scene)) paintRing(pen, scene, palette);

@@ -1,7 +1,7 @@
 // The two canvases of a stage: bands behind the picture, and dots above it. Boundary: sizes and clears them; scene/draw paints.
 import type { Motion } from '../../scene/diagram/motion';
 import type { Scene } from '../../scene/diagram/shapes';
-import { hasBands, paintBands } from '../../scene/draw/paintBands';
+import { hasBands, hasSameBands, paintBands } from '../../scene/draw/paintBands';
 import { paintDots } from '../../scene/draw/paintDots';
 import type { Stage } from '../../scene/draw/paintDots';
 import type { Palette } from '../../scene/draw/palette';
@@ -15,19 +15,20 @@ export interface Bands {
 export function createBands(canvas: HTMLCanvasElement): Bands {
   const pen = canvas.getContext('2d');
   let size = { width: 0, height: 0 };
-  let painted = false;
+  let painted: { readonly scene: Scene; readonly palette: Palette } | null = null;
   return {
     resize(width, height) {
       size = { width, height };
       fitCanvas(canvas, width, height);
-      painted = false;
+      painted = null;
     },
     paint(scene, palette) {
       const isPainted = hasBands(scene);
       if (!pen || (!painted && !isPainted)) return;
+      if (painted?.palette === palette && hasSameBands(painted.scene, scene)) return;
       pen.clearRect(0, 0, size.width, size.height);
       paintBands(pen, scene, palette);
-      painted = isPainted;
+      painted = isPainted ? { scene, palette } : null;
     },
   };
 }
