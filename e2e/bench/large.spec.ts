@@ -1,10 +1,11 @@
 // What large worlds cost the page: its frames while hundreds of masters vote, and while the rows of a pasted cluster are
-// simulated; its frame rate with many keys and with many nodes; and the first picture of a thousand nodes.
+// simulated; its frame rate with many keys, many nodes and scattered slots; and the first picture of a thousand nodes.
 import type { Page } from '@playwright/test';
 import { create, parseConfig } from '../../src/engine';
 import type { Config } from '../../src/engine';
 import type { Instant, Note, TimedAction } from '../../src/engine/record';
 import { clusterNodes } from '../../src/node/cli/bench/audit';
+import { scatteredSlots } from '../../src/node/cli/bench/runs';
 import { printLink } from '../../src/runs/share/codec';
 import { RULES } from '../../src/runs/share/rules';
 import { expect, node, openPage, test } from '../browser/fixtures';
@@ -22,9 +23,8 @@ const timeline: readonly TimedAction[] = [{ at: KILLED_AT, action: { type: 'kill
 const worldOf = (masters: number): Config =>
   parseConfig({ masters, replicas: 1, rate: 100, 'cluster-node-timeout': 15_000 }) as Config;
 
-async function linkTo(config: Config, at: number): Promise<string> {
+async function linkTo(config: Config, at: number, acts = at > KILLED_AT ? timeline : []): Promise<string> {
   const view = { playing: true, speed: 1, director: true, selection: null, panels: [] };
-  const acts = at > KILLED_AT ? timeline : [];
   return `#${await printLink({ rules: RULES, config, seed: SEED, timeline: acts, at, hash: null, view })}`;
 }
 
@@ -115,6 +115,19 @@ for (const [name, world] of Object.entries({
     report(`steady-${name}-frame-p95`, quantile(times, 0.95), 'ms');
     await expect(page.locator('.headline')).toContainText('masters share all keys');
   });
+
+test('the frame rate with scattered slots, at rest and in a failover', async ({ page }) => {
+  const { config, timeline: acts } = scatteredSlots;
+  await openPage(page, await linkTo(parseConfig(config) as Config, 14_000_000, acts));
+  const work = await workOf(page);
+  const before = await work();
+  const { times, longestTask } = await framesFor(page, 2 * STEADY_MS);
+  report('scattered-slots-work-a-frame', ((await work()) - before) / times.length, 'ms');
+  report('scattered-slots-frames', rateOf(times), 'a second');
+  report('scattered-slots-frame-p95', quantile(times, 0.95), 'ms');
+  report('scattered-slots-longest-task', longestTask, 'ms');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', { timeout: 60_000 });
+});
 
 test('frames while the rows of 120 pasted servers are simulated', async ({ page }) => {
   await openPage(page, '');

@@ -69,8 +69,7 @@ for (const run of fixedRuns) {
 }
 
 /** Simulated seconds a second of a new worker, from opening the run until it shows the last instant. */
-function workerRate(page: Page, { config, seconds, kills }: FixedRun): Promise<number> {
-  const timeline = kills ? [{ at: 0, action: { type: 'kill', id: 'n1' } }] : [];
+function workerRate(page: Page, { config, seconds, timeline = [] }: FixedRun): Promise<number> {
   const open = {
     type: 'open',
     run: 1,

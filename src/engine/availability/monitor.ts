@@ -8,8 +8,8 @@ import type { Input } from '../kernel/process';
 import { endpointAt } from '../kernel/state';
 import type { Endpoint, RunState } from '../kernel/state';
 import type { Blocker } from '../survey/view';
+import { stretchesFor } from './alike';
 import type { Caller } from './attempt';
-import { stretchFrom } from './cluster';
 import type { Stretch } from './cluster';
 import { LONG_WAIT, nextEpisode, serverOf } from './condition';
 import type { Episode } from './condition';
@@ -96,24 +96,34 @@ export function callersIn(
   return callers;
 }
 
-/** The worst that one of the callers gets from this slot on. */
-export function worstFrom({ isCluster, master }: Monitor, callers: readonly Caller[], slot: number): Stretch {
-  let last = SLOTS - 1;
-  for (const caller of callers) {
-    const stretch = isCluster
-      ? stretchFrom(caller, slot)
-      : { last, blocker: attemptInGroup(caller, caller.run.endpoint ?? master).blocker };
-    if (stretch.blocker !== null) return stretch;
-    last = Math.min(last, stretch.last);
-  }
-  return { last, blocker: null };
+/** The worst that one of the callers gets from a slot on. It holds until the run changes. */
+export function worstFor(
+  { isCluster, master }: Monitor,
+  callers: readonly Caller[],
+): (slot: number) => Stretch {
+  const inGroup = (caller: Caller) => (): Stretch => ({
+    last: SLOTS - 1,
+    blocker: attemptInGroup(caller, caller.run.endpoint ?? master).blocker,
+  });
+  const ways = callers.map(isCluster ? stretchesFor : inGroup);
+  if (ways.length === 1) return ways[0] as (slot: number) => Stretch;
+  return (slot) => {
+    let last = SLOTS - 1;
+    for (const stretchFrom of ways) {
+      const stretch = stretchFrom(slot);
+      if (stretch.blocker !== null) return stretch;
+      last = Math.min(last, stretch.last);
+    }
+    return { last, blocker: null };
+  };
 }
 
 function anyBlocker(monitor: Monitor, callers: readonly Caller[]): Blocker | null {
-  const still = monitor.blocker && worstFrom(monitor, callers, monitor.slot).blocker;
+  const worstFrom = worstFor(monitor, callers);
+  const still = monitor.blocker && worstFrom(monitor.slot).blocker;
   if (still) return still;
   for (let slot = 0; slot < SLOTS;) {
-    const { last, blocker } = worstFrom(monitor, callers, slot);
+    const { last, blocker } = worstFrom(slot);
     if (blocker !== null) {
       monitor.slot = slot;
       return blocker;

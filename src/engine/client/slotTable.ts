@@ -54,16 +54,18 @@ export function onSlots(client: ClientState, from: Link, reply: Reply, cause: No
 
 /** [first, last, master, replica …] with [ip, port, id, …] for each node. */
 function learnRange(client: ClientState, from: Link, range: Reply, out: Outbox): void {
-  const [first, last, ...nodes] = itemsOf(range);
-  const indexes = nodes.map((node) => {
-    const [ip, port, id] = itemsOf(node);
-    const known = { ip: textOf(ip) || from.ip, port: numberOf(port) };
-    return learnNode(
-      client,
-      id === undefined ? known : { ...known, name: out.ownerName(out.intern(textOf(id))) },
-    );
-  });
-  client.table.fill(indexes[0] ?? -1, numberOf(first), numberOf(last) + 1);
+  const items = itemsOf(range);
+  const master = items.length > 2 ? learnItem(client, from, items[2] as Reply, out) : -1;
+  for (let i = 3; i < items.length; i++) learnItem(client, from, items[i] as Reply, out);
+  client.table.fill(master, numberOf(items[0]), numberOf(items[1]) + 1);
+}
+
+function learnItem(client: ClientState, from: Link, node: Reply, out: Outbox): number {
+  const items = itemsOf(node);
+  const ip = textOf(items[0]) || from.ip;
+  const port = numberOf(items[1]);
+  if (items.length < 3) return learnNode(client, { ip, port });
+  return learnNode(client, { ip, port, name: out.ownerName(out.intern(textOf(items[2]))) });
 }
 
 const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (reply.items ?? []) : []);

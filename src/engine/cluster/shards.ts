@@ -25,10 +25,13 @@ type Texts = Pick<Outbox, 'textOf'>;
 export function slotsReply(node: NodeState, texts: Texts): Reply {
   const { ownership, table } = node.cluster;
   const items: Reply[] = [];
+  const nodes: Reply[][] = [];
   eachRun(ownership, (first, last, owner) => {
     if (owner === NOBODY) return;
-    const nodes = [owner, ...replicasInOrder(table, owner).filter((id) => isOfUse(node, id))];
-    items.push(array([integer(first), integer(last), ...nodes.map((id) => nodeReply(node, id, texts))]));
+    nodes[owner] ??= [owner, ...replicasInOrder(table, owner).filter((id) => isOfUse(node, id))].map((id) =>
+      nodeReply(node, id, texts),
+    );
+    items.push(array([integer(first), integer(last), ...nodes[owner]]));
   });
   return array(items);
 }

@@ -7,12 +7,14 @@ import {
   SLOTS,
   UNOWNED,
   assign,
+  contains,
   eachPiece,
   eachRange,
   intersection,
   ownerOf,
   ownsExactly,
   slotRange,
+  slotsIn,
   slotsOf,
   slotsText,
   union,
@@ -51,6 +53,17 @@ describe('[S1] slot sets', () => {
         expect(union(a, b).count).toBe(both.size);
       }),
       { numRuns: 50 },
+    );
+  });
+
+  test('are made from ranges in any order, and know their slots', () => {
+    const range = fc.tuple(fc.nat(40), fc.nat(5)).map(([first, length]) => [first, first + length] as const);
+    fc.assert(
+      fc.property(fc.array(range), fc.nat(50), (ranges, slot) => {
+        const set = slotsIn(ranges);
+        expect(set).toEqual(ranges.reduce((all, each) => union(all, slotRange(...each)), NO_SLOTS));
+        expect(contains(set, slot)).toBe(ranges.some(([first, last]) => first <= slot && slot <= last));
+      }),
     );
   });
 

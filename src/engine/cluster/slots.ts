@@ -65,23 +65,40 @@ export function eachRange(set: SlotSet, visit: (first: number, last: number) => 
   for (let i = 0; i < set.bounds.length; i += 2) visit(set.bounds[i] as number, set.bounds[i + 1] as number);
 }
 
-export const contains = ({ bounds }: SlotSet, slot: number): boolean => {
-  for (let i = 0; i < bounds.length; i += 2)
-    if (slot <= (bounds[i + 1] as number)) return slot >= (bounds[i] as number);
-  return false;
-};
+/** The slots of ranges in any order, which may overlap. */
+export function slotsIn(ranges: readonly (readonly [first: number, last: number])[]): SlotSet {
+  const collector = new SlotCollector();
+  let next = 0;
+  for (const [first, last] of ranges.toSorted(([a], [b]) => a - b)) {
+    if (last >= next) collector.add(Math.max(first, next), last);
+    next = Math.max(next, last + 1);
+  }
+  return collector.set();
+}
+
+export function contains({ bounds }: SlotSet, slot: number): boolean {
+  let [low, high] = [0, bounds.length / 2];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((bounds[2 * middle + 1] as number) < slot) low = middle + 1;
+    else high = middle;
+  }
+  return slot >= (bounds[2 * low] ?? SLOTS);
+}
+
+/** The slot at which a set begins (even `i`) or has ended (odd `i`) with that bound. */
+const edgeAt = ({ bounds }: SlotSet, i: number): number =>
+  i < bounds.length ? (bounds[i] as number) + (i % 2) : SLOTS;
 
 /** The slots for which `keep` holds, found in one sweep over the bounds of both sets. */
 function combine(a: SlotSet, b: SlotSet, keep: (inA: boolean, inB: boolean) => boolean): SlotSet {
-  const edges = new Set<number>();
-  for (const { bounds } of [a, b])
-    for (let i = 0; i < bounds.length; i += 2)
-      edges.add(bounds[i] as number).add((bounds[i + 1] as number) + 1);
-  const sorted = [...edges].sort((x, y) => x - y);
   const collector = new SlotCollector();
-  for (let i = 0; i + 1 < sorted.length; i++) {
-    const first = sorted[i] as number;
-    if (keep(contains(a, first), contains(b, first))) collector.add(first, (sorted[i + 1] as number) - 1);
+  for (let first = 0, i = 0, j = 0; first < SLOTS;) {
+    const next = Math.min(edgeAt(a, i), edgeAt(b, j));
+    if (next > first && keep(i % 2 === 1, j % 2 === 1)) collector.add(first, next - 1);
+    if (edgeAt(a, i) === next) i++;
+    if (edgeAt(b, j) === next) j++;
+    first = next;
   }
   return collector.set();
 }
@@ -151,21 +168,53 @@ export function eachPiece(
 }
 
 export function slotsOf(ownership: Ownership, owner: number): SlotSet {
+  const { firsts, owners } = ownership;
   const collector = new SlotCollector();
-  eachRun(ownership, (first, last, at) => {
-    if (at === owner) collector.add(first, last);
+  for (let run = 0; run < owners.length; run++)
+    if (owners[run] === owner) collector.add(firsts[run] as number, lastOf(ownership, run));
+  return collector.set();
+}
+
+/** The slots of `set` whose owner passes the test. */
+export function slotsWithOwner(
+  ownership: Ownership,
+  set: SlotSet,
+  holds: (owner: number) => boolean,
+): SlotSet {
+  const collector = new SlotCollector();
+  eachPiece(ownership, set, (first, last, owner) => {
+    if (holds(owner)) collector.add(first, last);
   });
   return collector.set();
 }
+
+/** Computes once for each map. Maps are immutable, so no run can tell. */
+function perMap<T>(compute: (ownership: Ownership) => T): (ownership: Ownership) => T {
+  const known = new WeakMap<Ownership, T>();
+  return (ownership) => {
+    if (!known.has(ownership)) known.set(ownership, compute(ownership));
+    return known.get(ownership) as T;
+  };
+}
+
+/** Each owner once, and NOBODY if a slot has none. */
+export const distinctOwners = perMap(({ owners }): readonly number[] => [...new Set(owners)]);
+
+/** The owner of each set that was found to be all its slots. A node's packets bring the same set again and again. */
+const confirmedIn = perMap(() => new WeakMap<SlotSet, number>());
+const FEW_BOUNDS = 32;
 
 /** Whether `owner`, who has `owned` slots, has exactly those of `set`. */
 export function ownsExactly(ownership: Ownership, owner: number, owned: number, set: SlotSet): boolean {
   if (owned !== set.count) return false;
   const { bounds } = set;
+  const confirmed = bounds.length > FEW_BOUNDS ? confirmedIn(ownership) : null;
+  if (confirmed?.get(set) === owner) return true;
   for (let i = 0; i < bounds.length; i += 2) {
     const run = runOf(ownership, bounds[i] as number);
     if (ownership.owners[run] !== owner || lastOf(ownership, run) < (bounds[i + 1] as number)) return false;
   }
+  confirmed?.set(set, owner);
   return true;
 }
 

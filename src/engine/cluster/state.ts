@@ -5,7 +5,7 @@ import { NO_NOTE } from '../kernel/process';
 import type { ClusterState, NodeState } from './cluster';
 import { clock, iAmMaster, quorum } from './cluster';
 import { note } from './notes';
-import { NOBODY } from './slots';
+import { NOBODY, distinctOwners } from './slots';
 import { FAIL, FAILING, eachNode, hasFlag, isVoter } from './table';
 
 const WRITABLE_DELAY_MS = 2000;
@@ -64,7 +64,8 @@ export function countVoters({ table }: ClusterState): {
 }
 
 /** S7. A slot is not covered when it has no owner or its owner is FAIL; mere suspicion does not count. */
-function lackOfCover({ ownership: { owners }, table, why }: ClusterState): Outlook | null {
+function lackOfCover({ ownership, table, why }: ClusterState): Outlook | null {
+  const owners = distinctOwners(ownership);
   const isLacking = (owner: number): boolean => owner === NOBODY || hasFlag(table, owner, FAIL);
   if (!owners.some(isLacking)) return null;
   return {

@@ -16,9 +16,10 @@ import {
   NO_SLOTS,
   eachPiece,
   intersection,
-  slotRange,
+  slotsIn,
   slotsOf,
   slotsText,
+  slotsWithOwner,
   union,
   without,
 } from './slots';
@@ -70,16 +71,12 @@ export function onClaim(node: NodeState, claim: Claim, out: Outbox): void {
  */
 function believable({ cluster, server }: NodeState, claim: Claim): SlotSet {
   const { ownership, table, unclaimed, importing } = cluster;
-  let taken = NO_SLOTS;
-  eachPiece(ownership, claim.slots, (first, last, owner) => {
-    if (owner === claim.by) return;
-    const piece = slotRange(first, last);
-    const older = owner === NOBODY || (table.configEpoch[owner] as number) < claim.configEpoch;
-    taken = union(taken, older ? piece : intersection(piece, unclaimed));
-  });
+  const others = slotsWithOwner(ownership, claim.slots, (owner) => owner !== claim.by);
+  const isOlder = (owner: number): boolean =>
+    owner === NOBODY || (table.configEpoch[owner] as number) < claim.configEpoch;
+  const taken = union(slotsWithOwner(ownership, others, isOlder), intersection(others, unclaimed));
   if (traitsOf(server).replicatesOpenSlots) return taken;
-  for (const slot of importing.keys()) taken = without(taken, slotRange(slot, slot));
-  return taken;
+  return without(taken, slotsIn([...importing.keys()].map((slot) => [slot, slot])));
 }
 
 function adopt(cluster: ClusterState, claim: Claim, taken: SlotSet, out: Outbox): NoteNumber {

@@ -7,6 +7,7 @@ import { iAmMaster, quorum } from '../cluster/cluster';
 import { FAIL, PFAIL, eachNode, hasFlag, isMaster, isVoter, masterOf } from '../cluster/table';
 import { eachRun } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
+import { rangesByOwner } from '../survey/ring';
 import { nameOfId, survey } from '../survey/survey';
 import type { Range, Segment, SentinelView, ServerView, Survey } from '../survey/view';
 import { noRelations } from '../survey/noRelations';
@@ -60,7 +61,7 @@ function ofNode(run: RunState, seen: SeenNode, { nodes }: Survey): Held {
   const { table, ownership, id: myself } = seen.cluster;
   const byName = new Map(nodes.map((view) => [view.name, view]));
   const ring: Segment[] = [];
-  const slots = new Map<number, Range[]>();
+  const slots = rangesByOwner(ownership);
   eachRun(ownership, (first, last, id) => {
     const owner = byName.get(nameOfId(run, id));
     ring.push({
@@ -70,7 +71,6 @@ function ofNode(run: RunState, seen: SeenNode, { nodes }: Survey): Held {
       shard: owner?.shard ?? 0,
       served: owner !== undefined && !hasFlag(table, id, FAIL),
     });
-    slots.set(id, [...(slots.get(id) ?? []), [first, last]]);
   });
   const held: ServerView[] = [];
   eachNode(table, (id) => {

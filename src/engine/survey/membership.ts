@@ -47,9 +47,15 @@ function coverageOf(
 ): Coverage {
   const freeSlots: Range[] = [];
   let [right, wrong] = [0, 0];
+  /** By owner: how many of its ranges lie before this run. */
+  const passed: number[] = [];
   eachRun(ownership, (first, last, id) => {
-    if (id === NOBODY) freeSlots.push([first, last]);
-    else if (slotsOf(id).some((range) => range[0] === first && range[1] === last)) right += 1;
+    if (id === NOBODY) return void freeSlots.push([first, last]);
+    const ranges = slotsOf(id);
+    let at = passed[id] ?? 0;
+    while ((ranges[at]?.[0] ?? first) < first) at++;
+    passed[id] = at;
+    if (ranges[at]?.[0] === first && ranges[at]?.[1] === last) right += 1;
     else wrong += 1;
   });
   return { freeSlots, agrees: wrong === 0 && right === owned };

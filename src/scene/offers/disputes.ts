@@ -1,5 +1,6 @@
 // Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
 // Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
+import { intersection, slotsIn } from '../../engine/cluster/slots';
 import { hasSlots } from '../diagram/servers';
 import { isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
@@ -83,10 +84,8 @@ export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): b
 
 /** Another server has or claims a slot that this one claims. */
 export function sharesSlots(node: ServerView, { servers }: OfferContext): boolean {
-  const own = node.claims ?? node.slots;
+  const own = slotsIn(node.claims ?? node.slots);
   return servers.some(
-    (one) =>
-      one !== node &&
-      [...one.slots, ...(one.claims ?? [])].some(([a, b]) => own.some(([c, d]) => a <= d && c <= b)),
+    (one) => one !== node && intersection(own, slotsIn([...one.slots, ...(one.claims ?? [])])).count > 0,
   );
 }

@@ -24,7 +24,8 @@ export const rangesText = (ranges: readonly Range[]): string =>
 /** A client's slot table by node; null for the slots of which it knows no node. */
 export function slotTableOf(ring: readonly Segment[]): ReadonlyMap<string | null, readonly Range[]> {
   const owned = new Map<string | null, Range[]>();
-  for (const { first, last, owner } of ring) owned.set(owner, [...(owned.get(owner) ?? []), [first, last]]);
+  for (const { owner } of ring) owned.set(owner, []);
+  for (const { first, last, owner } of ring) owned.get(owner)?.push([first, last]);
   return owned;
 }
 

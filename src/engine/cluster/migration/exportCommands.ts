@@ -9,11 +9,11 @@ import type { Reply } from '../../server/reply';
 import type { ClusterState } from '../cluster';
 import type { NodeCall, NodeCommand } from '../commands/subcommand';
 import { INVALID_SLOT, SYNTAX_ERROR, nodeNamed, parseSlot, subcommand } from '../commands/subcommand';
-import { NOBODY, eachPiece, intersection, slotRange } from '../slots';
+import { NOBODY, eachPiece, intersection, slotRange, slotsIn } from '../slots';
 import { fail } from './ending';
 import { waitingBytes } from './limits';
 import { objectionToExport, startTask } from './opening';
-import { ownersOf, rangesText, slotsIn, tasksOf } from './task';
+import { ownersOf, rangesText, tasksOf } from './task';
 import type { Task } from './shapes';
 import { stateText } from './words';
 

@@ -14,11 +14,11 @@ import { OK, array, bulk, error, integer, map } from '../../server/reply';
 import type { Reply } from '../../server/reply';
 import type { NodeCall, NodeCommand } from '../commands/subcommand';
 import { INVALID_SLOT, parseSlot, subcommand } from '../commands/subcommand';
-import { NO_SLOTS, intersection, slotRange, slotsOf, union } from '../slots';
+import { intersection, slotsIn, slotsOf } from '../slots';
 import { fail } from './ending';
 import { filledAmong, trim } from './imports';
 import { sourceOf, startTask } from './opening';
-import { rangesOf, rangesText, slotsIn, tasksOf } from './task';
+import { rangesOf, rangesText, tasksOf } from './task';
 import type { Task } from './shapes';
 import { stateText } from './words';
 
@@ -30,14 +30,13 @@ function readRanges(words: readonly string[]): Range[] | Reply {
   const numbers = words.map(parseSlot).filter((slot) => slot !== null);
   if (numbers.length < words.length) return INVALID_SLOT;
   const ranges = numbers.flatMap((slot, i): Range[] => (i % 2 === 0 ? [[slot, numbers[i + 1] ?? slot]] : []));
-  let slots = NO_SLOTS;
+  let before = -1;
   for (const [first, last] of ranges.toSorted(([a], [b]) => a - b)) {
     if (first > last) return error(`ERR start slot number ${first} is greater than end slot number ${last}`);
-    const [twice] = intersection(slots, slotRange(first, last)).bounds;
-    if (twice !== undefined) return error(`ERR Slot ${twice} specified multiple times`);
-    slots = union(slots, slotRange(first, last));
+    if (first <= before) return error(`ERR Slot ${first} specified multiple times`);
+    before = last;
   }
-  return rangesOf(slots);
+  return rangesOf(slotsIn(ranges));
 }
 
 /** A1. A node has one task at a time. One that has failed gives way. */

@@ -13,7 +13,7 @@ import { traitsOf } from '../../versions';
 import type { ClusterState, NodeState } from '../cluster';
 import { iAmMaster } from '../cluster';
 import { note } from '../notes';
-import { NOBODY, eachPiece, intersection, sameSlots, slotRange } from '../slots';
+import { NOBODY, eachPiece, intersection, sameSlots, slotRange, slotsIn } from '../slots';
 import { isMaster, knows } from '../table';
 import { listAccepted } from './clients';
 import { about, fail } from './ending';
@@ -21,7 +21,7 @@ import { announce, filledAmong, trim } from './imports';
 import { createFlow } from './limits';
 import { connect, tell } from './link';
 import type { Opening } from './link';
-import { addTask, enter, ownersOf, slotsIn, tasksOf } from './task';
+import { addTask, enter, ownersOf, tasksOf } from './task';
 import type { Task } from './shapes';
 
 /** A1. The owner of the slots that a target may ask for, or why it may not. The source checks the same. */

@@ -3,7 +3,7 @@
 import type { Instant } from '../../kernel/time';
 import type { Range } from '../../server/keyspace/dataset';
 import type { ClusterState } from '../cluster';
-import { NO_SLOTS, eachPiece, eachRange, slotRange, union } from '../slots';
+import { eachPiece, eachRange } from '../slots';
 import type { SlotSet } from '../slots';
 import { createFlow } from './limits';
 import type { Phase, Task } from './shapes';
@@ -47,9 +47,6 @@ export function enter(task: Task, phase: Phase, now: Instant): void {
   task.phase = phase;
   task.changedAt = now;
 }
-
-export const slotsIn = (ranges: readonly Range[]): SlotSet =>
-  ranges.reduce((set, [first, last]) => union(set, slotRange(first, last)), NO_SLOTS);
 
 export function rangesOf(slots: SlotSet): Range[] {
   const ranges: Range[] = [];

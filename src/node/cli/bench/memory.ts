@@ -32,5 +32,5 @@ function measureOne({ name, config }: FixedRun, report: Report): void {
 }
 
 export function measureMemory(report: Report): void {
-  for (const run of fixedRuns) if (!run.kills) measureOne(run, report);
+  for (const run of fixedRuns) if (!run.timeline) measureOne(run, report);
 }

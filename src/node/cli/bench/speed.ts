@@ -15,23 +15,28 @@ const PROCESSES = 5;
 export const JOB = 'HASHSLOT_BENCH_JOB';
 
 interface Job {
-  readonly run: FixedRun;
+  /** The name of a fixed run. */
+  readonly name: string;
   /** The built `hashslot/engine` of another version. */
   readonly engine?: string;
 }
 
 /** In the child process: simulated seconds a second. */
 export async function rateOf(job: string): Promise<number> {
-  const { run, engine } = JSON.parse(job) as Job;
+  const { name, engine } = JSON.parse(job) as Job;
+  const { config, seconds, timeline = [] } = fixedRuns.find((run) => run.name === name) as FixedRun;
   const version = engine
     ? ((await import(/* @vite-ignore */ pathToFileURL(engine).href)) as { create: typeof create })
     : { create };
   const ms = elapsedMs(() => {
-    const simulation = version.create(run.config, SEED);
-    if (run.kills) simulation.act({ type: 'kill', id: 'n1' });
-    simulation.runUntil((run.seconds * 1_000_000) as Instant);
+    const simulation = version.create(config, SEED);
+    for (const { at, action } of timeline) {
+      simulation.runUntil(at);
+      simulation.act(action);
+    }
+    simulation.runUntil((seconds * 1_000_000) as Instant);
   });
-  return (run.seconds * 1000) / ms;
+  return (seconds * 1000) / ms;
 }
 
 function inNewProcess(job: Job): number {
@@ -41,12 +46,12 @@ function inNewProcess(job: Job): number {
 
 /** Another version takes turns with this one, so that a change in the computer's speed hits both. */
 export function measureSpeed(report: Report, against?: string): void {
-  for (const run of fixedRuns) {
+  for (const { name } of fixedRuns) {
     const rounds = Array.from({ length: PROCESSES }, () => ({
-      own: inNewProcess({ run }),
-      other: against ? inNewProcess({ run, engine: against }) : NaN,
+      own: inNewProcess({ name }),
+      other: against ? inNewProcess({ name, engine: against }) : NaN,
     }));
-    report(`rate-${run.name}`, median(rounds.map(({ own }) => own)), 'simulated-s/s');
-    if (against) report(`ratio-${run.name}`, median(rounds.map(({ own, other }) => own / other)), 'ratio');
+    report(`rate-${name}`, median(rounds.map(({ own }) => own)), 'simulated-s/s');
+    if (against) report(`ratio-${name}`, median(rounds.map(({ own, other }) => own / other)), 'ratio');
   }
 }

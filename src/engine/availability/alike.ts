@@ -1,0 +1,90 @@
+// Scattered slots make thousands of stretches, but only a few kinds of them. So a client's way is followed once for each kind.
+// Source: SPEC V3. Boundary: gives the answers of cluster.ts, only sooner.
+import type { ClusterState, NodeState } from '../cluster/cluster';
+import { SLOTS, eachRun } from '../cluster/slots';
+import type { Ownership } from '../cluster/slots';
+import type { Blocker } from '../survey/view';
+import type { Caller } from './attempt';
+import { stretchFrom } from './cluster';
+import type { Stretch } from './cluster';
+
+/** The ring, cut wherever a map changes its owner. Both arrays are by slot. */
+interface Pieces {
+  readonly maps: readonly Ownership[];
+  /** The last slot of the piece. */
+  readonly lasts: Uint16Array;
+  /** Two pieces are of one kind if each map gives them the same owner, and ends a run with both or with neither. */
+  readonly kinds: Uint16Array;
+}
+
+const areEqual = (a: Ownership, b: Ownership): boolean =>
+  a.firsts.length === b.firsts.length &&
+  a.firsts.every((first, run) => first === b.firsts[run] && a.owners[run] === b.owners[run]);
+
+function cut(maps: readonly Ownership[]): Pieces {
+  const different: Ownership[] = [];
+  for (const map of maps) if (!different.some((other) => areEqual(map, other))) different.push(map);
+  const [lasts, kinds] = [new Uint16Array(SLOTS).fill(SLOTS - 1), new Uint16Array(SLOTS)];
+  for (const map of different)
+    eachRun(map, (first, last) => {
+      for (let slot = first; slot <= last; slot++) if (last < (lasts[slot] as number)) lasts[slot] = last;
+    });
+  for (const map of different) {
+    const numbers = new Map<number, number>();
+    eachRun(map, (first, last, owner) => {
+      for (let slot = first; slot <= last; slot++) {
+        const name = (2 * owner + Number(lasts[slot] === last)) * SLOTS + (kinds[slot] as number);
+        if (!numbers.has(name)) numbers.set(name, numbers.size);
+        kinds[slot] = numbers.get(name) as number;
+      }
+    });
+  }
+  return { maps, lasts, kinds };
+}
+
+/** By the first of the maps. They are immutable, so no run can tell that their pieces are remembered. */
+const latest = new WeakMap<Ownership, Pieces>();
+
+function piecesOf(clusters: readonly ClusterState[]): Pieces {
+  const maps = [...new Set(clusters.map(({ ownership }) => ownership))];
+  const known = latest.get(maps[0] as Ownership);
+  if (known?.maps.length === maps.length && known.maps.every((map, i) => map === maps[i])) return known;
+  const pieces = cut(maps);
+  latest.set(maps[0] as Ownership, pieces);
+  return pieces;
+}
+
+/** With fewer runs in every map, it is faster to look at each stretch. */
+const MANY_RUNS = 1000;
+
+/** Returns `stretchFrom` for this caller. It holds until the run changes. */
+export function stretchesFor(caller: Caller): (slot: number) => Stretch {
+  const { run, client } = caller;
+  const isScattered = run.processes.some(
+    ({ kind, state }) => kind === 'node' && (state as NodeState).cluster.ownership.firsts.length > MANY_RUNS,
+  );
+  if (!isScattered) return (slot) => stretchFrom(caller, slot);
+  const clusters = run.processes.flatMap(({ kind, state }) =>
+    kind === 'node' ? (state as NodeState).cluster : [],
+  );
+  const { lasts, kinds } = piecesOf(clusters);
+  /** The ends of the pieces that have a migrating slot, or end just before one. */
+  const special = new Set(
+    clusters.flatMap(({ migrating }) =>
+      [...migrating.keys()].flatMap((slot) => [lasts[slot - 1], lasts[slot]]),
+    ),
+  );
+  /** By kind, and by the node that the client asks first. */
+  const verdicts: (Blocker | null | undefined)[][] = [];
+  return (slot) => {
+    const last = lasts[slot] as number;
+    if (last === SLOTS - 1 || (special.size > 0 && special.has(last))) return stretchFrom(caller, slot);
+    const ofKind = (verdicts[kinds[slot] as number] ??= []);
+    const asked = (client?.table[slot] ?? -1) + 1;
+    const blocker = ofKind[asked];
+    if (blocker !== undefined) return { last, blocker };
+    const stretch = stretchFrom(caller, slot);
+    if (stretch.last === last) ofKind[asked] = stretch.blocker;
+    return stretch;
+  };
+}
