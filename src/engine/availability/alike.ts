@@ -1,7 +1,7 @@
 // Scattered slots make thousands of stretches, but only a few kinds of them. So a client's way is followed once for each kind.
 // Source: SPEC V3. Boundary: gives the answers of cluster.ts, only sooner.
 import type { ClusterState, NodeState } from '../cluster/cluster';
-import { SLOTS, eachRun } from '../cluster/slots';
+import { SLOTS, eachRun, perMap } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
 import type { Blocker } from '../survey/view';
 import type { Caller } from './attempt';
@@ -42,16 +42,15 @@ function cut(maps: readonly Ownership[]): Pieces {
   return { maps, lasts, kinds };
 }
 
-/** By the first of the maps. They are immutable, so no run can tell that their pieces are remembered. */
-const latest = new WeakMap<Ownership, Pieces>();
+/** The latest pieces that were cut with this map as the first. */
+const latestWith = perMap((): { pieces?: Pieces } => ({}));
 
 function piecesOf(clusters: readonly ClusterState[]): Pieces {
   const maps = [...new Set(clusters.map(({ ownership }) => ownership))];
-  const known = latest.get(maps[0] as Ownership);
+  const latest = latestWith(maps[0] as Ownership);
+  const known = latest.pieces;
   if (known?.maps.length === maps.length && known.maps.every((map, i) => map === maps[i])) return known;
-  const pieces = cut(maps);
-  latest.set(maps[0] as Ownership, pieces);
-  return pieces;
+  return (latest.pieces = cut(maps));
 }
 
 /** With fewer runs in every map, it is faster to look at each stretch. */

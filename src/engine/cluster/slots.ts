@@ -189,7 +189,7 @@ export function slotsWithOwner(
 }
 
 /** Computes once for each map. Maps are immutable, so no run can tell. */
-function perMap<T>(compute: (ownership: Ownership) => T): (ownership: Ownership) => T {
+export function perMap<T>(compute: (ownership: Ownership) => T): (ownership: Ownership) => T {
   const known = new WeakMap<Ownership, T>();
   return (ownership) => {
     if (!known.has(ownership)) known.set(ownership, compute(ownership));

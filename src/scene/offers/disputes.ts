@@ -1,6 +1,6 @@
 // Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
 // Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
-import { intersection, slotsIn } from '../../engine/cluster/slots';
+import { SLOTS } from '../diagram/geometry';
 import { hasSlots } from '../diagram/servers';
 import { isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
@@ -84,8 +84,11 @@ export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): b
 
 /** Another server has or claims a slot that this one claims. */
 export function sharesSlots(node: ServerView, { servers }: OfferContext): boolean {
-  const own = slotsIn(node.claims ?? node.slots);
+  const own = new Uint8Array(SLOTS);
+  for (const [first, last] of node.claims ?? node.slots) own.fill(1, first, last + 1);
   return servers.some(
-    (one) => one !== node && intersection(own, slotsIn([...one.slots, ...(one.claims ?? [])])).count > 0,
+    (one) =>
+      one !== node &&
+      [...one.slots, ...(one.claims ?? [])].some(([a, b]) => own.subarray(a, b + 1).includes(1)),
   );
 }

@@ -3,7 +3,7 @@
 import type { Instant } from '../../kernel/time';
 import type { Range } from '../../server/keyspace/dataset';
 import type { ClusterState } from '../cluster';
-import { eachPiece, eachRange } from '../slots';
+import { eachPiece, eachRange, slotsIn } from '../slots';
 import type { SlotSet } from '../slots';
 import { createFlow } from './limits';
 import type { Phase, Task } from './shapes';

@@ -103,7 +103,7 @@ function readerOf(texts: readonly string[]): (fullName: string) => CommandSpec |
   };
 }
 
-const textsOf70 = [dataCommandSpecs, serverCommandSpecs];
+const textsOf70: readonly string[] = [dataCommandSpecs, serverCommandSpecs];
 
 /** Finds one command of 7.0.15. */
 export const readSpec = readerOf(textsOf70);

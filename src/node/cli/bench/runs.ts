@@ -1,8 +1,7 @@
 // The fixed runs that are timed, in Node and in the page's worker. docs/benchmarks.md lists them.
+import { keySlot } from '../../../engine';
 import type { Config } from '../../../engine';
-import { SLOTS } from '../../../engine/cluster/slots';
 import type { Action, Instant, TimedAction } from '../../../engine/record';
-import { placeOf } from '../../../engine/server/keyspace/table';
 
 export interface FixedRun {
   readonly name: string;
@@ -13,6 +12,7 @@ export interface FixedRun {
 }
 
 export const SEED = 7;
+const SLOTS = 16_384;
 
 const large = { replicas: 1, 'cluster-node-timeout': 15_000 };
 
@@ -57,10 +57,7 @@ function formedByHand(name: string, masterOf: (slot: number) => number): FixedRu
   };
 }
 
-export const scatteredSlots = formedByHand(
-  '6-nodes-scattered-slots',
-  (slot) => 1 + ((placeOf(`${slot}`) >>> 0) % 3),
-);
+export const scatteredSlots = formedByHand('6-nodes-scattered-slots', (slot) => 1 + (keySlot(`${slot}`) % 3));
 
 export const fixedRuns: readonly FixedRun[] = [
   { name: '6-nodes', config: { masters: 3, replicas: 1, rate: 100 }, seconds: 3600 },
