@@ -45,6 +45,24 @@ describe('a stored run', () => {
   });
 });
 
+describe('what was made under rules 4', () => {
+  test.each([
+    ['rules-4-handed-own.txt --lesson rules-4-own-lesson.link.txt', ',reached,1 of 2,1,'],
+    ['rules-4-handed-lost.txt', ',reached,0 of 3,2,'],
+  ])('work keeps its mark: check %s', async (words, mark) => {
+    const { out } = await call(`check ${words} --names rules-4-names.txt --csv`);
+    expect(out).toContain(mark);
+    expect(out).not.toContain('another version of Hashslot');
+  });
+
+  test('a finished study is printed with its version', async () => {
+    const { out } = await call(
+      'study rules-4-study.txt --runs 3 --vary version=redis-7.0,valkey-9.1 --keep rules-4-study-keep.jsonl',
+    );
+    expect(out).toContain(`${read('rules-4-study-expected.txt')}\nComputed by hashslot 0.1.0, rules 4.`);
+  });
+});
+
 describe('a study of rules 3', () => {
   const STUDY = 'study study.txt --vary cluster-node-timeout=1000,2000 --threads 1';
   const MERGE = 'study --merge study-shard-1.jsonl study-shard-2.jsonl';

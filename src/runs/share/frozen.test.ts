@@ -39,7 +39,7 @@ const released = join(import.meta.dirname, 'testdata/released');
 describe('what people saved with earlier releases', () => {
   test.each(readdirSync(released))('opens whole, and is the same run: %s', async (name) => {
     const text = readFileSync(join(released, name), 'utf8').trim();
-    const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace('#', ''));
+    const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace(/^[^#]*#/, ''));
     if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
     expect(run.timeline.length).toBeGreaterThan(0);
     expect(isSameRun(hashOf(run), run.hash ?? '')).toBe(true);

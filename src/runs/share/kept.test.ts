@@ -60,6 +60,14 @@ describe('a kept run', () => {
     ]);
   });
 
+  test('of rules 4 opens whole', () => {
+    const found = readKept(
+      readFileSync(join(import.meta.dirname, 'testdata/released-kept-rules-4.txt'), 'utf8'),
+    );
+    expect(found).toMatchObject({ rules: 4, seed: 25, at: 11_954_327, config: { version: 'valkey-9.1' } });
+    expect(found?.branches.flatMap(({ own }) => own.map(printTimed))).toEqual(['2s kill n1']);
+  });
+
   test('from a release that did not count what the world does by itself has that of its preset', () => {
     const { given: _, ...older } = JSON.parse(printKept({ ...run, preset: 'partition' })) as typeof run;
     expect(readKept(JSON.stringify(older))?.given).toBe(1);

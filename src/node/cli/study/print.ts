@@ -14,7 +14,7 @@ import type { Block, Done, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly summary: Summary;
-  /** Empty if the transcript cannot be read, and in a study of another release, which is printed as it was. */
+  /** Empty if the transcript cannot be read, and in a study of rules 3 or less, which is printed as it was. */
   readonly versions: readonly Version[];
   /** In how many runs the time to agreement is `never`, and what that means. Null if in none. */
   readonly unagreed: string | null;
@@ -42,12 +42,14 @@ function unagreedIn(transcript: string, done: readonly Done[]): string | null {
     : `${runs(times)}: ${disagreements[script.world.config.deployment]}`;
 }
 
+const isBeforeVersions = (by: string): boolean => /\brules [1-3]$/.test(by);
+
 export const rowsOf = ({ blocks, by }: Study, done: readonly Done[]): readonly Row[] =>
   blocks.flatMap(({ setting, load, transcript }, block): readonly Row[] => {
     const own = done.filter((one) => one.block === block);
     const summary = summarise(own);
     if (!summary) return [];
-    if (by !== maker) return [{ setting, load, summary, versions: [], unagreed: null }];
+    if (isBeforeVersions(by)) return [{ setting, load, summary, versions: [], unagreed: null }];
     return [
       { setting, load, summary, versions: versionsIn(transcript), unagreed: unagreedIn(transcript, own) },
     ];
