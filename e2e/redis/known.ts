@@ -12,8 +12,11 @@ export type Reason = 'writableReplica' | 'publishedToOneself' | 'farInstants' | 
 /** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/simulated.md. */
 export const newerReasons = {
   dataCommand:
-    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the event of an expiry in the past, the fields of XINFO, the frequency of a key after RENAME or MOVE.',
-  encodedAs70: 'Values are encoded as on 7.0, so a file with a small set has a few bytes more.',
+    'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the frequency of a key after RENAME or MOVE.',
+  encodedAs70:
+    'Values are encoded as on 7.0, so a file with a small set has a few bytes more, and the payload of a stream does not say when a consumer was last active.',
+  scriptDetail:
+    'Redis 8.8 leaves a line break in the error of a script, and logs the slow commands of a script without an address.',
   migrateWithoutKeys:
     'MIGRATE with KEYS and no key answers NOKEY. Redis 8.8 redirects it by its empty key argument.',
   oldReport:
@@ -54,12 +57,15 @@ const onBoth: readonly Difference[] = [
   ...all('dataCommand', 'scan', 'node n1 SCAN -1 MATCH nothing', 'node n1 SCAN " 0"'),
   ...all('dataCommand', 'eviction', 'node n1 OBJECT FREQ r'),
   ...all('encodedAs70', 'read-back', 'node n1 INFO persistence'),
+  ...all('encodedAs70', 'streams', 'node n1 DUMP s'),
+  ...all('encodedAs70', 'streams-kept', 'node n1 DUMP b', 'node n2 XINFO STREAM b FULL'),
   ...all('debugSubcommand', 'expert', 'node n1 DEBUG DICT-RESIZING 1'),
 ];
 
 const onRedis88: readonly Difference[] = [
   ...onBoth,
-  ...all('dataCommand', 'matrix-stream', 'node n4#2 XINFO STREAM {b}k1', 'node n1 XINFO STREAM {b}k1'),
+  ...all('scriptDetail', 'script-api', String.raw`node n1 EVAL "error('two\\nlines', 0)" 0`),
+  ...all('scriptDetail', 'script-commands', 'node n1 SLOWLOG GET 2'),
   ...all('migrateWithoutKeys', 'migrate', 'node n3 MIGRATE 127.0.0.1 7000 "" 0 1000 KEYS'),
 ];
 
@@ -67,7 +73,6 @@ const onValkey91: readonly Difference[] = [
   ...onBoth,
   ...all('oldReport', 'sentinel-down', 'run for=8500ms'),
   ...all('dataCommand', 'scan', 'node n1 SCAN 0 TYPE nope'),
-  ...all('dataCommand', 'expert', 'node n1 EXPIRE e3 -1'),
 ];
 
 const differencesOn = row(differences, onRedis88, onValkey91);

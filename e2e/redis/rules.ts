@@ -69,7 +69,7 @@ export const masks: readonly Mask[] = [
   },
   {
     of: /^x(?:pending|info consumers)/i,
-    find: /(?<=(?:^ +3\) |"idle"\n +6\) |"idle" => )\(integer\) )\d+/gm,
+    find: /(?<=(?:^ +3\) |"(?:idle|inactive)"\n +[68]\) |"(?:idle|inactive)" => )\(integer\) )\d+/gm,
     show: (value) => near(value, 100_000),
     why: 'milliseconds go by',
   },

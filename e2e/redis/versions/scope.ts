@@ -1,15 +1,14 @@
-// What is compared on Redis 8.8 and Valkey 9.1. Data commands, scripts, HELP, MEMORY and encodings follow 7.0 in every version.
+// What is compared on Redis 8.8 and Valkey 9.1. Data commands, HELP, MEMORY and encodings follow 7.0 in every version.
 import { DEFAULT_VERSION } from '../../../src/engine';
 import type { Block } from '../canon';
 import { compareBlocks } from '../compare';
 import type { Comparison } from '../compare';
 import type { Scenario } from '../scenario';
 
-/** The scenarios that are only about data commands, scripts and encodings. Single such replies in others are listed in known.ts. */
+/** The scenarios that are only about data commands and encodings. Single such replies in others are listed in known.ts. */
 const aboutData: ReadonlySet<string> = new Set(
   `big-numbers bits collection-encodings encodings hashes lists lists-drawn odd-collections odd-expired odd-keys odd-strings payloads
-   script-api script-cluster script-commands script-replication
-   sets sets-drawn stream-groups streams streams-drawn streams-kept strings zsets zsets-drawn`.split(/\s+/),
+   sets sets-drawn streams-drawn strings zsets zsets-drawn`.split(/\s+/),
 );
 
 export const runsOnEveryVersion = ({ name }: Scenario): boolean => !aboutData.has(name);

@@ -1,7 +1,7 @@
 // A node that begins anew: it forgets all others and owns nothing. After a hard reset it also has a new id.
 // Source: SPEC S21; clusterReset. Boundary: the command decides whether it may happen.
 import type { NoteNumber, Outbox } from '../kernel/process';
-import { emptyDataset, randomId, stopReplicating } from '../server';
+import { emptyDataset, leaveSlots, randomId, stopReplicating } from '../server';
 import { resetManualFailover } from './attempt';
 import type { ClusterState, NodeState } from './cluster';
 import { iAmMaster } from './cluster';
@@ -37,6 +37,7 @@ export function resetNode(node: NodeState, how: 'soft' | 'hard', cause: NoteNumb
   const reset = note(out, { type: 'nodeReset', how, causes: [cause] });
   if (!iAmMaster(cluster)) becomeEmptyMaster(node, reset, out);
   if (traitsOf(server).spreadsForget) cluster.forgotten.clear();
+  if (traitsOf(server).dropsForeignChannels) leaveSlots(server, () => true, reset, out);
   cluster.unlisted = noEntries();
   resetManualFailover(node, out);
   closeAllSlots(cluster);

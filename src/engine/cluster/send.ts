@@ -3,7 +3,7 @@
 import type { ConnectionId, Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { after, milliseconds } from '../kernel/time';
-import { replicationOffset } from '../server';
+import { announcedOffset } from '../server';
 import type { ClusterState, NodeState } from './cluster';
 import { iAmMaster, myMaster, myShard } from './cluster';
 import { linkTo } from './links';
@@ -71,7 +71,7 @@ export function buildHeader({ server, cluster }: NodeState): Header {
   const flags = flagsOf(table, id) & WIRE_FLAGS;
   const paused = cluster.attempt !== null && iAmMaster(cluster);
   const sawMasterFail = cluster.sawMasterFail.size > 0 && cluster.sawMasterFail.has(id);
-  const offset = replicationOffset(server);
+  const offset = announcedOffset(server);
   const configEpoch = table.configEpoch[shard] as number;
   const hostname = hostnameOf(table, id);
   const shardId = shardIdOf(table, id);

@@ -3,7 +3,7 @@
 import type { Outbox } from '../kernel/process';
 import type { Reply } from '../server/reply';
 import { array, bulk, integer, map } from '../server/reply';
-import { replicationOffset } from '../server';
+import { announcedOffset } from '../server';
 import { clientAddress, endpointOf } from './announce';
 import type { NodeState } from './cluster';
 import { CLOCK_BASE_MS } from './cluster';
@@ -23,17 +23,24 @@ type Texts = Pick<Outbox, 'textOf'>;
 
 /** For each range its owner, and then those of its replicas that clients can use. */
 export function slotsReply(node: NodeState, texts: Texts): Reply {
-  const { ownership, table } = node.cluster;
+  const { ownership } = node.cluster;
   const items: Reply[] = [];
   const nodes: Reply[][] = [];
   eachRun(ownership, (first, last, owner) => {
     if (owner === NOBODY) return;
-    nodes[owner] ??= [owner, ...replicasInOrder(table, owner).filter((id) => isOfUse(node, id))].map((id) =>
-      nodeReply(node, id, texts),
+    nodes[owner] ??= [owner, ...listedReplicas(node, owner, texts).filter((id) => isOfUse(node, id))].map(
+      (id) => nodeReply(node, id, texts),
     );
     items.push(array([integer(first), integer(last), ...nodes[owner]]));
   });
   return array(items);
+}
+
+/** S12. */
+function listedReplicas({ cluster, server }: NodeState, master: number, texts: Texts): number[] {
+  const replicas = replicasInOrder(cluster.table, master);
+  if (!traitsOf(server).sortsReplicas) return replicas;
+  return replicas.toSorted((a, b) => (texts.textOf(a) < texts.textOf(b) ? -1 : 1));
 }
 
 /** S28. Where clients find a node, and then what else is known of its place. */
@@ -63,7 +70,7 @@ const isOfUse = (node: NodeState, id: number): boolean =>
   !hasFlag(node.cluster.table, id, FAIL) && offsetOf(node, id) !== 0;
 
 const offsetOf = ({ cluster, server }: NodeState, id: number): number =>
-  id === cluster.id ? replicationOffset(server) : (cluster.table.offset[id] as number);
+  id === cluster.id ? announcedOffset(server) : (cluster.table.offset[id] as number);
 
 // ── CLUSTER SHARDS ─────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -142,4 +149,4 @@ export function linksReply({ cluster: { table }, server }: NodeState, texts: Tex
 
 /** The replicas of a master as CLUSTER NODES describes them. */
 export const nodeLines = (node: NodeState, master: number, texts: Texts): string[] =>
-  replicasInOrder(node.cluster.table, master).map((id) => nodeLine(node, id, texts));
+  listedReplicas(node, master, texts).map((id) => nodeLine(node, id, texts));

@@ -1,7 +1,7 @@
 // What a won election means, and its opposite: a node that becomes the replica of another.
 // Source: SPEC E8, S6; clusterFailoverReplaceYourMaster, clusterSetMaster. Boundary: whether it may happen is decided elsewhere.
 import type { NoteNumber, Outbox } from '../kernel/process';
-import { replicateFrom, stopReplicating } from '../server';
+import { leaveSlots, replicateFrom, stopReplicating } from '../server';
 import { note as serverNote } from '../server/notes';
 import { endElection, resetManualFailover } from './attempt';
 import type { ClusterState, Election, NodeState } from './cluster';
@@ -11,7 +11,7 @@ import { peerAddress } from './links';
 import { note } from './notes';
 import { setOwner } from './ownership';
 import { follow, markMaster, markReplica } from './roles';
-import { slotsOf, slotsText } from './slots';
+import { contains, slotsOf, slotsText } from './slots';
 import { updateState } from './state';
 import { inSameShard, joinShard } from './shardIds';
 import { masterOf } from './table';
@@ -94,6 +94,10 @@ export function becomeReplicaOf(node: NodeState, master: number, order: NoteNumb
   const { ip, port } = peerAddress(table, master, out);
   replicateFrom(server, { ip, port }, order, out);
   if (isStranger) forgetOldMaster(server);
+  if (traits.dropsForeignChannels) {
+    const served = slotsOf(cluster.ownership, master);
+    leaveSlots(server, (slot) => !contains(served, slot), order, out);
+  }
   if (traits.redirectsWaitingClients) redirectWaiting(node, { routeWaiting }, out);
   resetManualFailover(node, out);
   endElection(node);

@@ -20,6 +20,7 @@ export {
   isReplica,
   replicaLink,
   replicateFrom,
+  announcedOffset,
   replicationOffset,
   stopReplicating,
 } from './replication/link';

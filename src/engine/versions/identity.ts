@@ -45,7 +45,7 @@ export const identityTraits = {
   omitsNoArguments: row(false, true, false),
   /** U8. The error for a command that a transaction may not have names it. */
   namesCommandInTransaction: row(false, false, true),
-  /** U8. A timeout whose end does not fit into 64 bits is an error. */
+  /** U13. A timeout whose end does not fit into 64 bits is an error. */
   refusesEndlessTimeout: row(false, true, true),
   /** U8. What is wrong with a number of bytes beyond 64 bits: nothing, or that it is no memory value. */
   refusesEndlessMemory: row(false, false, true),

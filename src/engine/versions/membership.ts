@@ -44,8 +44,8 @@ export const membershipTraits = {
   replicatesOpenSlots: row(false, false, true),
   /** M4. A transaction is asked about an open slot only at EXEC. MOVE and COPY to another database get TRYAGAIN. */
   checksOpenSlotAtExec: row(false, false, true),
-  /** M7. A waiting command is routed again when its key is ready. */
-  routesWhenReady: row(false, true, true),
+  /** S12. CLUSTER SLOTS and REPLICAS list a master's replicas by their ids. */
+  sortsReplicas: row(false, false, true),
   /** S11. Keys of several slots are refused before the first one's owner is looked up. */
   checksSlotsFirst: row(false, true, true),
   /** S11. SUNSUBSCRIBE is answered by any node. */

@@ -1,6 +1,7 @@
 // The table of traits: how the versions differ, each difference named after its behaviour. Source: real servers (e2e/redis).
 // Boundary: a process reads only its own traits. What it needs to know of another one travels in a message.
 import { cliTraits } from './cli';
+import { commandTraits } from './commands';
 import { electionTraits } from './election';
 import { identityTraits } from './identity';
 import { membershipTraits } from './membership';
@@ -8,6 +9,7 @@ import { migrationTraits } from './migration';
 import { versions } from './names';
 import type { Version } from './names';
 import { replicationTraits } from './replication';
+import { scriptTraits } from './scripts';
 
 const table = {
   ...identityTraits,
@@ -15,6 +17,8 @@ const table = {
   ...membershipTraits,
   ...migrationTraits,
   ...replicationTraits,
+  ...commandTraits,
+  ...scriptTraits,
   ...cliTraits,
 } as const;
 

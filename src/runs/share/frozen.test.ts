@@ -36,14 +36,20 @@ async function opened(link: string): Promise<SharedRun> {
 
 const released = join(import.meta.dirname, 'testdata/released');
 
+/** Since rules 5, Redis 8.8 sends its replicas one more command for each XREADGROUP. */
+const changed: ReadonlySet<string> = new Set(['rules-4-scripts.link.txt']);
+
 describe('what people saved with earlier releases', () => {
-  test.each(readdirSync(released))('opens whole, and is the same run: %s', async (name) => {
-    const text = readFileSync(join(released, name), 'utf8').trim();
-    const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace(/^[^#]*#/, ''));
-    if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
-    expect(run.timeline.length).toBeGreaterThan(0);
-    expect(isSameRun(hashOf(run), run.hash ?? '')).toBe(true);
-  });
+  test.each(readdirSync(released))(
+    'opens whole, and is the same run unless its rule has changed: %s',
+    async (name) => {
+      const text = readFileSync(join(released, name), 'utf8').trim();
+      const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace(/^[^#]*#/, ''));
+      if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
+      expect(run.timeline.length).toBeGreaterThan(0);
+      expect(isSameRun(hashOf(run), run.hash ?? '')).toBe(!changed.has(name));
+    },
+  );
 });
 
 describe('a link that is out in the world', () => {

@@ -41,7 +41,7 @@ function setSlot(call: NodeCall): Reply | null {
   if ('type' in order) return order;
   const { cluster, server } = call.process;
   if (traitsOf(server).replicatesOpenSlots) {
-    const timeout = readTimeout(call.argv.slice(order.action === 'stable' ? 4 : 5));
+    const timeout = readTimeout(call, call.argv.slice(order.action === 'stable' ? 4 : 5));
     if (typeof timeout !== 'number') return timeout;
     const isFollowed = iAmMaster(cluster) && replicasOf(cluster.table, cluster.id).length > 0;
     const needed = isFollowed && !isReplicated ? countAbleReplicas(server) : 0;
@@ -67,14 +67,13 @@ const countAbleReplicas = ({ clients }: NodeState['server']): number =>
     .length;
 
 /** M8. Words other than TIMEOUT are passed over. */
-function readTimeout(words: readonly string[]): number | Reply {
+function readTimeout(call: NodeCall, words: readonly string[]): number | Reply {
   let timeout: number | Reply = WAIT_MS;
   for (const [i, word] of words.entries()) {
     if (word.toLowerCase() !== 'timeout') continue;
     const given = words[i + 1];
-    timeout = given === undefined ? error('ERR Missing timeout value') : readTimeoutMs(given);
+    timeout = given === undefined ? error('ERR Missing timeout value') : readTimeoutMs(call, given);
     if (typeof timeout !== 'number') return timeout;
-    if (timeout >= 2 ** 63) return error('ERR timeout is out of range');
   }
   return timeout;
 }

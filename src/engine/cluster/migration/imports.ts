@@ -152,13 +152,21 @@ export function stopFollowing(
 }
 
 /** A9. The task is over. The list of past ones has a limit. */
-export function retire({ cluster: { migrations }, server }: NodeState, task: Task, isKept = true): void {
+export function retire(node: NodeState, task: Task, isKept = true): void {
+  const { migrations } = node.cluster;
+  if (migrations === null) return;
+  migrations.current = migrations.current.filter((each) => each !== task);
+  if (isKept) migrations.past = [task, ...migrations.past];
+  trimPast(node);
+}
+
+/** A6. Also called by the cron, since the limit may have been lowered. */
+export function trimPast({ cluster: { migrations }, server }: NodeState): void {
   if (migrations === null) return;
   const { parameters } = server;
-  migrations.current = migrations.current.filter((each) => each !== task);
   const most =
     traitsOf(server).migrationStarter === 'target'
       ? parameters['cluster-slot-migration-max-archived-tasks']
       : parameters['cluster-slot-migration-log-max-len'] - migrations.current.length;
-  if (isKept) migrations.past = [task, ...migrations.past].slice(0, Math.max(0, most));
+  if (migrations.past.length > most) migrations.past = migrations.past.slice(0, Math.max(0, most));
 }

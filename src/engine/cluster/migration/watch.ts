@@ -11,7 +11,7 @@ import { NOBODY } from '../slots';
 import { knows } from '../table';
 import { clientOf } from './clients';
 import { complete, fail } from './ending';
-import { followImports, isHiding, stopFollowing, trimExported } from './imports';
+import { followImports, isHiding, stopFollowing, trimExported, trimPast } from './imports';
 import { lagsForTooLong } from './limits';
 import { hangUp, open, tell } from './link';
 import type { Opening, SlotSync } from './link';
@@ -126,6 +126,7 @@ function follow(node: NodeState, task: Task, out: Outbox): void {
 export function cronForMigrations(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   const { acknowledgesSlotStream } = traitsOf(server);
+  trimPast(node);
   const isSecond = cluster.cronTicks % EVERY_SECOND === 0;
   for (const task of tasksOf(cluster)) {
     if (hasTimedOut(node, task, out)) fail(node, task, { why: 'timeout' }, out);

@@ -19,6 +19,7 @@ import { countError } from './statistics';
 import { join, leave, placeOf } from './touch';
 import { tellReplicas } from '../replication/stream';
 import { syncedReply } from '../persistence/synced';
+import { traitsOf } from '../../versions';
 
 const TIMER = 'blocked';
 
@@ -56,9 +57,9 @@ export function blockForKeys(call: Call<ServerProcess>, awaited: KeysAwaited): R
   return null;
 }
 
-/** C48. The keys that a command looks at: all of them at first, and only the ready one when it is carried out again. */
+/** C48. The keys that a command looks at: all of them, but on 7.0 only the ready one when it is carried out again (U11). */
 export const keysToTry = (call: Call<ServerProcess>, keys: readonly string[]): readonly string[] =>
-  call.readyKey === null ? keys : [call.readyKey];
+  call.readyKey === null || traitsOf(call.process.server).repeatsWaitingCommand ? keys : [call.readyKey];
 
 /** C51. WAIT waits until that many replicas have acknowledged what this client has written. */
 export function blockForReplicas(

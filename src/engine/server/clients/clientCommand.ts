@@ -4,9 +4,8 @@ import { traitsOf } from '../../versions';
 import { milliseconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
 import { container } from '../commands/container';
-import { LLONG_MAX, readRange } from '../commands/integers';
-import { ENDLESS, readTimeoutMs } from '../commands/timeout';
-import { unixTimeMs } from '../keyspace/expiry';
+import { readRange } from '../commands/integers';
+import { isEndless, readTimeoutMs } from '../commands/timeout';
 import type { Call, Command } from '../commands/table';
 import { crash } from '../diagnosis/debug';
 import { recordUnblocked } from '../diagnosis/recording';
@@ -125,16 +124,16 @@ function capa({ argv, client }: ServerCall): Reply {
 }
 
 /** C53. */
-function pause({ argv, process, out }: ServerCall): Reply {
-  const { ignoresLongPauseMode, refusesEndlessTimeout } = traitsOf(process.server);
+function pause(call: ServerCall): Reply {
+  const { argv, process, out } = call;
+  const { ignoresLongPauseMode } = traitsOf(process.server);
   if (argv.length > 4 && !ignoresLongPauseMode) return wrongForm(argv);
   const mode = argv.length === 4 ? argv[3]?.toLowerCase() : 'all';
   if (mode !== 'write' && mode !== 'all') return error('ERR CLIENT PAUSE mode must be WRITE or ALL');
-  const timeout = readTimeoutMs(argv[2] ?? '');
+  const timeout = readTimeoutMs(call, argv[2] ?? '');
   if (typeof timeout !== 'number') return timeout;
   // The end of such a long pause overflows a 64-bit number, so it is in the past before the pause begins.
-  if (timeout + unixTimeMs(process.server, out.now) >= Number(LLONG_MAX))
-    return refusesEndlessTimeout ? ENDLESS : OK;
+  if (isEndless(call, timeout)) return OK;
   const until = (out.now + milliseconds(timeout)) as Instant;
   pauseClients(process.server, 'command', { until, what: mode });
   return OK;

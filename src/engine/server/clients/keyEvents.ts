@@ -6,8 +6,10 @@ import type { Connected, ServerState } from '../state';
 import { deliver } from './pubsub';
 import { tellReaders } from './tracking';
 
+const withLength = (text: string): string => `${text.length}:${text}`;
+
 /**
- * K22, C64. In their order: publishes each event on the key's channel, then on the event's own, if the configuration wants
+ * K22, C64. In their order: publishes each event on the channels of the key, the event and the fields, if the configuration wants
  * them, and tells clients that their copy of a key is old.
  */
 export function tellKeyEvents(server: ServerState, changer: Connected | null, out: Outbox): void {
@@ -19,9 +21,16 @@ export function tellKeyEvents(server: ServerState, changer: Connected | null, ou
       tellReaders(server, happened.key, changer, out);
       continue;
     }
-    const { db, event, key } = happened;
+    const { db, event, key, fields } = happened;
     if (wanted.includes('K')) tell(`__keyspace@${db}__:${key}`, event);
     if (wanted.includes('E')) tell(`__keyevent@${db}__:${event}`, key);
+    if (fields.length === 0) continue;
+    const list = fields.map(withLength).join(',');
+    if (wanted.includes('S')) tell(`__subkeyspace@${db}__:${key}`, `${event}|${list}`);
+    if (wanted.includes('T')) tell(`__subkeyevent@${db}__:${event}`, `${withLength(key)}|${list}`);
+    if (wanted.includes('I') && !key.includes('\n'))
+      for (const field of fields) tell(`__subkeyspaceitem@${db}__:${key}\n${field}`, event);
+    if (wanted.includes('V')) tell(`__subkeyspaceevent@${db}__:${event}|${key}`, list);
   }
 
   function tell(channel: string, message: string): void {

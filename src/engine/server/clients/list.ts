@@ -81,7 +81,7 @@ function buffersOf(
   now: Instant,
 ): Readonly<Record<string, number>> {
   const { blocked, peak, since, subscriptions, tracking, transaction, unread } = client;
-  const buffer = outputBufferOf(server, client, now);
+  const buffer = outputBufferOf(server, client);
   const words = blocked?.request.argv ?? argv;
   const waiting = unread.reduce((sum, { bytes }) => sum + bytes, argv.length === 0 ? 0 : respBytes(argv));
   const isIdle = secondsAgo(client.lastInteraction, now) > 2; // its buffer was given back
@@ -106,6 +106,7 @@ function buffersOf(
     ...client.migration?.output,
     'tot-mem':
       STRUCT +
+      buffer.bytes +
       replies +
       (isIdle ? Math.max(POINTER, waiting) : READ_BUFFER + 6) +
       (lengthOf(words) + POINTER * words.length) +

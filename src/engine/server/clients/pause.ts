@@ -17,9 +17,11 @@ export function pauseClients(server: ServerState, purpose: PausePurpose, { until
   });
 }
 
+/** C53. Postponed clients go on waiting while another pause holds back as much. */
 export function unpauseClients(server: ServerState, purpose: PausePurpose, out: Outbox): void {
+  const before = pausedNow(server);
   server.pauses.delete(purpose);
-  resume(server, out);
+  if (pausedNow(server) !== before) resume(server, out);
 }
 
 /** What is postponed at the moment, or null. During any pause a master's data do not change, so keys do not expire either. */
@@ -29,8 +31,9 @@ export function pausedNow({ pauses }: ServerState): Pause['what'] | null {
 }
 
 /** C53. The request waits, and so do all later ones of the client. */
-export function postpone(client: Connected, request: Request): void {
-  client.blocked = { type: 'pause', request, until: null };
+export function postpone({ blocking }: ServerState, client: Connected, request: Request): void {
+  blocking.postponed += 1;
+  client.blocked = { type: 'pause', request, until: null, turn: blocking.postponed };
 }
 
 export const isPostponed = ({ blocked }: Connected): boolean => blocked?.type === 'pause';
@@ -40,13 +43,13 @@ export const isPostponed = ({ blocked }: Connected): boolean => blocked?.type ==
  * time. Source: checkClientPauseTimeoutAndReturnIfPaused.
  */
 export function endPauses(server: ServerState, out: Outbox): void {
-  let ended = false;
-  for (const [purpose, { until }] of server.pauses)
-    if (until < out.now) ended = server.pauses.delete(purpose) || ended;
-  if (ended) resume(server, out);
+  for (const [purpose, { until }] of server.pauses) if (until < out.now) unpauseClients(server, purpose, out);
 }
 
-/** Every postponed client tries again. If another pause still holds, it is postponed again, in the same order. */
+const turnOf = ({ blocked }: Connected): number => (blocked?.type === 'pause' ? blocked.turn : 0);
+
+/** Every postponed client tries again, in the order of waiting. A pause of writes may postpone it once more. */
 function resume(server: ServerState, out: Outbox): void {
-  for (const client of server.clients.values()) if (isPostponed(client)) unblock(server, client, out);
+  const postponed = [...server.clients.values()].filter(isPostponed);
+  for (const client of postponed.toSorted((a, b) => turnOf(a) - turnOf(b))) unblock(server, client, out);
 }

@@ -117,9 +117,15 @@ function send(
 ): number {
   for (const connection of connections ?? []) {
     const client = server.clients.get(connection);
-    if (client !== undefined) pushTo(client, reply, out, cause);
+    if (connection === server.pubsub.running) server.pubsub.own.push({ reply, cause });
+    else if (client !== undefined) pushTo(client, reply, out, cause);
   }
   return connections?.length ?? 0;
+}
+
+/** U12. Called after the answer to a client. */
+export function sendOwnMessages({ pubsub }: ServerState, client: Connected, out: Outbox): void {
+  for (const { reply, cause } of pubsub.own.splice(0)) pushTo(client, reply, out, cause);
 }
 
 /**

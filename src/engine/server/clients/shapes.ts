@@ -52,7 +52,7 @@ export type Blocked =
       readonly until: Instant | null;
     }
   /** CLIENT PAUSE. Source: BLOCKED_POSTPONE. */
-  | { readonly type: 'pause'; readonly request: Request; readonly until: null }
+  | { readonly type: 'pause'; readonly request: Request; readonly until: null; readonly turn: number }
   /** SHUTDOWN, until the replicas have caught up. */
   | { readonly type: 'shutdown'; readonly request: Request; readonly until: null };
 
@@ -128,6 +128,8 @@ export interface Blocking {
   replicated: ConnectionId[];
   /** Clients that have stopped waiting in this turn. The requests that they have sent meanwhile come next. */
   ended: ConnectionId[];
+  /** C53. How many requests pauses have postponed. It gives each its turn. */
+  postponed: number;
 }
 
 /** Channel or pattern -> its subscribers, in the order in which they came. */
@@ -135,6 +137,9 @@ export interface PubSub {
   readonly channels: Map<string, ConnectionId[]>;
   readonly patterns: Map<string, ConnectionId[]>;
   readonly shardChannels: Map<string, ConnectionId[]>;
+  /** U12. The client whose command runs, and the messages that it gets after the answer. */
+  running: ConnectionId | null;
+  readonly own: { readonly reply: Reply; readonly cause: NoteNumber }[];
 }
 
 /** Source: the counters of struct redisCommand. */
@@ -172,6 +177,9 @@ export interface Statistics {
   wrongPasswords: number;
   expiredByCron: number;
   evictedKeys: number;
+  evictedScripts: number;
+  /** R23. Replicas that were closed for their output buffer. */
+  overfull: number;
   /** Of all commands that the slow log has taken. */
   slow: SlowCount;
 }
@@ -183,12 +191,15 @@ export const createBlocking = (): Blocking => ({
   askReplicas: false,
   replicated: [],
   ended: [],
+  postponed: 0,
 });
 
 export const createPubSub = (): PubSub => ({
   channels: new Map(),
   patterns: new Map(),
   shardChannels: new Map(),
+  running: null,
+  own: [],
 });
 
 export const createStatistics = (): Statistics => ({
@@ -201,10 +212,12 @@ export const createStatistics = (): Statistics => ({
   wrongPasswords: 0,
   expiredByCron: 0,
   evictedKeys: 0,
+  evictedScripts: 0,
+  overfull: 0,
   slow: { count: 0, usec: 0, longest: 0 },
 });
 
 /** K22, C64. What has happened to a key. Without an event: copies of it are old. Without a key: of all keys. */
 export type KeyEvent =
-  | { readonly db: number; readonly event: string; readonly key: string }
+  | { readonly db: number; readonly event: string; readonly key: string; readonly fields: readonly string[] }
   | { readonly event: null; readonly key: string | null };

@@ -2,6 +2,8 @@
 // the calls.
 import type { Reply } from '../reply';
 import type { CommandCount, Statistics } from './shapes';
+import { traitsOf } from '../../versions';
+import type { ServerState } from '../state';
 
 export function countOf({ commands }: Statistics, name: string): CommandCount {
   const known = commands.get(name);
@@ -14,9 +16,29 @@ export function countOf({ commands }: Statistics, name: string): CommandCount {
 /** C61. Counts an error by its first word, whether it is sent or silenced. A first word of more than 30 letters counts as ERR. */
 export function countError(statistics: Statistics, reply: Reply | null): void {
   if (reply?.type !== 'error') return;
-  const [, word = 'ERR'] = /^(\S{1,30}) /.exec(reply.text) ?? [];
-  statistics.errors.set(word, (statistics.errors.get(word) ?? 0) + 1);
+  countCode(statistics, codeOf(reply.text));
+}
+
+const codeOf = (text: string): string => /^(\S{1,30}) /.exec(text)?.[1] ?? 'ERR';
+
+const MOST_CODES = 128;
+const DISABLED = 'ERRORSTATS_DISABLED';
+
+function countCode(statistics: Statistics, code: string): void {
+  const { errors } = statistics;
+  if (!errors.has(DISABLED)) errors.set(code, (errors.get(code) ?? 0) + 1);
   statistics.errorReplies += 1;
+}
+
+/** J9. Counts an error whose code a script may have made up. */
+export function countOwnError(server: ServerState, reply: Reply): void {
+  if (reply.type !== 'error') return;
+  const { statistics } = server;
+  const code = codeOf(reply.text);
+  const isBeyond = statistics.errors.size >= MOST_CODES && !statistics.errors.has(code);
+  const then = isBeyond ? traitsOf(server).tooManyErrorCodes : null;
+  if (then === 'disables') statistics.errors = new Map([[DISABLED, 1]]);
+  countCode(statistics, then === 'overflows' ? 'ERRORSTATS_OVERFLOW' : code);
 }
 
 /** C61. A command was refused. `name` is null if there is no such command. */

@@ -45,7 +45,8 @@ function noFile({ process: { server } }: ServerCall): Reply {
 
 /** J4. The time of the simulation. Within a script it goes on with the script's work. */
 function time({ process: { server }, out, script }: ServerCall): Reply {
-  const worked = script ? out.spend(0 as Duration) + Math.floor(script.meter.steps / stepsPerMicrosecond) : 0;
+  const goesOn = script !== null && !traitsOf(server).hasScriptClock; // J8
+  const worked = goesOn ? out.spend(0 as Duration) + Math.floor(script.meter.steps / stepsPerMicrosecond) : 0;
   const now = (out.now + worked) as typeof out.now;
   const seconds = Math.floor(unixTimeMs(server, now) / 1000);
   return array([bulk(String(seconds)), bulk(String(now % 1_000_000))]);

@@ -22,7 +22,7 @@ function popOne(
   take: (keys: readonly string[]) => Reply | null,
 ): Reply | null {
   const keys = call.argv.slice(1, -1);
-  const timeout = readTimeoutSeconds(call.argv.at(-1) ?? '');
+  const timeout = readTimeoutSeconds(call, call.argv.at(-1) ?? '');
   if (typeof timeout !== 'number') return timeout;
   return take(keysToTry(call, keys)) ?? blockForKeys(call, { keys, awaited, timeout });
 }
@@ -35,7 +35,7 @@ function popSeveral<Where extends string>(
   take: (picking: Picking<Where>) => Reply | null,
 ): Reply | null {
   if ('type' in picking) return picking;
-  const timeout = readTimeoutSeconds(call.argv[1] ?? '');
+  const timeout = readTimeoutSeconds(call, call.argv[1] ?? '');
   if (typeof timeout !== 'number') return timeout;
   const { keys } = picking;
   return take({ ...picking, keys: keysToTry(call, keys) }) ?? blockForKeys(call, { keys, awaited, timeout });
@@ -44,7 +44,7 @@ function popSeveral<Where extends string>(
 /** K54. In a transaction the answer is nil, after a timeout a list of length -1. */
 function move(call: ServerCall, asked: Move | null, [name, ...ends]: readonly string[]): Reply | null {
   if (asked === null) return SYNTAX_ERROR;
-  const timeout = readTimeoutSeconds(call.argv.at(-1) ?? '');
+  const timeout = readTimeoutSeconds(call, call.argv.at(-1) ?? '');
   if (typeof timeout !== 'number') return timeout;
   const { source, target } = asked;
   const moved = moveElement(call, asked, [name ?? '', source, target, ...ends]);

@@ -72,6 +72,18 @@ export function formatDouble(value: number): string {
   return withoutZeros(shifted(digits.replace('.', ''), places));
 }
 
+/** J8. With as few digits as tell the number from all others. Source: d2string of 7.2. */
+export function formatShortest(value: number): string {
+  if (!Number.isFinite(value)) return formatDouble(value);
+  if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value));
+  const [fraction = '', power = ''] = value.toExponential().split('e');
+  const digits = fraction.replace('.', '');
+  const [count, places] = [digits.replace('-', '').length, Number(power)];
+  const zeros = places + 1 - count;
+  if (zeros >= 0) return places < count + 7 ? digits + '0'.repeat(zeros) : value.toExponential();
+  return zeros > -7 || Math.abs(places) < 4 ? shifted(digits, places) : value.toExponential();
+}
+
 /** As a listpack holds a score: a whole number as an integer, with all its digits. Source: double2ll. */
 export const formatScore = (score: number): string =>
   Number.isInteger(score) && Math.abs(score) <= 2 ** 62 ? String(BigInt(score)) : formatDouble(score);

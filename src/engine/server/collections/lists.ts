@@ -8,10 +8,13 @@ import { OK, array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
-import { readLong } from '../commands/integers';
+import { readLong, readSigned } from '../commands/integers';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { clampRange, readTyped, storeTyped, writeTyped } from '../commands/typed';
+import { traitsOf } from '../../versions';
+import { touchKey } from '../clients/touch';
+import { notify } from '../keyspace/events';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -91,7 +94,7 @@ function linsert(call: ServerCall): Reply {
 /** A positive number of occurrences is taken from the head, a negative one from the tail, 0 means all. */
 function lrem(call: ServerCall): Reply {
   const [, key = '', count = '', element = ''] = call.argv;
-  const wanted = readLong(count);
+  const wanted = readSigned(call.process.server, count);
   if (typeof wanted !== 'number') return wanted;
   const list = writeTyped(call, key, 'list');
   if (list === 'wrongtype') return WRONGTYPE;
@@ -115,7 +118,12 @@ function ltrim(call: ServerCall): Reply {
   if (list === null) return OK;
   const [from, to] = clampRange(start, end, lengthOf(list));
   const removed = lengthOf(list) - (to - from);
-  if (removed === 0) return OK;
+  if (removed === 0) {
+    if (traitsOf(call.process.server).touchesUntrimmedList)
+      touchKey(call.process.server, call.client.db, key);
+    notify(call, 'l', 'ltrim', key);
+    return OK;
+  }
   storeTyped(call, key, spliceList(spliceList(list, to, lengthOf(list) - to), 0, from));
   propagateChange(call, removed);
   return OK;

@@ -4,8 +4,8 @@ import { EMPTY_LIST, lengthOf, searchList } from '../keyspace/list';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
-import { LLONG_MIN, readCount, readLong } from '../commands/integers';
+import type { ServerProcess, ServerState } from '../state';
+import { LLONG_MIN, readCount, readSigned } from '../commands/integers';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { readTyped } from '../commands/typed';
@@ -19,7 +19,7 @@ interface Options {
   readonly maxlen: number;
 }
 
-function readOptions(argv: readonly string[]): Options | Reply {
+function readOptions(server: ServerState, argv: readonly string[]): Options | Reply {
   let rank = 1;
   let count: number | null = null;
   let maxlen = 0;
@@ -27,7 +27,7 @@ function readOptions(argv: readonly string[]): Options | Reply {
     const text = argv[i + 1];
     if (text === undefined) return SYNTAX_ERROR;
     const option = argv[i]?.toUpperCase();
-    const value = readOption(option, text);
+    const value = readOption(server, option, text);
     if (typeof value !== 'number') return value;
     if (option === 'RANK') rank = value;
     else if (option === 'COUNT') count = value;
@@ -36,11 +36,12 @@ function readOptions(argv: readonly string[]): Options | Reply {
   return { rank, count, maxlen };
 }
 
-function readOption(option: string | undefined, text: string): number | Reply {
+function readOption(server: ServerState, option: string | undefined, text: string): number | Reply {
   switch (option) {
     case 'RANK': {
+      const rank = readSigned(server, text);
       // C cannot negate this number, and the server then returns the first match from the tail.
-      const rank = text === String(LLONG_MIN) ? -1 : readLong(text);
+      if (typeof rank === 'number' && text === String(LLONG_MIN)) return -1;
       return rank === 0 ? RANK_ZERO : rank;
     }
     case 'COUNT':
@@ -58,7 +59,7 @@ const RANK_ZERO = error(
 
 function lpos(call: Call<ServerProcess>): Reply {
   const [, key = '', element = ''] = call.argv;
-  const options = readOptions(call.argv);
+  const options = readOptions(call.process.server, call.argv);
   if ('type' in options) return options;
   const list = readTyped(call, key, 'list');
   if (list === 'wrongtype') return WRONGTYPE;

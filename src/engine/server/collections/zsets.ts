@@ -9,8 +9,8 @@ import {
 } from '../keyspace/sortedSet';
 import type { ListpackLimits } from '../keyspace/sortedSet';
 import type { SortedSet } from '../keyspace/value';
-import { SYNTAX_ERROR, WRONGTYPE, notSimulated, wrongArity } from '../render';
-import { array, bulk, double, error, integer } from '../reply';
+import { SYNTAX_ERROR, WRONGTYPE, wrongArity } from '../render';
+import { NULL_ARRAY, array, bulk, double, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
@@ -145,15 +145,13 @@ function zmscore(call: ServerCall): Reply {
 function zrank(call: ServerCall, fromTop: boolean): Reply {
   const [name = '', key = '', member = '', option] = call.argv; // only newer versions let an option through
   if (call.argv.length > 4) return wrongArity(name.toLowerCase());
-  if (option !== undefined)
-    return option.toLowerCase() === 'withscore'
-      ? notSimulated(`${name.toUpperCase()} WITHSCORE`)
-      : SYNTAX_ERROR;
+  if (option !== undefined && option.toLowerCase() !== 'withscore') return SYNTAX_ERROR;
   const zset = readTyped(call, key, 'zset');
   if (zset === 'wrongtype') return WRONGTYPE;
   const rank = zset === null ? null : rankOf(zset, member);
-  if (zset === null || rank === null) return NIL;
-  return integer(fromTop ? cardinality(zset) - 1 - rank : rank);
+  if (zset === null || rank === null) return option === undefined ? NIL : NULL_ARRAY;
+  const place = integer(fromTop ? cardinality(zset) - 1 - rank : rank);
+  return option === undefined ? place : array([place, scoreOrNil(zset, member)]);
 }
 
 export const zsetCommands: readonly Command<ServerProcess>[] = [

@@ -14,6 +14,7 @@ import { NOT_AN_INTEGER, parseLong } from './integers';
 import { BEYOND_LONGEST, LONGEST } from './substrings';
 import { command } from './table';
 import type { Call, Command } from './table';
+import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -113,14 +114,22 @@ const onesIn = Uint8Array.from({ length: 256 }, (_, byte) => byte.toString(2).re
 
 function bitcount(call: ServerCall): Reply {
   const [, key = '', first = '0', last = '-1', word] = call.argv;
+  const { checksBitRangeFirst, countsBitsToEnd } = traitsOf(call.process.server);
+  const isMalformed = (call.argv.length === 3 && !countsBitsToEnd) || call.argv.length > 5;
+  const [start, end, unit] = [parseLong(first), parseLong(last), unitOf(word)];
+  const objection = isMalformed
+    ? SYNTAX_ERROR
+    : start === null || end === null
+      ? NOT_AN_INTEGER
+      : SYNTAX_ERROR;
+  if (checksBitRangeFirst && (isMalformed || start === null || end === null || unit === null))
+    return objection;
   const value = lookupKeyRead(call, key)?.value;
   if (value === undefined) return integer(0);
   if (typeof value !== 'string') return WRONGTYPE;
-  if (call.argv.length === 3 || call.argv.length > 5) return SYNTAX_ERROR;
-  const [start, end, unit] = [parseLong(first), parseLong(last), unitOf(word)];
-  if (start === null || end === null) return NOT_AN_INTEGER;
+  if (isMalformed || start === null || end === null) return objection;
   if (start < 0n && start > end) return integer(0);
-  if (unit === null) return SYNTAX_ERROR;
+  if (unit === null) return objection;
   const [from, to] = bitsBetween(value, start, end, unit);
   countBytes(call, (to - from) / 8);
   let ones = 0;
@@ -132,21 +141,27 @@ function bitcount(call: ServerCall): Reply {
   return integer(ones);
 }
 
+function readSearched(words: readonly string[]): readonly [start: bigint, end: bigint, unit: number] | Reply {
+  if (words.length > 3) return SYNTAX_ERROR;
+  const [start, end, unit] = [parseLong(words[0] ?? '0'), parseLong(words[1] ?? '-1'), unitOf(words[2])];
+  if (start === null) return NOT_AN_INTEGER;
+  if (unit === null) return SYNTAX_ERROR;
+  return end === null ? NOT_AN_INTEGER : [start, end, unit];
+}
+
 /** K17. If no end is given, a 0 is found just after the string. */
 function bitpos(call: ServerCall): Reply {
-  const [, key = '', wanted = '', first = '0', last, word] = call.argv;
+  const [, key = '', wanted = '', , last] = call.argv;
   if (parseLong(wanted) === null) return NOT_AN_INTEGER;
   if (wanted !== '0' && wanted !== '1') return error('ERR The bit argument must be 1 or 0.');
   const bit = Number(wanted);
+  const range = readSearched(call.argv.slice(3));
+  if ('type' in range && traitsOf(call.process.server).checksBitRangeFirst) return range;
   const value = lookupKeyRead(call, key)?.value;
   if (value === undefined) return integer(bit === 1 ? -1 : 0);
   if (typeof value !== 'string') return WRONGTYPE;
-  if (call.argv.length > 6) return SYNTAX_ERROR;
-  const [start, end, unit] = [parseLong(first), parseLong(last ?? '-1'), unitOf(word)];
-  if (start === null) return NOT_AN_INTEGER;
-  if (unit === null) return SYNTAX_ERROR;
-  if (end === null) return NOT_AN_INTEGER;
-  const [from, to] = bitsBetween(value, start, end, unit);
+  if ('type' in range) return range;
+  const [from, to] = bitsBetween(value, ...range);
   const without = bit === 1 ? 0 : 0xff;
   let at = from;
   while (at < to && bitAt(value, at) !== bit)

@@ -101,12 +101,15 @@ const namesOtherDatabase = (argv: readonly string[]): boolean =>
   argv.some((word, i) => i >= 3 && word.toLowerCase() === 'db' && (argv[i + 1] ?? '0') !== '0');
 
 export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly string[]): Query {
-  const { call, found } = asked;
+  const { call, found, queued } = asked;
+  const hasShardCommand = queued !== NONE && queued.some(({ name }) => shardCommands.has(name));
   return {
     name: found.name,
     keys,
     write: does(asked, 'write'),
-    shardChannels: shardCommands.has(found.name),
+    shardChannels:
+      shardCommands.has(found.name) ||
+      (hasShardCommand && traitsOf(call.process.server).routesQueuedChannels),
     readonlyClient: call.client.readonly,
     asking: call.client.asking || hasFlag(found, 'asking'),
     queued: call.client.transaction !== null && found.name !== 'exec',
@@ -115,7 +118,7 @@ export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly
 }
 
 /** S11. Asks the deployment about commands with keys. For EXEC these are the keys of all queued commands. */
-export const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused | null => {
+const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused | null => {
   const { call, found, queued, deployment } = asked;
   const keys =
     found.name === 'exec'
@@ -171,7 +174,9 @@ const outOfMemory: Check = (asked) => {
   evict(call.process.server, call.out, incoming);
   if (!isOutOfMemory(call.process.server, incoming)) return null;
   const isQueued = call.client.transaction !== null && !notQueued.has(found.name);
-  return isQueued || does(asked, 'denyoom') ? OUT_OF_MEMORY : null;
+  const isRefused =
+    (isQueued && traitsOf(call.process.server).refusesQueueWithoutMemory) || does(asked, 'denyoom');
+  return isRefused ? OUT_OF_MEMORY : null;
 };
 
 const tooFewReplicas: Check = (asked) =>

@@ -10,6 +10,7 @@ import { closeClient } from '../clients/forget';
 import { feedMonitors } from '../clients/monitor';
 import { tellKeyEvents } from '../clients/keyEvents';
 import { postpone } from '../clients/pause';
+import { sendOwnMessages } from '../clients/pubsub';
 import { timeFor, workOf } from '../clients/serviceTime';
 import type { Transaction } from '../clients/shapes';
 import { countError, countRefusal } from '../clients/statistics';
@@ -34,7 +35,7 @@ import type { Connected, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
 import { adopt, createCall } from './call';
-import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, redirection, refuse } from './checks';
+import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, refuse } from './checks';
 import type { Refused } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
 import type { Found } from './lookup';
@@ -134,10 +135,10 @@ function processCommand<P extends ServerProcess>(
   });
   const declared = asDeclared(found, process.server, request.argv);
   const asked = { call, found: declared, queued: queuedOf(found, call, deployment), deployment };
-  if (awaitsNewMaster(asked)) return postpone(client, request);
+  if (awaitsNewMaster(asked)) return postpone(process.server, client, request);
   const refused = refuse(asked);
   if (refused !== null) return reject(process.server, client, { ...refused, exchange, found }, out);
-  if (isPaused(asked)) return postpone(client, request);
+  if (isPaused(asked)) return postpone(process.server, client, request);
   if (client.transaction === null || atOnce.has(found.name)) carryOut(call, found, deployment);
   else queue(client, client.transaction, request, out);
 }
@@ -186,7 +187,9 @@ function carryOut<P extends ServerProcess>(
   const { server } = process;
   const whole = found.name === 'exec' || runsScript(found.name) ? containing(call, deployment) : call;
   const { offset } = server;
+  if (traitsOf(server).holdsOwnMessages) server.pubsub.running = client.connection;
   const reply = run(whole, found);
+  server.pubsub.running = null;
   const isLocal = whole.wrote !== null && server.master !== null && !client.isMaster;
   const mark = isLocal ? markLocalWrite(server, whole.changes, out.now) : server;
   commitCall(server);
@@ -197,6 +200,7 @@ function carryOut<P extends ServerProcess>(
     answer(client, reply, { exchange, cause: whole.because, write }, out);
     for (const further of whole.further) pushTo(client, further, out);
   }
+  if (server.pubsub.own.length > 0) sendOwnMessages(server, client, out);
   if (server.caches.own.length > 0) tellOwnChanges(server, client, out);
   return reply !== null;
 }
@@ -284,7 +288,11 @@ function observe<P extends ServerProcess>(
     feedMonitors(server, script ? { from: 'lua', db: client.db } : client, argv, out);
   const reader = script?.caller ?? client;
   if (reader.tracking !== null && hasFlag(found, 'readonly') && !runsScript(found.name))
-    rememberKeys(server, reader, script?.keys ?? keysOf(found.command, argv));
+    rememberKeys(
+      server,
+      reader,
+      script && !traitsOf(server).tracksKeysOfCommands ? script.keys : keysOf(found.command, argv),
+    );
 }
 
 /** C48. Commands that waited for a key that is ready are carried out again, each with its own changes in the stream. */
@@ -312,9 +320,12 @@ export function serveReady<P extends ServerProcess>(
         if (isReply(found)) return true;
         const asked = asRequested(request);
         const call = createCall({ process, reports: deployment, client, out, ...asked, readyKey: key });
-        const sent = traitsOf(server).routesWhenReady && redirection({ call, found, queued: [], deployment });
-        if (!sent) return carryOut(call, found, deployment);
-        endWaitingWith(server, client, sent.reply, out, sent.cause); // M7
+        if (!traitsOf(server).repeatsWaitingCommand) return carryOut(call, found, deployment);
+        const again = { call, found, queued: [], deployment };
+        const refused = refuse(again); // U11, M7
+        if (refused !== null) endWaitingWith(server, client, refused.reply, out, refused.cause);
+        else if (isPaused(again)) client.unread.unshift(request);
+        else return carryOut(call, found, deployment);
         return true;
       },
     },

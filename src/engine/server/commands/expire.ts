@@ -1,7 +1,7 @@
 // The time that keys have left: EXPIRE and its relatives, TTL and its relatives, PERSIST. Source: expire.c; SPEC K8.
 import { deleteKey, setExpire } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
-import { unixTimeMs } from '../keyspace/expiry';
+import { notifyPastExpiry, unixTimeMs } from '../keyspace/expiry';
 import { lookupKeyQuietly, lookupKeyWrite } from '../keyspace/lookup';
 import { refusal } from '../render';
 import { error, integer, long } from '../reply';
@@ -36,7 +36,7 @@ const expire =
     if (entry === null || !holds(conditions, entry.expiresAt, Number(expiresAt))) return integer(0);
     if (expiresAt <= BigInt(nowMs) && process.server.master === null && !call.client.isMaster) {
       deleteKey(call, key);
-      notify(call, 'g', 'del', key);
+      notifyPastExpiry(call, key);
       propagateChange(call, 1, deletionOf(process.server, key));
     } else {
       setExpire(call, entry, Number(expiresAt));

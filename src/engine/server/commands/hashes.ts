@@ -29,15 +29,16 @@ const valueOf = (hash: Hash, field = ''): Reply => bulk(fieldValue(hash, field))
 
 interface Change {
   readonly event?: string;
-  readonly count: number;
+  /** Each counts as one change. */
+  readonly fields: readonly string[];
   /** The command that the replicas get, if not the one that came. */
   readonly form?: readonly string[];
 }
 
 /** Stores the new hash and propagates the change. */
-function store(call: ServerCall, hash: Hash, { event, count, form }: Change): void {
-  storeTyped(call, call.argv[1] ?? '', hash, event);
-  propagateChange(call, count, form);
+function store(call: ServerCall, hash: Hash, { event, fields, form }: Change): void {
+  storeTyped(call, call.argv[1] ?? '', hash, event, fields);
+  propagateChange(call, fields.length, form);
 }
 
 /** HSET answers how many fields are new, HMSET only OK. */
@@ -48,7 +49,7 @@ function hset(call: ServerCall): Reply {
   if (before === 'wrongtype') return WRONGTYPE;
   const pairs = rest.flatMap((field, i): Pair[] => (i % 2 === 0 ? [[field, rest[i + 1] ?? '']] : []));
   const after = setFields(before ?? EMPTY_HASH, pairs, call.process.server.parameters);
-  store(call, after, { event: 'hset', count: pairs.length });
+  store(call, after, { event: 'hset', fields: pairs.map(([field]) => field) });
   return name.toLowerCase() === 'hmset' ? OK : integer(hashLength(after) - hashLength(before ?? EMPTY_HASH));
 }
 
@@ -58,7 +59,7 @@ function hsetnx(call: ServerCall): Reply {
   if (before === 'wrongtype') return WRONGTYPE;
   if (before !== null && fieldValue(before, field) !== null) return integer(0);
   const after = setFields(before ?? EMPTY_HASH, [[field, value]], call.process.server.parameters);
-  store(call, after, { event: 'hset', count: 1 });
+  store(call, after, { event: 'hset', fields: [field] });
   return integer(1);
 }
 
@@ -67,10 +68,9 @@ function hdel(call: ServerCall): Reply {
   const before = writeTyped(call, key, 'hash');
   if (before === 'wrongtype') return WRONGTYPE;
   if (before === null) return integer(0);
-  const after = fields.reduce(removeField, before);
-  const removed = hashLength(before) - hashLength(after);
-  if (removed > 0) store(call, after, { count: removed });
-  return integer(removed);
+  const removed = [...new Set(fields)].filter((field) => fieldValue(before, field) !== null);
+  if (removed.length > 0) store(call, removed.reduce(removeField, before), { fields: removed });
+  return integer(removed.length);
 }
 
 /** C11. The field's value counts in 64 bits. */
@@ -84,7 +84,7 @@ function hincrby(call: ServerCall): Reply {
   if (before === null) return error('ERR hash value is not an integer');
   const sum = before + increment;
   if (!fitsLong(sum)) return error('ERR increment or decrement would overflow');
-  put(call, hash, [field, String(sum)], { count: 1 });
+  put(call, hash, [field, String(sum)], { fields: [field] });
   return long(sum);
 }
 
@@ -99,7 +99,7 @@ function hincrbyfloat(call: ServerCall): Reply {
   const sum = addFloats(before, increment, 'ERR hash value is not a float');
   if (typeof sum !== 'string') return sum;
   const form = ['HSET', key, field, sum];
-  put(call, hash, [field, sum], { count: 1, form });
+  put(call, hash, [field, sum], { fields: [field], form });
   return bulk(sum);
 }
 

@@ -2,6 +2,8 @@
 // Source: string2ll, getLongLongFromObjectOrReply, getRangeLongFromObjectOrReply.
 import { error } from '../reply';
 import type { Reply } from '../reply';
+import { traitsOf } from '../../versions';
+import type { Version } from '../../versions';
 
 export const LLONG_MIN = -(2n ** 63n);
 export const LLONG_MAX = 2n ** 63n - 1n;
@@ -46,3 +48,7 @@ export const readCount = (
   least: 0 | 1 = 0,
   objection = 'ERR value is out of range, must be positive',
 ): number | Reply => readRange(text, BigInt(least), LLONG_MAX, objection);
+
+/** U13. A long whose sign gives a direction. Newer versions refuse the one that has no opposite. */
+export const readSigned = (server: { readonly version: Version }, text: string): number | Reply =>
+  readRange(text, traitsOf(server).refusesLeastLong ? -LLONG_MAX : LLONG_MIN, LLONG_MAX);

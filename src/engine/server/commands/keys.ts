@@ -3,7 +3,7 @@ import { workToCopy } from '../clients/serviceTime';
 import { databaseOf, deleteKey, moveKey, putKey } from '../keyspace/changes';
 import type { Entry } from '../keyspace/dataset';
 import { keyAt, keysIn } from '../keyspace/dataset';
-import { notify } from '../keyspace/events';
+import { notify, notifyReplaced } from '../keyspace/events';
 import { unixTimeMs } from '../keyspace/expiry';
 import { matchesGlob } from '../keyspace/glob';
 import { lookupKeyQuietly, lookupKeyRead, lookupKeyWrite, present } from '../keyspace/lookup';
@@ -107,6 +107,7 @@ const rename =
     deleteKey(call, from, { to: { db: call.client.db, key: to } });
     notify(call, 'g', 'rename_from', from);
     notify(call, 'g', 'rename_to', to);
+    notifyReplaced(call, to, other?.value, entry.value);
     propagateChange(call);
     return done;
   };
@@ -175,7 +176,8 @@ function transfer(
 ): Reply {
   const { entry, to, db, event, replace } = given;
   const target: ServerCall = { ...call, client: { ...call.client, db } };
-  if (lookupKeyWrite(target, to) !== null) {
+  const other = lookupKeyWrite(target, to);
+  if (other !== null) {
     if (!replace) return integer(0);
     deleteKey(target, to);
   }
@@ -183,6 +185,7 @@ function transfer(
   else putKey(target, to, entry);
   if (event === 'move_to') notify(call, 'g', 'move_from', to);
   notify(target, 'g', event, to);
+  notifyReplaced(target, to, other?.value, entry.value);
   propagateChange(call);
   return ONE;
 }

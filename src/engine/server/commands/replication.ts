@@ -66,7 +66,7 @@ function wait(call: ServerCall): Reply | null {
     );
   const needed = readLong(call.argv[1] ?? '');
   if (typeof needed !== 'number') return needed;
-  const timeout = readTimeoutMs(call.argv[2] ?? '');
+  const timeout = readTimeoutMs(call, call.argv[2] ?? '');
   return typeof timeout === 'number' ? blockForReplicas(call, { needed, timeout }) : timeout;
 }
 
@@ -77,7 +77,7 @@ function waitaof(call: ServerCall): Reply | null {
   if (typeof local !== 'number') return local;
   const needed = Number(parseLong(replicas) ?? -1);
   if (needed < 0) return error('ERR value is out of range, must be positive');
-  const timeout = readTimeoutMs(time);
+  const timeout = readTimeoutMs(call, time);
   if (typeof timeout !== 'number') return timeout;
   const { master, parameters } = call.process.server;
   if (master !== null) return onReplica('WAITAOF');

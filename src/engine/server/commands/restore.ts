@@ -3,7 +3,7 @@ import { workToCopy, workToFree } from '../clients/serviceTime';
 import { countsUses, setFrequency } from '../keyspace/access';
 import { databaseOf, deleteKey, setKey } from '../keyspace/changes';
 import { findEntry } from '../keyspace/dataset';
-import { notify } from '../keyspace/events';
+import { notify, notifyReplaced } from '../keyspace/events';
 import { unixTimeMs } from '../keyspace/expiry';
 import { lookupKeyRead, lookupKeyWrite } from '../keyspace/lookup';
 import { readPayload } from '../payload/read';
@@ -77,7 +77,8 @@ function restore(call: ServerCall): Reply {
   if (typeof time !== 'number') return time;
   const read = readPayload(payload, process.server);
   if ('wrong' in read) return WRONG[read.wrong];
-  call.work += workToCopy(read.value) + workToFree(findEntry(databaseOf(call), key)?.value ?? '');
+  const before = findEntry(databaseOf(call), key)?.value;
+  call.work += workToCopy(read.value) + workToFree(before ?? '');
   const replaced = options.replace && deleteKey(call, key);
   const nowMs = unixTimeMs(process.server, call.out.now);
   const expiresAt = time === 0 ? null : options.absolute ? time : time + nowMs;
@@ -89,6 +90,7 @@ function restore(call: ServerCall): Reply {
   }
   setKey(call, key, read.value, expiresAt);
   notify(call, 'g', 'restore', key);
+  notifyReplaced(call, key, before, read.value);
   setUse(call, key, options);
   propagateChange(call, 1, formFor(call, expiresAt, options));
   return OK;

@@ -1,7 +1,7 @@
 // Commands that read and replace whole strings. Source: t_string.c; SPEC C8, K10, K11. Errors are in Redis's words.
 import { deleteKey, setExpire, setKey } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
-import { unixTimeMs } from '../keyspace/expiry';
+import { notifyPastExpiry, unixTimeMs } from '../keyspace/expiry';
 import { lookupKeyRead, lookupKeyWrite } from '../keyspace/lookup';
 import { textOf } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE, wrongArity } from '../render';
@@ -72,7 +72,7 @@ function getex(call: ServerCall): Reply {
   if (expiresAt !== null && typeof expiresAt !== 'bigint') return expiresAt;
   if (expiresAt !== null && expiresAt <= BigInt(nowMs) && process.server.master === null) {
     deleteKey(call, key);
-    notify(call, 'g', 'del', key);
+    notifyPastExpiry(call, key);
     propagateChange(call, 1, deletionOf(process.server, key));
   } else if (expiresAt !== null) {
     setExpire(call, entry, Number(expiresAt));

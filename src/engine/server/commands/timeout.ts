@@ -1,28 +1,44 @@
 // Timeouts as arguments: in seconds with a fraction, or in whole milliseconds. Both are returned in milliseconds; 0 = for ever.
 // Source: getTimeoutFromObjectOrReply, getLongDoubleFromObjectOrReply.
+import { traitsOf } from '../../versions';
+import { unixTimeMs } from '../keyspace/expiry';
 import { error } from '../reply';
 import type { Reply } from '../reply';
+import type { ServerProcess } from '../state';
 import { LLONG_MAX, parseLong } from './integers';
+import type { Call } from './table';
+
+type ServerCall = Pick<Call<ServerProcess>, 'process' | 'out'>;
 
 const NEGATIVE = error('ERR timeout is negative');
-export const ENDLESS = error('ERR timeout is out of range');
+const ENDLESS = error('ERR timeout is out of range');
 const NOT_A_FLOAT = error('ERR timeout is not a float or out of range');
 
 const decimal = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 const infinite = /^[+-]?inf(?:inity)?$/i;
 
-/** The timeout of BLPOP and its relatives. A value that is too large for 64 bits becomes negative, as on the server. */
-export function readTimeoutSeconds(text: string): number | Reply {
-  if (infinite.test(text)) return NEGATIVE;
-  if (!decimal.test(text) && !/^0x[\da-f]+$/i.test(text)) return NOT_A_FLOAT;
+/** The timeout of BLPOP and its relatives. */
+export function readTimeoutSeconds(call: ServerCall, text: string): number | Reply {
+  if (infinite.test(text)) return checked(call, text.startsWith('-') ? -Infinity : Infinity);
+  if (/^(?:\d{1,20}|0x[\da-f]+)$/i.test(text)) return checked(call, BigInt(text) * 1000n);
+  if (!decimal.test(text)) return NOT_A_FLOAT;
   // The server computes with more digits than a double has: 1.1 s are exactly 1100 ms there.
-  const ms = Math.ceil(Number((Number(text) * 1000).toPrecision(15)));
-  return ms < 0 || ms >= Number(LLONG_MAX) ? NEGATIVE : ms;
+  return checked(call, Math.ceil(Number((Number(text) * 1000).toPrecision(15))));
 }
 
-/** The timeout of WAIT and CLIENT PAUSE. */
-export function readTimeoutMs(text: string): number | Reply {
+/** The timeout of WAIT, XREAD, CLIENT PAUSE and others. */
+export function readTimeoutMs(call: ServerCall, text: string): number | Reply {
   const ms = parseLong(text);
-  if (ms === null) return error('ERR timeout is not an integer or out of range');
-  return ms < 0n ? NEGATIVE : Number(ms);
+  return ms === null ? error('ERR timeout is not an integer or out of range') : checked(call, ms);
 }
+
+/** U13. On 7.0 a value that is too large for 64 bits becomes negative. */
+function checked(call: ServerCall, ms: number | bigint): number | Reply {
+  if (ms < 0) return NEGATIVE;
+  if (traitsOf(call.process.server).refusesEndlessTimeout && isEndless(call, ms)) return ENDLESS;
+  return ms > LLONG_MAX ? NEGATIVE : Number(ms);
+}
+
+/** Whether its end, as a time of day, is too large for 64 bits. */
+export const isEndless = ({ process, out }: ServerCall, ms: number | bigint): boolean =>
+  ms > LLONG_MAX - BigInt(Math.floor(unixTimeMs(process.server, out.now)));

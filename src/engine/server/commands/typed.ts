@@ -36,10 +36,11 @@ export function storeTyped(
   key: string,
   value: Exclude<Value, string>,
   event = nameOf(call),
+  fields?: readonly string[],
 ): void {
   const isEmpty = elementCount(value) === 0;
   storeValue(call, key, isEmpty ? null : value);
-  notify(call, kinds[value.type], event, key);
+  notify(call, kinds[value.type], event, key, fields);
   if (isEmpty) notify(call, 'g', 'del', key);
 }
 

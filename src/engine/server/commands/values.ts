@@ -2,7 +2,7 @@
 // Source: t_string.c; SPEC C8. Errors are in Redis's words.
 import { deleteKey, setKey, replaceValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
-import { unixTimeMs } from '../keyspace/expiry';
+import { notifyPastExpiry, unixTimeMs } from '../keyspace/expiry';
 import { lookupKeyRead, lookupKeyWrite } from '../keyspace/lookup';
 import { textOf } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
@@ -54,7 +54,7 @@ export function write(call: ServerCall, { name, key, value, options }: Write): R
   const isCompact = expiresAt !== null && traitsOf(server).compactStream;
   if (isCompact && expiresAt <= nowMs && server.master === null) {
     if (deleteKey(call, key)) {
-      notify(call, 'g', 'del', key);
+      notifyPastExpiry(call, key);
       propagateChange(call, 1, deletionOf(server, key));
     }
     return answer ?? OK;

@@ -7,7 +7,7 @@ import type { ServerState } from '../state';
 import { countsUses, frequencyOf, setFrequency } from './access';
 import { createDatabase, databaseAt, entriesIn, findEntry, keysIn, putEntry, removeEntry } from './dataset';
 import type { Database, Dataset, Entry, StringEncoding, Written } from './dataset';
-import { notify } from './events';
+import { notify, notifyReplaced } from './events';
 import type { Scope } from './scope';
 import type { Value } from './value';
 
@@ -121,6 +121,8 @@ export function swapsOf({ dataset }: ServerState, a: number, b: number): Change[
 
 function write(scope: Scope, written: Written, what: 'whole' | 'part' = 'whole'): void {
   const { server } = scope.process;
+  if (what === 'whole' && server.parameters['notify-keyspace-events'] !== '')
+    notifyReplaced(scope, written.key, findEntry(databaseOf(scope), written.key)?.value, written.value);
   const isNew = putEntry(databaseOf(scope), written, server.lruClock);
   const change: Change = { db: scope.client.db, key: written.key, leaves: 'value' };
   if (what === 'whole') scope.changes?.push(change);

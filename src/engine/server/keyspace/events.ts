@@ -1,15 +1,34 @@
 // Keyspace notifications: remembers what has happened to keys, for clients that have subscribed to it.
 // Source: SPEC K22; notifyKeyspaceEvent. Boundary: clients/keyEvents.ts sends the messages.
 import type { Scope } from './scope';
+import { typeOf } from './value';
+import type { Value } from './value';
 
-/** As `notify-keyspace-events` names the kinds: generic, string, list, set, hash, sorted set, expired, evicted, missed, new. */
-type EventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'e' | 'm' | 'n';
+/** As `notify-keyspace-events` names the kinds: generic, string, list, set, hash, sorted set, stream, expired, evicted. */
+type UsualKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'e';
+/** Those that `A` does not stand for: missed, new, overwritten, changed type. */
+type RareKind = 'm' | 'n' | 'o' | 'c';
 
-/** K22. `A` stands for every kind but m and n. */
-export function notify({ process, client }: Scope, kind: EventKind, event: string, key: string): void {
+const NO_FIELDS: readonly string[] = [];
+
+/** K22. `fields` are those of a hash that have changed. */
+export function notify(
+  { process, client }: Scope,
+  kind: UsualKind | RareKind,
+  event: string,
+  key: string,
+  fields = NO_FIELDS,
+): void {
   const { keyEvents, parameters } = process.server;
   const wanted = parameters['notify-keyspace-events'];
   if (wanted === '') return;
-  const isWanted = wanted.includes(kind) || (wanted.includes('A') && kind !== 'm' && kind !== 'n');
-  if (isWanted) keyEvents.push({ db: client.db, event, key });
+  const isWanted = wanted.includes(kind) || (wanted.includes('A') && !'mnoc'.includes(kind));
+  if (isWanted) keyEvents.push({ db: client.db, event, key, fields });
+}
+
+/** K22. A whole value has taken the place of another, if there was one. */
+export function notifyReplaced(scope: Scope, key: string, before: Value | undefined, after: Value): void {
+  if (before === undefined) return;
+  notify(scope, 'o', 'overwritten', key);
+  if (typeOf(before) !== typeOf(after)) notify(scope, 'c', 'type_changed', key);
 }

@@ -13,6 +13,7 @@ import { countBefore, slice } from './sequence';
 import { FIRST_PLACE } from './table';
 import type { TableEntry } from './table';
 import { isHidden } from './imports';
+import { traitsOf } from '../../versions';
 
 /** Milliseconds since 1970. */
 export const unixTimeMs = (server: ServerState, now: Instant): number => server.startTimeMs + toMs(now);
@@ -27,6 +28,14 @@ export function deleteExpired(scope: Scope, key: string): void {
   server.expiredKeys += 1;
   notify(scope, 'x', 'expired', key);
   propagate(server, deletionOf(server, key), scope.client.db);
+}
+
+/** K22. A command has deleted a key by giving it an expiry in the past. */
+export function notifyPastExpiry(scope: Scope, key: string): void {
+  const { server } = scope.process;
+  if (!traitsOf(server).expiresAtOnce) return notify(scope, 'g', 'del', key);
+  server.expiredKeys += 1;
+  notify(scope, 'x', 'expired', key);
 }
 
 const SAMPLE = 20; // keys in one sample: ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP

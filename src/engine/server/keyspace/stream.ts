@@ -39,6 +39,8 @@ export interface Pending extends Keyed {
 
 interface Consumer extends Keyed {
   readonly seenAt: number;
+  /** K69. When it last got an entry, or -1. */
+  readonly activeAt: number;
   readonly pending: Sequence<Pending>;
 }
 

@@ -1,5 +1,6 @@
 // Consumer groups of a stream: who has been given which entries, and how far a group has read.
 // Source: SPEC K63; streamCG, streamNACK, streamEstimateDistanceFromFirstEverEntry.
+import type { Traits } from '../../versions';
 import { EMPTY, countBefore, itemAt, put, splice } from './sequence';
 import type { Sequence } from './sequence';
 import { firstIdOf } from './stream';
@@ -35,9 +36,20 @@ export const withGroup = (stream: Stream, group: ConsumerGroup): Stream => ({
 });
 
 /** Creates the consumer if it is new. */
-export function withConsumerSeen(group: ConsumerGroup, key: string, seenAt: number): ConsumerGroup {
-  const pending = findKeyed(group.consumers, key)?.pending ?? EMPTY;
-  return { ...group, consumers: withKeyed(group.consumers, { key, seenAt, pending }) };
+export function withConsumerSeen(
+  group: ConsumerGroup,
+  key: string,
+  seenAt: number,
+  activeAt?: number,
+): ConsumerGroup {
+  const before = findKeyed(group.consumers, key);
+  const consumer = {
+    key,
+    seenAt,
+    activeAt: activeAt ?? before?.activeAt ?? -1,
+    pending: before?.pending ?? EMPTY,
+  };
+  return { ...group, consumers: withKeyed(group.consumers, consumer) };
 }
 
 function changePending(
@@ -60,33 +72,56 @@ export function withoutPending(group: ConsumerGroup, id: StreamId): ConsumerGrou
 export const withPending = (group: ConsumerGroup, given: Pending): ConsumerGroup =>
   changePending(withoutPending(group, given.key), given.consumer, (pending) => withKeyed(pending, given));
 
-const hasGapFrom = (stream: Stream, id: StreamId): boolean =>
+type LagRules = Pick<Traits, 'lagSeesDeletions' | 'lagSeesTrimming'>;
+
+const hasGapFrom = (stream: Stream, id: StreamId, { lagSeesDeletions }: LagRules): boolean =>
   stream.length > 0 &&
   stream.maxDeletedId !== MIN_ID &&
   stream.maxDeletedId >= id &&
-  stream.maxDeletedId >= firstIdOf(stream);
+  (lagSeesDeletions || stream.maxDeletedId >= firstIdOf(stream));
 
 /** How many entries were ever added up to this id, or null if that cannot be known. */
-function addedUpTo(stream: Stream, id: StreamId): number | null {
+function addedUpTo(stream: Stream, id: StreamId, { lagSeesDeletions }: LagRules): number | null {
   const { entriesAdded, length, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;
   if (id > lastId) return null;
   if (length === 0 || id === lastId) return entriesAdded;
+  if (lagSeesDeletions && id !== MIN_ID && id < maxDeletedId) return null;
   const first = firstIdOf(stream);
   if (id > first || (maxDeletedId !== MIN_ID && maxDeletedId >= first)) return null;
   return entriesAdded - length + (id === first ? 1 : 0);
 }
 
-/** The group has read the next entry. */
-export function advanced(stream: Stream, group: ConsumerGroup, lastId: StreamId): ConsumerGroup {
+/** K63, K69. The group has read the next entry. */
+export function advanced(
+  stream: Stream,
+  group: ConsumerGroup,
+  lastId: StreamId,
+  rules: LagRules,
+): ConsumerGroup {
   const { entriesRead: before } = group;
-  if (before !== null && !hasGapFrom(stream, lastId)) return { ...group, lastId, entriesRead: before + 1 };
-  return { ...group, lastId, entriesRead: stream.entriesAdded === 0 ? before : addedUpTo(stream, lastId) };
+  const hasSkipped =
+    hasGapFrom(stream, rules.lagSeesDeletions ? group.lastId : lastId, rules) ||
+    (rules.lagSeesDeletions && group.lastId < firstIdOf(stream));
+  if (before !== null && !hasSkipped) return { ...group, lastId, entriesRead: before + 1 };
+  return {
+    ...group,
+    lastId,
+    entriesRead: stream.entriesAdded === 0 ? before : addedUpTo(stream, lastId, rules),
+  };
 }
 
-/** How many entries the group has yet to read, or null if that cannot be known. */
-export function lagOf(stream: Stream, { entriesRead, lastId }: ConsumerGroup): number | null {
+/** K63, K69. How many entries the group has yet to read, or null if that cannot be known. */
+export function lagOf(
+  stream: Stream,
+  { entriesRead, lastId }: ConsumerGroup,
+  rules: LagRules,
+): number | null {
   if (stream.entriesAdded === 0) return 0;
-  const read = entriesRead !== null && !hasGapFrom(stream, lastId) ? entriesRead : addedUpTo(stream, lastId);
+  const first = firstIdOf(stream);
+  const isAllAhead = stream.length === 0 || (lastId < first && stream.maxDeletedId < first);
+  if (rules.lagSeesTrimming && isAllAhead) return stream.length;
+  const isCounted = entriesRead !== null && !hasGapFrom(stream, lastId, rules);
+  const read = isCounted ? entriesRead : addedUpTo(stream, lastId, rules);
   return read === null ? null : stream.entriesAdded - read;
 }

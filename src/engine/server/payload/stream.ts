@@ -148,8 +148,8 @@ function readGroup(source: Source, type: number): ConsumerGroup {
   const unowned = new Map<StreamId, { readonly deliveredAt: number; readonly deliveries: number }>();
   for (let left = length(); left > 0; left--)
     unowned.set(idFromRaw(bytes(ID_BYTES)), { deliveredAt: readTime(source), deliveries: counter(length()) });
-  function readOwned(consumer: string, seenAt: number, count: bigint): void {
-    group = withConsumerSeen(group, consumer, seenAt);
+  function readOwned(consumer: string, seenAt: number, activeAt: number, count: bigint): void {
+    group = withConsumerSeen(group, consumer, seenAt, activeAt);
     for (let left = count; left > 0; left--) {
       const key = idFromRaw(bytes(ID_BYTES));
       group = withPending(group, { key, consumer, ...(unowned.get(key) ?? refuse()) });
@@ -158,11 +158,11 @@ function readGroup(source: Source, type: number): ConsumerGroup {
   }
   for (let left = length(); left > 0; left--) {
     const [consumer, seenAt] = [text(), readTime(source)];
-    if (type !== TYPES.stream) readTime(source); // when it last got an entry
-    readOwned(consumer, seenAt, length());
+    const activeAt = type === TYPES.stream ? seenAt : readTime(source);
+    readOwned(consumer, seenAt, activeAt, length());
   }
   // Entries that XNACK has released have no consumer. XPENDING shows an empty name for them.
   const released = type === TYPES.streamOf88 ? length() : 0n;
-  if (released > 0) readOwned('', 0, released);
+  if (released > 0) readOwned('', 0, -1, released);
   return unowned.size === 0 ? group : refuse();
 }

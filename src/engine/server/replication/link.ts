@@ -18,6 +18,12 @@ export const isReplica = (server: ServerState): boolean => server.master !== nul
 export const replicationOffset = ({ master, offset }: ServerState): number =>
   master?.hasLostOffset ? 0 : offset;
 
+/** S12. The offset for other nodes and for clients. A replica that loads a full copy has left its old history. */
+export function announcedOffset(server: ServerState): number {
+  const { loading } = server.persistence;
+  return loading?.source === 'master' && loading.socket?.how !== 'swap' ? 0 : replicationOffset(server);
+}
+
 export interface LinkReport {
   readonly up: boolean;
   /** When something last came from the master; null while the link is down. */

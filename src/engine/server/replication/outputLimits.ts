@@ -28,7 +28,7 @@ export function closeOverfull(server: ServerState, out: Outbox): void {
   if (server.offset < LITTLE && least > 64 * LITTLE) return; // nothing that was ever sent comes near
   for (const client of replicasOf(server)) {
     const { replica } = client;
-    const { blocks, bytes: waiting } = outputBufferOf(server, client, out.now);
+    const { blocks, bytes: waiting } = outputBufferOf(server, client, isReading(replica, out.now));
     replica.fullSince = soft === 0 || waiting < soft ? null : (replica.fullSince ?? out.now);
     if (waiting >= limit) drop(server, client, { waiting, limit, seconds: 0 }, out);
     else if (isOver(server, replica.fullSince, most, out.now))
@@ -55,6 +55,7 @@ interface Reached {
 function drop(server: ServerState, client: AttachedClient, reached: Reached, out: Outbox): void {
   const address = client.replica.listeningPort === 0 ? client.from : addressOf(client);
   note(out, { type: 'outputLimitReached', replica: out.peerName(address), ...reached });
+  server.statistics.overfull += 1;
   closeClient(server, client, out);
 }
 
@@ -70,16 +71,17 @@ function holdBack(replica: AttachedReplica): void {
 /**
  * R23, R26. How many blocks of the replication buffer are kept for a replica, and their bytes. As a
  * rule it is the last one. Of blocks that the backlog has dropped here, only the usual size is known.
+ * A trusted replica counts as having read what it has not acknowledged yet. Reports go by acknowledgements alone.
  */
 export function outputBufferOf(
   server: ServerState,
   { replica }: Connected,
-  now: Instant,
+  isTrusted = replica?.isOld === true,
 ): { readonly blocks: number; readonly bytes: number } {
   const { backlog, offset } = server;
   if (replica === null || backlog === null || !isFed(replica) || offset <= replica.from)
     return { blocks: 0, bytes: 0 };
-  const next = Math.min(offset, takenBy(replica, offset, now) + 1);
+  const next = Math.min(offset, takenBy(replica, offset, isTrusted) + 1);
   const end = offset + backlog.room + 1;
   let blocks = 0;
   let start = end;
@@ -94,13 +96,20 @@ export function outputBufferOf(
 const isFed = ({ rdbOnly, state }: AttachedReplica): boolean =>
   !rdbOnly && state !== 'handshake' && state !== 'waitStart' && state !== 'waitChannel';
 
-/** The offset up to which the stream has left the server. A replica that reads its copy acknowledges nothing yet. */
+/** A replica that reads its copy acknowledges nothing yet. */
+const isReading = ({ isOld, from, ackAt, ackOffset, state }: AttachedReplica, now: Instant): boolean =>
+  isOld || (state !== 'beside' && ackOffset >= from && since(ackAt, now) <= SILENT);
+
+/** The offset up to which the stream has left the server. */
 function takenBy(
-  { held, isBehind, isOld, from, ackAt, ackOffset, room = 0, state }: AttachedReplica,
+  { held, isBehind, from, ackOffset, room = 0 }: AttachedReplica,
   offset: number,
-  now: Instant,
+  isTrusted: boolean,
 ): number {
   if (held !== null && !isBehind) return from;
-  const isReading = isOld || (state !== 'beside' && ackOffset >= from && since(ackAt, now) <= SILENT);
-  return isReading ? offset : Math.min(offset, Math.max(from, ackOffset) + IN_SOCKETS + room);
+  return isTrusted ? offset : Math.min(offset, Math.max(from, ackOffset) + IN_SOCKETS + room);
 }
+
+/** R26. All replicas share one buffer, so it is as long as the slowest one needs it. */
+export const longestOutputBuffer = (server: ServerState): number =>
+  Math.max(0, ...replicasOf(server).map((client) => outputBufferOf(server, client).bytes));

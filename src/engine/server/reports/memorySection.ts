@@ -2,10 +2,13 @@
 import type { Reported } from '../commands/table';
 import { humanBytes } from './figures';
 import { memoryUse } from './memory';
+import { longestOutputBuffer } from '../replication/outputLimits';
 
 export function memoryLines({ process: { server } }: Reported): readonly string[] {
   const { maxmemory } = server.parameters;
-  const { total, startup, backlog, clients, dataset } = memoryUse(server);
+  const { total: counted, startup, backlog, clients, dataset } = memoryUse(server);
+  const forReplicas = Math.max(0, longestOutputBuffer(server) - server.parameters['repl-backlog-size']);
+  const total = counted + forReplicas;
   const peak = Math.max(total, server.peakMemory);
   const percent = (part: number, whole: number): string => `${((part * 100) / whole).toFixed(2)}%`;
   return [
@@ -25,10 +28,10 @@ export function memoryLines({ process: { server } }: Reported): readonly string[
     ...sized('maxmemory', maxmemory),
     `maxmemory_policy:${server.parameters['maxmemory-policy']}`,
     ...withoutFragments,
-    'mem_not_counted_for_evict:0',
+    `mem_not_counted_for_evict:${forReplicas}`,
     `mem_replication_backlog:${backlog}`,
-    `mem_total_replication_buffers:${backlog}`,
-    'mem_clients_slaves:0',
+    `mem_total_replication_buffers:${backlog + forReplicas}`,
+    `mem_clients_slaves:${forReplicas}`,
     `mem_clients_normal:${clients}`,
     'mem_cluster_links:0',
     'mem_aof_buffer:0',

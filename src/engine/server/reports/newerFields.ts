@@ -24,10 +24,14 @@ const followedByZeros = (names: string): Change => followedBy(() => zeros(names)
 const countOf = ({ clients }: ServerState, holds: (client: Connected) => boolean): number =>
   [...clients.values()].filter(holds).length;
 
-const keyLines = ({ watched, blocking }: ServerState): string[] => [
+/** XREADGROUP also ends when its key goes. */
+const awaitsGroup = (client: Connected | undefined): boolean =>
+  client?.blocked?.type === 'keys' && client.blocked.awaited === 'group';
+
+const keyLines = ({ watched, blocking, clients }: ServerState): string[] => [
   `total_watched_keys:${watched.size}`,
   `total_blocking_keys:${blocking.byKey.size}`,
-  'total_blocking_keys_on_nokey:0',
+  `total_blocking_keys_on_nokey:${[...blocking.byKey.values()].filter((all) => all.some((each) => awaitsGroup(clients.get(each)))).length}`,
 ];
 
 const listener = ({ address }: ServerState): string =>
@@ -35,8 +39,13 @@ const listener = ({ address }: ServerState): string =>
 
 const EVENT_LOOP =
   'eventloop_cycles eventloop_duration_sum eventloop_duration_cmd_sum instantaneous_eventloop_cycles_per_sec instantaneous_eventloop_duration_usec';
-const PREFETCH_AND_LIMITS =
-  'io_threaded_total_prefetch_batches io_threaded_total_prefetch_entries client_query_buffer_limit_disconnections client_output_buffer_limit_disconnections';
+
+const prefetchAndLimits = ({ statistics }: ServerState): string[] => [
+  ...zeros(
+    'io_threaded_total_prefetch_batches io_threaded_total_prefetch_entries client_query_buffer_limit_disconnections',
+  ),
+  `client_output_buffer_limit_disconnections:${statistics.overfull}`,
+];
 
 const deniedLines = ({ statistics }: ServerState): string[] => [
   `acl_access_denied_auth:${statistics.wrongPasswords}`,
@@ -78,7 +87,7 @@ const both: Changes = {
   ]),
   allocator_resident: followedByZeros('allocator_muzzy'),
   mem_allocator: followedByZeros('mem_overhead_db_hashtable_rehashing'),
-  evicted_clients: followedByZeros('evicted_scripts'),
+  evicted_clients: followedBy(({ statistics }) => [`evicted_scripts:${statistics.evictedScripts}`]),
 };
 
 const ACTIVE_FOR = 512; // ms
@@ -97,7 +106,7 @@ const redis: Changes = {
   rdb_saves: followedByZeros('rdb_saves_consecutive_failures'),
   sync_partial_err: followedByZeros('expired_subkeys expired_subkeys_active'),
   expired_keys: followedBy(({ statistics }) => [`expired_keys_active:${statistics.expiredByCron}`]),
-  io_threaded_writes_processed: followedByZeros(PREFETCH_AND_LIMITS),
+  io_threaded_writes_processed: followedBy(prefetchAndLimits),
   reply_buffer_expands: followedBy((server) => [
     ...zeros(`${EVENT_LOOP} eventloop_cycles_with_clients_processing total_client_processing_events`),
     ...zeros('avg_pipeline_length_sum avg_pipeline_length_cnt'),
@@ -141,9 +150,10 @@ const valkey: Changes = {
   ),
   expired_keys: followedByZeros('expired_fields'),
   expired_stale_perc: followedBy(() => ['expired_keys_with_volatile_items_stale_perc:0.00']),
-  io_threaded_writes_processed: followedByZeros(
-    `io_threaded_freed_objects io_threaded_accept_processed io_threaded_poll_processed ${PREFETCH_AND_LIMITS}`,
-  ),
+  io_threaded_writes_processed: followedBy((server) => [
+    ...zeros('io_threaded_freed_objects io_threaded_accept_processed io_threaded_poll_processed'),
+    ...prefetchAndLimits(server),
+  ]),
   reply_buffer_expands: followedBy((server) => [
     ...zeros(EVENT_LOOP),
     ...deniedLines(server),

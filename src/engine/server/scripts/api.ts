@@ -1,6 +1,6 @@
 // What a script finds beside Lua's own libraries: `redis`, Redis's pcall, KEYS and ARGV. Source: SPEC J2; luaRegisterRedisAPI.
 // Boundary: commands are checked and carried out by whoever gives `carryOut`.
-import { Table, printNumber, protectedCall } from '../../lua';
+import { Halt, Table, printNumber, protectedCall } from '../../lua';
 import type { Arguments, HostFunction, Library, Lua, Value } from '../../lua';
 import { traitsOf } from '../../versions';
 import { inProtocol } from '../clients/answer';
@@ -8,14 +8,17 @@ import type { Reply } from '../reply';
 import { specsOf } from '../specs/all';
 import type { ServerState } from '../state';
 import { record, untilZero, valueOf, withoutLineEnds } from './convert';
-import { costs } from './limits';
+import { costs, stepsPerMicrosecond } from './limits';
 import { sha1 } from './sha1';
 import type { Running } from './running';
+import { formatShortest } from '../collections/doubles';
 
 interface Host {
   readonly lua: Lua;
   readonly server: ServerState;
   readonly running: Running;
+  /** Microseconds of the run. */
+  readonly now: number;
   readonly carryOut: (argv: readonly string[]) => Reply;
 }
 
@@ -27,16 +30,18 @@ const failure = (lua: Lua, text: string): Table => record(lua, [['err', `ERR ${t
 
 const raise = (lua: Lua, { machine }: Arguments, text: string): never => machine.raise(failure(lua, text));
 
-/** J3. The words of a command, or the error. Numbers keep all their digits. */
-function wordsOf(lua: Lua, { values }: Arguments): string[] | Table {
-  if (values.length === 0)
-    return failure(lua, 'Please specify at least one argument for this redis lib call');
+/** J3. The words of a command, or the error. Numbers keep their precision. */
+function wordsOf({ lua, server }: Host, { values }: Arguments): string[] | Table {
+  const { scriptErrors, printsShortestNumbers } = traitsOf(server);
+  const print = (value: number): string =>
+    printsShortestNumbers && !Number.isNaN(value) ? formatShortest(value) : printNumber(value, 17);
+  if (values.length === 0) return failure(lua, scriptErrors.noArguments);
   const words: string[] = [];
   for (const value of values) {
     if (typeof value !== 'string' && typeof value !== 'number')
-      return failure(lua, 'Lua redis lib command arguments must be strings or integers');
+      return failure(lua, scriptErrors.wrongArgument);
     const isPlain = typeof value === 'string' || (Number.isSafeInteger(value) && value !== 0);
-    const word = isPlain ? String(value) : printNumber(value, 17);
+    const word = isPlain ? String(value) : print(value);
     lua.meter.step((isPlain ? costs.item : costs.fraction) + (word.length >> 2));
     words.push(word);
   }
@@ -44,9 +49,10 @@ function wordsOf(lua: Lua, { values }: Arguments): string[] | Table {
 }
 
 const calling =
-  ({ lua, running, carryOut }: Host, raises: boolean): HostFunction =>
+  (host: Host, raises: boolean): HostFunction =>
   (args) => {
-    const argv = wordsOf(lua, args);
+    const { lua, running, carryOut } = host;
+    const argv = wordsOf(host, args);
     if (argv instanceof Table) return raises ? args.machine.raise(argv) : [argv];
     const reply = carryOut(argv);
     const value = valueOf(lua, inProtocol(running.client, reply));
@@ -74,16 +80,24 @@ function withCode(given: string): string {
 const integerAt = (args: Arguments, at: number): number =>
   Math.trunc(args.machine.toNumber(args.get(at)) ?? 0);
 
-const settings = ({ lua, running }: Host): Library => ({
+/** A function as errors name it. */
+const named = (server: ServerState, name: string): string => `${traitsOf(server).scriptTable}.${name}()`;
+
+const settings = ({ lua, server, running }: Host): Library => ({
   setresp: (args) => {
-    if (args.values.length !== 1) raise(lua, args, 'redis.setresp() requires one argument.');
+    if (args.values.length !== 1) raise(lua, args, `${named(server, 'setresp')} requires one argument.`);
     const protocol = integerAt(args, 1);
     if (protocol !== 2 && protocol !== 3) return raise(lua, args, 'RESP version must be 2 or 3.');
     running.client.protocol = protocol;
     return [];
   },
   set_repl: (args) => {
-    if (args.values.length !== 1) raise(lua, args, 'redis.set_repl() requires two arguments.');
+    if (args.values.length !== 1)
+      raise(
+        lua,
+        args,
+        `${named(server, 'set_repl')} requires ${traitsOf(server).scriptErrors.setReplNeeds}.`,
+      );
     const targets = integerAt(args, 1);
     if (!(targets >= 0 && targets <= TO_FILE + TO_REPLICAS))
       raise(lua, args, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.');
@@ -106,28 +120,46 @@ const helpers = ({ lua, server }: Host): Library => ({
     return [sha1(text)];
   },
   log: (args) => {
-    if (args.values.length < 2) raise(lua, args, 'redis.log() requires two arguments or more.');
+    if (args.values.length < 2) raise(lua, args, `${named(server, 'log')} requires two arguments or more.`);
     if (args.machine.toNumber(args.get(1)) === undefined)
       raise(lua, args, 'First argument must be a number (log level).');
-    if (levels[integerAt(args, 1)] === undefined) raise(lua, args, 'Invalid debug level.');
+    if (levels[integerAt(args, 1)] === undefined) raise(lua, args, traitsOf(server).scriptErrors.logLevel);
     return [];
-  },
-  // The only user may do everything.
-  acl_check_cmd: (args) => {
-    const argv = wordsOf(lua, args);
-    if (argv instanceof Table) return args.machine.raise(argv);
-    const [name = '', sub] = argv.slice(0, 2).map((word) => word.toLowerCase());
-    const subcommands = specsOf(server.version).get(name)?.subcommands;
-    const isKnown =
-      sub !== undefined && subcommands?.length
-        ? subcommands.some((each) => each.name === `${name}|${sub}`)
-        : subcommands;
-    return isKnown ? [true] : raise(lua, args, 'Invalid command passed to redis.acl_check_cmd()');
   },
 });
 
+/** The only user may do everything. */
+const checkingCommand =
+  (host: Host): HostFunction =>
+  (args) => {
+    const { lua, server } = host;
+    const argv = wordsOf(host, args);
+    if (argv instanceof Table) return args.machine.raise(argv);
+    const [name = '', sub] = argv.slice(0, 2).map((word) => word.toLowerCase());
+    const whole = specsOf(server.version).get(name);
+    const spec =
+      sub !== undefined && whole?.subcommands.length
+        ? whole.subcommands.find((each) => each.name === `${name}|${sub}`)
+        : whole;
+    const own = named(server, 'acl_check_cmd');
+    if (spec === undefined) return raise(lua, args, `Invalid command passed to ${own}`);
+    const fits = spec.arity < 0 ? argv.length >= -spec.arity : argv.length === spec.arity;
+    return fits || !traitsOf(server).hasRedis8Scripts
+      ? [true]
+      : raise(lua, args, `Wrong number of args for ${own}`);
+  };
+
+const versionAs = (name: string, release: string): [string, Value][] => [
+  [name, release],
+  [`${name}_NUM`, release.split('.').reduce((sum, part) => 256 * sum + Number(part), 0)],
+];
+
 function constantsOf(server: ServerState): [string, Value][] {
-  const release = traitsOf(server).redisRelease;
+  const { product, redisRelease, release, scriptTable } = traitsOf(server);
+  const own: [string, Value][] = [
+    ['SERVER_NAME', product.toLowerCase()],
+    ...versionAs(`${product.toUpperCase()}_VERSION`, release),
+  ];
   return [
     ...levels.map((name, level): [string, Value] => [name, level]),
     ['REPL_NONE', 0],
@@ -135,8 +167,8 @@ function constantsOf(server: ServerState): [string, Value][] {
     ['REPL_SLAVE', TO_REPLICAS],
     ['REPL_REPLICA', TO_REPLICAS],
     ['REPL_ALL', TO_FILE + TO_REPLICAS],
-    ['REDIS_VERSION', release],
-    ['REDIS_VERSION_NUM', release.split('.').reduce((sum, part) => 256 * sum + Number(part), 0)],
+    ...versionAs('REDIS_VERSION', redisRelease),
+    ...(scriptTable === 'redis' ? [] : own),
   ];
 }
 
@@ -157,6 +189,21 @@ const missingGlobal: HostFunction = (args) => {
   return args.fail(`Script attempted to access nonexistent global variable '${untilZero(name)}'`);
 };
 
+/** J8. `os.clock` goes on with the steps of the script, so that a loop which waits for it ends. */
+function openNewer({ lua, server, now }: Host): void {
+  const { hasRedis8Scripts, hasScriptClock } = traitsOf(server);
+  const clock = (): Value[] => [(now - server.bootedAt + lua.meter.steps / stepsPerMicrosecond) / 1e6];
+  if (hasScriptClock) lua.globals.set('os', lua.library({ clock }));
+  const cjson = lua.globals.get('cjson');
+  if (hasRedis8Scripts && cjson instanceof Table) cjson.set(ARRAY_SETTING, lua.function(leftOut));
+}
+
+const ARRAY_SETTING = 'decode_array_with_array_mt';
+
+function leftOut(): never {
+  throw new Halt('left out', `cjson.${ARRAY_SETTING} is not simulated`);
+}
+
 export function openRedis(host: Host, args: readonly string[]): void {
   const { lua, server, running } = host;
   const redis = lua.library({
@@ -164,9 +211,12 @@ export function openRedis(host: Host, args: readonly string[]): void {
     pcall: calling(host, false),
     ...settings(host),
     ...helpers(host),
+    acl_check_cmd: checkingCommand(host),
   });
   for (const [name, value] of constantsOf(server)) redis.set(name, value);
   lua.globals.set('redis', redis);
+  lua.globals.set(traitsOf(server).scriptTable, redis);
+  openNewer(host);
   lua.globals.set('pcall', lua.function(pcall));
   lua.globals.metatable = lua.library({ __index: missingGlobal });
   lua.seal();

@@ -11,6 +11,7 @@ import type { CommandFlag } from '../specs/parse';
 import type { ServerProcess, ServerState } from '../state';
 import { sha1 } from './sha1';
 import type { Script, ScriptFlag, Scripts } from './shapes';
+import { traitsOf } from '../../versions';
 
 /** Computes once for each script. No run can tell, and checkpoints share their scripts. */
 function perScript<T>(compute: (script: Script) => T): (script: Script) => T {
@@ -26,24 +27,41 @@ function perScript<T>(compute: (script: Script) => T): (script: Script) => T {
 export const programOf = perScript<Program | string>(({ source }) => compile(source, 'user_script'));
 
 export const scriptsOf = (server: ServerState): Scripts =>
-  (server.scripts ??= { bySha: new Map(), lasting: createLasting() });
+  (server.scripts ??= { bySha: new Map(), evictable: new Set(), lasting: createLasting() });
 
 export const findScript = ({ scripts }: ServerState, sha: string): Script | undefined =>
   scripts?.bySha.get(sha.toLowerCase());
 
 /** J1. The script with this text. It is kept if it compiles. */
-export function loadScript(server: ServerState, text: string): Script | Reply {
+export function loadScript(server: ServerState, text: string, by: 'eval' | 'load'): Script | Reply {
   const sha = sha1(text);
   const known = findScript(server, sha);
+  if (by === 'load' && traitsOf(server).loadKeepsEvalScript) server.scripts?.evictable.delete(sha);
   if (known) return known;
-  const flags = readShebang(text);
+  const flags = readShebang(server, text);
   if (flags !== null && 'type' in flags) return flags;
   const source = flags === null ? text : text.slice(text.indexOf('\n'));
-  const script: Script = { immutable: true, sha, source, flags };
+  const script: Script = { immutable: true, sha, text, source, flags };
   const program = programOf(script);
   if (typeof program === 'string') return refusal`ERR Error compiling script (new function): ${program}`;
   scriptsOf(server).bySha.set(sha, script);
+  if (by === 'eval') makeEvictable(server, sha);
   return script;
+}
+
+/** J9. The least recently used script of EVAL makes room. */
+function makeEvictable(server: ServerState, sha: string): void {
+  const { bySha, evictable } = scriptsOf(server);
+  const [oldest = sha] = evictable;
+  if (evictable.add(sha).size <= traitsOf(server).mostEvalScripts) return;
+  evictable.delete(oldest);
+  bySha.delete(oldest);
+  server.statistics.evictedScripts += 1;
+}
+
+/** J9. */
+export function markUsed({ scripts }: ServerState, { sha }: Script): void {
+  if (scripts?.evictable.delete(sha)) scripts.evictable.add(sha);
 }
 
 const knownFlags: readonly ScriptFlag[] = [
@@ -55,13 +73,17 @@ const knownFlags: readonly ScriptFlag[] = [
 ];
 
 /** J5. Null if there is no shebang. */
-function readShebang(text: string): ScriptFlag[] | Reply | null {
+function readShebang(server: ServerState, text: string): ScriptFlag[] | Reply | null {
   if (!text.startsWith('#!')) return null;
   const line = /^[^\n\0]*(?=\n)/.exec(text)?.[0];
   if (line === undefined) return error('ERR Invalid script shebang');
   const [engine, ...options] = splitArguments(line) ?? [];
   if (engine === undefined) return error('ERR Invalid engine in script shebang');
-  if (engine !== '#!lua') return refusal`ERR Unexpected engine in script shebang: ${engine}`;
+  const { hasScriptEngines } = traitsOf(server);
+  if (hasScriptEngines && engine.toLowerCase() !== '#!lua')
+    return refusal`ERR Could not find scripting engine '${engine.slice(2)}'`;
+  if (!hasScriptEngines && engine !== '#!lua')
+    return refusal`ERR Unexpected engine in script shebang: ${engine}`;
   const flags: ScriptFlag[] = [];
   for (const option of options) {
     if (!option.startsWith('flags=')) return refusal`ERR Unknown lua shebang option: ${option}`;
@@ -84,7 +106,9 @@ export function asDeclared<P extends ServerProcess>(
 ): Found<P> {
   if (!runsScript(found.name)) return found;
   const [, given = ''] = argv;
-  const declared = found.name.startsWith('evalsha') ? findScript(server, given)?.flags : readShebang(given);
+  const declared = found.name.startsWith('evalsha')
+    ? findScript(server, given)?.flags
+    : readShebang(server, given);
   if (!declared || 'type' in declared) return found;
   const flags: CommandFlag[] = found.command.flags.filter(
     (flag) => flag !== 'stale' || declared.includes('allow-stale'),

@@ -13,6 +13,8 @@ import type { Reply } from '../reply';
 import type { ServerProcess, ServerState } from '../state';
 import type { Running } from './running';
 import type { Script } from './shapes';
+import { traitsOf } from '../../versions';
+import { identityOf } from '../identity';
 
 const isStale = ({ master, parameters }: ServerState): boolean =>
   master !== null && master.state !== 'connected' && !parameters['replica-serve-stale-data'];
@@ -46,23 +48,32 @@ interface Asked<P extends ServerProcess> {
   readonly setting: Setting<P>;
 }
 
-export const UNKNOWN_IN_SCRIPT = error('ERR Unknown Redis command called from script');
+/** J4, J8. `said` is what a client would be told. */
+export function unknownInScript(server: ServerState, said: Reply): Reply {
+  const { hasScriptEngines, scriptErrors } = traitsOf(server);
+  const isSubcommand = said.type === 'error' && said.text.startsWith('ERR unknown subcommand');
+  return hasScriptEngines && isSubcommand ? said : error(scriptErrors.unknownCommand);
+}
 
 /** J4. The first refusal in Redis's order, or null. */
 export function refuseInScript<P extends ServerProcess>(asked: Asked<P>): Reply | null {
   const { call, found, running } = asked;
-  if (wrongNumber(found, call.argv))
-    return error('ERR Wrong number of args calling Redis command from script');
-  if (hasFlag(found, 'noscript')) return error('ERR This Redis command is not allowed from script');
-  if (isStale(call.process.server) && !hasFlag(found, 'stale'))
+  const { server } = call.process;
+  if (wrongNumber(found, call.argv)) return error(traitsOf(server).scriptErrors.wrongArity);
+  if (hasFlag(found, 'noscript'))
+    return error(`ERR This ${identityOf(server).product} command is not allowed from script`);
+  if (isStale(server) && !hasFlag(found, 'stale'))
     return error('ERR Can not execute the command on a stale replica');
   if (running.isReadOnly && (hasFlag(found, 'write') || mayReplicate(found)))
     return error('ERR Write commands are not allowed from read-only scripts.');
-  const refused = running.hasWritten ? null : refuseFirstWrite(asked);
+  const isRouted = server.parameters['cluster-enabled'];
+  const routesFirst = isRouted && traitsOf(server).hasScriptEngines;
+  const refused =
+    (routesFirst ? refuseKeys(asked) : null) ?? (running.hasWritten ? null : refuseFirstWrite(asked));
   if (refused) return refused;
   running.hasReadFirst ||= !running.hasWritten && hasFlag(found, 'readonly');
   running.hasWritten ||= hasFlag(found, 'write');
-  return call.process.server.parameters['cluster-enabled'] ? refuseKeys(asked) : null;
+  return isRouted && !routesFirst ? refuseKeys(asked) : null;
 }
 
 function refuseFirstWrite<P extends ServerProcess>({
@@ -80,26 +91,25 @@ function refuseFirstWrite<P extends ServerProcess>({
   return needsRoom && setting.wasOutOfMemory ? OUT_OF_MEMORY : null;
 }
 
-const attempted = (what: string): Reply => error(`ERR Script attempted to ${what}`);
-
 /** J4. A script cannot be redirected, since it may have written already. */
 function refuseKeys<P extends ServerProcess>(asked: Asked<P>): Reply | null {
   const { call, found, running, setting } = asked;
   const { deployment } = setting;
+  const { scriptErrors } = traitsOf(call.process.server);
+  const named = (text: string): Reply => error(text.replace('%s', found.name));
   const keys = keysOf(found.command, call.argv);
   if (keys[0] === undefined) return null;
   const query = queryOf({ call: { ...call, client: running.caller }, found, queued: [], deployment }, keys);
   const verdict = deployment.route(call.process, { ...query, queued: false }, call.out);
-  if (verdict.type === 'down' && verdict.why === 'state')
-    return attempted('execute a command while the cluster is down');
-  if (verdict.type === 'down' && verdict.why === 'readOnlyState')
-    return attempted('execute a write command while the cluster is down and readonly');
-  if (verdict.type !== 'here') return attempted('access a non local key in a cluster node');
+  if (verdict.type === 'down' && verdict.why === 'state') return named(scriptErrors.clusterDown);
+  if (verdict.type === 'down' && verdict.why === 'readOnlyState') return named(scriptErrors.clusterReadOnly);
+  if (verdict.type !== 'here')
+    return named(verdict.type === 'crossslot' ? scriptErrors.twoSlots : scriptErrors.foreignKey);
   if (running.script.flags?.includes('allow-cross-slot-keys') !== false) return null;
   setting.slot ??= keySlot(declaredKeys(asked)[0] ?? keys[0]);
   return setting.slot === keySlot(keys[0])
     ? null
-    : attempted('access keys that do not hash to the same slot');
+    : error('ERR Script attempted to access keys that do not hash to the same slot');
 }
 
 /** The keys of the script, or of the whole transaction that it is part of. */

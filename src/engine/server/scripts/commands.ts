@@ -8,14 +8,15 @@ import type { Call, Command } from '../commands/table';
 import { notSimulated, refusal } from '../render';
 import { OK, array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
-import { findScript, loadScript } from './cache';
+import type { ServerProcess, ServerState } from '../state';
+import { findScript, loadScript, markUsed } from './cache';
 import { refuseScript } from './checks';
 import { runScript } from './run';
+import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 
-const NOSCRIPT = error('NOSCRIPT No matching script. Please use EVAL.');
+const noScript = (server: ServerState): Reply => error(traitsOf(server).scriptErrors.noScript);
 const SHA_LENGTH = 40;
 
 /** J1. Monitors see the script before its commands. */
@@ -25,13 +26,16 @@ function evaluate(call: ServerCall, name: string): Reply {
   const [, given = '', number = '', ...words] = argv;
   const isNamed = name.startsWith('evalsha');
   if (server.monitors.length > 0) feedMonitors(server, client, argv, out);
-  if (isNamed && given.length !== SHA_LENGTH) return NOSCRIPT;
+  if (isNamed && given.length !== SHA_LENGTH) return noScript(server);
   const count = readLong(number);
   if (typeof count !== 'number') return count;
   if (count > words.length) return error("ERR Number of keys can't be greater than number of args");
   if (count < 0) return error("ERR Number of keys can't be negative");
-  const script = isNamed ? (findScript(server, given) ?? NOSCRIPT) : loadScript(server, given);
+  const script = isNamed
+    ? (findScript(server, given) ?? noScript(server))
+    : loadScript(server, given, 'eval');
   if ('type' in script) return script;
+  markUsed(server, script);
   return (
     refuseScript(server, script, name.endsWith('_ro')) ??
     runScript(call, { name, script, keys: words.slice(0, count), args: words.slice(count) })
@@ -39,8 +43,13 @@ function evaluate(call: ServerCall, name: string): Reply {
 }
 
 function load({ argv: [, , text = ''], process }: ServerCall): Reply {
-  const script = loadScript(process.server, text);
+  const script = loadScript(process.server, text, 'load');
   return 'type' in script ? script : bulk(script.sha);
+}
+
+function show({ argv: [, , sha = ''], process: { server } }: ServerCall): Reply {
+  const script = findScript(server, sha);
+  return script ? bulk(script.text) : noScript(server);
 }
 
 const exists = ({ argv, process }: ServerCall): Reply =>
@@ -53,6 +62,7 @@ function flush({ argv: [, , how = 'sync', ...more], process: { server } }: Serve
   if (server.scripts)
     server.scripts = {
       bySha: new Map(),
+      evictable: new Set(),
       lasting: { ...createLasting(), random: server.scripts.lasting.random },
     };
   return OK;
@@ -72,6 +82,7 @@ export const scriptCommands: readonly Command<ServerProcess>[] = [
   ),
   container<ServerProcess>('script', {
     load,
+    show,
     exists,
     flush,
     debug,

@@ -2,7 +2,7 @@
 // Boundary: both directions count as work of the script.
 import { Halt, Table, toLong } from '../../lua';
 import type { Lua, Value } from '../../lua';
-import { formatDouble, parseDouble } from '../collections/doubles';
+import { parseDouble } from '../collections/doubles';
 import { NULL, array, boolean, bulk, double, error, integer, long, map, set, simple } from '../reply';
 import type { Reply } from '../reply';
 import { costs, deepestReply } from './limits';
@@ -104,7 +104,9 @@ export class Answer {
   private readonly lua: Lua;
   /** The script's own, which decides what becomes of booleans. */
   private readonly protocol: 2 | 3;
-  constructor(lua: Lua, protocol: 2 | 3) {
+  private readonly format: (value: number) => string;
+  constructor(lua: Lua, protocol: 2 | 3, format: (value: number) => string) {
+    this.format = format;
     this.lua = lua;
     this.protocol = protocol;
   }
@@ -147,7 +149,7 @@ export class Answer {
     const number = table.get('double');
     if (typeof number === 'number') {
       this.lua.meter.step(costs.fraction);
-      return double(Number.isNaN(number) ? '-nan' : formatDouble(number));
+      return double(Number.isNaN(number) ? '-nan' : this.format(number));
     }
     const digits = this.line(table, 'big_number');
     if (digits !== undefined) return { type: 'bigNumber', text: oneLine(digits) };

@@ -10,7 +10,7 @@ import type { Call } from '../commands/table';
 import { NULL } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess, ServerState } from '../state';
-import { UNKNOWN_IN_SCRIPT, refuseInScript } from './checks';
+import { refuseInScript, unknownInScript } from './checks';
 import type { Setting } from './checks';
 import { costs, stepsAhead, storedBytes } from './limits';
 import type { Running } from './running';
@@ -26,7 +26,7 @@ export const commandsOfScripts =
     const { meter } = running;
     meter.step(costs.command);
     const found = findCommand(setting.deployment, server, argv);
-    if (isReply(found)) return reject(server, null, UNKNOWN_IN_SCRIPT);
+    if (isReply(found)) return reject(server, null, unknownInScript(server, found));
     const call = createCall({ ...outer, argv, client: running.client, script: running, denyBlocking: true });
     const refused = refuseInScript({ call, found, running, setting });
     if (refused) return reject(server, found.name, refused);

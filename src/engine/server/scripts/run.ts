@@ -4,7 +4,7 @@ import type { ConnectionId } from '../../kernel/process';
 import { Lua, Table } from '../../lua';
 import type { Outcome, Program } from '../../lua';
 import { createClient } from '../clients/client';
-import { countError, countOf } from '../clients/statistics';
+import { countOf, countOwnError } from '../clients/statistics';
 import type { Call } from '../commands/table';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
@@ -15,6 +15,8 @@ import type { Failure } from './convert';
 import { longestError, stepsPerMicrosecond } from './limits';
 import type { Running } from './running';
 import type { Script } from './shapes';
+import { traitsOf } from '../../versions';
+import { formatDouble, formatShortest } from '../collections/doubles';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -29,7 +31,9 @@ interface Order {
 export function runScript(call: ServerCall, { name, script, keys, args }: Order): Reply {
   const { client: caller, out } = call;
   const { server } = call.process;
-  const client = createClient(-1 as ConnectionId, { ip: '?', port: 0 }, { id: 0, now: out.now });
+  const { hasScriptEngines, printsShortestNumbers } = traitsOf(server);
+  const from = hasScriptEngines ? caller.from : { ip: '?', port: 0 };
+  const client = createClient(-1 as ConnectionId, from, { id: 0, now: out.now });
   client.db = caller.db;
   client.noTouch = caller.noTouch;
   const isReadOnly = name.endsWith('_ro') || script.flags?.includes('no-writes') === true;
@@ -46,17 +50,23 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
     toFile: true,
     toReplicas: true,
   };
-  openRedis({ lua, server, running, carryOut: (argv) => call.inScript(call, running, argv) }, args);
+  openRedis(
+    { lua, server, running, now: out.now, carryOut: (argv) => call.inScript(call, running, argv) },
+    args,
+  );
   const outcome = lua.run(programOf(script) as Program, ([value]) => {
-    const answer = new Answer(lua, client.protocol);
+    const answer = new Answer(lua, client.protocol, printsShortestNumbers ? formatShortest : formatDouble);
     return { reply: answer.of(value), failures: answer.failures };
   });
   if (running.hasReadFirst && running.hasWritten) server.statistics.checkingScripts += 1;
   call.time += Math.floor(outcome.steps / stepsPerMicrosecond);
-  const { reply, failures } = outcome.type === 'returned' ? outcome.result : alone(endOf(outcome, script));
+  const { reply, failures } =
+    outcome.type === 'returned'
+      ? outcome.result
+      : alone(endOf(outcome, hasScriptEngines ? '' : ` ${script.sha},`));
   for (const failure of failures)
     if (failure.isCounted) countOf(server.statistics, name).failed += 1;
-    else countError(server.statistics, failure.reply);
+    else countOwnError(server, failure.reply);
   call.hasCountedErrors = true;
   return reply;
 }
@@ -67,9 +77,9 @@ const alone = (failure: Failure) => ({ reply: failure.reply, failures: [failure]
 const shown = (text: string): string => untilZero(text.slice(0, longestError));
 
 /** J2. The error that has ended a script, with the script's name and the place. */
-function endOf(outcome: Exclude<Outcome<unknown>, { type: 'returned' }>, { sha }: Script): Failure {
+function endOf(outcome: Exclude<Outcome<unknown>, { type: 'returned' }>, name: string): Failure {
   const { at } = outcome;
-  const place = at ? ` script: ${sha}, on ${shown(at.source)}:${at.line}.` : '';
+  const place = at ? ` script:${name} on ${shown(at.source)}:${at.line}.` : '';
   if (outcome.type === 'halted') {
     // A real server would go on, answer BUSY and let SCRIPT KILL end the script.
     const why = outcome.reason === 'steps' ? '; BUSY and SCRIPT KILL are not simulated' : '';

@@ -6,6 +6,7 @@ export type ScriptFlag = 'no-writes' | 'allow-oom' | 'allow-stale' | 'no-cluster
 export interface Script {
   readonly immutable: true;
   readonly sha: string;
+  readonly text: string;
   /** Without its shebang. */
   readonly source: string;
   /** Null without a shebang. */
@@ -15,5 +16,7 @@ export interface Script {
 /** Plain data. It lives in memory only: no file and no replica gets it. */
 export interface Scripts {
   readonly bySha: Map<string, Script>;
+  /** J9. Those that may be evicted, the least recently used first. */
+  readonly evictable: Set<string>;
   readonly lasting: Lasting;
 }

@@ -10,13 +10,14 @@ import { EMPTY_STREAM, append, trim } from '../keyspace/stream';
 import type { NodeLimits, Stream, Trimming } from '../keyspace/stream';
 import { MAX_ID, MIN_ID, idAfter, idOf, idText, msOf, parseId } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
-import { SYNTAX_ERROR, WRONGTYPE, wrongArity } from '../render';
+import { SYNTAX_ERROR, WRONGTYPE, notSimulated, wrongArity } from '../render';
 import { propagateChange } from '../replication/stream';
 import { bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { INVALID_ID, idReply, nowOf } from './common';
 import type { ServerCall } from './common';
+import { traitsOf } from '../../versions';
 
 const BOTH = error('ERR syntax error, MAXLEN and MINID options at the same time are not compatible');
 const LIMIT_ALONE = error('ERR syntax error, LIMIT cannot be used without specifying a trimming strategy');
@@ -52,7 +53,10 @@ function readAmount(text: string, name: string): number | Reply {
   return typeof amount === 'number' && amount < 0 ? error(`ERR The ${name} argument must be >= 0.`) : amount;
 }
 
-function readOptions(argv: readonly string[], adds: boolean): Options | Reply {
+/** K68. Options of Redis 8.8. KEEPREF is what happens without it. */
+const NEWER = /^(?:KEEPREF|DELREF|ACKED|IDMP|IDMPAUTO)$/;
+
+function readOptions({ argv, process }: ServerCall, adds: boolean): Options | Reply {
   const options: Options = {
     keep: null,
     keepAt: 0,
@@ -77,6 +81,8 @@ function readOptions(argv: readonly string[], adds: boolean): Options | Reply {
       if (typeof limit !== 'number') return limit;
       options.limit = limit;
       options.end += 1;
+    } else if (traitsOf(process.server).hasRedis8Streams && NEWER.test(word ?? '')) {
+      if (word !== 'KEEPREF') return notSimulated(`${adds ? 'XADD' : 'XTRIM'} ${word}`);
     } else if (!adds) return SYNTAX_ERROR;
     else if (word === 'NOMKSTREAM') options.creates = false;
     else break;
@@ -129,7 +135,7 @@ function nextId(lastId: StreamId, wanted: StreamId, text: string): StreamId | Re
 
 function xadd(call: ServerCall): Reply {
   const { argv } = call;
-  const options = readOptions(argv, true);
+  const options = readOptions(call, true);
   if ('type' in options) return options;
   const [key = '', text = '*'] = [argv[1], argv[options.end]];
   const wanted = parseWanted(call, text);
@@ -144,6 +150,7 @@ function xadd(call: ServerCall): Reply {
   if (held === null && !options.creates) return bulk(null);
   const before = held ?? EMPTY_STREAM;
   const id = nextId(before.lastId, wanted, text);
+  if (id === NO_SEQUENCE_LEFT && traitsOf(call.process.server).checksStreamIds) return TOO_SMALL;
   if (typeof id !== 'string') return id;
   const left = trimmed(call, append(before, { id, fields }, nodeLimits(call)), options);
   storeValue(call, key, left);
@@ -159,7 +166,7 @@ function xadd(call: ServerCall): Reply {
 
 function xtrim(call: ServerCall): Reply {
   const [, key = ''] = call.argv;
-  const options = readOptions(call.argv, false);
+  const options = readOptions(call, false);
   if ('type' in options) return options;
   const objection = objectionTo(call, options, false);
   if (objection !== null) return objection;

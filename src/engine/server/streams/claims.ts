@@ -16,6 +16,7 @@ import { INVALID_ID, entryReply, idReply, nowOf, readEnd } from './common';
 import type { ServerCall } from './common';
 import { closeGroup, meetConsumer, openGroup, tellClaim, tellPosition } from './delivery';
 import type { OpenGroup } from './delivery';
+import { traitsOf } from '../../versions';
 
 const readNumber = (text: string, what: string, name: string): number | Reply =>
   readRange(text, LLONG_MIN, LLONG_MAX, `ERR Invalid ${what} argument for ${name}`);
@@ -45,7 +46,7 @@ function take(
 ): void {
   const deliveries = given >= 0 ? given : held.deliveries + (onlyIds ? 0 : 1);
   const taken = { key: held.key, consumer, deliveredAt, deliveries };
-  meetConsumer(open, consumer);
+  meetConsumer(open, consumer, true);
   open.group = withPending(open.group, taken);
   tellClaim(open, taken);
   open.call.process.server.dirty += 1;
@@ -93,6 +94,7 @@ function xclaim(call: ServerCall): Reply {
   const claim = readClaim(call, call.argv.slice(5 + ids.length));
   if ('type' in claim) return claim;
   const { server } = call.process;
+  if (traitsOf(server).seesIdleConsumers) meetConsumer(open, claim.consumer, false);
   const { dirty } = server;
   const moves = claim.lastId > open.group.lastId;
   if (moves) open.group = { ...open.group, lastId: claim.lastId };
@@ -141,6 +143,7 @@ function xautoclaim(call: ServerCall): Reply {
   const sweep = readSweep(call);
   if ('type' in sweep) return sweep;
   if ('type' in open) return open;
+  if (traitsOf(call.process.server).seesIdleConsumers) meetConsumer(open, sweep.consumer, false);
   const { pending } = open.group;
   const claimed: Reply[] = [];
   const deleted: Reply[] = [];

@@ -34,10 +34,10 @@ export function closeGroup({ call, key, stream, group }: OpenGroup): void {
   if (group !== findKeyed(stream.groups, group.key)) storeUnnoticed(call, key, withGroup(stream, group));
 }
 
-/** The consumer is seen now. Returns whether it is new. */
-export function meetConsumer(open: OpenGroup, name: string): boolean {
+/** The consumer is seen now, and active if it gets an entry. Returns whether it is new. */
+export function meetConsumer(open: OpenGroup, name: string, isActive: boolean): boolean {
   const { call, key, group } = open;
-  open.group = withConsumerSeen(group, name, nowOf(call));
+  open.group = withConsumerSeen(group, name, nowOf(call), isActive ? nowOf(call) : undefined);
   if (open.group.consumers.length === group.consumers.length) return false;
   call.process.server.dirty += 1;
   notify(call, 't', 'xgroup-createconsumer', key);

@@ -23,6 +23,7 @@ import {
   storeUnnoticed,
 } from './common';
 import type { ServerCall } from './common';
+import { traitsOf } from '../../versions';
 
 function xlen(call: ServerCall): Reply {
   const stream = readTyped(call, call.argv[1] ?? '', 'stream');
@@ -100,6 +101,8 @@ function xsetid(call: ServerCall): Reply {
   const stream = writeTyped(call, key, 'stream');
   if (stream === 'wrongtype') return WRONGTYPE;
   if (stream === null) return NO_SUCH_KEY;
+  if (lastId < stream.maxDeletedId && traitsOf(call.process.server).checksStreamIds)
+    return smaller('ID', 'current max_deleted_entry_id');
   if (lastId < (lastEntry(stream)?.id ?? MIN_ID)) return smaller('ID', 'the target stream top item');
   if (added !== null && added < stream.length) return smaller('entries_added', 'the target stream length');
   const maxDeletedId = deleted === MIN_ID ? stream.maxDeletedId : deleted;

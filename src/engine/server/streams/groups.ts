@@ -24,6 +24,7 @@ import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { INVALID_ID, badSubcommand, nowOf, parseBound, readCounter, storeUnnoticed } from './common';
 import type { ServerCall } from './common';
+import { traitsOf } from '../../versions';
 
 const NO_KEY = error(
   'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.',
@@ -52,6 +53,10 @@ function readOptions(
   return { creates, entriesRead };
 }
 
+/** K69. */
+const within = ({ process }: ServerCall, { entriesAdded }: Stream, read: number | null): number | null =>
+  read !== null && traitsOf(process.server).lagSeesTrimming ? Math.min(read, entriesAdded) : read;
+
 function store(call: ServerCall, stream: Stream): void {
   const [, subcommand = '', key = ''] = call.argv;
   storeUnnoticed(call, key, stream);
@@ -72,7 +77,7 @@ function create(call: ServerCall): Reply {
   if (lastId === null) return INVALID_ID;
   if (findKeyed(stream.groups, name) !== null) return error('BUSYGROUP Consumer Group name already exists');
   if (held === null) storeValue(call, key, stream);
-  store(call, withGroup(stream, createGroup(name, lastId, options.entriesRead)));
+  store(call, withGroup(stream, createGroup(name, lastId, within(call, stream, options.entriesRead))));
   return OK;
 }
 
@@ -97,7 +102,10 @@ function setid(call: ServerCall): Reply {
     if (call.argv.length > 7) return badSubcommand(call);
     const lastId = text === '$' ? stream.lastId : parseBound(text);
     if (lastId === null) return INVALID_ID;
-    store(call, withGroup(stream, { ...group, lastId, entriesRead: options.entriesRead }));
+    store(
+      call,
+      withGroup(stream, { ...group, lastId, entriesRead: within(call, stream, options.entriesRead) }),
+    );
     return OK;
   });
 }

@@ -11,10 +11,11 @@ import { findKeyed, lagOf } from '../keyspace/streamGroups';
 import { WRONGTYPE } from '../render';
 import { array, bulk, integer, map } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
+import type { ServerProcess, ServerState } from '../state';
 import { NO_SUCH_KEY, badSubcommand, entryReply, idReply, nowOf } from './common';
 import type { ServerCall } from './common';
 import { noGroup } from './groups';
+import { traitsOf } from '../../versions';
 
 type Fields = Readonly<Record<string, Reply | number | null>>;
 
@@ -26,13 +27,23 @@ const report = (fields: Fields): Reply =>
     ]),
   );
 
-const progressOf = (stream: Stream, group: ConsumerGroup): Fields => ({
+const progressOf = (stream: Stream, group: ConsumerGroup, { process }: ServerCall): Fields => ({
   'last-delivered-id': idReply(group.lastId),
   'entries-read': group.entriesRead,
-  lag: lagOf(stream, group),
+  lag: lagOf(stream, group, traitsOf(process.server)),
 });
 
-const figuresOf = (stream: Stream): Fields => ({
+/** K69. XADD IDMP is left out, so its counters stay 0. */
+const idempotenceOf = ({ parameters: { kept } }: ServerState): Fields => ({
+  'idmp-duration': Number(kept['stream-idmp-duration'] ?? 100),
+  'idmp-maxsize': Number(kept['stream-idmp-maxsize'] ?? 100),
+  'pids-tracked': 0,
+  'iids-tracked': 0,
+  'iids-added': 0,
+  'iids-duplicates': 0,
+});
+
+const figuresOf = (stream: Stream, { process: { server } }: ServerCall): Fields => ({
   length: stream.length,
   'radix-tree-keys': stream.nodes.length,
   'radix-tree-nodes': radixNodes(stream),
@@ -40,11 +51,14 @@ const figuresOf = (stream: Stream): Fields => ({
   'max-deleted-entry-id': idReply(stream.maxDeletedId),
   'entries-added': stream.entriesAdded,
   'recorded-first-entry-id': idReply(firstIdOf(stream)),
+  ...(traitsOf(server).hasRedis8Streams && idempotenceOf(server)),
 });
 
-function fullGroup(stream: Stream, group: ConsumerGroup, most: number): Reply {
+function fullGroup(stream: Stream, group: ConsumerGroup, most: number, call: ServerCall): Reply {
+  const { seesIdleConsumers, hasRedis8Streams } = traitsOf(call.process.server);
   const pendingOf = (pending: Sequence<Pending>, namesConsumer: boolean): Fields => ({
     'pel-count': pending.length,
+    ...(namesConsumer && hasRedis8Streams && { 'nacked-count': 0 }),
     pending: array(
       slice(pending, 0, Math.min(most, pending.length)).map(({ key, consumer, deliveredAt, deliveries }) =>
         array([
@@ -56,12 +70,17 @@ function fullGroup(stream: Stream, group: ConsumerGroup, most: number): Reply {
       ),
     ),
   });
-  const consumers = itemsOf(group.consumers).map(({ key, seenAt, pending }) =>
-    report({ name: bulk(key), 'seen-time': seenAt, ...pendingOf(pending, false) }),
+  const consumers = itemsOf(group.consumers).map(({ key, seenAt, activeAt, pending }) =>
+    report({
+      name: bulk(key),
+      'seen-time': seenAt,
+      ...(seesIdleConsumers && { 'active-time': activeAt }),
+      ...pendingOf(pending, false),
+    }),
   );
   return report({
     name: bulk(group.key),
-    ...progressOf(stream, group),
+    ...progressOf(stream, group, call),
     ...pendingOf(group.pending, true),
     consumers: array(consumers),
   });
@@ -74,7 +93,7 @@ function describe(stream: Stream, call: ServerCall): Reply {
   if (full === undefined) {
     const [first, last] = [firstEntry(stream), lastEntry(stream)].map((entry) => entry && entryReply(entry));
     return report({
-      ...figuresOf(stream),
+      ...figuresOf(stream, call),
       groups: stream.groups.length,
       'first-entry': first ?? null,
       'last-entry': last ?? null,
@@ -86,20 +105,20 @@ function describe(stream: Stream, call: ServerCall): Reply {
   if (typeof count !== 'number') return count;
   const most = count < 0 ? USUAL_COUNT : count || Infinity;
   return report({
-    ...figuresOf(stream),
+    ...figuresOf(stream, call),
     entries: array(entriesBetween(stream, EVERY_ID, most).map(entryReply)),
-    groups: array(itemsOf(stream.groups).map((group) => fullGroup(stream, group, most))),
+    groups: array(itemsOf(stream.groups).map((group) => fullGroup(stream, group, most, call))),
   });
 }
 
-const groups = (stream: Stream): Reply =>
+const groups = (stream: Stream, call: ServerCall): Reply =>
   array(
     itemsOf(stream.groups).map((group) =>
       report({
         name: bulk(group.key),
         consumers: group.consumers.length,
         pending: group.pending.length,
-        ...progressOf(stream, group),
+        ...progressOf(stream, group, call),
       }),
     ),
   );
@@ -107,9 +126,16 @@ const groups = (stream: Stream): Reply =>
 function consumers(stream: Stream, call: ServerCall): Reply {
   const group = findKeyed(stream.groups, call.argv[3] ?? '');
   if (group === null) return noGroup(call);
+  const { seesIdleConsumers } = traitsOf(call.process.server);
+  const since = (at: number): number => (at < 0 ? -1 : Math.max(0, nowOf(call) - at));
   return array(
-    itemsOf(group.consumers).map(({ key, pending, seenAt }) =>
-      report({ name: bulk(key), pending: pending.length, idle: Math.max(0, nowOf(call) - seenAt) }),
+    itemsOf(group.consumers).map(({ key, pending, seenAt, activeAt }) =>
+      report({
+        name: bulk(key),
+        pending: pending.length,
+        idle: since(seenAt),
+        ...(seesIdleConsumers && { inactive: since(activeAt) }),
+      }),
     ),
   );
 }

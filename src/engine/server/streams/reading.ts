@@ -6,12 +6,12 @@ import type { Command } from '../commands/table';
 import { readTimeoutMs } from '../commands/timeout';
 import { readTyped, writeTyped } from '../commands/typed';
 import { EMPTY, slice } from '../keyspace/sequence';
-import { entriesBetween, entryOf } from '../keyspace/stream';
+import { entriesBetween, entryOf, lastEntry } from '../keyspace/stream';
 import type { Stream, StreamEntry } from '../keyspace/stream';
 import { advanced, findKeyed, indexOfKey, withPending } from '../keyspace/streamGroups';
-import { MAX_ID, MIN_ID, idAfter, idText, parseId } from '../keyspace/streamId';
+import { MAX_ID, MIN_ID, idAfter, idBefore, idText, parseId } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
-import { SYNTAX_ERROR, WRONGTYPE, refusal } from '../render';
+import { SYNTAX_ERROR, WRONGTYPE, notSimulated, refusal } from '../render';
 import { NULL_ARRAY, array, bulk, error, map } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
@@ -19,13 +19,23 @@ import { INVALID_ID, entryReply, idReply, nowOf } from './common';
 import type { ServerCall } from './common';
 import { closeGroup, meetConsumer, tell, tellClaim, tellPosition } from './delivery';
 import type { OpenGroup } from './delivery';
+import { traitsOf } from '../../versions';
 
-const UNBALANCED = error(
-  "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.",
-);
-const LAST_IN_GROUP = error(
-  'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
-);
+function unbalanced({ process }: ServerCall, inGroup: boolean): Reply {
+  const { unbalancedWords } = traitsOf(process.server);
+  const [name, wanted] =
+    unbalancedWords === null
+      ? ['XREAD', "an ID or '$'"]
+      : inGroup
+        ? ["'xreadgroup'", "an ID or '>'"]
+        : ["'xread'", unbalancedWords];
+  return error(`ERR Unbalanced ${name} list of streams: for each stream key ${wanted} must be specified.`);
+}
+
+const lastInGroup = (sign: string): Reply =>
+  error(
+    `ERR The ${sign} ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The ${sign} ID would just return an empty result set.`,
+  );
 const NEW_WITHOUT_GROUP = error(
   'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
 );
@@ -60,8 +70,9 @@ function readOptions(call: ServerCall, inGroup: boolean): Reading | Reply {
     const word = argv[at]?.toUpperCase();
     const more = argv.length - at - 1;
     if (word === 'BLOCK' && more > 0) {
-      if (call.script) return refusal`ERR ${argv[0]} command is not allowed with BLOCK option from scripts`;
-      const timeout = readTimeoutMs(argv[++at] ?? '');
+      if (call.script && !traitsOf(call.process.server).takesBlockInScripts)
+        return refusal`ERR ${argv[0]} command is not allowed with BLOCK option from scripts`;
+      const timeout = readTimeoutMs(call, argv[++at] ?? '');
       if (typeof timeout !== 'number') return timeout;
       reading.timeout = timeout;
     } else if (word === 'COUNT' && more > 0) {
@@ -69,9 +80,11 @@ function readOptions(call: ServerCall, inGroup: boolean): Reading | Reply {
       if (typeof count !== 'number') return count;
       reading.most = count > 0 ? count : Infinity;
     } else if (word === 'STREAMS' && more > 0) {
-      if (more % 2 === 1) return UNBALANCED;
+      if (more % 2 === 1) return unbalanced(call, inGroup);
       if (inGroup && reading.group === null) return error('ERR Missing GROUP option for XREADGROUP');
       return { ...reading, keys: argv.slice(at + 1, -more / 2), ids: argv.slice(-more / 2) };
+    } else if (word === 'CLAIM' && inGroup && traitsOf(call.process.server).hasRedis8Streams) {
+      return notSimulated('XREADGROUP CLAIM');
     } else if (word !== 'NOACK' && (word !== 'GROUP' || more < 2)) return SYNTAX_ERROR;
     else if (!inGroup)
       return error(`ERR The ${word} option is only supported by XREADGROUP. You called XREAD instead.`);
@@ -90,7 +103,13 @@ function readStart(call: ServerCall, { group }: Reading, key: string, text: stri
   if (stream === 'wrongtype') return WRONGTYPE;
   if (group !== null && findKeyed(stream?.groups ?? EMPTY, group) === null)
     return refusal`NOGROUP No such key '${key}' or consumer group '${group}' in XREADGROUP with GROUP option`;
-  if (text === '$') return group === null ? (stream?.lastId ?? MIN_ID) : LAST_IN_GROUP;
+  if (text === '$') return group === null ? (stream?.lastId ?? MIN_ID) : lastInGroup(text);
+  const { readsLast } = traitsOf(call.process.server);
+  if (text === '+' && readsLast !== null) {
+    if (group !== null) return lastInGroup(text);
+    const last = stream && (readsLast === 'id' ? stream.lastId : lastEntry(stream)?.id);
+    return idBefore(last ?? MIN_ID) ?? MIN_ID;
+  }
   if (text === '>') return group === null ? NEW_WITHOUT_GROUP : MAX_ID;
   return parseId(text) ?? INVALID_ID;
 }
@@ -121,14 +140,15 @@ function deliver(
   { consumer, acknowledges }: Reading,
   entries: readonly StreamEntry[],
 ): Reply[] {
+  const traits = traitsOf(open.call.process.server);
   for (const { id } of entries) {
-    open.group = advanced(open.stream, open.group, id);
+    open.group = advanced(open.stream, open.group, id, traits);
     if (!acknowledges) continue;
     const pending = { key: id, consumer, deliveredAt: nowOf(open.call), deliveries: 1 };
     open.group = withPending(open.group, pending);
     tellClaim(open, pending);
   }
-  if (!acknowledges) tellPosition(open);
+  if (!acknowledges || traits.replicatesEntriesRead) tellPosition(open);
   return entries.map(entryReply);
 }
 
@@ -145,13 +165,21 @@ function readStream(
   const isHistory = group !== null && after !== MAX_ID;
   const entries = isHistory ? [] : entriesAfter(stream, group?.lastId ?? after, reading.most);
   const isRemoved = hasGrown && stream.lastId > (group?.lastId ?? after);
-  if (!isHistory && !isRemoved && entries.length === 0) return null;
-  if (group === null) return entries.map(entryReply);
+  const isServed = isHistory || isRemoved || entries.length > 0;
+  if (group === null) return isServed ? entries.map(entryReply) : null;
+  const { server } = call.process;
+  const { seesIdleConsumers, replicatesIdleConsumers } = traitsOf(server);
+  if (!isServed && !seesIdleConsumers) return null;
   const open: OpenGroup = { call, key, stream, group };
-  if (meetConsumer(open, reading.consumer) && !reading.acknowledges)
+  const isNew = meetConsumer(open, reading.consumer, entries.length > 0 && reading.acknowledges);
+  if (isNew && (!reading.acknowledges || (replicatesIdleConsumers && entries.length === 0)))
     tell(open, ['XGROUP', 'CREATECONSUMER', key, group.key, reading.consumer]);
-  const replies = isHistory ? deliverAgain(open, reading, after) : deliver(open, reading, entries);
-  call.process.server.dirty += 1;
+  const replies = !isServed
+    ? null
+    : isHistory
+      ? deliverAgain(open, reading, after)
+      : deliver(open, reading, entries);
+  if (isServed) server.dirty += 1;
   closeGroup(open);
   return replies;
 }
@@ -161,7 +189,7 @@ type Found = readonly [key: Reply, entries: Reply];
 const foundReply = ({ client }: ServerCall, found: readonly Found[]): Reply =>
   client.protocol === 3 ? map(found) : array(found.map((pair) => array(pair)));
 
-/** K62. The client has waited, and this key has changed. */
+/** K62. On 7.0: the client has waited, and this key has changed. */
 function readReady(call: ServerCall, reading: Reading, key: string): Reply | null {
   const stream = writeTyped(call, key, 'stream');
   if (stream === null || stream === 'wrongtype') return reading.group === null ? null : KEY_GONE;
@@ -178,7 +206,8 @@ function readReady(call: ServerCall, reading: Reading, key: string): Reply | nul
 function xread(call: ServerCall, inGroup: boolean): Reply | null {
   const reading = readOptions(call, inGroup);
   if ('type' in reading) return reading;
-  if (call.readyKey !== null) return readReady(call, reading, call.readyKey);
+  if (call.readyKey !== null && !traitsOf(call.process.server).repeatsWaitingCommand)
+    return readReady(call, reading, call.readyKey);
   const { keys, ids, timeout } = reading;
   const starts: StreamId[] = [];
   for (const [i, key] of keys.entries()) {
@@ -197,7 +226,8 @@ function xread(call: ServerCall, inGroup: boolean): Reply | null {
   if (found.length > 0) return foundReply(call, found);
   if (timeout === null) return NULL_ARRAY;
   if (inGroup) return blockForKeys(call, { keys, awaited: 'group', timeout, added });
-  const argv = [...call.argv.slice(0, -keys.length), ...starts.map(idText)]; // `$` is the last id of this moment
+  const fixed = starts.map((start, i) => (ids[i] === '+' ? '+' : idText(start))); // `$` is the last id of this moment
+  const argv = [...call.argv.slice(0, -keys.length), ...fixed];
   return blockForKeys({ ...call, argv }, { keys, awaited: 'stream', timeout, added });
 }
 
