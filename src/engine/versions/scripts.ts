@@ -1,7 +1,20 @@
 // The traits of scripts. Boundary: values only; a rule reads them where it is.
 import { row } from './names';
 
-const redis70 = {
+type ScriptError =
+  | 'noScript'
+  | 'noArguments'
+  | 'wrongArgument'
+  | 'unknownCommand'
+  | 'wrongArity'
+  | 'setReplNeeds'
+  | 'logLevel'
+  | 'foreignKey'
+  | 'twoSlots'
+  | 'clusterDown'
+  | 'clusterReadOnly';
+
+const redis70: Readonly<Record<ScriptError, string>> = {
   noScript: 'NOSCRIPT No matching script. Please use EVAL.',
   noArguments: 'Please specify at least one argument for this redis lib call',
   wrongArgument: 'Lua redis lib command arguments must be strings or integers',
@@ -15,14 +28,14 @@ const redis70 = {
   clusterReadOnly: 'ERR Script attempted to execute a write command while the cluster is down and readonly',
 };
 
-const redis88 = {
+const redis88: Readonly<Record<ScriptError, string>> = {
   ...redis70,
   setReplNeeds: 'one argument',
   logLevel: 'Invalid log level.',
   twoSlots: "ERR Command '%s' in script attempted to access keys that don't hash to the same slot",
 };
 
-const valkey91 = {
+const valkey91: Readonly<Record<ScriptError, string>> = {
   ...redis88,
   noScript: 'NOSCRIPT No matching script.',
   noArguments: 'Please specify at least one argument for this call',
