@@ -19,6 +19,8 @@ export const newerReasons = {
     'Redis 8.8 leaves a line break in the error of a script, and logs the slow commands of a script without an address.',
   migrateWithoutKeys:
     'MIGRATE with KEYS and no key answers NOKEY. Redis 8.8 redirects it by its empty key argument.',
+  hashIncrement:
+    'HINCRBYFLOAT travels as HSET. Redis 8.8 sends HSETEX, so its offset grows by 34 bytes more.',
   oldReport:
     'A Valkey sentinel still counts an old report of a dead sentinel in `+odown`. Here it expires, as on 7.0.',
   debugSubcommand: 'DEBUG subcommands that 7.0 lacks say that they are not simulated.',
@@ -66,6 +68,7 @@ const onRedis88: readonly Difference[] = [
   ...onBoth,
   ...all('scriptDetail', 'script-api', String.raw`node n1 EVAL "error('two\\nlines', 0)" 0`),
   ...all('scriptDetail', 'script-commands', 'node n1 SLOWLOG GET 2'),
+  ...all('hashIncrement', 'heir-stream', 'node n1#4 ROLE'),
   ...all('migrateWithoutKeys', 'migrate', 'node n3 MIGRATE 127.0.0.1 7000 "" 0 1000 KEYS'),
 ];
 

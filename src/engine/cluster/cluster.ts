@@ -122,8 +122,8 @@ interface Todo {
   save: boolean;
   /** S32. All nodes are to get a PONG. */
   broadcast: boolean;
-  /** Slots that this node's shard has lost, and why: who listens to a channel there is to be told. */
-  left: { readonly slots: SlotSet; readonly why: NoteNumber } | null;
+  /** C46. Slots that have changed their owner, those of them that this node's shard has lost, and why. */
+  left: { readonly moved: SlotSet; readonly slots: SlotSet; readonly why: NoteNumber } | null;
 }
 
 /** E9. A manual failover under way, as each end keeps it. Source: the mf_* fields of clusterState. */

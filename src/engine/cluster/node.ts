@@ -2,7 +2,7 @@
 // Boundary: hands inputs to the right file; no rule is stated here.
 import { infoText } from './reports';
 import type { Behaviour, Input, Outbox } from '../kernel/process';
-import { handleServer, leaveSlots } from '../server';
+import { handleServer } from '../server';
 import { everyCommand } from '../server/commands/every';
 import type { Deployment } from '../server/deployment';
 import { traitsOf } from '../versions';
@@ -20,11 +20,11 @@ import { handOver } from './handover';
 import { inboundLost, linkLost } from './links';
 import { stepManualFailover } from './manual';
 import type { BusMessage } from './messages';
+import { onSlotsMoved } from './movedSlots';
 import { onPacket } from './packet';
 import { sendPublish } from './publish';
 import { route, routeWaiting } from './route';
 import { onAcknowledged } from './send';
-import { contains } from './slots';
 import { updateState } from './state';
 import { verifyData } from './verify';
 import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, isVoter, restorePing, setFlag } from './table';
@@ -127,21 +127,13 @@ function onConnected(node: NodeState, id: number, out: Outbox): void {
   if (before !== 0) restorePing(table, id, before);
 }
 
-/** C46. Tells the subscribers of shard channels whose slots this node's shard has lost. */
-function tellListeners({ cluster: { todo }, server }: NodeState, out: Outbox): void {
-  if (todo.left === null) return;
-  const { slots, why } = todo.left;
-  todo.left = null;
-  leaveSlots(server, (slot) => contains(slots, slot), why, out);
-}
-
 /** The end of every turn does what packets have made necessary, each thing once. */
 function beforeSleep(node: NodeState, out: Outbox): void {
   const { todo } = node.cluster;
   const { manual, state } = todo;
   todo.manual = false;
   todo.state = false;
-  tellListeners(node, out);
+  onSlotsMoved(node, out);
   if (state && todo.failover && traitsOf(node.server).electsInSameTurn) updateState(node, out); // it counts the voters
   if (manual) stepManualFailover(node, out);
   for (let again = manual || todo.failover; again; again = todo.failover) {

@@ -5,7 +5,7 @@ import type { ClusterState } from './cluster';
 import { myShard } from './cluster';
 import type { Ownership, SlotSet, Transfer } from './slots';
 import { mastersHaveReplicas } from './roles';
-import { NOBODY, assign, eachRun, intersection, sameSlots, slotsOf, union } from './slots';
+import { NOBODY, NO_SLOTS, assign, eachRun, intersection, sameSlots, slotsOf, union } from './slots';
 import { MIGRATE_TO, setFlag } from './table';
 
 /**
@@ -49,11 +49,18 @@ export function disown(cluster: ClusterState, owner: number, why: NoteNumber): v
   if (cluster.table.slots[owner] !== 0) setOwner(cluster, slotsOf(cluster.ownership, owner), NOBODY, why);
 }
 
-/** C46. Remembers the slots that this node's shard loses, to tell their subscribers, even if the same slot comes back. */
+/** C46. Remembers the slots that change their owner, to tell their subscribers, even if the same slot comes back. */
 function leave(cluster: ClusterState, slots: SlotSet, why: NoteNumber): void {
   const { todo, ownership, table } = cluster;
   const shard = myShard(cluster);
-  if (table.slots[shard] === 0) return;
-  const lost = intersection(slots, slotsOf(ownership, shard));
-  if (lost.count > 0) todo.left = { slots: todo.left === null ? lost : union(todo.left.slots, lost), why };
+  const lost = table.slots[shard] === 0 ? NO_SLOTS : intersection(slots, slotsOf(ownership, shard));
+  const { left } = todo;
+  todo.left =
+    left === null
+      ? { moved: slots, slots: lost, why }
+      : {
+          moved: union(left.moved, slots),
+          slots: union(left.slots, lost),
+          why: lost.count > 0 ? why : left.why,
+        };
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ConnectionId } from '../kernel/process';
 import type { UpdatePacket } from './messages';
 import { NO_NOTE } from '../kernel/process';
+import { onSlotsMoved } from './movedSlots';
 import { setOwner } from './ownership';
 import { onPacket } from './packet';
 import { heartbeatOf, rehearse } from './testdata/rehearsal';
@@ -71,6 +72,15 @@ describe('a claim', () => {
     expect(slotsText(cluster.unclaimed)).toBe('10001-10922');
     shows(world, 'n3', 'n1', { slots: union(shardOfN1, slotRange(10_922, 10_922)), configEpoch: 1 });
     expect(slotsText(cluster.unclaimed)).toBe('10001-10921');
+  });
+
+  test('[S2] on Redis 8.8 a change by command ends the doubt too', () => {
+    const world = rehearse({ version: 'redis-8.8' });
+    const { cluster } = world.node('n3');
+    shows(world, 'n3', 'n2', { slots: slotRange(5461, 10_000), configEpoch: 2 });
+    setOwner(cluster, slotRange(10_001, 10_921), world.id('n3'), NO_NOTE);
+    onSlotsMoved(world.node('n3'), world.out);
+    expect(slotsText(cluster.unclaimed)).toBe('10922');
   });
 
   test('[M3] on a slot that is being imported changes nothing: a person closes the slot', () => {

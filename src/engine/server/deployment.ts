@@ -32,7 +32,7 @@ export interface Query {
   readonly keys: readonly string[];
   /** The command writes, or a queued one does. */
   readonly write: boolean;
-  /** The keys are shard channels (SSUBSCRIBE, SUNSUBSCRIBE, SPUBLISH). */
+  /** The keys are shard channels (SSUBSCRIBE, SUNSUBSCRIBE, SPUBLISH). For EXEC, some of them are. */
   readonly shardChannels: boolean;
   /** The client has sent READONLY. */
   readonly readonlyClient: boolean;

@@ -16,6 +16,8 @@ export const replicationTraits = {
   loadsCopyAtCron: row(false, false, true),
   /** R31. A full copy becomes the base of the replica's append-only file as it is. */
   reusesCopyAsBase: row(false, false, true),
+  /** R39. Without swapdb, a full copy serves a client that waits for a stream which the replica had before. */
+  wakesReadersAfterCopy: row(true, false, false),
   /** R32. A master says `ping` when a replica begins to follow a stream that is still empty. */
   pingsEmptyStream: row(false, false, true),
   /** R33, R34. How a full copy can have a connection of its own. It also decides which fields INFO has about copies. */
@@ -30,6 +32,8 @@ export const replicationTraits = {
   waitErrorNamesRelease: row(true, true, false),
   /** R37. Clients that wait for something are only sent away when a FAILOVER has succeeded. */
   unblocksAfterFailover: row(false, false, true),
+  /** R37. After READONLY, a client goes on waiting in XREAD when its server gets a master. */
+  keepsWaitingReaders: row(false, false, true),
   /** R3. SET … PXAT travels as it came, SET with a past expiry as a deletion, SPOP as one SREM, and SELECT after MULTI. */
   compactStream: row(false, true, true),
   /** R3. The default of lazyfree-lazy-expire and lazyfree-lazy-server-del: such a deletion travels as UNLINK. */

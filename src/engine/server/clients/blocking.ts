@@ -207,16 +207,20 @@ export function answerThoseWhoWaitForReplicas(server: ServerState, out: Outbox):
   }
 }
 
+/** M7, R37. The client has sent READONLY, and waits in XREAD: only that command waits without writing. */
+export const waitsToRead = ({ readonly, blocked }: Connected): boolean =>
+  readonly && blocked?.type === 'keys' && blocked.awaited === 'stream';
+
 /**
- * C50. The role has changed, so no client may go on waiting. The caller closes
+ * C50. The role has changed, so these clients may not go on waiting. The caller closes
  * their connections. Source: disconnectAllBlockedClients.
  */
-export function endAllWaiting(server: ServerState, out: Outbox): Connected[] {
+export function endAllWaiting(server: ServerState, clients: readonly Connected[], out: Outbox): Connected[] {
   const reply = error(
     'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
   );
   const ended: Connected[] = [];
-  for (const client of server.clients.values()) {
+  for (const client of clients) {
     const { blocked } = client;
     if (blocked === null || blocked.type === 'pause') continue;
     endWaitingWith(server, client, reply, out);

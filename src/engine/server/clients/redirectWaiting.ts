@@ -5,7 +5,7 @@ import { noteRedirection } from '../commands/checks';
 import type { Deployment } from '../deployment';
 import { renderVerdict } from '../render';
 import type { ServerProcess } from '../state';
-import { endWaitingWith } from './blocking';
+import { endWaitingWith, waitsToRead } from './blocking';
 
 /** M7. The first key decides, because all keys of a command are in one slot. */
 export function redirectWaiting<P extends ServerProcess>(
@@ -18,7 +18,7 @@ export function redirectWaiting<P extends ServerProcess>(
   for (const client of server.clients.values()) {
     const { blocked } = client;
     if (blocked?.type !== 'keys') continue;
-    const readsOnly = client.readonly && blocked.awaited === 'stream'; // only XREAD waits without writing
+    const readsOnly = waitsToRead(client);
     const verdict = deployment.routeWaiting(process, { key: blocked.keys[0] as string, readsOnly }, out);
     if (verdict.type === 'here') continue;
     const cause = noteRedirection(verdict, blocked.request.aside.cause, out);

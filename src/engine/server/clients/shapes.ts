@@ -1,6 +1,6 @@
 // What a server keeps for its clients beside the connection itself: transactions, waiting, subscriptions, counts. Plain data.
 // Source: the multiState, blockingState and pubsub fields of struct client and struct redisServer.
-import type { ConnectionId, NoteNumber } from '../../kernel/process';
+import type { Address, ConnectionId, NoteNumber } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
 import type { Request } from '../messages';
 import type { Reply } from '../reply';
@@ -130,6 +130,8 @@ export interface Blocking {
   ended: ConnectionId[];
   /** C53. How many requests pauses have postponed. It gives each its turn. */
   postponed: number;
+  /** C50. The master that the running transaction has named. Waiting clients are sent away when it ends. */
+  newMaster: Address | null;
 }
 
 /** Channel or pattern -> its subscribers, in the order in which they came. */
@@ -189,6 +191,7 @@ export const createBlocking = (): Blocking => ({
   ready: [],
   forReplicas: [],
   askReplicas: false,
+  newMaster: null,
   replicated: [],
   ended: [],
   postponed: 0,

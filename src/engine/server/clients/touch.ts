@@ -67,6 +67,14 @@ export function touchAwaitedKeys(server: ServerState, db: number): void {
   }
 }
 
+/** R39. Called after swapdb has brought in a full copy. Its keys count as changed, and are ready. */
+export function touchLoadedKeys(server: ServerState): void {
+  for (const db of server.dataset.databases.keys()) {
+    touchEveryKey(server, db);
+    touchAwaitedKeys(server, db);
+  }
+}
+
 const isThere = ({ dataset }: ServerState, { db, key }: Pick<WatchedKey, 'db' | 'key'>): boolean =>
   findEntry(databaseAt(dataset, db), key) !== null;
 

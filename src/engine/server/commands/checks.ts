@@ -102,14 +102,12 @@ const namesOtherDatabase = (argv: readonly string[]): boolean =>
 
 export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly string[]): Query {
   const { call, found, queued } = asked;
-  const hasShardCommand = queued !== NONE && queued.some(({ name }) => shardCommands.has(name));
+  const routed = traitsOf(call.process.server).routesQueuedChannels ? queued : NONE;
   return {
     name: found.name,
     keys,
     write: does(asked, 'write'),
-    shardChannels:
-      shardCommands.has(found.name) ||
-      (hasShardCommand && traitsOf(call.process.server).routesQueuedChannels),
+    shardChannels: shardCommands.has(found.name) || routed.some(({ name }) => shardCommands.has(name)),
     readonlyClient: call.client.readonly,
     asking: call.client.asking || hasFlag(found, 'asking'),
     queued: call.client.transaction !== null && found.name !== 'exec',
@@ -250,7 +248,10 @@ export function isPaused<P extends ServerProcess>(asked: Asked<P>): boolean {
   const { call, found, queued } = asked;
   const paused = pausedNow(call.process.server);
   if (paused === null || typeOfClient(call.client) === 'replica') return false;
-  return paused === 'all' || does(asked, 'write') || [found, ...queued].some(mayReplicate);
+  const { replicatesOpenSlots } = traitsOf(call.process.server);
+  const travels = (each: Found<P>): boolean =>
+    mayReplicate(each) || (replicatesOpenSlots && each.name === 'cluster|setslot'); // M8
+  return paused === 'all' || does(asked, 'write') || [found, ...queued].some(travels);
 }
 
 /** C2. The first refusal in Redis's order, or null. */

@@ -25,6 +25,7 @@ import { flushesOf } from '../keyspace/changes';
 import type { Request, WriteAside } from '../messages';
 import { note } from '../notes';
 import type { Mark } from '../persistence/shapes';
+import { sendWaitingAway } from '../replication/link';
 import { markLocalWrite } from '../replication/localWrites';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
@@ -68,6 +69,8 @@ export function execute<P extends ServerProcess>(
   client.bytesIn += request.bytes;
   processCommand(process, client, request, out, deployment);
   client.requests += 1;
+  const { newMaster } = process.server.blocking;
+  if (newMaster !== null) sendWaitingAway(process.server, newMaster, out);
   serveReady(process, out, deployment);
   if (client.lastCommand === 'config|set') evict(process.server, out); // K26
   if (client.closing) return closeClient(process.server, client, out);

@@ -45,6 +45,7 @@ function replicaof({
   )
     return simple('OK Already connected to specified master');
   const order = note(out, { type: 'becameReplica', causes: [cause], master: out.peerName(address) });
+  if (client.transaction !== null) server.blocking.newMaster = address;
   replicateFrom(server, address, order, out);
   return OK;
 }

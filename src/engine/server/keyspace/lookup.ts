@@ -21,7 +21,7 @@ type ServerCall = Call<ServerProcess>;
 
 /** For a command that reads the value. Counts as a hit or a miss. */
 export const lookupKeyRead = (call: ServerCall, key: string): Entry | null =>
-  counted(call, key, lookupKeyWrite(call, key));
+  counted(call, key, accessed(call, key));
 
 /** For a command that only asks about the key. Counts as a hit or a miss, and is no access. Source: LOOKUP_NOTOUCH. */
 export const lookupKeyQuietly = (call: ServerCall, key: string): Entry | null =>
@@ -31,8 +31,16 @@ export const lookupKeyQuietly = (call: ServerCall, key: string): Entry | null =>
 export const lookupKeySilently = (call: ServerCall, key: string): Entry | null =>
   counted(call, null, present(call, key));
 
-/** For a command that is going to change the key. */
+/** R13. For a command that is going to change the key. A writable replica deletes an expired one for it. */
 export function lookupKeyWrite(call: ServerCall, key: string): Entry | null {
+  const entry = accessed(call, key);
+  const { master, parameters } = call.process.server;
+  const mayDelete = entry === null && master !== null && !parameters['replica-read-only'];
+  if (mayDelete && findEntry(databaseOf(call), key) !== null) deleteExpired(call, key);
+  return entry;
+}
+
+function accessed(call: ServerCall, key: string): Entry | null {
   const entry = present(call, key);
   if (entry !== null && (!call.client.noTouch || call.argv[0]?.toLowerCase() === 'touch'))
     noteAccess(call.process.server, databaseOf(call), entry.row, call.out);

@@ -6,7 +6,7 @@ import { countInSlot, databaseAt, keysIn, removeEntry, slotEntries } from './dat
 import { ANY_DB } from '../persistence/aof';
 import { markOf } from '../persistence/rdbFile';
 import { traitsOf } from '../../versions';
-import { touchKey } from '../clients/touch';
+import { markReady, touchKey } from '../clients/touch';
 import { commitEach, propagate } from '../replication/stream';
 import { mayEvict } from '../reports/memory';
 
@@ -37,6 +37,7 @@ export function deleteKeysInSlots(
   const upTo = markOf(server);
   for (const key of keys) {
     removeEntry(database, key);
+    markReady(server, 0, key);
     if (lostKeysDeletion === null) continue;
     touchKey(server, 0, key);
     if (order !== null) continue;

@@ -2,7 +2,7 @@
 // Source: SPEC R1, R6, R7; replicationSetMaster, replicationUnsetMaster, replicationGetSlaveOffset.
 import type { Address, NoteNumber, Outbox } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
-import { endAllWaiting, endWaitingWith } from '../clients/blocking';
+import { endAllWaiting, endWaitingWith, waitsToRead } from '../clients/blocking';
 import { closeClient, closeReplicas } from '../clients/forget';
 import { createLink, randomId } from '../lifecycle';
 import { startAppendOnly } from '../persistence/aof';
@@ -40,12 +40,15 @@ export function replicaLink(server: ServerState): LinkReport {
   return { up, lastInteraction: up ? master.lastInteraction : null, downSince: master.downSince };
 }
 
-/** C50, R37. No client may go on waiting at a server that has got a master. */
+/** C50, R37. Ends the waiting of clients at a server that has got a master. */
 export function sendWaitingAway(server: ServerState, address: Address, out: Outbox): void {
-  for (const client of server.clients.values())
+  const { keepsWaitingReaders } = traitsOf(server);
+  const leaving = [...server.clients.values()].filter((each) => !(keepsWaitingReaders && waitsToRead(each)));
+  server.blocking.newMaster = null;
+  for (const client of leaving)
     if (client.blocked?.type === 'keys' && isRedirectable(server, client))
       endWaitingWith(server, client, redirectTo(address), out);
-  for (const client of endAllWaiting(server, out)) closeClient(server, client, out);
+  for (const client of endAllWaiting(server, leaving, out)) closeClient(server, client, out);
 }
 
 /** R6. Makes this server copy a master. It keeps its data until the new master has answered how to continue. */
@@ -58,7 +61,7 @@ export function replicateFrom(server: ServerState, address: Address, cause: Note
   const keepsWaiting = server.parameters['cluster-enabled']
     ? redirectsWaitingClients
     : server.failover !== null && unblocksAfterFailover;
-  if (!keepsWaiting) sendWaitingAway(server, address, out);
+  if (!keepsWaiting && server.blocking.newMaster === null) sendWaitingAway(server, address, out);
   const link = createLink(address, out.now, cause);
   if (before === null) countAsClient(server, link, out);
   else {

@@ -2,6 +2,7 @@
 // Source: SPEC R10, R15, R39, D1; readSyncBulkPayload, replicationAttachToNewMaster, restartAOFAfterSYNC.
 import type { Outbox } from '../../kernel/process';
 import { closeReplicas } from '../clients/forget';
+import { touchLoadedKeys } from '../clients/touch';
 import { thawDataset } from '../keyspace/dataset';
 import { dropKeys } from '../keyspace/changes';
 import { emptyDataset } from '../keyspace/slots';
@@ -126,6 +127,8 @@ export function finishCopy(server: ServerState, file: RdbFile, out: Outbox): voi
   persistence.keysLoaded = countKeys(file.dataset);
   persistence.keysExpired = 0;
   server.dataset = thawDataset(file.dataset, unixTime(server, out.now));
+  if (socket?.how === 'swap') touchLoadedKeys(server);
+  else if (!traitsOf(server).wakesReadersAfterCopy) server.blocking.ready = [];
   server.erased = file.aside.erased;
   server.local = file.aside.local;
   const { master } = server;

@@ -1,0 +1,18 @@
+// What follows at the end of a turn in which slots have changed their owner. Source: SPEC C46, S2; clusterDelSlot.
+// Boundary: ownership.ts collects the slots.
+import type { Outbox } from '../kernel/process';
+import { leaveSlots } from '../server';
+import { traitsOf } from '../versions';
+import type { NodeState } from './cluster';
+import { contains, without } from './slots';
+
+/** C46, S2. Tells the subscribers of their shard channels. The newer servers also stop doubting the owners. */
+export function onSlotsMoved({ cluster, server }: NodeState, out: Outbox): void {
+  const { todo } = cluster;
+  if (todo.left === null) return;
+  const { moved, slots, why } = todo.left;
+  const { resetsMovedSlots } = traitsOf(server);
+  todo.left = null;
+  if (resetsMovedSlots && cluster.unclaimed.count > 0) cluster.unclaimed = without(cluster.unclaimed, moved);
+  leaveSlots(server, (slot) => contains(resetsMovedSlots ? moved : slots, slot), why, out);
+}
