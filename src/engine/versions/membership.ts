@@ -50,8 +50,6 @@ export const membershipTraits = {
   checksSlotsFirst: row(false, true, true),
   /** S11. SUNSUBSCRIBE is answered by any node. */
   unsubscribesAnywhere: row(false, true, false),
-  /** M4, S11. EXEC is routed as a command about shard channels if one of its commands is. */
-  routesQueuedChannels: row(false, true, true),
   /** C46, S2. Any change of a slot's owner ends its subscriptions and the doubt about it, also when this node gets the slot. */
   resetsMovedSlots: row(false, true, true),
   /** C50. Waiting clients of a node that follows another master are redirected, and keep their connections. */
