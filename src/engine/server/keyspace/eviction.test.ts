@@ -25,8 +25,9 @@ describe('[K26] eviction', () => {
   ])('%s takes every write, stays within the limit, and the replica follows', (policy) => {
     const { say, run, figure, limit } = cache(policy);
     for (let i = 0; i < 500; i++) expect(say(`SET k${i} ${VALUE} EX 1000`)).toBe('OK');
-    expect(figure('used_memory')).toBeLessThanOrEqual(limit);
-    expect(figure('used_memory')).toBeGreaterThan(limit - 20_000);
+    const counted = figure('used_memory') - figure('mem_not_counted_for_evict');
+    expect(counted).toBeLessThanOrEqual(limit);
+    expect(counted).toBeGreaterThan(limit - 20_000);
     expect(figure('evicted_keys') + Number(say('DBSIZE'))).toBe(500);
     run(5);
     expect(say('KEYS *', 2)).toBe(say('KEYS *'));
