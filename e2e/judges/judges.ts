@@ -23,6 +23,7 @@ import { profileNames } from './profiles';
 import type { ProfileName } from './profiles';
 import { runForClaims } from './randomRun';
 import { checkSequence } from './sequence/checkSequence';
+import { checkTiles } from './tiles';
 
 export interface Trial {
   readonly seed: number;
@@ -86,6 +87,14 @@ export const judges = {
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkSequence(runForClaims(seed, profile), reached), reached };
+    },
+  },
+  tiles: {
+    profiles: ['plain', 'durable', 'data'],
+    kinds: ['copied', 'only-here', 'at-risk', 'lost', 'missing'],
+    check({ seed, profile }) {
+      const reached = new Map<string, number>();
+      return { findings: checkTiles(seed, profile, reached), reached };
     },
   },
   service: {

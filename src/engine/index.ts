@@ -55,3 +55,5 @@ export { sha1 } from './server/scripts/sha1';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
 export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';
+export { createTileReader } from './survey/tiles';
+export type { TileReader } from './survey/tiles';

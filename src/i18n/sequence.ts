@@ -38,7 +38,7 @@ export type SequenceEvent =
   | 'keyLost';
 
 export interface SequenceTexts {
-  readonly views: { readonly name: string; readonly ring: string; readonly sequence: string };
+  readonly views: Readonly<Record<'name' | 'ring' | 'flow' | 'sequence', string>>;
   readonly name: string;
   readonly empty: string;
   readonly computing: string;

@@ -9,6 +9,7 @@ import type {
   ServerView,
 } from '../engine/survey/view';
 import type { DataTexts } from './data';
+import type { FlowTexts } from './flow';
 
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
@@ -135,6 +136,7 @@ export interface StageTexts {
   /** Several wordings, the longest first; the first one with room is used. Empty: there is nothing to say. */
   readonly state: StateText;
   readonly data: DataTexts;
+  readonly flow: FlowTexts;
   /** Missing where there are no sentinels. */
   readonly sentinel?: SentinelTexts;
   /** Accessible names of a piece of the ring, of the client in the middle and of a replication arrow. */

@@ -17,7 +17,12 @@ export type {
   Segment,
   SentinelView,
   ServerView,
+  Tile,
+  TileRow,
+  TilesView,
+  TilesWanted,
   Totals,
+  WriteState,
 } from '../engine/survey/view';
 export type { FlightKind } from '../worker/protocol';
 export type { Exchange, Hop } from '../worker/wording';

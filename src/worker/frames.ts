@@ -1,8 +1,10 @@
 // Builds frames: what changed since the last one, what is on the wire, what stands in the middle of the stage.
 // Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
+import { createTileReader } from '../engine';
+import type { TileReader } from '../engine';
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
-import type { Survey, Totals } from '../engine/survey/view';
+import type { Survey, TilesWanted, Totals } from '../engine/survey/view';
 import { redoneOf, nextAt, notesSoFar, print } from '../runs/timeline';
 import type { Branches, Branching, Player } from '../runs/timeline';
 import { changesIn, nothingSent } from './changes';
@@ -48,6 +50,8 @@ export interface Framing {
   tree: Branches | null;
   /** The followed key. */
   key: string | null;
+  /** Null unless the page shows tiles. */
+  tiles: { readonly wanted: TilesWanted; readonly read: TileReader } | null;
   ownWrites: OwnWrites;
   lostWrites: LostWrites;
 }
@@ -83,9 +87,15 @@ export function createFraming(names: Traffic['names']): Framing {
     sentBranches: null,
     tree: null,
     key: null,
+    tiles: null,
     ownWrites: new Map(),
     lostWrites: new Map(),
   };
+}
+
+export function wantTiles(framing: Framing, wanted: TilesWanted | null): void {
+  framing.tiles = wanted && { wanted, read: createTileReader() };
+  framing.dataAge = Infinity;
 }
 
 /** True when the page shows the note. */
@@ -196,7 +206,7 @@ export function frame(
     processes: changedNames(framing, processes),
     ...changedConfig(framing, config),
     ...changes,
-    ...countsOf(framing, player, survey),
+    ...countsOf(framing, player, survey, !isPaused && !reset),
     metrics: metricsOf(survey, processes.length),
     ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
     ...(framing.key !== null && {
@@ -250,11 +260,15 @@ function countsOf(
   framing: Framing,
   { simulation }: Player,
   { nodes, totals }: Survey,
+  isPlaying: boolean,
 ): Pick<Frame, 'data' | 'totals'> {
-  const { piled, dataAge } = framing;
+  const { piled, dataAge, tiles } = framing;
   if (piled && dataAge < DATA_EVERY_MS && !hasTurned(piled, totals))
     return { totals: { ...totals, writesAtRisk: piled.writesAtRisk } };
-  const data = simulation.data(nodes);
+  const data = {
+    ...simulation.data(nodes),
+    ...(tiles && { tiles: simulation.read(({ run }) => tiles.read(run, nodes, tiles.wanted, isPlaying)) }),
+  };
   framing.dataAge = 0;
   framing.piled = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
   return { data, totals: framing.piled };

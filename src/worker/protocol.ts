@@ -8,7 +8,16 @@ import type { Course, Sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import type { PrintedBranches } from '../runs/timeline';
 import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
-import type { ClientView, Cut, DataView, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
+import type {
+  ClientView,
+  Cut,
+  DataView,
+  NodeView,
+  Outlook,
+  Segment,
+  TilesWanted,
+  Totals,
+} from '../engine/survey/view';
 import type { Saying } from './marks';
 import type { Trace, TraceWanted } from './trace/types';
 import type { KeyView } from './key/keyView';
@@ -61,6 +70,8 @@ export type ToWorker =
     }
   /** Frames carry this key, a byte string, from now on. Changes nothing in the run. */
   | { readonly type: 'follow'; readonly run: RunNumber; readonly key: string | null }
+  /** The data of frames has these tiles from now on. Changes nothing in the run. */
+  | { readonly type: 'tiles'; readonly run: RunNumber; readonly wanted: TilesWanted | null }
   /**
    * `elapsed` wall milliseconds have passed on the page since the last tick. The answer is exactly one frame of each run under
    * its clock; its own comes last.

@@ -45,6 +45,9 @@ function parentInLife(server: ServerState, { replid, offset, unheard }: Mark): P
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;
 
+export const beganWithPromotion = ({ parents }: Histories, { replid }: Mark): boolean =>
+  parents.get(replid)?.unheard === EVERYTHING;
+
 /** W2. Whether the history of `from`, up to that point, contains `mark`. */
 export function reaches(histories: Histories, from: Mark, mark: Mark): boolean {
   let at = from;

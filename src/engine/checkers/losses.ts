@@ -142,7 +142,7 @@ function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], s
     const { by, key, offset, number, folded = 0 } = write;
     if (!ledger.rows.losses.has(number)) {
       count(ledger, loss, 1, world.now);
-      markLost(ledger.rows, write, why, world.now);
+      markLost(ledger.rows, write, { why, at: world.now, on: process });
       say(process, { type: 'writeLost', by, key, offset, why, causes });
     }
     count(ledger, loss, folded, world.now);

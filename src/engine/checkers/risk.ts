@@ -46,24 +46,26 @@ export function writesAtRisk(ledger: Ledger, world: RunState, choices: Choices, 
   return isAtRisk ? countAll(ledger, isAtRisk) : 0;
 }
 
-/** W13. The same writes, by the name of the server at which they are shown. */
-export function writesAtRiskOn(
+/** `count` includes the older writes that are folded into it. */
+export type RiskVisitor = (write: Write, server: string, count: number) => void;
+
+/** W13. The same writes, each with the name of the server at which it is shown. */
+export function eachAtRiskOn(
   ledger: Ledger,
   world: RunState,
   choices: Choices,
   acting: Acting,
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
+  visit: RiskVisitor,
+): void {
   const isAtRisk = riskNow(ledger, world, choices, acting);
-  if (!isAtRisk) return counts;
+  if (!isAtRisk) return;
   const servers = serversOf(world);
   const byName = new Map(servers.map((seen) => [seen.name, seen]));
   eachAtRisk(ledger, isAtRisk, (write, count) => {
     const has = (seen?: SeenServer) => seen !== undefined && contains(ledger.histories, seen.server, write);
     const name = has(byName.get(write.by)) ? write.by : (servers.find(has)?.name ?? write.by);
-    counts.set(name, (counts.get(name) ?? 0) + count);
+    visit(write, name, count);
   });
-  return counts;
 }
 
 /** Usually a write is settled by then, µs. */

@@ -26,6 +26,8 @@ export interface Loss {
   readonly immutable: true;
   readonly why: Why;
   readonly at: number;
+  /** The server that had the last copy. */
+  readonly on: string;
 }
 
 interface OlderLoss extends Loss {
@@ -62,6 +64,8 @@ export interface Rows {
   /** Counts of the rows that have been dropped, as they were at that moment. */
   readonly folded: Places;
   foldedRows: number;
+  /** The same by replid. */
+  readonly foldedIn: Map<string, number>;
   /** The lost writes among them, in no order. */
   readonly olderLosses: OlderLoss[];
 }
@@ -80,6 +84,7 @@ export const createRows = (): Rows => ({
     durable: 0,
   },
   foldedRows: 0,
+  foldedIn: new Map(),
   olderLosses: [],
 });
 
@@ -97,6 +102,7 @@ export function addRow(kept: Kept, world: Observed, write: Write): void {
   countPlaces(rows, dropped, lookup(kept, world), rows.folded);
   rows.foldedRows += BLOCK;
   for (const write of dropped) {
+    rows.foldedIn.set(write.replid, (rows.foldedIn.get(write.replid) ?? 0) + 1);
     keepIfLost(rows, write);
     rows.losses.delete(write.number);
   }
@@ -111,8 +117,8 @@ const writesOf = (block: Block): Write[] => block.keys.map((_, i) => unpackWrite
 
 export const rememberedIn = ({ blocks, open }: Rows): Write[] => [...blocks.flatMap(writesOf), ...open];
 
-export function markLost(rows: Rows, write: Write, why: Why, at: number): void {
-  rows.losses.set(write.number, { immutable: true, why, at });
+export function markLost(rows: Rows, write: Write, loss: Omit<Loss, 'immutable'>): void {
+  rows.losses.set(write.number, { immutable: true, ...loss });
   if (write.number > rows.foldedRows) return;
   loseFolded(rows, 1);
   keepIfLost(rows, write);

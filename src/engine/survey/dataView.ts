@@ -13,6 +13,8 @@ export interface DataView {
   readonly disk: DiskView | null;
   /** `lost` adds up the losses of several instants. */
   readonly hasLostAgain: boolean;
+  /** Only if they were asked for. */
+  readonly tiles?: TilesView;
 }
 
 export interface WritesAtRisk extends Writes {
@@ -45,4 +47,48 @@ export interface DiskView {
   readonly keys: number;
   /** Changes since the snapshot; with an append-only file, changes that wait for fsync. */
   readonly pending: number;
+}
+
+/** W16. `missing`: the server should have it, and has not. A write is `at-risk` or `lost` in one row only. */
+export type WriteState = 'copied' | 'only-here' | 'at-risk' | 'lost' | 'missing';
+
+export interface TilesWanted {
+  readonly servers: readonly string[];
+  /** How many tiles fit into a strip, and how many if they show their keys. */
+  readonly columns: number;
+  readonly named: number;
+  /** How many keys a tile names at most. */
+  readonly keys: number;
+}
+
+/** The writes of one column that have the same state. */
+export interface Tile {
+  /** 0 is the first bundle, with all older writes and the initial keys. */
+  readonly column: number;
+  /** Where the column begins in the history. It stays the same when the strip moves on. */
+  readonly place: number;
+  readonly state: WriteState;
+  readonly writes: number;
+  readonly initialKeys: number;
+  /** Of its latest writes, as bytes. */
+  readonly keys: readonly string[];
+  /** Written since the latest promotion, which is still in sight. */
+  readonly isPromoted: boolean;
+}
+
+export interface TileRow {
+  readonly name: string;
+  /** The second row of a single server. */
+  readonly isDisk: boolean;
+  readonly tiles: readonly Tile[];
+}
+
+export interface TilesView {
+  readonly rows: readonly TileRow[];
+  /** The writes in a full column. */
+  readonly perTile: number;
+  /** There are few enough columns for each tile to show its key. */
+  readonly isNamed: boolean;
+  /** The first bundle has more writes than it says, because the ledger has dropped their rows. */
+  readonly isPartial: boolean;
 }

@@ -56,7 +56,8 @@ import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, PastCondition, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
-import { writesAtRisk, writesAtRiskOn } from '../checkers/risk';
+import { eachAtRiskOn, writesAtRisk } from '../checkers/risk';
+import type { RiskVisitor } from '../checkers/risk';
 import { placesOf, rowsFrom, supersededIn } from '../checkers/rows';
 import { outdatedIn } from '../checkers/since';
 import type { Since } from '../checkers/since';
@@ -318,9 +319,16 @@ export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
 export const supersededWrites = (run: RunState): ReadonlySet<number> =>
   supersededIn(ledgerOf(run), run, masterWithoutSlots(run));
 
+/** W13. */
+export const eachAtRiskOf = (run: RunState, visit: RiskVisitor): void =>
+  eachAtRiskOn(ledgerOf(run), run, rolesOf(run), () => masterWithoutSlots(run), visit);
+
 /** W13. By server. */
-export const atRiskOf = (run: RunState): ReadonlyMap<string, number> =>
-  writesAtRiskOn(ledgerOf(run), run, rolesOf(run), () => masterWithoutSlots(run));
+export function atRiskOf(run: RunState): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  eachAtRiskOf(run, (_, name, count) => counts.set(name, (counts.get(name) ?? 0) + count));
+  return counts;
+}
 
 /** W10. The remembered writes that were sent and never acknowledged. */
 export const ledgerFailures = (run: RunState): readonly LedgerRow[] =>

@@ -9,7 +9,7 @@ import type { MigrationView, Range, Relations } from './relationsView';
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
-export type { DataView, DiskView, HotKey, Unreplicated } from './dataView';
+export type * from './dataView';
 export type { LossReason, MigrationView, Range, Relations };
 
 /** A server or a sentinel; `role` tells which. */

@@ -1,8 +1,9 @@
 // A run as a picture that stands alone, made without a browser: for the command line, Share and Markdown plugins.
 // Boundary: the same run and options give the same bytes; nothing is read or saved here.
+import { flow } from '../../scene/flow';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
-import { movingRing, stillRing } from './ring';
 import { stillSequence } from './sequence';
+import { figuresOf } from './stage';
 import { carryOut } from './work';
 import type { Work } from './work';
 
@@ -27,17 +28,23 @@ interface View {
 
 /** The ways to draw a run. A page carries out their work with `carryOutOn`. */
 export const views = {
-  ring: { still: stillRing, moving: movingRing },
+  ring: figuresOf(),
+  flow: figuresOf(flow),
   sequence: { still: stillSequence },
 } as const satisfies Readonly<Record<string, View>>;
 
 export type ViewName = keyof typeof views;
 export const viewNames = Object.keys(views) as ViewName[];
 
+/** A sequence diagram does not move. */
+export const movingView = (view?: ViewName) => views[view === 'flow' ? view : 'ring'];
+
 /** The run, paused at an instant. */
 export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
   carryOut<Figure>(views[options.view ?? 'ring'].still(run, options));
 
-/** The ring from `from` to `at`, as an SVG that moves without scripts. */
-export const movingFigureOf = (run: FigureRun, options: FigureOptions): MovingFigure | TooMuch =>
-  carryOut(views.ring.moving(run, options));
+/** The ring or Flow from `from` to `at`, as an SVG that moves without scripts. */
+export const movingFigureOf = (
+  run: FigureRun,
+  options: FigureOptions & { readonly view?: ViewName },
+): MovingFigure | TooMuch => carryOut(movingView(options.view).moving(run, options));

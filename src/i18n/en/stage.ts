@@ -13,6 +13,7 @@ import type {
 } from '../stage';
 import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
 import { data } from './data';
+import { flow } from './flow';
 import { list, namedSlots, number } from './format';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
@@ -194,6 +195,7 @@ export const stage: StageTexts = {
   stage: 'The cluster',
   serverName,
   data,
+  flow,
   role: (node, standing) =>
     inZone(
       node,

@@ -14,6 +14,7 @@ import type {
 } from '../stage';
 import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
 import { data } from './data';
+import { flow } from './flow';
 import { list, number } from './format';
 
 export const role: Readonly<Record<NodeView['role'], string>> = {
@@ -198,6 +199,7 @@ export const stage: StageTexts = {
   stage: '클러스터',
   serverName,
   data,
+  flow,
   role: (node, standing) =>
     inZone(
       node,

@@ -42,9 +42,10 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
   const moves = flags.has('animate');
   const view = choice(values, 'view', viewNames) ?? (isMermaid ? 'sequence' : 'ring');
   if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
-  if (values.has('from') && !moves && view === 'ring')
+  if (values.has('from') && !moves && view !== 'sequence')
     throw new UsageError('--from needs --animate or --view sequence');
-  if (moves && view !== 'ring') throw new UsageError('--animate draws the ring; a sequence diagram is still');
+  if (moves && view === 'sequence')
+    throw new UsageError('--animate draws the ring or Flow; a sequence diagram is still');
   const theme = choice(values, 'theme', figureThemes);
   const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
   const site = siteIn(values.get('site'));
@@ -116,7 +117,7 @@ async function codeFor(
   if (link === null) warn(['this run is too large for a link']);
   const picture = { file, alt: made.alt };
   const shared = { lang: words.language, follow, view: view === 'ring' ? null : view };
-  const plays = from !== undefined && view === 'ring';
+  const plays = from !== undefined && view !== 'sequence';
   const address =
     link && pageAddress({ page, link, query: { ...shared, ...(plays && { t: from, autoplay: true }) } });
   const query = {

@@ -19,7 +19,7 @@ const deployments = Object.keys(firstPresets) as Deployment[];
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
 export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
-export const views = ['ring', 'sequence', 'terminal', 'key'] as const;
+export const views = ['ring', 'flow', 'sequence', 'terminal', 'key'] as const;
 export type View = (typeof views)[number];
 /** As `until`: when nothing more happens by itself. */
 export const OUTCOME = 'outcome';

@@ -64,6 +64,7 @@ export const slotsIn = (angle: number): number => (angle / TURN) * SLOTS;
 /** The slot under a point, if that is on the ring, or at most `reach` px from the middle of its band. */
 export function slotNear(point: Point, geometry: Geometry, reach: number): number | null {
   const { ring, ringInner } = geometry;
+  if (ring === 0) return null; // Flow has none
   const middle = (ring + ringInner) / 2;
   if (Math.abs(distance(point, geometry) - middle) > Math.max(reach, ring - middle + 4)) return null;
   return wrapped(Math.floor(slotsIn(angleAt(geometry, point))));

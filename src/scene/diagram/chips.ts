@@ -178,7 +178,14 @@ function chipShapes({ chips, master }: StageKey, parts: Parts, drawn: Drawn): Ch
     });
 }
 
-/** The pin and the chips. A screen reader hears each chip with its node. */
+/** A screen reader hears each chip with its node. */
+export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | null | undefined): NodeShape[] =>
+  nodes.map((node) => {
+    const chip = key?.chips.find((each) => each.node === node.name);
+    return chip ? { ...node, spoken: `${node.spoken}, ${chip.spoken}` } : node;
+  });
+
+/** The pin and the chips. */
 export function keyShapes(
   key: StageKey | null | undefined,
   parts: Parts,
@@ -188,9 +195,6 @@ export function keyShapes(
   return {
     pin: key.slot === null ? null : slotAngle(key.slot + 0.5),
     chips: chipShapes(key, parts, drawn),
-    nodes: parts.nodes.map((node) => {
-      const chip = key.chips.find((each) => each.node === node.name);
-      return chip ? { ...node, spoken: `${node.spoken}, ${chip.spoken}` } : node;
-    }),
+    nodes: withSpokenChips(parts.nodes, key),
   };
 }

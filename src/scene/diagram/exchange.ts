@@ -3,11 +3,10 @@
 import { isClientName, isTrafficName } from '../../engine/names';
 import { cutTest, isCutFromClients } from './cuts';
 import { fenceRadius, towards } from './geometry';
-import type { Layout } from './layout';
+import type { Point } from './geometry';
 import { straight } from './paths';
 import { pillOf } from './pill';
 import type { Drawn } from './pill';
-import type { Seat } from './seating';
 import type { PillShape, RayKind, RayShape, Tone } from './shapes';
 import type { Cut, Exchange, Hop } from './stage';
 
@@ -59,18 +58,6 @@ const isSentOn = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 
 /** The distance between two rays of one node, px. */
 const aside = 5;
 
-function rayOf(
-  kind: RayKind,
-  seat: Seat,
-  { geometry }: Layout,
-  shift: number,
-): Pick<RayShape, 'from' | 'to'> {
-  const inner = towards(geometry, seat, geometry.client + 5);
-  const outer = towards(seat, geometry, seat.r + 5);
-  const { points } = isOutward(kind) ? straight(inner, outer, shift) : straight(outer, inner, shift);
-  return { from: points[0] ?? inner, to: points[1] ?? outer };
-}
-
 /** The last two nodes that were asked: the one that redirected, and the one that answered. */
 const shownHops = ({ hops }: Exchange) => (isSentOn(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
 
@@ -78,30 +65,39 @@ const shownHops = ({ hops }: Exchange) => (isSentOn(hops.at(-2)) ? hops.slice(-2
 export const answeredHop = (exchange: Exchange): Hop | undefined =>
   shownHops(exchange).findLast(({ answer }) => answer !== '');
 
+/** `lineTo` gives the line from the client to a server, if that is on the stage. */
+export function raysAlong(
+  exchange: Exchange,
+  lineTo: (server: string) => readonly [Point, Point] | undefined,
+): RayShape[] {
+  const shown = shownHops(exchange);
+  return shown.flatMap((hop, index) => {
+    const line = lineTo(hop.to);
+    if (!line) return [];
+    const kinds = isShutDown(exchange) ? (['request'] as const) : kindsOf(hop, index > 0);
+    return kinds.map((kind) => {
+      const [start, end] = isOutward(kind) ? line : [line[1], line[0]];
+      const [from = start, to = end] = straight(start, end, kinds.length > 1 ? aside : 0).points;
+      const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${isOutward(kind) ? 'there' : 'back'}`;
+      const past = index < shown.length - 1 && shown.at(-1)?.how === 'ok';
+      return { key, kind, server: hop.to, past, from, to };
+    });
+  });
+}
+
 export function raysOf(exchange: Exchange | null, drawn: Drawn, cuts: readonly Cut[]): Rays {
   if (!exchange) return { rays: [], pills: [] };
-  const { layout } = drawn;
-  const shown = shownHops(exchange);
-  const rays: RayShape[] = [];
-  for (const [index, hop] of shown.entries()) {
-    const seat = layout.seats.get(hop.to);
-    if (!seat) continue;
-    const isSwallowed = hop.answer === '' && cutTest(cuts)(exchange.client, hop.to);
-    const kinds = isShutDown(exchange) ? (['request'] as const) : kindsOf(hop, index > 0);
-    for (const kind of kinds) {
-      const way = isOutward(kind) ? 'there' : 'back';
-      const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${way}`;
-      const past = index < shown.length - 1 && shown.at(-1)?.how === 'ok';
-      rays.push({
-        key,
-        kind,
-        server: hop.to,
-        past,
-        ...rayOf(kind, seat, layout, kinds.length > 1 ? aside : 0),
-        ...(isSwallowed && { to: towards(layout.geometry, seat, fenceRadius(layout.geometry) - 3) }),
-      });
-    }
-  }
+  const { geometry, seats } = drawn.layout;
+  const last = exchange.hops.at(-1);
+  const swallowedAt = last?.answer === '' && cutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
+  const rays = raysAlong(exchange, (server) => {
+    const seat = seats.get(server);
+    return seat && [towards(geometry, seat, geometry.client + 5), towards(seat, geometry, seat.r + 5)];
+  }).map((ray, at, all) =>
+    swallowedAt && at === all.length - 1
+      ? { ...ray, to: towards(geometry, swallowedAt, fenceRadius(geometry) - 3) }
+      : ray,
+  );
   const said = answeredHop(exchange);
   const ray = said && rays.findLast(({ server, kind }) => server === said.to && !isOutward(kind));
   const pill = ray && pillOf(said, { ...ray, tone: toneOf[ray.kind] }, drawn);

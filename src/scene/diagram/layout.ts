@@ -1,12 +1,14 @@
 // The place of everything: a pure function of the processes and the size of the stage. A promotion, a failure or a selection
 // changes the size of one node only and moves nothing.
 import { isLabName } from '../../engine/names';
+import type { TilesWanted } from '../run';
 import { clearOfCorner, reservedCorner, takenCorner } from './corner';
 import { TURN, normal, polar } from './geometry';
-import type { Circle, Geometry, Point } from './geometry';
+import type { Box, Circle, Geometry, Point } from './geometry';
 import { placeLabels } from './labels';
 import type { Label, Space, Surroundings } from './labels';
 import { isLong } from './marks';
+import type { Path } from './paths';
 import { spaceOf, seatsOf } from './seating';
 import type { Angles, Seat, Sizes } from './seating';
 import { isServer, shardOf } from './servers';
@@ -22,6 +24,10 @@ export interface Layout {
   readonly seats: ReadonlyMap<string, Seat>;
   readonly labels: ReadonlyMap<string, Label>;
   readonly detail: Detail;
+  /** Only Flow has these, and no ring: the line between two nodes, what else takes room, and the tiles that it has room for. */
+  readonly route?: (from: Seat, to: Seat) => Path;
+  readonly taken?: readonly Box[];
+  readonly tiles?: TilesWanted;
 }
 
 export interface LayoutRequest {

@@ -51,7 +51,7 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
 /** A dead master or a dead replica has no arrow. */
 export function linkShapes(
   { nodes, cuts, metrics, selection, texts }: StageInput,
-  { seats, geometry }: Layout,
+  { seats, geometry, route }: Layout,
   head: number,
 ): LinkShape[] {
   const isCut = cutTest(cuts);
@@ -63,7 +63,7 @@ export function linkShapes(
     const [from, to] = [seats.get(master), seats.get(name)];
     if (!from || !to) return [];
     if (!running.has(name) || !running.has(master)) return [];
-    const path = linkPath(from, to, geometry);
+    const path = route?.(from, to) ?? linkPath(from, to, geometry);
     const length = lengthOf(path);
     const size = Math.min(head, length * 0.5);
     const end = Math.max(0, 1 - (size * 0.8) / length);

@@ -82,10 +82,12 @@ export const createMotion = (): Motion => ({
 });
 
 /** Bus messages run on the track, data along its arrow. */
-export function pathOf(from: string, to: string, kind: MoverKind, { geometry, seats }: Layout): Path | null {
+export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout): Path | null {
+  const { geometry, seats, route } = layout;
   const a = seats.get(from);
   const b = seats.get(to);
   if (!a || !b) return null;
+  if (route) return route(a, b);
   return groupOf(kind) === 'data' ? linkPath(a, b, geometry) : trackPath(a, b, geometry);
 }
 
@@ -229,7 +231,7 @@ function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {
     fresh.push(mover);
     motion.movers.push(mover);
   }
-  gather(fresh, layout);
+  if (!layout.route) gather(fresh, layout);
   if (!input.playing || input.settings.reducedMotion) for (const mover of fresh) stand(mover, motion);
 }
 

@@ -272,6 +272,7 @@ export function nodeShapes(request: NodesRequest): NodeShape[] {
     const isShown = layout.detail !== 'bands' || isNotable(node, input);
     return seat && isShown ? [shapeOf(node, seat, world, marked)] : [];
   });
+  if (layout.route) return all.map(({ shape }) => shape); // in Flow, each label has room in its row
   const changed = urgentLabels(layout.detail === 'bands' ? [] : all, { ...request, texts: input.texts });
   const shapes = all.map(({ shape }) => {
     const label = changed.has(shape.name) ? (changed.get(shape.name) ?? null) : shape.label;

@@ -18,7 +18,7 @@ export interface Drawn {
 }
 
 /** The wordings of an answer, the longest first: a redirect on one line, on two, or without the address, which its ray shows. */
-function wordingsOf({ answer, how }: Hop): readonly (readonly string[])[] {
+export function wordingsOf({ answer, how }: Hop): readonly (readonly string[])[] {
   const [code = ''] = answer.split(' ');
   if (how === 'error' && /^[A-Z]+$/.test(code) && code !== 'ERR') return [[code]];
   if (how !== 'moved' && how !== 'ask') return [[answer]];

@@ -24,7 +24,7 @@ import { wallsOf } from './walls';
 import { zoneShapes } from './zones';
 import { keyShapes } from './chips';
 
-interface SceneRequest {
+export interface SceneRequest {
   readonly input: StageInput;
   readonly layout: Layout;
   readonly type: TypeScale;
@@ -67,7 +67,7 @@ function spokeShapes({ nodes, deployment }: StageInput, { geometry, seats, detai
 }
 
 /** The link between the ends of a selected link: its arrow, the track, or the ray of a client. */
-function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Point[] | null {
+export function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Point[] | null {
   const link = readPicked(selection);
   if (!link || link.arrivesAt !== null) return null;
   const { from, to } = link;

@@ -33,6 +33,7 @@ export function shownIn(
   const others = [
     ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
     ...strays,
+    ...(layout.taken ?? []),
     ...wallBoxes(walls, letters),
   ];
   return [...chips.map(({ node, box }) => ({ node, box })), ...others.map((box) => ({ node: null, box }))];

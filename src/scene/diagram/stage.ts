@@ -3,6 +3,7 @@
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../run';
+import type { Box } from './geometry';
 
 export type {
   Doubt,
@@ -66,8 +67,19 @@ export interface StageInput {
   readonly largestRing?: number;
   /** The followed key. */
   readonly key?: StageKey | null;
+  /** The page's key field covers a corner of the stage. */
+  readonly hasField?: boolean;
+  readonly pickedTile?: PickedTile | null;
   readonly settings: StageSettings;
   readonly texts: StageTexts;
+}
+
+/** A tile of Flow as it was when it was clicked. */
+export interface PickedTile {
+  readonly strip: string;
+  readonly key: string;
+  readonly told: readonly string[];
+  readonly box: Box;
 }
 
 export interface Chip {

@@ -3,20 +3,37 @@
 import { isTrafficName } from '../../engine/names';
 import { clientShapes } from './client';
 import { isVoting } from './flights';
+import { extentOf } from './geometry';
 import type { Layout } from './layout';
 import { createMotion, takeIn } from './motion';
 import type { Motion } from './motion';
 import { createPlacing, place } from './placing';
 import type { Placing } from './placing';
 import { scene } from './scene';
+import type { SceneRequest } from './scene';
 import type { Scene } from './shapes';
 import { choose, emptyShowcase, isAtRest, isOldNews } from './showcase';
 import type { Showcase } from './showcase';
 import type { StageInput } from './stage';
 import { typeScale } from './type';
-import type { Measure } from './type';
+import type { Measure, TypeScale } from './type';
+
+export interface Arranging {
+  readonly placing: Placing;
+  readonly input: StageInput;
+  readonly size: { readonly width: number; readonly height: number };
+  readonly type: TypeScale;
+  readonly measure: Measure;
+}
+
+/** A view other than the ring. Its scene gets the layout that it has made. */
+export interface Arrangement {
+  place(request: Arranging): Layout;
+  scene(request: Required<SceneRequest>): Scene;
+}
 
 export interface Staging {
+  readonly arrangement: Arrangement | undefined;
   readonly measure: Measure;
   readonly motion: Motion;
   readonly placing: Placing;
@@ -32,7 +49,12 @@ export interface Staging {
   updatedAt: number;
 }
 
-export const createStaging = (size: Staging['size'], measure: Measure): Staging => ({
+export const createStaging = (
+  size: Staging['size'],
+  measure: Measure,
+  arrangement?: Arrangement,
+): Staging => ({
+  arrangement,
   measure,
   motion: createMotion(),
   placing: createPlacing(),
@@ -69,13 +91,16 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.texts !== drawn.texts ||
     now.cuts !== drawn.cuts ||
     !now.data !== !drawn.data ||
+    now.data?.tiles !== drawn.data?.tiles ||
+    now.pickedTile !== drawn.pickedTile ||
     (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||
     (now.metrics !== drawn.metrics && wall - drawnAt > metricsEveryMs)
   );
 }
 
 /** The length of arrow heads, px. */
-export const headOn = ({ geometry }: Layout): number => Math.min(13, Math.max(6.5, geometry.ring * 0.13));
+export const headOn = ({ geometry }: Layout): number =>
+  Math.min(13, Math.max(6.5, extentOf(geometry) * (geometry.ring ? 0.13 : 0.06)));
 
 function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   const { shown } = showcase;
@@ -99,20 +124,22 @@ export function updateStaging(staging: Staging, input: StageInput, wall: number)
   staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
   const exchange = staging.showcase.shown;
   const quiet = (staging.quiet = isQuiet(staging, input));
-  const layout = place(placing, input, size, measure);
   const type = typeScale(size.width, input.settings.theme);
+  const { arrangement } = staging;
+  const layout =
+    arrangement?.place({ placing, input, size, type, measure }) ?? place(placing, input, size, measure);
+  const isOtherRequest = exchange !== showcase.shown || quiet !== wasQuiet;
   let staged: Staged;
   if (
     layout !== before?.layout ||
     exchange?.client !== showcase.shown?.client ||
+    (arrangement && isOtherRequest) ||
     isStale(staging, input, wall)
   ) {
     Object.assign(staging, { drawn: input, drawnAt: wall });
-    staged = {
-      changed: 'all',
-      scene: scene({ input, layout, type, head: headOn(layout), exchange, quiet, measure }),
-    };
-  } else if (!input.whatIf && (exchange !== showcase.shown || quiet !== wasQuiet)) {
+    const request = { input, layout, type, head: headOn(layout), exchange, quiet, measure };
+    staged = { changed: 'all', scene: arrangement?.scene(request) ?? scene(request) };
+  } else if (!input.whatIf && isOtherRequest) {
     const client = clientShapes(
       exchange,
       quiet,

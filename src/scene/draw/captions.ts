@@ -80,6 +80,22 @@ const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   bottom: y + height / 2,
 });
 
+/** Beside the track, the nearest first. */
+const alongTrack = (dot: Point, width: number, height: number, { geometry }: Layout): Point[] =>
+  asides.map((aside) => {
+    const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y) + aside;
+    const on = polar(geometry, angle, geometry.road + geometry.lane + clear);
+    return { x: on.x + (Math.sin(angle) * width) / 2, y: on.y - (Math.cos(angle) * height) / 2 };
+  });
+
+/** Without a track: to the left or right of the dot, or a little above or below that. */
+const aroundDot = ({ x, y }: Point, width: number, height: number): Point[] =>
+  [0, -1, 1, -2, 2].flatMap((down) =>
+    [-1, 1, 0].flatMap((side) =>
+      side || down ? { x: x + side * (width / 2 + clear), y: y + down * height } : [],
+    ),
+  );
+
 /** Outside the track, clear of nodes and labels, and nearer to `sender` than to any other node; null where there is no room. */
 function placeFor(
   dot: Point,
@@ -89,12 +105,8 @@ function placeFor(
   taken: readonly Box[],
   sender: Circle | undefined,
 ): Point | null {
-  const { geometry, seats, labels } = layout;
-  const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y);
-  for (const aside of asides) {
-    const on = polar(geometry, angle + aside, geometry.road + geometry.lane + clear);
-    const [out, up] = [Math.sin(angle + aside), Math.cos(angle + aside)];
-    const at = { x: on.x + (out * width) / 2, y: on.y - (up * height) / 2 };
+  const { seats, labels, route } = layout;
+  for (const at of route ? aroundDot(dot, width, height) : alongTrack(dot, width, height, layout)) {
     const box = boxOf(at, width, height);
     const isFree =
       box.left > 0 &&
@@ -132,6 +144,7 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
       playing && drawnOn === layout && speaking.some((mover) => mover.key === key),
   );
   const taken = kept.map(({ at, width, size }) => boxOf(at, width, size * 1.2));
+  taken.push(...(layout.taken ?? []));
   if (speaking.length > 0) taken.push(...nodes.flatMap(({ label }) => (label ? boxesOf(label, worded) : [])));
   return speaking.flatMap(({ key, kind, from, about, path, progress }) => {
     const same = kept.find((caption) => caption.key === key);

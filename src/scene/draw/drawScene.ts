@@ -9,8 +9,15 @@ import { drawClientButton, drawMark, drawMigrations, drawSegments, drawSpokes, d
 import { drawTags } from './drawTags';
 import { drawWalls } from './drawWalls';
 import type { Scene } from '../diagram/shapes';
+import type { Arrangement } from '../diagram/staging';
 import type { Layers } from './layers';
 import { drawChips, drawPin } from './drawChips';
+
+/** A view other than the ring. It draws the scene that it has made. */
+export interface StageView extends Arrangement {
+  readonly name: string;
+  draw(layers: Layers, picture: Scene, brush: Brush): void;
+}
 
 export function drawScene(layers: Layers, picture: Scene, brush: Brush): void {
   drawZones(layers.zones, picture);

@@ -2,6 +2,7 @@
 // Boundary: paints the messages that motion.ts holds, all of them with each frame.
 import { groupOf, isRoutine } from '../diagram/flights';
 import type { MoverKind } from '../diagram/flights';
+import { extentOf } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { isCarried, isLost } from '../diagram/motion';
 import type { Motion, Mover } from '../diagram/motion';
@@ -147,8 +148,8 @@ const faded = ({ fading, kind }: Mover, routine: number): number =>
   (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routine : 1);
 
 /** In a crowd, each dot is small. */
-const scaleOf = ({ ring }: Geometry, { weight }: Palette, crowded: boolean): number =>
-  Math.min(1.3, Math.max(0.6, ring / 220)) * weight * (crowded ? 0.6 : 1);
+const scaleOf = (geometry: Geometry, { weight }: Palette, crowded: boolean): number =>
+  Math.min(1.3, Math.max(0.6, extentOf(geometry) / 220)) * weight * (crowded ? 0.6 : 1);
 
 export interface Stage {
   readonly geometry: Geometry;

@@ -11,6 +11,8 @@ import { captionsOf, drawCaptions } from './captions';
 import data from './data.css?raw';
 import { drawGround } from './drawRing';
 import { drawScene } from './drawScene';
+import type { StageView } from './drawScene';
+import flow from './flow.css?raw';
 import { addLayers } from './layers';
 import nodes from './nodes.css?raw';
 import { paintBands } from './paintBands';
@@ -41,7 +43,7 @@ export interface Drawing {
 }
 
 /** With the page's own style sheets, in the page's order. */
-export const stagePrinter = (scheme: Scheme): Printer => createPrinter(nodes + data + stage, scheme);
+export const stagePrinter = (scheme: Scheme): Printer => createPrinter(nodes + data + flow + stage, scheme);
 
 /** Draws whole files. */
 export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
@@ -53,24 +55,34 @@ export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
   };
 }
 
-export function createDrawer(size: StillSize, printer: Printer): (input: StageInput) => Drawing {
-  const staging = createStaging(size, roughly);
+export function createDrawer(
+  size: StillSize,
+  printer: Printer,
+  view?: StageView,
+): (input: StageInput) => Drawing {
+  const staging = createStaging(size, roughly, view);
   return (input) => {
-    const { root, scene } = drawSheet(size, input, staging);
+    const { root, scene } = drawSheet(size, input, staging, view);
     return { scene, layers: root.children.map((layer) => printer.children(layer, [root])) };
   };
 }
 
-export function drawSheet(size: StillSize, input: StageInput, staging = createStaging(size, roughly)) {
+export function drawSheet(
+  size: StillSize,
+  input: StageInput,
+  staging = createStaging(size, roughly),
+  view?: StageView,
+) {
   const root = new SheetElement('g');
   root.setAttribute('class', 'hs-stage');
   root.setAttribute('data-deployment', input.deployment);
-  return { root, scene: drawOn(root, staging, input) };
+  if (view) root.setAttribute('data-view', view.name);
+  return { root, scene: drawOn(root, staging, input, view) };
 }
 
 const palette = paletteOf((name) => `var(--hs-${name})`, 1);
 
-function drawOn(root: SheetElement, staging: Staging, input: StageInput): Scene {
+function drawOn(root: SheetElement, staging: Staging, input: StageInput, view?: StageView): Scene {
   const { scene } = updateStaging(staging, input, 0);
   const { layout } = scene;
   const { motion, measure, size } = staging;
@@ -78,8 +90,8 @@ function drawOn(root: SheetElement, staging: Staging, input: StageInput): Scene 
   const [bands, picture, dots, words] = [group(), group(), group(), group()];
   const layers = addLayers(selected(picture), selected(words));
   paintBands(penOn(bands), scene, palette);
-  drawGround(layers.ground, layout.geometry, type);
-  drawScene(layers, scene, { type, head: headOn(layout), still: true });
+  if (!view) drawGround(layers.ground, layout.geometry, type);
+  (view?.draw ?? drawScene)(layers, scene, { type, head: headOn(layout), still: true });
   paintDots(penOn(dots), motion, palette, {
     geometry: layout.geometry,
     crowded: isCrowd(input),

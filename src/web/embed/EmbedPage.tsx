@@ -62,6 +62,7 @@ function Layout({ fallen, query, search }: Props) {
           </>
         }
         view={inPlaceOfRing[view]}
+        picture={view === 'flow' ? view : 'ring'}
         acts={query.actions ?? (isWatched ? noActions : true)}
         field={query.field ?? (view === 'key' && !hasSlots)}
         isEnd={isEnd}

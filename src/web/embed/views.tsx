@@ -8,9 +8,10 @@ import { useWords } from '../ui/words';
 const Terminal = part(() => import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool));
 const Finder = part(() => import('../panels/slots/KeyFinder').then((parts) => parts.KeyFinder));
 
-/** What takes the place of the ring, below the sentence. Null: the ring stays. */
+/** What takes the place of the ring, below the sentence. Null: the stage stays. */
 export const inPlaceOfRing: Readonly<Record<View, ReactNode>> = {
   ring: null,
+  flow: null,
   sequence: <Sequence looks={false} />,
   terminal: <Terminal showsClients />,
   key: null,

@@ -93,6 +93,7 @@ const passive: ReadonlySet<Message['type']> = new Set([
   'hash',
   'look',
   'follow',
+  'tiles',
 ] as const);
 
 export function send(message: Message, to = session.front): void {

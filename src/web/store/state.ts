@@ -135,8 +135,8 @@ export interface State extends RunView {
   readonly settings: Settings;
   readonly problem: Problem | null;
   readonly shared: Shared | null;
-  /** What stands on the stage. */
-  readonly view: 'ring' | 'sequence';
+  /** What stands on the stage. Null: the usual view of the deployment. */
+  readonly view: 'ring' | 'flow' | 'sequence' | null;
   /** The page is a slide: only sentence, scene and track. */
   readonly presenting: boolean;
   /** Another run stands beside this one. */

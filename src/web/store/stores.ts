@@ -49,7 +49,7 @@ export const createRunStores = (settings: Settings): RunStores => {
     problem: null,
     shared: null,
     unsimulated: null,
-    view: 'ring',
+    view: null,
     presenting: false,
     comparing: false,
     compared: null,

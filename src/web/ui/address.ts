@@ -31,7 +31,7 @@ export function dress({ theme, lang, present, lesson, follow, view }: Query): vo
   useStore.setState({
     settings: { ...settings, theme: theme ?? settings.theme, lang: lang ?? settings.lang, panels },
     presenting: present ?? false,
-    view: view === 'sequence' ? view : 'ring',
+    view: view === 'terminal' || view === 'key' ? null : view,
   });
 }
 

@@ -10,6 +10,7 @@ import type { Caption } from '../../scene/draw/captions';
 import { moverAt } from '../../scene/draw/paintDots';
 import { drawGround, drawMark } from '../../scene/draw/drawRing';
 import { drawExchange, drawScene } from '../../scene/draw/drawScene';
+import type { StageView } from '../../scene/draw/drawScene';
 import { isCrowd } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
@@ -22,14 +23,17 @@ import { isNode, keepOneStop, listenToKeys, nameOf } from './pressing';
 import type { Scene } from '../../scene/diagram/shapes';
 import { shownIn } from '../../scene/diagram/spot';
 import type { Places } from '../../scene/diagram/spot';
-import type { StageInput } from '../../scene/diagram/stage';
+import type { PickedTile, StageInput } from '../../scene/diagram/stage';
 import { createStaging, headOn, sameSettings, updateStaging } from '../../scene/diagram/staging';
 import type { Staging } from '../../scene/diagram/staging';
 import { createSurface } from './surface';
 import type { Surface } from './surface';
+import { tileAt } from './tiles';
 import { faces, typeScale } from '../../scene/diagram/type';
 
 interface DiagramOptions {
+  /** The ring by default. */
+  readonly view?: StageView;
   /** A node was selected by mouse, touch, Enter or Space; null: the empty stage was. */
   readonly onSelect: (name: string | null) => void;
   /** A message was selected, while it moves or where it is drawn after its arrival. */
@@ -51,6 +55,7 @@ interface Running extends Staging {
   readonly dots: Dots;
   readonly bands: Bands;
   input: StageInput | null;
+  pickedTile: PickedTile | null;
   /** The words beside messages. */
   captions: readonly Caption[];
   palette: Palette | null;
@@ -78,7 +83,7 @@ function draw(running: Running, now: StageInput): void {
   }
   const moved = layout !== before?.layout;
   if (!drawn || !sameSettings(now, drawn)) running.palette = null;
-  if (moved) drawGround(surface.layers.ground, layout.geometry, brush.type);
+  if (moved && !running.options.view) drawGround(surface.layers.ground, layout.geometry, brush.type);
   surface.picture.setAttribute('aria-label', now.texts.stage);
   surface.root.dataset['deployment'] = now.deployment;
   drawPicture(running, scene, brush);
@@ -90,7 +95,7 @@ function draw(running: Running, now: StageInput): void {
 }
 
 function drawPicture(running: Running, picture: Scene, brush: Brush): void {
-  drawScene(running.surface.layers, picture, brush);
+  (running.options.view?.draw ?? drawScene)(running.surface.layers, picture, brush);
   keepOneStop(running.surface.picture);
   running.bands.paint(picture, paletteOf(running));
 }
@@ -126,8 +131,9 @@ function wake(running: Running): void {
 
 function update(running: Running, next: StageInput): void {
   const moved = running.motion.movers.length > 0;
-  running.input = next;
-  draw(running, next);
+  if (next.generation !== running.input?.generation) running.pickedTile = null;
+  running.input = { ...next, pickedTile: running.pickedTile };
+  draw(running, running.input);
   if (moved || running.motion.movers.length > 0) wake(running);
 }
 
@@ -136,6 +142,7 @@ function resize(running: Running): void {
   const { clientWidth: width, clientHeight: height } = surface.root;
   if (width === size.width && height === size.height) return;
   running.size = { width, height };
+  running.pickedTile = null;
   for (const part of [surface.picture, surface.words]) part.setAttribute('viewBox', `0 0 ${width} ${height}`);
   running.dots.resize(width, height);
   running.bands.resize(width, height);
@@ -151,12 +158,21 @@ function messageAt({ motion, surface, options }: Running, event: MouseEvent): Pi
   return moverAt(motion, { x, y }, reach());
 }
 
+/** Names the writes of a tile. Returns whether the target belongs to a strip. */
+function pickTile(running: Running, target: Element): boolean {
+  const { pickedTile, input } = running;
+  running.pickedTile = tileAt(target, pickedTile);
+  if (input && running.pickedTile !== pickedTile) update(running, input);
+  return target.closest('.hs-strip') !== null;
+}
+
 /**
  * Selects what was clicked: a node first, then a message, then any other element with a name. In bands, the nearest cell counts.
  */
 function onStageClick(running: Running, event: MouseEvent): void {
   const { scene, surface, options } = running;
   const target = event.target as Element;
+  if (pickTile(running, target)) return;
   if (isNode(target)) return options.onSelect(nameOf(target));
   const [x, y] = pointer(event, surface.picture);
   // A message would pause a live page, and a busy arrow is never free of them.
@@ -177,10 +193,11 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
   return {
     surface,
     options,
-    ...createStaging({ width: 0, height: 0 }, canvasMeasure(surface.root)),
+    ...createStaging({ width: 0, height: 0 }, canvasMeasure(surface.root), options.view),
     dots: createDots(surface.dots),
     bands: createBands(surface.bands),
     input: null,
+    pickedTile: null,
     captions: [],
     palette: null,
     movedAt: 0,
@@ -199,6 +216,7 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
   const { surface } = running;
   const early = setTimeout(prepare, 0, running);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
+  surface.root.dataset['view'] = options.view?.name ?? 'ring';
   rememberSeats(surface.root, () => [...(running.scene?.layout.seats.values() ?? [])]);
   const observer = new ResizeObserver(() => resize(running));
   observer.observe(surface.root);
@@ -209,7 +227,9 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
     wake(running);
   };
   scheme.addEventListener('change', recolor);
-  listenToKeys(surface.root, (target) => options.onSelect(pressed(running, target)));
+  listenToKeys(surface.root, (target) => {
+    if (!pickTile(running, target)) options.onSelect(pressed(running, target));
+  });
   select(surface.root)
     .on('click', (event: MouseEvent) => onStageClick(running, event))
     .on('pointermove', (event: MouseEvent) => {

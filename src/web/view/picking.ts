@@ -52,7 +52,12 @@ function standing(stage: HTMLElement, middle: readonly string[]): Standing[] {
   const root = stage.querySelector('.hs-stage');
   for (const { name, x, y, r } of root ? seatsOn(root) : [])
     if (!seen.has(name)) seen.set(name, { name, at: [x, y], r });
-  for (const name of middle) see(name, stage.querySelector('.hs-client circle'));
+  for (const name of middle)
+    see(
+      name,
+      stage.querySelector(`.hs-client circle, .hs-client[data-clients~="${name}"] rect`) ??
+        stage.querySelector('.hs-client rect'),
+    );
   return [...seen.values()];
 }
 

@@ -1,9 +1,9 @@
 // What a click or a key on the stage means. The whole stage is one tab stop. Left and Right lead to the next node, piece of the
-// ring or replication arrow, Up and Down from one of these kinds to the next.
+// ring, replication arrow or strip of tiles, Up and Down from one of these kinds to the next.
 // Boundary: finds elements that the drawing functions made; selects nothing itself.
 import { select } from 'd3';
 
-const kinds = ['.hs-node', '.hs-segment', '.hs-client-button', '.hs-link'] as const;
+const kinds = ['.hs-node', '.hs-segment', '.hs-client-button', '.hs-link', '.hs-strip'] as const;
 const pressable = kinds.join();
 
 /** The name behind an element: of a node, a piece of the ring, the client or a link. */

@@ -52,7 +52,8 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   const selection = useStore((state) => state.selection);
   const [overlay, help] = [useRef<HTMLDivElement>(null), useId()];
   const { ring, deployment } = context;
-  const boundaries = useMemo(() => (deployment === 'cluster' ? boundariesOf(ring) : []), [deployment, ring]);
+  const hasSlots = deployment === 'cluster' && layout.geometry.ring > 0;
+  const boundaries = useMemo(() => (hasSlots ? boundariesOf(ring) : []), [hasSlots, ring]);
   const selected = selectedIn(boundaries, selection);
   const handles = boundaries.length > mostHandles ? selected : boundaries;
   const { drag, show, hovered } = useDrag(overlay, { layout, context, boundaries, handles });

@@ -60,7 +60,7 @@ export function useSceneSetup(located: LocatedStep | undefined, place: LessonPla
   useEffect(() => {
     if (!isSequence) return;
     controls.showView('sequence');
-    return () => controls.showView('ring');
+    return () => controls.showView(null);
   }, [isSequence]);
   const key = located && followedKey(located);
   useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);

@@ -20,6 +20,7 @@ import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
 import { beside, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
+import { usualView } from '../../store/views';
 import { KeyField } from '../key/KeyField';
 
 const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
@@ -37,6 +38,8 @@ interface Props {
   readonly field?: boolean;
   /** Another view of the run, in the place of the ring. */
   readonly view?: ReactNode;
+  /** What the stage draws, if the person has no choice. */
+  readonly picture?: 'ring' | 'flow';
   readonly notices?: ReactNode;
   /** A figure stands at its end, so the sentence names what was lost. */
   readonly isEnd?: boolean;
@@ -44,13 +47,19 @@ interface Props {
 
 const isSentinel = ({ role }: { readonly role: string }): boolean => role === 'sentinel';
 
-/** A verdict and the beliefs of one process are drawn on the ring only. */
+/** A verdict and the beliefs of one process are drawn on the stage only. */
 function useView({ view, looks = true }: Props): ReactNode {
   const isChosen = useStore(
     (state) => state.view === 'sequence' && state.verdict === null && state.as === null,
   );
   const isStoryHidden = useStepScene((step) => step.isStoryHidden);
   return view ?? (isChosen && looks && !isStoryHidden ? <Sequence looks /> : null);
+}
+
+/** A verdict is drawn on the ring only. */
+function useIsFlow({ picture }: Props): boolean {
+  const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
+  return useRunState((state) => state.verdict === null && (picture ?? chosen ?? usualView(state)) === 'flow');
 }
 
 /** The node whose menu is open. */
@@ -75,7 +84,7 @@ function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layou
 
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
-  const view = useView(props);
+  const [view, isFlow] = [useView(props), useIsFlow(props)];
   const isStoryHidden = useStepScene((step) => step.isStoryHidden);
   const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
@@ -115,7 +124,14 @@ export function Scene(props: Props) {
       <div className="stage-frame" data-eyes={isSeen}>
         {isSeen && <Eyes />}
         <ErrorBoundary>
-          {view ?? <Stage looks={looks} onLayout={setLayout} onPress={onPress} />}
+          {view ?? (
+            <Stage
+              {...{ looks, isFlow }}
+              hasField={hasField || isBeside}
+              onLayout={setLayout}
+              onPress={onPress}
+            />
+          )}
         </ErrorBoundary>
         {!isBeside && <FirstPicture isLive={layout !== null || Boolean(view)} />}
         {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}

@@ -5,6 +5,9 @@ import { controls } from '../../store';
 import type { Latest, RunStores, State } from '../../store';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
+import { wantTiles } from '../../store/tiles';
+import { useLater } from '../../ui/part';
+import type { StageView } from '../../../scene/draw/drawScene';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
@@ -44,12 +47,16 @@ const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'fou
 
 interface Props {
   readonly looks: boolean;
+  readonly isFlow: boolean;
+  readonly hasField: boolean;
   /** Boxes beside nodes need the layout, and the node that was pressed. */
   readonly onLayout: (layout: Layout) => void;
   readonly onPress: (name: string | null) => void;
 }
 
-export function Stage({ looks, onLayout, onPress }: Props) {
+function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly view?: StageView }) {
+  const field = useRef(hasField);
+  useEffect(() => void (field.current = hasField));
   const words = useWords();
   const stores = useRunStores();
   const slotted = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
@@ -60,24 +67,28 @@ export function Stage({ looks, onLayout, onPress }: Props) {
   useEffect(() => {
     if (!place.current) return;
     const diagram = createDiagram(place.current, {
+      view,
       onSelect: (name) => {
         controls.select(name);
         onPress(name);
       },
-      onLayout,
+      onLayout(layout) {
+        wantTiles(stores, layout.tiles ?? null);
+        onLayout(layout);
+      },
       onFit: (ring, { deployment }) => setRing(stores, { ring, deployment }),
       ...(looks && { onMessage: lookAt }),
     });
     const { frames, state } = stores;
     let generation = 0;
+    const draw = (latest: Latest | null) =>
+      latest &&
+      diagram.update({ ...inputFrom(stores, latest, words, texts, generation), hasField: field.current });
     const stop = frames.subscribe((latest) => {
       if (latest.reset) generation++;
-      diagram.update(inputFrom(stores, latest, words, texts, generation));
+      draw(latest);
     });
-    const drawAgain = () => {
-      const latest = frames.current();
-      if (latest) diagram.update(inputFrom(stores, latest, words, texts, generation));
-    };
+    const drawAgain = () => draw(frames.current());
     const stopChoices = state.subscribe((now, before) => {
       if (now.as !== before.as) generation++; // moving messages belong to another process's view
       if (choices.some((choice) => now[choice] !== before[choice])) drawAgain();
@@ -92,6 +103,19 @@ export function Stage({ looks, onLayout, onPress }: Props) {
       setRing(stores, null);
       diagram.destroy();
     };
-  }, [words, texts, stores, looks, onLayout, onPress]);
+  }, [view, words, texts, stores, looks, onLayout, onPress]);
   return <div ref={place} className="stage" />;
 }
+
+let flow: StageView | null = null;
+const loadFlow = () => import('../../../scene/flow').then((parts) => (flow = parts.flow));
+
+/** Flow is loaded when it is first shown. While it cannot be, the ring stands in. */
+function Flow(props: Props) {
+  const stores = useRunStores();
+  const { value, isMissing } = useLater(loadFlow, flow);
+  useEffect(() => () => wantTiles(stores, null), [stores]);
+  return value || isMissing ? <Drawn {...props} view={value ?? undefined} /> : null;
+}
+
+export const Stage = (props: Props) => (props.isFlow ? <Flow {...props} /> : <Drawn {...props} />);

@@ -1,27 +1,31 @@
-// Chooses between the ring and the sequence diagram.
+// Chooses between the ring, Flow and the sequence diagram.
 import { flushSync } from 'react-dom';
 import { controls, useStore } from '../../store';
 import type { State } from '../../store';
+import { shownView, usualView } from '../../store/views';
 import { useWords } from '../../ui/words';
 
-/** A narrow scene shows only the other view's button, which then takes the focus. */
+/** A narrow scene shows only the other views' buttons, the first of which then takes the focus. */
 function show(view: State['view'], button: HTMLElement): void {
-  const other = button.nextElementSibling ?? button.previousElementSibling;
+  const group = button.parentElement;
   flushSync(() => controls.showView(view));
-  if (button.offsetParent === null && other instanceof HTMLElement) other.focus();
+  if (button.offsetParent === null) group?.querySelector<HTMLElement>('[aria-pressed="false"]')?.focus();
 }
 
 export function ViewSwitch() {
   const { views } = useWords().sequence;
-  const shown = useStore(({ view }) => view);
+  const [shown, usual] = [useStore(shownView), useStore(usualView)];
+  const offered = (['ring', 'flow', 'sequence'] as const).filter(
+    (view) => view !== 'ring' || view === usual || view === shown,
+  );
   return (
-    <div className="view-switch" role="group" aria-label={views.name}>
-      {(['ring', 'sequence'] as const).map((view) => (
+    <div className="view-switch" role="group" aria-label={views.name} data-views={offered.length}>
+      {offered.map((view) => (
         <button
           key={view}
           type="button"
           aria-pressed={view === shown}
-          onClick={(event) => show(view, event.currentTarget)}
+          onClick={(event) => show(view === usual ? null : view, event.currentTarget)}
         >
           {views[view]}
         </button>

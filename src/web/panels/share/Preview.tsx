@@ -2,6 +2,8 @@
 import { useMemo, useState } from 'react';
 import { isTooMuch, movingLimits } from '../../../export/figure';
 import { MAX_START_US } from '../../../runs/share/query';
+import { useStore } from '../../store';
+import { shownView, usualView } from '../../store/views';
 import { useWords } from '../../ui/words';
 import { Choice } from './controls';
 import { sourceOf } from './raster';
@@ -56,6 +58,7 @@ export function Preview({ now, figures: { still, moving }, choices, choose }: Pr
     share: { figure: texts },
     sequence,
   } = useWords();
+  const drawn = useStore((state) => (state.view === 'sequence' ? usualView(state) : shownView(state)));
   const hasStart = moves || view === 'sequence';
   const shown = moving && !isTooMuch(moving) ? moving : still;
   const source = useMemo(() => shown && sourceOf(shown.svg), [shown]);
@@ -75,7 +78,7 @@ export function Preview({ now, figures: { still, moving }, choices, choose }: Pr
           isPlain
           options={kinds}
           value={view === 'sequence' ? view : moves ? 'moving' : 'still'}
-          onChange={(kind) => choose({ moves: kind === 'moving', view: kind === 'sequence' ? kind : 'ring' })}
+          onChange={(kind) => choose({ moves: kind === 'moving', view: kind === 'sequence' ? kind : drawn })}
         />
         <div className="share-row">
           {hasStart && (

@@ -123,7 +123,7 @@ async function write(before: State): Promise<void> {
   const params = new URLSearchParams(location.search);
   if (presenting !== (given.present ?? false)) params.delete('present');
   if (presenting && !given.present) params.set('present', 'yes');
-  if (view === 'ring') params.delete('view');
+  if (view === null) params.delete('view');
   else params.set('view', view);
   if (given.lang !== settings.lang) params.delete('lang');
   if (given.theme !== settings.theme) params.delete('theme');

@@ -15,6 +15,7 @@ import { markdownCode, pageAddress } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
+import { shownView } from '../../store/views';
 import { yoursEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
@@ -54,13 +55,17 @@ export async function currentRun(): Promise<SharedRun | null> {
   };
 }
 
-/** An address need not name the ring. */
+/** A figure shows the ring unless it is told otherwise. So does the page, if the run has slots. */
 const named = (view: Choices['view']) => (view === 'ring' ? null : view);
+const namedOnPage = (view: Choices['view'], { config }: SharedRun) =>
+  config.deployment === 'cluster' || config.lab ? named(view) : view;
 
 /** Null when the run is too large for a link. */
 export async function addressOf(run: SharedRun): Promise<string | null> {
   const link = await printLink(run);
-  const query = printQuery({ follow: useStore.getState().followed, view: named(useStore.getState().view) });
+  const state = useStore.getState();
+  const view = run.beside ? state.view : namedOnPage(shownView(state), run); // each compared world has its usual view
+  const query = printQuery({ follow: state.followed, view });
   return link && `${location.href.split(/[?#]/)[0]}${query && `?${query}`}#${link}`;
 }
 
@@ -119,7 +124,7 @@ export async function markdownOf(
   const t = startAt(moves ? Math.min(from, until) : until);
   const query = {
     t,
-    view: named(choices.view),
+    view: namedOnPage(choices.view, run),
     autoplay: moves,
     lang: words.language,
     follow: useStore.getState().followed,

@@ -1,6 +1,6 @@
 // The figures of the shared run, as the person has chosen them. They are computed on an engine of their own, so the page stays usable.
 import { useEffect, useState } from 'react';
-import { carryOutOn, startOf, views } from '../../../export/figure';
+import { carryOutOn, movingView, startOf, views } from '../../../export/figure';
 import type {
   Figure,
   FigureOptions,
@@ -13,11 +13,12 @@ import { hasPrograms } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
 import { startEngine } from '../../../worker/start';
 import { useStore } from '../../store';
+import { shownView } from '../../store/views';
 import { useWords } from '../../ui/words';
 import type { Copying } from './copying';
 
 export interface Choices {
-  /** Only the ring moves. */
+  /** A sequence diagram does not move. */
   readonly view: ViewName;
   readonly moves: boolean;
   /** µs. A still shows the end. */
@@ -31,14 +32,11 @@ const LONGEST_SERVED_US = 60_000_000;
 
 /** A run in which something was done moves from just before that up to now. */
 export function firstChoices(run: SharedRun): Choices {
-  const {
-    view,
-    settings: { theme },
-  } = useStore.getState();
+  const [view, { theme }] = [shownView(useStore.getState()), useStore.getState().settings];
   const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
   const from = startOf(run, run.at);
   const moves =
-    view === 'ring' &&
+    view !== 'sequence' &&
     !(hasPrograms(run) && run.at - from > LONGEST_SERVED_US) &&
     run.timeline.some(
       ({ at, action }) => at < run.at && action.type !== 'socket' && !run.view.setUp?.includes(at),
@@ -76,7 +74,9 @@ function make(
   signal.addEventListener('abort', close);
   const still = starting.then((engine) => carryOutOn(engine, views[view].still(run, options), signal));
   const moving = still
-    .then(async () => (moves ? carryOutOn(await starting, views.ring.moving(run, options), signal) : null))
+    .then(async () =>
+      moves ? carryOutOn(await starting, movingView(view).moving(run, options), signal) : null,
+    )
     .finally(close);
   const wanted = <T>(work: Promise<T>): Promise<T> =>
     new Promise(

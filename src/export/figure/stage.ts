@@ -1,6 +1,7 @@
-// The ring as a figure, still or moving. Each frame of a moving one is the still of its instant.
+// The ring or Flow as a figure, still or moving. Each frame of a moving one is the still of its instant.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
+import type { StageView } from '../../scene/draw/drawScene';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
 import { movingLimits } from './figure';
@@ -10,7 +11,7 @@ import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
 import { beatsOf, startOf } from './pace';
 import { watch } from './watch';
-import type { Moment } from './watch';
+import type { Moment, Watcher } from './watch';
 import type { Work } from './work';
 
 const stageSize = { width: WIDTH, height: 440 } as const;
@@ -23,16 +24,19 @@ interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
   readonly versions: string;
 }
 
-function createStudio({ words, theme = 'light' }: FigureOptions) {
+function createStudio({ words, theme = 'light' }: FigureOptions, watcher: Watcher, view?: StageView) {
   const printer = stagePrinter(theme);
-  const draw = createDrawer(stageSize, printer);
-  function shoot(moment: Moment, isEnd = true): Shot {
+  const draw = createDrawer(stageSize, printer, view);
+  /** `moment` is the watcher's last one. Flow knows from its first drawing which tiles it has room for. */
+  function* shoot(moment: Moment, isEnd = true): Work<Shot> {
     const { at, hash } = moment;
     const said = saidAt(moment, words, isEnd);
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
     const input = inputFrom(moment, words);
-    const { layers, scene } = draw(input);
+    const first = draw(input);
+    const { tiles } = first.scene.layout;
+    const { layers, scene } = tiles ? draw({ ...input, data: yield* watcher.dataWith(tiles) }) : first;
     return { at, hash, said, versions, layers, seen: seenIn(scene, input) };
   }
   /** `head` is the room above the stage. */
@@ -58,9 +62,10 @@ function createStudio({ words, theme = 'light' }: FigureOptions) {
 
 const stamped = ({ at, said }: Shot): string => `${clock(at)} ${said.headline}`;
 
-export function* stillRing(run: FigureRun, options: FigureOptions): Work<Figure> {
-  const { shoot, sheet } = createStudio(options);
-  const shot = shoot(yield* watch(run, options.follow ?? null).momentAt(options.at ?? run.at));
+function* stillOf(run: FigureRun, options: FigureOptions, view?: StageView): Work<Figure> {
+  const watcher = watch(run, options.follow ?? null);
+  const { shoot, sheet } = createStudio(options, watcher, view);
+  const shot = yield* shoot(yield* watcher.momentAt(options.at ?? run.at));
   const { size, still } = sheet(headHeight(shot.said));
   const { headline, line } = shot.said;
   return { ...size, svg: still(shot), title: headline, alt: paragraphOf(headline, line), hash: shot.hash };
@@ -72,18 +77,19 @@ function turnsIn(shots: readonly Shot[]): readonly Shot[] {
   return turns.filter((_, i) => i < MOST_HEADLINES - 1 || i === turns.length - 1);
 }
 
-export function* movingRing(run: FigureRun, options: FigureOptions): Work<MovingFigure | TooMuch> {
+function* movingOf(run: FigureRun, options: FigureOptions, view?: StageView): Work<MovingFigure | TooMuch> {
   const until = options.at ?? run.at;
   const from = Math.min(until, options.from ?? startOf(run, until));
-  const { shoot, sheet } = createStudio(options);
   const watcher = watch(run, options.follow ?? null);
+  const { shoot, sheet } = createStudio(options, watcher, view);
   const end = yield* watcher.momentAt(until);
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
   const beats = yield* beatsOf(watcher, { from, until });
   if (!beats) return { exceeds: 'seconds' };
   const shots: (Shot & { readonly ms: number })[] = [];
-  for (const { at, ms } of beats) shots.push({ ...shoot(yield* watcher.momentAt(at), at === until), ms });
-  const last = shoot(end);
+  for (const { at, ms } of beats)
+    shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === until)), ms });
+  const last = yield* shoot(view ? yield* watcher.momentAt(until) : end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said))));
   const book = createFlipbook(beats.map(({ ms }) => ms));
   const turns = turnsIn(shots);
@@ -103,3 +109,9 @@ export function* movingRing(run: FigureRun, options: FigureOptions): Work<Moving
     frames: shots.map((shot) => ({ at: shot.at, ms: shot.ms, svg: () => still(shot) })),
   };
 }
+
+/** The ring by default. */
+export const figuresOf = (view?: StageView) => ({
+  still: (run: FigureRun, options: FigureOptions) => stillOf(run, options, view),
+  moving: (run: FigureRun, options: FigureOptions) => movingOf(run, options, view),
+});

@@ -1,0 +1,79 @@
+// The copies of a shard's data that get a strip of tiles, and which writes each of them has. Source: SPEC W2, W16.
+// Boundary: reads only.
+import { memoryOf } from '../../checkers/copies';
+import { holds } from '../../checkers/histories';
+import type { Histories } from '../../checkers/histories';
+import { serverAt } from '../../checkers/world';
+import type { SeenServer } from '../../checkers/world';
+import { isCut } from '../../kernel/paths';
+import type { RunState } from '../../kernel/state';
+import type { Instant } from '../../kernel/time';
+import { diskAfterKill, fileToLoad } from '../../server/persistence/disk';
+import type { Extent } from '../../server/persistence/shapes';
+import { ledgerOf } from '../observers';
+import type { ServerView } from '../view';
+import { countWhile } from './places';
+import type { Sequence } from './places';
+
+export interface Holder {
+  readonly name: string;
+  readonly index: number;
+  readonly isDisk: boolean;
+  readonly isDead: boolean;
+  readonly has: Extent | null;
+  /** What it should have: the data of its master, or of the memory above a disk. For a dead process, what it had. */
+  readonly expected: Extent | null;
+  /** It takes writes, or receives them. */
+  readonly grows: boolean;
+}
+
+/** The servers that it copies, the nearest first. Replicas may follow each other in a circle. */
+function chainAbove(view: ServerView, views: readonly ServerView[]): ServerView[] {
+  const chain = new Set([view]);
+  for (const { master } of chain) {
+    const above = views.find(({ name }) => name === master);
+    if (above && above.process !== 'dead') chain.add(above);
+  }
+  return [...chain].slice(1);
+}
+
+/** A single server has two: its memory and its disk. Any other server counts with its memory, or with its disk while it is dead. */
+export function holdersOf(run: RunState, views: readonly ServerView[], isSingle: boolean): Holder[] {
+  const now = run.now as Instant;
+  const serverOf = ({ index }: ServerView) => (serverAt(run, index) as SeenServer).server;
+  return views.flatMap((view): Holder[] => {
+    const { name, index, process, role, linkUp } = view;
+    const [server, isDead] = [serverOf(view), process === 'dead'];
+    const memory = memoryOf(server);
+    const file = isDead ? (fileToLoad(server, now)?.aside ?? null) : null;
+    const chain = chainAbove(view, views);
+    const [master, top] = [chain[0], chain.at(-1)];
+    const isFed = linkUp && master?.process === 'up' && !isCut(run.paths, master.index, index);
+    const ended = ledgerOf(run).past.departures.findLast(
+      (each) => each.index === index && each.way === 'ended',
+    );
+    const own: Holder = {
+      name,
+      index,
+      isDisk: false,
+      isDead,
+      has: isSingle ? memory : (memory ?? file),
+      expected: isDead ? (ended?.had[0] ?? file) : top ? memoryOf(serverOf(top)) : null,
+      grows: process === 'up' && (role === 'master' || isFed),
+    };
+    if (!isSingle) return [own];
+    const kind = server.configFile.parameters.appendonly ? 'aof' : 'rdb';
+    const has = isDead ? file : (diskAfterKill(server, now)[kind]?.aside ?? null);
+    return [own, { name, index, isDisk: true, isDead: false, has, expected: has && memory, grows: false }];
+  });
+}
+
+/** 1 for each write that the data set has. Unless keys have left it, it has the beginning of each history. */
+export function heldBy(histories: Histories, extent: Extent | null, writes: Sequence): Uint8Array {
+  const held = new Uint8Array(writes.length);
+  if (!extent) return held;
+  if (extent.erased.length > 0 || histories.handovers.length > 0)
+    return held.map((_, i) => Number(holds(histories, extent, writes[i] ?? writes[0])));
+  const count = countWhile(writes, (write) => holds(histories, extent, write));
+  return held.fill(1, 0, count);
+}

@@ -1,0 +1,67 @@
+// The place of each remembered write in the replication history: a history goes on where it left its parent.
+// Source: SPEC W2, W16. Boundary: knows no servers.
+import { unpackWrite } from '../../checkers/block';
+import type { Block } from '../../checkers/block';
+import { areRelated, reaches } from '../../checkers/histories';
+import type { Ledger } from '../../checkers/ledger';
+import type { Rows } from '../../checkers/rows';
+import type { Write } from '../../checkers/write';
+
+/** The writes of one replid, in the order of their execution. */
+export type Sequence = readonly [Write, ...Write[]];
+
+export interface History {
+  readonly writes: Sequence;
+  /** The place of the first one. */
+  readonly start: number;
+}
+
+/** Blocks never change, so each is unpacked once. */
+export type Unpacked = WeakMap<Block, readonly Write[]>;
+
+/** In the order of their first acknowledgement. */
+export function sequencesIn({ blocks, open }: Rows, unpacked: Unpacked): Sequence[] {
+  const byReplid = new Map<string, [Write, ...Write[]]>();
+  const writesOf = (block: Block): readonly Write[] => {
+    const writes = unpacked.get(block) ?? block.keys.map((_, i) => unpackWrite(block, i));
+    unpacked.set(block, writes);
+    return writes;
+  };
+  for (const writes of [...blocks.map(writesOf), open])
+    for (const write of writes) {
+      const known = byReplid.get(write.replid);
+      if (known) known.push(write);
+      else byReplid.set(write.replid, [write]);
+    }
+  const sequences = [...byReplid.values()];
+  for (const writes of sequences) writes.sort((a, b) => a.offset - b.offset || a.unheard - b.unheard);
+  return sequences;
+}
+
+/** How many pass the test, if those come first. */
+export function countWhile(writes: Sequence, test: (write: Write) => boolean): number {
+  let [low, high] = [0, writes.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (test(writes[middle] as Write)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** A history without a relative, such as that of a server that has restarted empty, follows all that was written before it. */
+export function placed({ histories, rows }: Ledger, sequences: readonly Sequence[]): History[] {
+  const earlier: History[] = [];
+  for (const writes of sequences) {
+    const [first] = writes;
+    const related = earlier.filter((other) => areRelated(histories, first, other.writes[0]));
+    const isBefore = (write: Write): boolean =>
+      related.length > 0 ? reaches(histories, first, write) : write.number < first.number;
+    const ends = (related.length > 0 ? related : earlier).map((other) => {
+      const count = countWhile(other.writes, isBefore);
+      return count > 0 ? other.start + count : (related[0]?.start ?? 0);
+    });
+    earlier.push({ writes, start: Math.max(0, ...ends) + (rows.foldedIn.get(first.replid) ?? 0) });
+  }
+  return earlier;
+}

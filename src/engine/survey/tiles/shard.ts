@@ -1,0 +1,93 @@
+// The ledger's writes in one shard: where each is, and which of them matter now. Source: SPEC W16. Boundary: reads only.
+import { beganWithPromotion } from '../../checkers/histories';
+import type { Ledger } from '../../checkers/ledger';
+import type { Write } from '../../checkers/write';
+import type { Span } from './columns';
+import { heldBy } from './holders';
+import type { Holder } from './holders';
+import { placed } from './places';
+import type { History, Sequence } from './places';
+
+/** Writes that are lost or at risk. */
+export interface Troubles {
+  /** By the number of a write: the server in whose row it counts. */
+  readonly atRisk: ReadonlyMap<number, string>;
+  /** By server, also those whose rows are forgotten. */
+  readonly atRiskOn: ReadonlyMap<string, number>;
+}
+
+export interface HeldHistory extends History {
+  /** For each holder and write, 1 if it has the write; and for each write, how many have it. */
+  readonly held: readonly Uint8Array[];
+  readonly copies: Uint16Array;
+  /** For each write that is lost or at risk, the server in whose row it counts. */
+  readonly lostOn: readonly (string | undefined)[];
+  readonly atRiskOn: readonly (string | undefined)[];
+}
+
+export interface Shard {
+  readonly holders: readonly Holder[];
+  readonly histories: readonly HeldHistory[];
+  /** The latest that began with a promotion. */
+  readonly promoted: HeldHistory | undefined;
+  readonly span: Span;
+}
+
+/** A loss or a promotion stays in sight for so long, µs. */
+const RECENT_US = 15_000_000;
+
+function whereabouts(ledger: Ledger, { atRisk }: Troubles, holders: readonly Holder[], writes: Sequence) {
+  const { losses } = ledger.rows;
+  const held = holders.map(({ has }) => heldBy(ledger.histories, has, writes));
+  const copies = new Uint16Array(writes.length);
+  for (const own of held)
+    for (let i = 0; i < own.length; i++) copies[i] = (copies[i] as number) + (own[i] as number);
+  const names = new Set(holders.map(({ name }) => name));
+  const here = (name: string | undefined) => (name !== undefined && names.has(name) ? name : undefined);
+  return {
+    held,
+    copies,
+    lostOn: losses.size === 0 ? [] : writes.map(({ number }) => here(losses.get(number)?.on)),
+    atRiskOn: atRisk.size === 0 ? [] : writes.map(({ number }) => here(atRisk.get(number))),
+  };
+}
+
+export function shardOf(
+  { ledger, now, troubles }: { readonly ledger: Ledger; readonly now: number; readonly troubles: Troubles },
+  holders: readonly Holder[],
+  sequences: readonly Sequence[],
+): Shard {
+  const own = sequences
+    .map((writes) => ({ writes, ...whereabouts(ledger, troubles, holders, writes) }))
+    .filter(
+      ({ copies, lostOn, atRiskOn }) =>
+        copies.some(Boolean) || lostOn.some(Boolean) || atRiskOn.some(Boolean),
+    );
+  const places = placed(
+    ledger,
+    own.map(({ writes }) => writes),
+  );
+  const histories = own.map((each, i) => ({ ...each, start: places[i]?.start ?? 0 }));
+  const promoted = histories.findLast(({ writes }) => beganWithPromotion(ledger.histories, writes[0]));
+  const end = Math.max(0, ...histories.map(({ start, writes }) => start + writes.length));
+  const placesOf = (find: (history: HeldHistory) => number): number[] =>
+    histories.flatMap((history) => [find(history)].flatMap((i) => (i < 0 ? [] : history.start + i)));
+  const tips = holders.map((holder, i) => ({
+    ...holder,
+    tip: Math.max(-1, ...placesOf(({ held }) => held[i]?.lastIndexOf(1) ?? -1)),
+  }));
+  const isNews = ({ number }: Write): boolean => now - (ledger.rows.losses.get(number)?.at ?? 0) < RECENT_US;
+  const from = Math.min(
+    Math.max(0, end - 1),
+    ...tips.flatMap(({ tip, isDead }) => (tip < 0 || isDead ? [] : tip)),
+    ...placesOf(({ atRiskOn }) => atRiskOn.findIndex(Boolean)),
+    ...placesOf(({ lostOn, writes }) => lostOn.findIndex((on, i) => on && isNews(writes[i] as Write))),
+    promoted && now - promoted.writes[0].at < RECENT_US ? promoted.start : Infinity,
+  );
+  const stops = tips.flatMap(({ tip, grows }) => (grows || tip + 1 >= end ? [] : tip + 1));
+  const forks = histories.flatMap(({ start, writes }) =>
+    ledger.rows.foldedIn.has(writes[0].replid) ? [] : start,
+  );
+  const breaks = [...new Set([0, ...forks, ...stops])].sort((a, b) => a - b);
+  return { holders, histories, promoted, span: { from, end, breaks } };
+}

@@ -1,0 +1,95 @@
+// The tiles of one copy of the data. Source: SPEC W16. Boundary: counts; shard.ts knows where each write is.
+import { holds } from '../../checkers/histories';
+import type { Ledger } from '../../checkers/ledger';
+import { keysIn } from '../../checkers/preloaded';
+import type { Write } from '../../checkers/write';
+import { countKeys } from '../../server/persistence/rdbFile';
+import type { Extent } from '../../server/persistence/shapes';
+import type { Tile, TileRow, WriteState } from '../view';
+import { heldBy } from './holders';
+import type { Holder } from './holders';
+import type { HeldHistory, Shard, Troubles } from './shard';
+
+/** In their order within a column. */
+const states: readonly WriteState[] = ['copied', 'only-here', 'at-risk', 'lost', 'missing'];
+
+type Counted = { -readonly [Field in keyof Tile]: Tile[Field] } & { readonly keys: string[] };
+type TileAt = (column: number, state: WriteState) => Counted;
+
+interface Reading {
+  readonly ledger: Ledger;
+  readonly troubles: Troubles;
+  readonly shard: Shard;
+  /** The first place of each column after the first bundle. */
+  readonly starts: readonly number[];
+  /** How many keys a tile names. */
+  readonly keys: number;
+}
+
+/** From the newest write back, so that a tile names its latest keys. */
+function countWrites(reading: Reading, holder: Holder, history: HeldHistory, tileAt: TileAt): void {
+  const { ledger, shard, starts, keys } = reading;
+  const { writes, start, copies, lostOn, atRiskOn } = history;
+  const held = history.held[shard.holders.indexOf(holder)] as Uint8Array;
+  const expected = heldBy(ledger.histories, holder.expected, writes);
+  const own = holder.isDisk ? null : holder.name;
+  const isPromoted = history === shard.promoted && start >= (starts[0] ?? 0);
+  function stateAt(i: number): WriteState | null {
+    if (lostOn[i] !== undefined) return lostOn[i] === own ? 'lost' : null;
+    if (atRiskOn[i] === own) return 'at-risk';
+    if (held[i]) return copies[i] === 1 ? 'only-here' : 'copied';
+    return expected[i] && copies[i] ? 'missing' : null;
+  }
+  let tile: Counted | undefined;
+  for (let [i, column] = [writes.length - 1, starts.length]; i >= 0; i--) {
+    while (column > 0 && start + i < (starts[column - 1] as number)) column--;
+    const state = stateAt(i);
+    if (state === null) continue;
+    if (tile?.column !== column || tile.state !== state) tile = tileAt(column, state);
+    tile.writes += 1;
+    tile.isPromoted ||= isPromoted;
+    if (tile.keys.length < keys) tile.keys.unshift((writes[i] as Write).key);
+  }
+}
+
+/** W12. */
+function countInitialKeys({ ledger, shard }: Reading, holder: Holder, tileAt: TileAt): void {
+  const { shares, losses } = ledger.preloaded;
+  for (const { mark, dataset } of shares) {
+    const isIn = (extent: Extent | null): boolean => extent !== null && holds(ledger.histories, extent, mark);
+    const copies = shard.holders.filter(({ has }) => isIn(has)).length;
+    if (isIn(holder.has)) tileAt(0, copies > 1 ? 'copied' : 'only-here').initialKeys += countKeys(dataset);
+    else if (copies > 0 && isIn(holder.expected)) tileAt(0, 'missing').initialKeys += countKeys(dataset);
+  }
+  const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ index }) => index === holder.index));
+  if (lost > 0) tileAt(0, 'lost').initialKeys += lost;
+}
+
+export function stripOf(reading: Reading, holder: Holder): TileRow {
+  const { ledger, troubles, shard, starts } = reading;
+  const { name, isDisk } = holder;
+  const cells: Counted[] = [];
+  const tileAt: TileAt = (column, state) =>
+    (cells[column * states.length + states.indexOf(state)] ??= {
+      column,
+      place: starts[column - 1] ?? -1,
+      state,
+      writes: 0,
+      initialKeys: 0,
+      keys: [],
+      isPromoted: false,
+    });
+  for (const history of shard.histories.toReversed()) countWrites(reading, holder, history, tileAt);
+  countInitialKeys(reading, holder, tileAt);
+  // The counters also have writes whose rows are forgotten.
+  const totals = [
+    ['lost', ledger.lostOn],
+    ['at-risk', troubles.atRiskOn],
+  ] as const;
+  for (const [state, byServer] of isDisk ? [] : totals) {
+    const shown = cells.reduce((sum, tile) => sum + (tile.state === state ? tile.writes : 0), 0);
+    const rest = (byServer.get(name) ?? 0) - shown;
+    if (rest > 0) tileAt(0, state).writes += rest;
+  }
+  return { name, isDisk, tiles: cells.filter(Boolean) };
+}

@@ -1,0 +1,33 @@
+// Flow, in English.
+import type { FlowTexts } from '../flow';
+import { count, list, number } from './format';
+
+export const flow: FlowTexts = {
+  clients: 'clients',
+  cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
+  scale: (writes) => (writes === 1 ? 'a tile is 1 write' : `a tile is up to ${number(writes)} writes`),
+  inMemory: 'in memory',
+  promoted: ['since its promotion', 'new'],
+  strip: (server, isDisk) => (isDisk ? `writes on the disk of ${server}` : `writes on ${server}`),
+  bundle: (writes, keys, isOpen) =>
+    [
+      ...(keys > 0 ? [count(keys, 'initial key', 'initial keys')] : []),
+      ...(writes > 0 ? [`${isOpen ? 'at least ' : ''}${count(writes, 'write', 'writes')}`] : []),
+    ].join(', '),
+  states: {
+    copied: 'copied',
+    'only-here': 'only here',
+    'at-risk': 'at risk',
+    lost: 'lost',
+    missing: 'not here',
+  },
+  sentinels: (sentinels) => (sentinels === 1 ? 'sentinel' : 'sentinels'),
+  watching: (masters, sentinels) => `${sentinels === 1 ? 'watches' : 'watch'} ${list(masters)}`,
+  sayDown: (sentinels, servers) =>
+    `${list(sentinels)} ${sentinels.length === 1 ? 'says' : 'say'}: ${servers.join(', ')} down`,
+  others: (others, areMasters) =>
+    areMasters
+      ? count(others, 'other master', 'other masters')
+      : count(others, 'other server', 'other servers'),
+  shown: (shown) => `${number(shown)} shown`,
+};

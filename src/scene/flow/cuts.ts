@@ -1,0 +1,68 @@
+// Cuts in Flow: a line between two islands, and a crossed line for a cut link that is no replication arrow. Pure.
+import { cutTest, divisionOf } from '../diagram/cuts';
+import { pathThrough, rounded } from '../diagram/geometry';
+import { pointAt } from '../diagram/paths';
+import type { LinkShape, WallShape } from '../diagram/shapes';
+import type { FlowRequest } from './clients';
+import { route } from './routes';
+import { isPartition } from './rows';
+
+/** More lines would hide the picture. The labels name every cut. */
+const MOST_LINKS = 6;
+
+const plain = { fine: false, crossings: [], signs: [], words: null } as const;
+
+function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] {
+  const { left, right } = layout.sizes;
+  return layout.islands.flatMap(({ box, border }, at) => {
+    const above = layout.islands[at - 1];
+    if (!border || !above) return [];
+    const text = input.texts.flow.cut(border.letsIn || border.letsOut);
+    const [x, y] = [(left + right) / 2, rounded((above.box.bottom + box.top) / 2)];
+    const half = measure(text, 'strong', type.facts) / 2 + type.facts;
+    const path = `M${rounded(left)},${y}H${rounded(x - half)}M${rounded(x + half)},${y}H${rounded(right)}`;
+    return { ...plain, kind: 'border', names: border.inside, path, words: { x, y, text } };
+  });
+}
+
+function cutLinks({ input, layout }: FlowRequest, arrows: readonly LinkShape[]): WallShape[] {
+  const { links, borders } = divisionOf(input.cuts, input.nodes);
+  const isCut = cutTest(input.cuts);
+  const seated = [...layout.seats.keys()];
+  const partial = borders
+    .filter((border) => !isPartition(border))
+    .flatMap(({ inside }) => seated.filter((name) => inside.includes(name)))
+    .flatMap((a) => seated.flatMap((b) => (isCut(a, b) || isCut(b, a) ? [[a, b] as const] : [])));
+  const isBroken = (names: readonly string[]): boolean =>
+    arrows.some(
+      ({ key, master, state }) => state === 'parted' && names.includes(key) && names.includes(master),
+    );
+  return [...links, ...partial]
+    .filter((names) => !isBroken(names))
+    .flatMap(([a, b]): WallShape[] => {
+      const [from, to] = (isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b]).map((name) =>
+        layout.seats.get(name),
+      );
+      if (!from || !to) return [];
+      const path = route(from, to);
+      const [at, before] = [pointAt(path, 0.5), pointAt(path, 0.48)];
+      const turn = (Math.atan2(at.y - before.y, at.x - before.x) * 180) / Math.PI;
+      const sign =
+        isCut(a, b) && isCut(b, a)
+          ? ({ kind: 'cut', turn: 0 } as const)
+          : ({ kind: 'passes', turn } as const);
+      return [
+        {
+          ...plain,
+          kind: 'link',
+          names: [a, b],
+          path: pathThrough(path.points),
+          signs: [{ ...at, ...sign }],
+        },
+      ];
+    })
+    .slice(0, MOST_LINKS);
+}
+
+export const wallsOf = (request: FlowRequest, arrows: readonly LinkShape[]): WallShape[] =>
+  request.input.cuts.length === 0 ? [] : [...partitions(request), ...cutLinks(request, arrows)];

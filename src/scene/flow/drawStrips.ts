@@ -1,0 +1,153 @@
+// Draws strips of tiles as SVG. A new tile travels from the clients to its master, or from the master's strip to a replica's.
+// Boundary: draws shapes as they come.
+import type { Selection } from 'd3';
+import { between, rounded } from '../diagram/geometry';
+import type { Point } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import { mend, setAttribute, write } from '../draw/brush';
+import type { Brush, Layer } from '../draw/brush';
+import { arriving, stopTween, tween } from '../draw/tween';
+import type { StripShape, TileShape } from './shapes';
+
+/** Wall ms. */
+const TRAVEL = 320;
+/** On its way from the clients, a tile has this share of its size. It is at the node after this share of the time. */
+const SMALL = 0.34;
+const AT_NODE = 0.7;
+
+type Placed = SVGGElement & { hsAt?: Point };
+
+function put(element: Element, { x, y }: Point, scale = 1): void {
+  element.setAttribute(
+    'transform',
+    `translate(${rounded(x)},${rounded(y)})${scale === 1 ? '' : ` scale(${scale})`}`,
+  );
+}
+
+function fill(
+  group: Selection<SVGGElement, TileShape, null, undefined>,
+  tile: TileShape,
+  size: number,
+): void {
+  const { width, height, state, writes, text, hasDot, isPicked } = tile;
+  const [w, h] = [rounded(width), rounded(height)];
+  const isNamed = text.length > 1;
+  group
+    .attr('data-write-state', state)
+    .attr('data-writes', writes)
+    .attr('data-picked', isPicked ? 'true' : null);
+  group
+    .select('rect')
+    .attr('width', w)
+    .attr('height', h)
+    .attr('rx', rounded(Math.min(w, h) * 0.16));
+  const inset = rounded(Math.min(w, h) * 0.16);
+  const strike = isNamed ? `M${inset},${h / 2}H${w - inset}` : `M${inset},${h - inset}L${w - inset},${inset}`;
+  const r = rounded(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
+  const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
+  const dot = `M${rounded(x - r)},${rounded(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
+  group.select('path').attr('d', state === 'lost' ? strike : hasDot ? dot : null);
+  const words = group
+    .select<SVGTextElement>('text')
+    .attr('x', w / 2)
+    .attr('y', h / 2)
+    .attr('font-size', size);
+  write(words.attr('class', isNamed ? 'hs-mono' : null).node(), text);
+}
+
+function slide(element: Element, from: Point, to: Point, delay = 0): void {
+  put(element, from, delay > 0 ? 0 : 1);
+  tween(element, 'move', { delay, duration: TRAVEL, ease: arriving }, (share) =>
+    put(element, between(from, to, share)),
+  );
+}
+
+/** Small along the clients' arrow. Then it grows in its place, since a way through the label would hide the words. */
+function arrive(element: Element, [from, to]: readonly [Point, Point], tile: TileShape): void {
+  const around = ({ x, y }: Point, scale: number): void =>
+    put(element, { x: x - (tile.width * scale) / 2, y: y - (tile.height * scale) / 2 }, scale);
+  const middle = { x: tile.x + tile.width / 2, y: tile.y + tile.height / 2 };
+  const draw = (share: number): void =>
+    share < AT_NODE ? around(between(from, to, share / AT_NODE), SMALL) : around(middle, 1 - (1 - share) * 2);
+  draw(0);
+  tween(element, 'move', { duration: TRAVEL, ease: (share) => share }, draw, () => put(element, tile));
+}
+
+interface Moving {
+  readonly strip: StripShape;
+  readonly strips: readonly StripShape[];
+  /** The tiles that were not there before. */
+  readonly fresh: ReadonlySet<TileShape>;
+}
+
+const isHeld = ({ state }: TileShape): boolean => state !== 'missing' && state !== 'lost';
+
+/** When the columns are divided anew, many tiles are new, and none of them has travelled. */
+function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Moving): void {
+  const isAdded = (of: StripShape): boolean => of.tiles.filter((each) => fresh.has(each)).length <= 2;
+  const source = strips.find(({ key }) => key === strip.source);
+  const twin = source?.tiles.find((each) => each.place === tile.place && isHeld(each));
+  if (!isHeld(tile) || strip.isDead) put(element, tile);
+  else if (source && twin && isAdded(source))
+    slide(element, { x: tile.x, y: twin.y }, tile, fresh.has(twin) ? TRAVEL : 0);
+  else if (strip.inlet && isAdded(strip) && tile === strip.tiles.at(-1)) arrive(element, strip.inlet, tile);
+  else put(element, tile);
+}
+
+export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, still }: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, StripShape>('g.hs-strip')
+    .data(strips, ({ key }) => key)
+    .join((added) => {
+      const group = added.append('g').attr('role', 'button').attr('tabindex', -1);
+      group.append('rect').attr('class', 'hs-focus');
+      return group;
+    })
+    .each(function describe({ key, shard, isDead, spoken, box }) {
+      const attributes = {
+        class: `hs-strip ${hueClass(shard)}`,
+        'data-strip': key,
+        'data-dead': `${isDead}`,
+        'aria-label': spoken,
+      };
+      for (const [name, value] of Object.entries(attributes)) setAttribute(this, name, value);
+      const frame = {
+        x: box.left - 4,
+        y: box.top - 4,
+        width: box.right - box.left + 8,
+        height: box.bottom - box.top + 8,
+        rx: 8,
+      };
+      for (const [name, value] of Object.entries(frame))
+        setAttribute(this.querySelector('rect'), name, `${rounded(value)}`);
+    });
+  const fresh = new Set<TileShape>();
+  const tiles = groups
+    .selectAll<SVGGElement, TileShape>('g.hs-tile')
+    .data(
+      ({ tiles: own }) => own,
+      ({ key }) => key,
+    )
+    .join((added) => {
+      const group = added
+        .append('g')
+        .attr('class', 'hs-tile')
+        .each((tile) => fresh.add(tile));
+      for (const part of ['rect', 'path', 'text']) group.append(part);
+      return group;
+    });
+  mend(
+    tiles,
+    (tile) => `${type.mono} ${JSON.stringify({ ...tile, x: 0, y: 0, told: 0 })}`,
+    (group, tile) => fill(group, tile, type.mono),
+  );
+  tiles.each(function move(this: Placed, tile) {
+    const [before, strip] = [this.hsAt, strips.find((each) => each.tiles.includes(tile))];
+    this.hsAt = tile;
+    if (before?.x === tile.x && before.y === tile.y) return;
+    stopTween(this, 'move');
+    if (still || !strip) put(this, tile);
+    else if (before) slide(this, before, tile);
+    else enter(this, tile, { strip, strips, fresh });
+  });
+}

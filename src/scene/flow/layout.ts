@@ -1,0 +1,182 @@
+// The place of everything in Flow: islands, rows, nodes, labels and strips. Pure.
+import { hasCorner } from '../diagram/corner';
+import type { Box } from '../diagram/geometry';
+import type { Label } from '../diagram/labels';
+import { addButtonOn } from '../diagram/layout';
+import type { Layout } from '../diagram/layout';
+import type { Arranging } from '../diagram/staging';
+import type { Seat } from '../diagram/seating';
+import { hasSlots, isSentinel, shardOf } from '../diagram/servers';
+import type { NodeView, StageInput } from '../diagram/stage';
+import { clientsOn } from './clients';
+import type { FlowLayout, PlacedIsland, PlacedRow } from './places';
+import { route } from './routes';
+import { MOST_SERVERS, foremost, islandsOf, shownServers } from './rows';
+import type { Island, Row } from './rows';
+import { pitchesOn, sizesOf } from './sizes';
+import type { Sizes } from './sizes';
+
+/** The key field covers so much of the bottom left corner, px. A low stage cannot spare it. */
+const FIELD = 58;
+const LOW = 400;
+/** A row of sentinels has no strip, and is so much lower than a server's. */
+const SHORT = 0.8;
+/** How many keys a click on a tile names. */
+const NAMED_KEYS = 3;
+
+const weightOf = ({ kind }: Row): number => (kind === 'server' || kind === 'disk' ? 1 : SHORT);
+
+/** From top to bottom: the line of the scale, then the islands with a gap between them. */
+function stack(islands: readonly Island[], { size: { width, height }, type, input }: Arranging) {
+  const { line } = type;
+  const foot = input.hasField && hasCorner({ width }) && height >= LOW ? FIELD + 6 : 4;
+  const weight = islands.flatMap(({ rows }) => rows).reduce((sum, row) => sum + weightOf(row), 0);
+  const room = height - line - 6 - foot;
+  const isAmple = room / weight > line * 4.5;
+  const [pad, gap] = [isAmple ? line * 0.5 : 3, line * (isAmple ? 2.2 : 1.2)];
+  const fixed = islands.length * 2 * pad + (islands.length - 1) * gap;
+  const pitch = Math.max(12, Math.min(pitchesOn(width, type)[1], (room - fixed) / weight));
+  let y = line + 6 + Math.max(0, room - fixed - pitch * weight) * 0.45;
+  const stacked = islands.map((island) => {
+    const top = y;
+    y += pad;
+    const rows = island.rows.map((row) => ({
+      row,
+      y: (y += weightOf(row) * pitch) - (weightOf(row) * pitch) / 2,
+    }));
+    y += pad + gap;
+    return { ...island, rows, top, bottom: y - gap };
+  });
+  return { pitch, stacked };
+}
+
+const isFront = (node: NodeView): boolean =>
+  hasSlots(node) || (node.role === 'master' && node.process !== 'dead');
+
+/** Nodes that share a row leave room for its label, which stands to their right. */
+function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
+  const isShared = weightOf(row) < 1;
+  const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
+  const small = Math.min(sizes.replica, Math.max(type.facts, room / row.nodes.length / 2.6));
+  const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
+  const nodes =
+    row.kind === 'disk' ? [] : foremost(row.nodes, Math.max(3, Math.floor(room / (small * 2.6))), input);
+  return nodes.map((node, at) => ({
+    name: node.name,
+    shard: shardOf(node),
+    angle: 0,
+    front: isFront(node),
+    x: sizes.node + at * small * 2.6,
+    y,
+    r: r(node),
+  }));
+}
+
+function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
+  const { type, size, input } = request;
+  const { isWide, tile, lines, hasNotes } = sizes;
+  const words = lines * type.line;
+  const isShared = weightOf(row) < 1;
+  const y = isWide || isShared ? middle : middle + (words - (hasNotes ? type.line : 0)) / 2;
+  const seats = seatsIn(row, isWide || hasNotes ? y : middle, sizes, request);
+  const button = addButtonOn(size);
+  const isAtButton = y + tile / 2 > button.y - button.r;
+  const end = Math.min(sizes.right, isAtButton ? button.x - button.r - 4 : Infinity);
+  const last = seats.at(-1);
+  const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
+  const bottom = isWide || isShared ? y + words / 2 : y - tile / 2 - 3;
+  const chip = input.key?.chips.length && !isWide && !isShared ? type.mono * 7 : 0;
+  const right = isWide && !isShared ? sizes.strip - 6 : end - chip;
+  const label: Box = { left, right, top: bottom - words, bottom };
+  const strip = isShared ? null : { left: sizes.strip, right: end, top: y - tile / 2, bottom: y + tile / 2 };
+  const placed: PlacedRow = { kind: row.kind, names: row.nodes.map(({ name }) => name), y, label, strip };
+  return { placed, seats };
+}
+
+function labelAt({ label: box }: PlacedRow, lines: number): Label {
+  const [x, y] = [box.left, (box.top + box.bottom) / 2];
+  return { anchor: 'start', beside: false, x, y, extent: box.right - box.left, lines, box };
+}
+
+/** Where a row has no room below its label, the value of the followed key stands at the end of its strip. */
+const chipRoom = ({ input, type }: Arranging, sizes: Sizes, pitch: number): number =>
+  input.key?.chips.length && sizes.isWide && pitch < type.line * 4.6 ? type.mono * 9 : 0;
+
+function roomForServers({ input, size, type }: Arranging): number {
+  const rows = (size.height - type.line - 16) / pitchesOn(size.width, type)[0];
+  return Math.max(2, Math.min(MOST_SERVERS, Math.floor(rows - (input.nodes.some(isSentinel) ? SHORT : 0))));
+}
+
+export function layoutOf(request: Arranging, before: Layout | null): FlowLayout {
+  const { input, size, type, measure } = request;
+  const shown = shownServers(input, roomForServers(request), before?.tiles?.servers ?? []);
+  const { pitch, stacked } = stack(islandsOf(input, shown), request);
+  const sizes = sizesOf(size.width, pitch, type, measure(input.texts.flow.clients, 'strong', type.facts));
+  const seated = stacked.map(({ rows }) => rows.map(({ row, y }) => placeRow(row, y, sizes, request)));
+  const all = seated.flat();
+  const rows = all.map(({ placed }) => placed);
+  const neighbours = (at: number): string[] => [at - 1, at + 1].flatMap((i) => rows[i]?.names ?? []);
+  const seats = new Map(
+    all.flatMap((row, at) =>
+      row.seats.map((seat) => [seat.name, { ...seat, beside: neighbours(at) }] as const),
+    ),
+  );
+  const islands = stacked.map(({ top, bottom, border }, at): PlacedIsland => {
+    const own = (seated[at] ?? []).map(({ placed }) => placed);
+    const box = { left: sizes.outer[0], right: sizes.outer[1], top, bottom };
+    return { box, border, rows: own };
+  });
+  const clients = sizes.client > 0 ? clientsOn(islands, sizes, request) : [];
+  const strips = rows.flatMap(({ strip }) => strip ?? []);
+  const chips = chipRoom(request, sizes, pitch);
+  const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
+  const columns = Math.max(3, Math.floor(length / (Math.max(sizes.tile, type.facts * 1.6) + sizes.gap)));
+  const named = Math.min(columns, Math.floor(length / (type.mono * 4.6 + sizes.gap)));
+  const middle = { x: (sizes.strip + sizes.right) / 2, y: size.height / 2 };
+  const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
+  return {
+    ...size,
+    geometry: { ...middle, ...noRing, masterRadius: sizes.master, replicaRadius: sizes.replica },
+    seats,
+    labels: new Map(
+      rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row, sizes.lines)]] : [])),
+    ),
+    detail: 'labels',
+    route,
+    taken: [
+      ...strips.map((box) => ({
+        ...box,
+        bottom: box.bottom + (sizes.hasNotes && sizes.isWide ? type.line + 8 : 0),
+      })),
+      ...rows.flatMap(({ kind, label }) => (kind === 'server' ? [] : label)),
+      ...clients.map(({ box }) => box),
+    ],
+    tiles: { servers: shown.map(({ name }) => name), columns, named, keys: NAMED_KEYS },
+    sizes,
+    islands,
+    clients,
+    stripLength: length,
+    hasChipColumn: chips > 0,
+  };
+}
+
+const sameInput = (a: StageInput, b: StageInput): boolean =>
+  (['nodes', 'cuts', 'selection', 'texts', 'processes', 'hasField'] as const).every(
+    (part) => a[part] === b[part],
+  ) &&
+  a.data?.disk?.name === b.data?.disk?.name &&
+  a.key?.master === b.key?.master &&
+  a.key?.chips.length === b.key?.chips.length;
+
+const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats]]);
+
+/** The same object for as long as nothing moves. */
+export function place(request: Arranging): Layout {
+  const { placing, input, size, type } = request;
+  const { layout: before, input: last } = placing;
+  const stage = `${size.width}x${size.height} ${type.facts}`;
+  if (before && last && placing.stage === stage && sameInput(last, input)) return before;
+  const layout = layoutOf(request, before);
+  Object.assign(placing, { input, stage });
+  return (placing.layout = before && printed(before) === printed(layout) ? before : layout);
+}

@@ -1,0 +1,39 @@
+// The layout of Flow as data. Boundary: types only.
+import type { Border } from '../diagram/cuts';
+import type { Box } from '../diagram/geometry';
+import type { Layout } from '../diagram/layout';
+import type { Row } from './rows';
+import type { Sizes } from './sizes';
+
+export interface PlacedRow {
+  readonly kind: Row['kind'];
+  readonly names: readonly string[];
+  readonly y: number;
+  readonly label: Box;
+  readonly strip: Box | null;
+}
+
+export interface PlacedIsland {
+  readonly box: Box;
+  readonly border: Border | null;
+  readonly rows: readonly PlacedRow[];
+}
+
+/** The clients of one island. */
+export interface PlacedClients {
+  readonly names: readonly string[];
+  /** The servers that they write to, and all nodes of the island. */
+  readonly masters: readonly string[];
+  readonly nodes: readonly string[];
+  readonly box: Box;
+}
+
+export interface FlowLayout extends Layout {
+  readonly sizes: Sizes;
+  readonly islands: readonly PlacedIsland[];
+  readonly clients: readonly PlacedClients[];
+  /** The room for tiles, each with its gap, px. */
+  readonly stripLength: number;
+  /** The values of the followed key stand after the strips. */
+  readonly hasChipColumn: boolean;
+}

@@ -1,0 +1,87 @@
+// Flow as data: the ring's nodes, arrows and chips on another layout, with strips of tiles. Pure.
+import { withSpokenChips } from '../diagram/chips';
+import { rounded } from '../diagram/geometry';
+import { linkShapes } from '../diagram/links';
+import { nodeShapes } from '../diagram/nodes';
+import { threadOf } from '../diagram/scene';
+import type { ChipShape, NodeShape } from '../diagram/shapes';
+import { shortened } from '../diagram/type';
+import { clientShapes } from './clients';
+import type { FlowRequest } from './clients';
+import { wallsOf } from './cuts';
+import type { PlacedRow } from './places';
+import type { FlowScene, StrokeShape } from './shapes';
+import { pickedPill, stripShape } from './strips';
+import { captionOf, labelAt, noteAt } from './words';
+
+/** The value of the followed key: below the label, after the strip, or on a narrow stage after the label. */
+function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, request: FlowRequest): ChipShape[] {
+  const { input, layout, type, measure } = request;
+  const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
+  if (!chip || !strip) return [];
+  const [pad, height] = [type.mono * 1.1, type.mono * 1.6];
+  const { isWide } = layout.sizes;
+  const [from, to, middle] = layout.hasChipColumn
+    ? [strip.left + layout.stripLength, strip.right, y]
+    : isWide
+      ? [label.left, label.right, label.bottom + 3 + height / 2]
+      : [label.right, strip.right, label.bottom - height / 2];
+  const room = to - from - pad;
+  const wording =
+    chip.wordings.find((each) => measure(each, 'mono', type.mono) <= room) ?? chip.wordings.at(-1);
+  const text = shortened(wording ?? '', room, 'mono', type.mono, measure);
+  const width = measure(text, 'mono', type.mono) + pad;
+  const left = isWide ? from : to - width;
+  const box = { left, right: left + width, top: middle - height / 2, bottom: middle + height / 2 };
+  return [
+    { node, text, differs: chip.differs, isEmpty: chip.isEmpty, isSource: node === input.key?.master, box },
+  ];
+}
+
+/** A hairline between two shards of a cluster, and above the other masters. */
+function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
+  if (input.deployment !== 'cluster') return [];
+  const { label, right, isWide } = layout.sizes;
+  const shardOf = ({ names: [name = ''] }: PlacedRow) => layout.seats.get(name)?.shard;
+  return layout.islands.flatMap(({ rows }) =>
+    rows.flatMap((row, at): StrokeShape[] => {
+      const above = rows[at - 1];
+      if (!above || shardOf(above) === shardOf(row)) return [];
+      const y = isWide ? above.y + (row.y - above.y) * 0.66 : row.label.top - 1;
+      return [{ kind: 'rule', path: `M${rounded(label)},${rounded(y)}H${rounded(right)}`, tone: 'quiet' }];
+    }),
+  );
+}
+
+export function flowScene(request: FlowRequest): FlowScene {
+  const { input, layout, head } = request;
+  const rows = layout.islands.flatMap((island) => island.rows);
+  const nodes: readonly NodeShape[] = withSpokenChips(nodeShapes(request), input.key);
+  const links = linkShapes(input, layout, head);
+  const filled = rows.flatMap((row) =>
+    [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
+  );
+  const strips = filled.map(({ strip }) => strip);
+  const words = [
+    ...filled.map(({ row, strip }) => noteAt(strip, row, nodes, request)),
+    ...rows.flatMap((row) => (row.kind === 'server' ? [] : labelAt(row, request))),
+  ];
+  const { clients, rays, pills } = clientShapes(request);
+  return {
+    ...{ segments: [], migrations: [], zones: [], spokes: [], tags: [] },
+    ...{ data: null, mark: null, pin: null, client: null, centre: { idle: true, lines: [], tone: 'quiet' } },
+    layout,
+    nodes,
+    links,
+    thread: threadOf(input, layout),
+    walls: wallsOf(request, links),
+    chips: rows.flatMap((row) => chipAt(row, request)),
+    rays,
+    pills: [...pills, ...pickedPill(request)],
+    clients,
+    islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
+    strips,
+    texts: [...captionOf(strips, request), ...words.flatMap(({ texts }) => texts)],
+    strokes: [...rulesOf(request), ...words.flatMap(({ strokes }) => strokes)],
+  };
+}

@@ -1,0 +1,73 @@
+// What Flow draws besides the shapes that it shares with the ring. Boundary: types only.
+import type { Box, Point } from '../diagram/geometry';
+import type { Scene, Tone } from '../diagram/shapes';
+import type { WriteState } from '../run';
+
+export interface TileShape extends Point {
+  /** It stays the same while the tile moves, and while other servers get its writes. */
+  readonly key: string;
+  readonly width: number;
+  readonly height: number;
+  readonly state: WriteState;
+  readonly writes: number;
+  /** The place of its column in the history; -1 for the first bundle. */
+  readonly place: number;
+  /** Its key, or a sign. */
+  readonly text: string;
+  readonly hasDot: boolean;
+  readonly isPicked: boolean;
+  /** What a click says: how many writes, and their keys. */
+  readonly told: readonly string[];
+}
+
+export interface StripShape {
+  /** The server; for its disk with ` disk` after it. */
+  readonly key: string;
+  readonly server: string;
+  readonly shard: number;
+  readonly isDead: boolean;
+  readonly spoken: string;
+  readonly box: Box;
+  readonly tiles: readonly TileShape[];
+  /** New tiles come from the strip of that server, or along this line from the clients. */
+  readonly source: string | null;
+  readonly inlet: readonly [Point, Point] | null;
+}
+
+export interface TextShape extends Point {
+  readonly key: string;
+  readonly text: string;
+  readonly tone: Tone;
+  readonly anchor: 'start' | 'middle' | 'end';
+  readonly size: number;
+  readonly isStrong: boolean;
+  /** It counts writes, as a pile of the ring does. */
+  readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
+}
+
+/** A bracket below tiles, the line between two shards, or the sign of a disk. */
+export interface StrokeShape {
+  readonly kind: 'bracket' | 'rule' | 'disk';
+  readonly path: string;
+  readonly tone: Tone;
+}
+
+export interface ClientShape {
+  /** The one that a click selects, and all that it stands for. */
+  readonly name: string | null;
+  readonly names: readonly string[];
+  readonly spoken: string;
+  readonly selected: boolean;
+  readonly box: Box;
+  readonly lines: readonly { readonly text: string; readonly kind: 'name' | 'command' | 'detail' }[];
+  readonly tone: Tone;
+}
+
+export interface FlowScene extends Scene {
+  /** Empty unless the network is partitioned. */
+  readonly islands: readonly Box[];
+  readonly strips: readonly StripShape[];
+  readonly texts: readonly TextShape[];
+  readonly strokes: readonly StrokeShape[];
+  readonly clients: readonly ClientShape[];
+}

@@ -1,0 +1,18 @@
+// Which tile of Flow a click or a key means. Boundary: finds elements that the drawing functions made.
+import { select } from 'd3';
+import type { PickedTile } from '../../scene/diagram/stage';
+import type { StripShape, TileShape } from '../../scene/flow/shapes';
+
+/** A click picks its tile, or lets it go. Enter on a strip picks its newest tile, and then each older one. */
+export function tileAt(target: Element, before: PickedTile | null): PickedTile | null {
+  const [row, element] = [target.closest('.hs-strip'), target.closest('.hs-tile')];
+  if (!row) return null;
+  const { key: strip, tiles } = select<Element, StripShape>(row).datum();
+  const at = tiles.findIndex(({ key }) => key === before?.key);
+  const tile = element
+    ? select<Element, TileShape>(element).datum()
+    : tiles[(at < 0 ? tiles.length : at) - 1];
+  if (!tile || tile.key === before?.key) return null;
+  const { key, told, x, y, width, height } = tile;
+  return { strip, key, told, box: { left: x, top: y, right: x + width, bottom: y + height } };
+}
