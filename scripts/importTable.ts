@@ -63,6 +63,7 @@ const viewParts = [
   'type:engine/survey/relationsView',
   'type:engine/survey/dataView',
   'type:engine/survey/clientView',
+  'type:engine/survey/timerView',
 ];
 
 /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
@@ -93,6 +94,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/survey/relationsView': ['type:engine/versions'],
   'engine/survey/dataView': [],
   'engine/survey/clientView': [],
+  'engine/survey/timerView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
   'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],

@@ -2,6 +2,7 @@
 // Boundary: types only; the view knows how much room there is.
 import type {
   Blocker,
+  Countdown,
   OutageCause,
   Range,
   SentinelView,
@@ -87,7 +88,17 @@ export interface Status extends NodeMetrics, StatedLag, Omit<WatchStatus, 'kind'
   readonly blocker: Blocker | null;
   /** Reads fail there, too. */
   readonly readsFail?: boolean;
+  readonly timer?: Timer | null;
 }
+
+/** A countdown at one instant, µs. */
+export interface Timer extends Pick<Countdown, 'kind'> {
+  readonly elapsed: number;
+  readonly length: number;
+}
+
+/** The wordings of each countdown, the longest first. */
+export type TimerTexts = Readonly<Record<Timer['kind'], (timer: Timer) => readonly string[]>>;
 
 export interface NodeMetrics {
   readonly offset: number;
@@ -189,6 +200,24 @@ export const tenths = (us: number): string => (us / 1_000_000).toFixed(1);
 /** Whole seconds, for times of a second or more. */
 export const seconds = (us: number): string =>
   us < 950_000 ? tenths(us) : String(Math.round(us / 1_000_000));
+/** Seconds of a timer: with tenths while it is short enough to watch them. */
+const timed = (us: number, { length }: Timer): string =>
+  length > 20_000_000 ? String(Math.floor(us / 1_000_000)) : tenths(us);
+export const secondsGone = (timer: Timer): string => timed(timer.elapsed, timer);
+export const secondsLeft = (timer: Timer): string => timed(timer.length - timer.elapsed, timer);
+
+/** A countdown follows the state. It stands alone where the first line says "dead", or where the state is the same wait. */
+export const withTimer =
+  (states: Readonly<Record<StateKind, StateText>>, timers: TimerTexts): StateText =>
+  (server, status) => {
+    const { kind, timer } = status;
+    const plain = states[kind](server, status);
+    if (!timer) return plain;
+    const counting = timers[timer.kind](timer);
+    const state = ['unserved', 'waitingDelay', 'keepsUp'].includes(kind) ? undefined : plain.at(-1);
+    return [...counting.map((text) => (state ? `${state} · ${text}` : text)), ...plain];
+  };
+
 /** A write takes up to this long to reach a replica, µs. */
 export const isStale = (behind: number | null): behind is number => behind !== null && behind >= 50_000;
 

@@ -13,6 +13,7 @@ import { gestures } from './gestures';
 import { initialKeysJudge } from './initialKeys';
 import { labJudge } from './lab';
 import { labels } from './labels';
+import { countdowns } from './labels/countdowns';
 import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
@@ -26,6 +27,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   labJudge,
   figureEnd,
   labels,
+  countdowns,
   dataJudge,
   initialKeysJudge,
   centre,

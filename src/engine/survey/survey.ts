@@ -49,12 +49,14 @@ import type { ServerAlone } from './withoutSlots';
 import { isOutOfMemory } from '../server/reports/memory';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
+import { withCountdowns } from './countdowns';
 import { blank } from './blank';
 import { copiedBy, holdersOf } from './sharedIds';
 import { withService } from './served';
 import { migrationsOf } from './migrations';
 
-export const survey = (run: RunState, config: Config): Survey => withRelations(run, observe(run, config));
+export const survey = (run: RunState, config: Config): Survey =>
+  withCountdowns(run, withRelations(run, observe(run, config)), config.deployment === 'cluster');
 
 function observe(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {

@@ -5,12 +5,13 @@ import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
 import type { MigrationView, Range, Relations } from './relationsView';
+import type { Countdown, ElectionView } from './timerView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type * from './dataView';
-export type { LossReason, MigrationView, Range, Relations };
+export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
 
 /** A server or a sentinel; `role` tells which. */
 export type NodeView = ServerView | SentinelView;
@@ -117,6 +118,7 @@ export interface ServerView extends ProcessView {
   readonly maxmemory: number;
   readonly commandTime: number;
   readonly election: ElectionView | null;
+  readonly countdown?: Countdown;
   /** A sentinel has chosen it as the next master. */
   readonly chosen: boolean;
   /** Only on the acting master of a world with sentinels, and null while they have nothing to do. */
@@ -159,17 +161,6 @@ export interface CopyLoop {
   readonly attempts: number;
   /** What ended the last that failed: client-output-buffer-limit, a format that the replica cannot read, or a closed link. */
   readonly cause: 'outputLimit' | 'format' | 'linkLost';
-}
-
-export interface ElectionView {
-  readonly phase: 'waitingDelay' | 'waitingVotes';
-  readonly epoch: number;
-  readonly rank: number;
-  /** Virtual time at which it asks for votes, µs. */
-  readonly startsAt: number;
-  readonly votes: number;
-  readonly needed: number;
-  readonly voters: readonly string[];
 }
 
 /** A range of slots on the ring. */

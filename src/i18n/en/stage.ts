@@ -10,8 +10,20 @@ import type {
   StateText,
   StatedLag,
   Status,
+  TimerTexts,
 } from '../stage';
-import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
+import {
+  countSlots,
+  percentOf,
+  placeText,
+  seconds,
+  secondsGone,
+  secondsLeft,
+  spokenAnyway,
+  tenths,
+  withTimer,
+  zoneName,
+} from '../stage';
 import { data } from './data';
 import { flow } from './flow';
 import { list, namedSlots, number } from './format';
@@ -191,6 +203,17 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   up: () => [],
 };
 
+export const timers: TimerTexts = {
+  silence: (timer) => {
+    const gone = `${secondsGone(timer)} of ${number(timer.length / 1_000_000)} s`;
+    return [`silent for ${gone}`, gone];
+  },
+  election: (timer) => [`asks for votes in ${secondsLeft(timer)} s`, `asks in ${secondsLeft(timer)} s`],
+  retry: (timer) => [`next attempt in ${secondsLeft(timer)} s`, `retry in ${secondsLeft(timer)} s`],
+  demotion: (timer) => [`demoted in ${secondsLeft(timer)} s`, `${secondsLeft(timer)} s left`],
+  link: (timer) => [`link times out in ${secondsLeft(timer)} s`, `timeout in ${secondsLeft(timer)} s`],
+};
+
 export const stage: StageTexts = {
   stage: 'The cluster',
   serverName,
@@ -205,7 +228,7 @@ export const stage: StageTexts = {
           : `replica of ${node.master}`
         : roles[standing],
     ),
-  state: (node, status) => states[status.kind](node, status),
+  state: withTimer(states, timers),
   segment: ([first, last], owner, isServed) =>
     `slots ${first} to ${last}, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   partly: { readOnly: 'writes fail', writeOnly: 'reads fail' },

@@ -11,8 +11,20 @@ import type {
   StateText,
   StatedLag,
   Status,
+  TimerTexts,
 } from '../stage';
-import { countSlots, percentOf, placeText, seconds, spokenAnyway, tenths, zoneName } from '../stage';
+import {
+  countSlots,
+  percentOf,
+  placeText,
+  seconds,
+  secondsGone,
+  secondsLeft,
+  spokenAnyway,
+  tenths,
+  withTimer,
+  zoneName,
+} from '../stage';
 import { data } from './data';
 import { flow } from './flow';
 import { list, number } from './format';
@@ -195,6 +207,17 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   up: () => [],
 };
 
+export const timers: TimerTexts = {
+  silence: (timer) => {
+    const gone = `${secondsGone(timer)}/${number(timer.length / 1_000_000)}초`;
+    return [`응답 없음 ${gone}`, gone];
+  },
+  election: (timer) => [`${secondsLeft(timer)}초 뒤 투표 요청`],
+  retry: (timer) => [`${secondsLeft(timer)}초 뒤 재시도`],
+  demotion: (timer) => [`${secondsLeft(timer)}초 뒤 레플리카로 전환`, `${secondsLeft(timer)}초 뒤 강등`],
+  link: (timer) => [`${secondsLeft(timer)}초 뒤 링크 타임아웃`, `${secondsLeft(timer)}초 뒤 타임아웃`],
+};
+
 export const stage: StageTexts = {
   stage: '클러스터',
   serverName,
@@ -207,7 +230,7 @@ export const stage: StageTexts = {
         ? `${node.master}의 ${role.replica}`
         : roles[standing],
     ),
-  state: (node, status) => states[status.kind](node, status),
+  state: withTimer(states, timers),
   segment: ([first, last], owner, isServed) =>
     `슬롯 ${first}부터 ${last}까지, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   partly: { readOnly: '쓰기 실패', writeOnly: '읽기 실패' },

@@ -5,7 +5,7 @@ import type { DataShapes } from './dataShapes';
 import type { Box, Point } from './geometry';
 import type { Layout } from './layout';
 import type { Anchor } from './labels';
-import type { Doubt, NodeView } from './stage';
+import type { Doubt, NodeView, Timer } from './stage';
 
 /** Each tone has one meaning. */
 export type Tone =
@@ -71,6 +71,8 @@ export interface NodeShape {
   readonly needed: number;
   /** Shown until the nodes have agreed. */
   readonly doubt: Doubt | null;
+  /** The timeout that runs for it, as an arc that fills. */
+  readonly timer: Timer | null;
   readonly votes: { readonly have: number; readonly need: number } | null;
   /** Ballots stand below a node, or above it where its label is below. */
   readonly ballots: 1 | -1;

@@ -13,6 +13,7 @@ export type {
   Standing,
   StateKind,
   Status,
+  Timer,
   WatchKind,
   WatchStatus,
 } from '../../i18n/stage';

@@ -4,6 +4,7 @@ import { isTrafficName } from '../../engine/names';
 import { clientShapes } from './client';
 import { isVoting } from './flights';
 import { extentOf } from './geometry';
+import { crowdFrom } from './layout';
 import type { Layout } from './layout';
 import { createMotion, takeIn } from './motion';
 import type { Motion } from './motion';
@@ -70,6 +71,12 @@ export const createStaging = (
 /** Offsets change with every write, but their text at most this often, wall ms. */
 const metricsEveryMs = 240;
 
+/** A countdown is drawn more often, unless the scene is a crowd and takes long. */
+const countdownEveryMs = 60;
+
+const everyMs = ({ nodes }: StageInput): number =>
+  nodes.length < crowdFrom && nodes.some((node) => 'countdown' in node) ? countdownEveryMs : metricsEveryMs;
+
 export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
   a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
 
@@ -94,7 +101,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.data?.tiles !== drawn.data?.tiles ||
     now.pickedTile !== drawn.pickedTile ||
     (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||
-    (now.metrics !== drawn.metrics && wall - drawnAt > metricsEveryMs)
+    (now.metrics !== drawn.metrics && wall - drawnAt > everyMs(now))
   );
 }
 

@@ -15,8 +15,10 @@ import type {
   SentinelView,
   ServerView,
   Standing,
+  StageInput,
   StateKind,
   Status,
+  Timer,
   WatchKind,
   WatchStatus,
 } from './stage';
@@ -24,6 +26,8 @@ import type {
 /** What holds for all nodes at one instant. */
 export interface StatusContext {
   readonly slotted: boolean;
+  /** The instant (µs), where countdowns are shown. */
+  readonly at: number | null;
   /** The processes have more than one version. */
   readonly isMixed: boolean;
   readonly nodes: ReadonlyMap<string, NodeView>;
@@ -41,7 +45,15 @@ export interface StatusContext {
 }
 
 export function statusContextOf(
-  { nodes, ring, cuts }: Pick<RunView, 'nodes' | 'ring' | 'cuts'>,
+  {
+    nodes,
+    ring,
+    cuts,
+    at,
+    whatIf,
+    hidesConditions,
+  }: Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
+    Partial<Pick<StageInput, 'at' | 'whatIf' | 'hidesConditions'>>,
   deployment: Deployment,
 ): StatusContext {
   const { walled } = divisionOf(cuts, nodes);
@@ -60,6 +72,7 @@ export function statusContextOf(
   return {
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
     slotted: deployment === 'cluster',
+    at: whatIf || hidesConditions ? null : (at ?? null),
     isMixed: nodes.some(({ version }) => version !== nodes[0]?.version),
     nodes: byName,
     owners: new Map(
@@ -184,6 +197,13 @@ function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: 
   return node.role === 'master' ? ofMaster(node, seen.blocker, world) : ofReplica(node, seen, world);
 }
 
+/** A process looks at its timers ten times a second, so a countdown may stand at its end for a moment. */
+export function timerOf(node: NodeView, { at, retired }: StatusContext): Timer | null {
+  if (at === null || !isServer(node) || !node.countdown || retired.has(node.name)) return null;
+  const { kind, from, until } = node.countdown;
+  return { kind, elapsed: Math.min(until, Math.max(from, at)) - from, length: until - from };
+}
+
 /** For panels: the figures in a node's view are not kept up to date. */
 export const noMetrics: NodeMetrics = { offset: 0, lag: null, behind: null };
 
@@ -200,7 +220,7 @@ export function statusOf(
   const kind = kindOf(node, seen, world);
   const successor = kind === 'dead' && isFormer(node) ? world.owners.get(node.shard) : undefined;
   const others = kind === 'linkCut' ? world.cutFrom(node) : successor === undefined ? [] : [successor];
-  return { ...seen, readsFail: readBlocker !== undefined, kind, others };
+  return { ...seen, readsFail: readBlocker !== undefined, kind, others, timer: timerOf(node, world) };
 }
 
 /** Before a sentinel leads a failover, it asks the others for their votes, unless a person has ordered it. */
@@ -256,10 +276,18 @@ const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
 
 /** The node's role matters more than its state. While the whole cluster is down, the ring shows that and the labels stay calm. */
 export const isUsual = (status: Status | WatchStatus): boolean =>
-  usual.includes(status.kind) || (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown');
+  !('timer' in status && status.timer) &&
+  (usual.includes(status.kind) || (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown'));
 
-export const toneOf = (status: Status | WatchStatus): Tone =>
-  isUsual(status) ? 'quiet' : (tones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
+export const timerTone = ({ kind }: Timer): Tone =>
+  kind === 'election' || kind === 'retry' ? 'asking' : 'suspected';
+
+export function toneOf(status: Status | WatchStatus): Tone {
+  if ('timer' in status && status.timer) return timerTone(status.timer);
+  return isUsual(status)
+    ? 'quiet'
+    : (tones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
+}
 
 /** The node wants to take over or to lead, or was chosen to. */
 export const isStanding = (node: NodeView): boolean =>

@@ -19,6 +19,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-suspected-by': `${shape.suspectedBy}`,
     'data-needed': `${shape.needed}`,
     'data-votes': shape.votes && `${shape.votes.have}`,
+    'data-countdown': shape.timer && shape.timer.kind,
     'data-cut-off': shape.cutOff ? 'true' : null,
     'data-verdicts': watch && watch.verdicts,
     'data-failover': watch && watch.failover,

@@ -1,4 +1,4 @@
-// Draws nodes as buttons: body, name, crown, the mark of a condition, the ring of suspicion and ballots, as SVG.
+// Draws nodes as buttons: body, name, crown, the mark of a condition, a countdown or the ring of suspicion, and ballots, as SVG.
 // Boundary: draws shapes as they come. A body is drawn at a radius of 30 and scaled, so a promotion is one movement.
 import type { Selection } from 'd3';
 import { attributesOf } from './attributes';
@@ -8,6 +8,7 @@ import { conditionMarks } from './conditions';
 import { polar, TURN } from '../diagram/geometry';
 import { captionSize } from '../diagram/nodes';
 import type { NodeShape, Scene } from '../diagram/shapes';
+import { timerTone } from '../diagram/status';
 
 const nominal = 30;
 const centre = { x: 0, y: 0 };
@@ -28,12 +29,13 @@ const checkPath = 'M-4.4,0.2L-1.3,3.5L4.6,-3.2';
 
 /** With more than this, arcs and ballots become one arc that fills. */
 const mostMarks = 4;
+const arcRadius = 35.6;
 
-function arcPath(from: number, to: number, radius: number): string {
-  const a = polar(centre, from, radius);
-  const b = polar(centre, Math.min(to, from + TURN - 0.001), radius);
+function arcPath(from: number, to: number): string {
+  const a = polar(centre, from, arcRadius);
+  const b = polar(centre, Math.min(to, from + TURN - 0.001), arcRadius);
   const large = to - from > Math.PI ? 1 : 0;
-  return `M${a.x.toFixed(2)},${a.y.toFixed(2)}A${radius},${radius} 0 ${large} 1 ${b.x.toFixed(2)},${b.y.toFixed(2)}`;
+  return `M${a.x.toFixed(2)},${a.y.toFixed(2)}A${arcRadius},${arcRadius} 0 ${large} 1 ${b.x.toFixed(2)},${b.y.toFixed(2)}`;
 }
 
 interface Arc {
@@ -41,22 +43,21 @@ interface Arc {
   readonly d: string;
 }
 
-/** One arc for each vote that is needed; filled are those that have been given. */
-function arcsOf({ doubt, votes }: NodeShape): Arc[] {
+const filling = (share: number): Arc[] => [
+  { filled: false, d: arcPath(share * TURN, TURN) },
+  { filled: true, d: arcPath(0, Math.max(share * TURN, 0.02)) },
+];
+
+/** A countdown, or one arc for each vote that is needed; filled are those that have been given. */
+function arcsOf({ timer, doubt, votes }: NodeShape): Arc[] {
+  if (timer) return filling(timer.elapsed / timer.length);
   const { have, need } = doubt ?? (votes && votes.need > mostMarks ? votes : { have: 0, need: 0 });
-  const radius = 35.6;
   if (need === 0) return [];
-  if (need > mostMarks) {
-    const share = Math.min(1, have / need) * TURN;
-    return [
-      { filled: false, d: arcPath(share, TURN, radius) },
-      { filled: true, d: arcPath(0, Math.max(share, 0.02), radius) },
-    ];
-  }
+  if (need > mostMarks) return filling(Math.min(1, have / need));
   const gap = need === 1 ? 0 : 0.2;
   return Array.from({ length: need }, (_, index) => ({
     filled: index < have,
-    d: arcPath((index / need) * TURN + gap / 2, ((index + 1) / need) * TURN - gap / 2, radius),
+    d: arcPath((index / need) * TURN + gap / 2, ((index + 1) / need) * TURN - gap / 2),
   }));
 }
 
@@ -105,7 +106,10 @@ function fillBody(group: Group, shape: NodeShape): void {
   group.select('.hs-caption').attr('font-size', nominal * captionSize(caption, r));
   group
     .select('.hs-arcs')
-    .attr('class', `hs-arcs hs-tone-${shape.doubt ? 'suspected' : 'agreed'}`)
+    .attr(
+      'class',
+      `hs-arcs hs-tone-${shape.timer ? timerTone(shape.timer) : shape.doubt ? 'suspected' : 'agreed'}`,
+    )
     .selectAll<SVGPathElement, Arc>('path')
     .data(arcsOf(shape))
     .join('path')

@@ -111,7 +111,7 @@ export const labels: ClaimJudge = {
   statements(screen) {
     const { look } = screen;
     const world = statusContextOf(
-      { ...look, nodes: [...look.nodes, ...look.sentinels] },
+      { ring: look.ring, cuts: look.cuts, nodes: [...look.nodes, ...look.sentinels] },
       look.run.config.deployment,
     );
     const truth = truthOf(screen.run.simulation);

@@ -1,8 +1,8 @@
 // What stands in the picture of a world without slots, in English.
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { spokenAnyway } from '../../stage';
-import { shared, states as inCluster, inZone, lagOf, roles, stage as cluster, state } from '../stage';
+import { spokenAnyway, withTimer } from '../../stage';
+import { shared, states as inCluster, inZone, lagOf, roles, stage as cluster, state, timers } from '../stage';
 
 const saidBySentinels = ({ suspicions }: Doubts): string =>
   `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down`;
@@ -99,7 +99,7 @@ export const stage: StageTexts = {
     ),
   sentinel,
   role: (node, standing) => inZone(node, standing === 'replica' ? 'replica' : roles[standing]),
-  state: (node, status) => states[status.kind](node, status),
+  state: withTimer(states, timers),
   segment: (_, owner, isServed) =>
     `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   idle: 'client',

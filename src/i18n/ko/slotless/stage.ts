@@ -2,8 +2,18 @@
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import { josa } from '../../josa';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { spokenAnyway } from '../../stage';
-import { shared, states as inCluster, inZone, lagOf, role, roles, stage as cluster, state } from '../stage';
+import { spokenAnyway, withTimer } from '../../stage';
+import {
+  shared,
+  states as inCluster,
+  inZone,
+  lagOf,
+  role,
+  roles,
+  stage as cluster,
+  state,
+  timers,
+} from '../stage';
 
 const saidBySentinels = ({ suspicions }: Doubts): string => `다운 판정 ${suspicions}대`;
 
@@ -92,7 +102,7 @@ export const stage: StageTexts = {
     ),
   sentinel,
   role: (node, standing) => inZone(node, roles[standing]),
-  state: (node, status) => states[status.kind](node, status),
+  state: withTimer(states, timers),
   segment: (_, owner, isServed) =>
     `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   idle: '클라이언트',
