@@ -13,7 +13,7 @@ import {
   hearTerminal,
 } from './answering';
 import type { Answering } from './answering';
-import { createDirector, LAB_PACE, hear, isStill, look, pace, reset, spend } from './director';
+import { createDirector, LAB_PACE, hear, isStill, look, pace, reset, spend, willEnd } from './director';
 import type { Director } from './director';
 import { favourRedirect } from './exchanges';
 import { ageFraming, frame, paintStrip } from './frames';
@@ -184,8 +184,8 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
   const movement = rush?.to === 'instant' ? 'jumping' : rush || playing ? 'flowing' : 'paused';
   if (movement === 'paused') finishInstant(clock);
   const holding = steppedTo || (directed ? director.holding : 0);
-  return sides.map((side) =>
-    frame(
+  return sides.map((side) => ({
+    ...frame(
       side,
       {
         playing: playing || (rush !== null && rush.to !== 'answer' && rush.to !== 'instant'),
@@ -197,7 +197,8 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
       },
       movement,
     ),
-  );
+    isWaiting: willEnd(director, waitOf(side), nowOf(clock)),
+  }));
 }
 
 /** False when there is more to do in the next tick. */
@@ -213,7 +214,7 @@ function move(clock: Clock, elapsedMs: number): boolean {
   const arrived = served && moving.isLive ? keepUp(clock, served, elapsedMs) : flow(clock, elapsedMs);
   if (served && nowOf(clock) >= served.until) {
     moving.playing = moving.isLive = !served.isOver;
-    reset(clock.director);
+    reset(clock.director, nowOf(clock));
   }
   return arrived;
 }
@@ -324,7 +325,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   if (rush.to !== 'instant') moving.playing = false;
   if (rush.to === 'instant') clock.answering.clear(); // what was typed on the way has been answered long ago
   if (rush.hold) [moving.steppedTo, moving.holder] = [rush.hold.n, rush.hold.side];
-  reset(director, nowOf(clock) === 0);
+  reset(director, nowOf(clock));
   return true;
 }
 

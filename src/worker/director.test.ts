@@ -143,6 +143,17 @@ describe('the director', () => {
     expect(pace(director)).toBeCloseTo(8);
   });
 
+  test('speeds up in a wait that lasts, also after a jump into it', () => {
+    const director = createDirector(5000);
+    reset(director, 60_000_000);
+    look(director, { waiting: 'copy' }, 60_000_000);
+    spend(director, 2000);
+    const first = pace(director);
+    spend(director, 1000);
+    expect(first).toBeGreaterThan(1);
+    expect(pace(director)).toBeGreaterThan(2 * first);
+  });
+
   test('hurries when a story grows long', () => {
     const director = killed();
     spend(director, 20_000);
@@ -152,7 +163,7 @@ describe('the director', () => {
 
   test('forgets all of it when another instant is shown', () => {
     const director = killed();
-    reset(director);
+    reset(director, 1_000_000);
     expect(director.holding).toBe(0);
     expect(pace(director)).toBe(CALM_PACE);
   });

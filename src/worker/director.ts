@@ -13,6 +13,8 @@ export interface Director {
   situation: Situation;
   /** Where the pace is heading while nothing happens; chosen once for each wait. */
   cruise: number;
+  /** The present wait will end. */
+  isWaiting: boolean;
   /** The instant at which play will pause (virtual µs), and the pace towards it while nothing is expected. */
   end: number;
   calm: number;
@@ -27,6 +29,8 @@ export interface Director {
   /** Wall ms since a person's last action, and the virtual µs of that action or of the last note of weight. */
   age: number;
   changedAt: number;
+  /** Wall ms of waiting since that action, or since the last turning point. */
+  waited: number;
   /** The node that took over in this story, and whether a person's command is part of it. Both decide which redirects matter. */
   promoted: string | null;
   commanded: boolean;
@@ -53,10 +57,20 @@ const ELECTION_DELAY_MS = 700;
 const RETRY_MS = 2500;
 /** A copy begins up to five virtual seconds after it was asked for (the master waits for others who want one). */
 const COPY_PACE = 2;
+/** Sentinels notice a master that is back only at their next INFO, and demote it at the one after. */
+const RETURN_PACE = 8;
 /** The first slots that move are watched one by one. Then time speeds up, so that thousands take about as long as a failover. */
 const OPERATION_PACE = 12;
 const OPERATION_DOUBLING_MS = 800;
 const FASTEST = 100;
+/** No headline should stand for 5 s while more is to come. Between these wall ms after a turning point, holds shrink to a tenth. */
+const TURN_HURRY_FROM_MS = 1500;
+const TURN_HURRY_FULL_MS = 3000;
+/** From so many wall ms after a turning point, the pace of a wait doubles again and again. */
+const PATIENCE_MS = 2400;
+const IMPATIENT_DOUBLING_MS = 200;
+/** The longest wait that depends on no setting: three of Sentinel's INFO periods. */
+const LONGEST_RETURN_MS = 30_000;
 /** A story older than this is hurried: holds shrink, down to a quarter at the second age. */
 const HURRY_FROM_MS = 12_500;
 const HURRY_FULL_MS = 17_000;
@@ -74,6 +88,7 @@ export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Direct
   usual,
   situation: { waiting: 'nothing' },
   cruise: usual,
+  isWaiting: false,
   end: Infinity,
   calm: usual,
   holding: 0,
@@ -83,7 +98,8 @@ export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Direct
   start: CALM_PACE,
   quiet: 0,
   age: 0,
-  changedAt: -Infinity,
+  changedAt: 0,
+  waited: 0,
   promoted: null,
   commanded: false,
   held: new Set(),
@@ -98,9 +114,11 @@ export function hear(director: Director, note: Note): boolean {
   if (note.type === 'promoted') director.promoted = note.process;
   if (note.type === 'command') director.commanded = true;
   if (!isMeant(director, note)) return false;
+  const turns = isTurn(director, note);
   const hold = holdFor(director, note);
   if (opens || hold > 0) director.changedAt = note.at;
   if (hold <= 0) return false;
+  if (turns && !('isUnnoticed' in director.situation)) director.waited = 0;
   if (director.left > 0 && hold <= director.weight) {
     director.left = Math.max(director.left, Math.min(SHARE_MS, hold));
   } else {
@@ -113,6 +131,10 @@ export function hear(director: Director, note: Note): boolean {
   director.quiet = 0;
   return true;
 }
+
+/** The first note of its kind in a story changes the headline. While a master is unnoticed, a suspicion may be about another node. */
+const isTurn = ({ held }: Director, { type }: Note): boolean =>
+  weightOf(type).turns === true && !held.has(type);
 
 /** Some notes matter only in some stories: redirects, answers to clients, votes refused by a node that has none. */
 function isMeant(director: Director, note: Note): boolean {
@@ -150,6 +172,7 @@ const redirectOf = (how: Redirect['how']): string => `redirected ${how}`;
 
 function openStory(director: Director): void {
   director.age = 0;
+  director.waited = 0;
   director.promoted = null;
   director.commanded = false;
   director.held.clear();
@@ -157,7 +180,7 @@ function openStory(director: Director): void {
 
 /** Nothing for a note that has been shown, less for the same about another process, and less in a long story. */
 function holdFor(director: Director, note: Note): number {
-  const { hold } = weightOf(note.type);
+  const { hold, from } = weightOf(note.type);
   if (hold === 0) return 0;
   const { held } = director;
   if (note.type === 'redirected') {
@@ -168,13 +191,20 @@ function holdFor(director: Director, note: Note): number {
   const subject = `${note.type} ${'about' in note ? note.about : ''} ${'epoch' in note ? note.epoch : ''}`;
   if (held.has(subject)) return 0;
   const share = held.has(note.type) ? ANOTHER : 1;
+  const isSpared = isTurn(director, note) || from === VOTE_PACE;
   held.add(subject).add(note.type);
-  return share * hold * calmness(director);
+  return share * hold * (isSpared ? calmness(director) : leisure(director));
 }
 
 function calmness({ age }: Director): number {
   const hurry = (age - HURRY_FROM_MS) / (HURRY_FULL_MS - HURRY_FROM_MS);
   return 1 - 0.75 * Math.min(1, Math.max(0, hurry));
+}
+
+/** Also less when the next turning point is overdue. */
+function leisure(director: Director): number {
+  const hurry = (director.waited - TURN_HURRY_FROM_MS) / (TURN_HURRY_FULL_MS - TURN_HURRY_FROM_MS);
+  return Math.min(calmness(director), 1 - 0.9 * clamp(hurry, 0, 1));
 }
 
 /** Learns what the run is waiting for, and when play will pause. */
@@ -186,18 +216,28 @@ export function look(director: Director, situation: Situation, now: number, end 
     ('due' in before ? before.due : null) === due &&
     director.end === end;
   director.situation = situation;
+  if ('isUnnoticed' in before && !('isUnnoticed' in situation)) director.waited = 0;
   if (director.end !== end) {
     director.end = end;
     director.calm = end === Infinity ? director.usual : clamp(paceFor(end, now, CALM_MS), CALM_PACE, FASTEST);
   }
-  if (same && !isStale(director, now)) return;
-  director.cruise = isStale(director, now) ? director.calm : cruiseFor(director, now);
+  const isWaiting = willEnd(director, situation, now);
+  if (same && isWaiting === director.isWaiting) return;
+  if (isWaiting && !director.isWaiting) director.quiet = 0;
+  if (!isWaiting) director.waited = 0;
+  director.isWaiting = isWaiting;
+  director.cruise = isWaiting ? cruiseFor(director, now) : director.calm;
 }
 
 /** A wait that lasts longer than detection ever takes will not end: a minority suspects for ever. */
-function isStale({ situation, changedAt, nodeTimeoutMs }: Director, now: number): boolean {
-  const isBounded = ['detection', 'gossip', 'copy'].includes(situation.waiting);
-  return isBounded && now - changedAt > (3 * nodeTimeoutMs + 2000) * 1000;
+export function willEnd(
+  { changedAt, nodeTimeoutMs }: Director,
+  { waiting }: Situation,
+  now: number,
+): boolean {
+  if (!['detection', 'gossip', 'copy', 'return'].includes(waiting)) return waiting !== 'nothing';
+  const longestMs = Math.max(3 * nodeTimeoutMs + 2000, waiting === 'return' ? LONGEST_RETURN_MS : 0);
+  return now - changedAt <= longestMs * 1000;
 }
 
 function cruiseFor({ situation, calm, nodeTimeoutMs }: Director, now: number): number {
@@ -217,6 +257,8 @@ function cruiseFor({ situation, calm, nodeTimeoutMs }: Director, now: number): n
       return OPERATION_PACE;
     case 'copy':
       return COPY_PACE;
+    case 'return':
+      return RETURN_PACE;
   }
 }
 
@@ -235,16 +277,26 @@ export function pace(director: Director): number {
   if (director.left > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
   if (isVoting && director.quiet < VOTE_FLIES_MS) return VOTE_PACE;
   const operating = director.situation.waiting === 'operation';
-  const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * calmness(director);
+  const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * leisure(director);
   const start = operating ? Math.max(director.start, CALM_PACE) : director.start;
   const gathered = start * 2 ** (director.quiet / doubling);
-  return director.cruise < director.start ? director.cruise : Math.min(director.cruise, gathered);
+  const cruise = impatient(director);
+  return cruise < director.start ? cruise : Math.min(cruise, gathered);
+}
+
+/** The cruising pace, which grows in a long wait. That of a retry is chosen for its whole length. */
+function impatient({ cruise, situation, waited }: Director): number {
+  if (situation.waiting === 'retry') return cruise;
+  return Math.min(FASTEST, cruise * 2 ** (Math.max(0, waited - PATIENCE_MS) / IMPATIENT_DOUBLING_MS));
 }
 
 /** Wall time passes. */
 export function spend(director: Director, elapsedMs: number): void {
   director.age += elapsedMs;
   director.wall += elapsedMs;
+  // An operation shows its progress, and has a pace of its own.
+  if (director.situation.waiting === 'operation') director.waited = 0;
+  else if (director.isWaiting) director.waited += elapsedMs;
   const ofHold = Math.min(director.left, elapsedMs);
   director.left -= ofHold;
   director.quiet += elapsedMs - ofHold;
@@ -255,7 +307,7 @@ export function spend(director: Director, elapsedMs: number): void {
 }
 
 /** Forgets the story, because another instant of the run is shown. A run begins slowly, so that its first picture can be read. */
-export function reset(director: Director, isBeginning = false): void {
+export function reset(director: Director, now: number): void {
   openStory(director);
   director.redirects.clear();
   Object.assign(director, {
@@ -263,7 +315,7 @@ export function reset(director: Director, isBeginning = false): void {
     weight: 0,
     left: 0,
     quiet: 0,
-    start: isBeginning && director.usual === CALM_PACE ? OPENING_PACE : CALM_PACE,
-    changedAt: -Infinity,
+    start: now === 0 && director.usual === CALM_PACE ? OPENING_PACE : CALM_PACE,
+    changedAt: now,
   });
 }

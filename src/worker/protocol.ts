@@ -252,6 +252,8 @@ export interface Frame {
   readonly holding: number;
   /** A turning point of the run is coming without an action. */
   readonly coming: boolean;
+  /** Something is still to come: a turning point, or the end of a copy or an operation. */
+  readonly isWaiting?: boolean;
   /** The page must forget its notes and flights: this is another run, or another instant of it. */
   readonly reset: boolean;
   /** New notes that the page shows, in order; after a reset, all since the start. */

@@ -7,9 +7,11 @@ export type Situation =
   /** Nothing is expected to happen. */
   | { readonly waiting: 'nothing' }
   /** A process is silent, and the others are about to notice it or to agree on it. */
-  | { readonly waiting: 'detection' }
+  | { readonly waiting: 'detection'; readonly isUnnoticed?: true }
   /** A replica waits for its delay, or for the next try: until `due` (virtual µs). */
   | { readonly waiting: 'election' | 'retry'; readonly due: number | null }
+  /** A master that is back will be accepted, or made a replica. */
+  | { readonly waiting: 'return' }
   /** Votes are on the wire. */
   | { readonly waiting: 'votes' }
   /** A redis-cli --cluster is at work: hundreds of slots, one after the other. */
@@ -19,7 +21,13 @@ export type Situation =
   /** A replica is about to reach its master, or is copying it. */
   | { readonly waiting: 'copy' };
 
-const turning: ReadonlySet<Situation['waiting']> = new Set(['detection', 'election', 'retry', 'votes']);
+const turning: ReadonlySet<Situation['waiting']> = new Set([
+  'detection',
+  'election',
+  'retry',
+  'votes',
+  'return',
+]);
 
 /** Whether a turning point will come without an action. A copy or an operation only comes to its end. */
 export const isTurnComing = ({ waiting }: Situation): boolean => turning.has(waiting);
@@ -29,6 +37,7 @@ const urgency: Readonly<Record<Situation['waiting'], number>> = {
   election: 4,
   detection: 3,
   retry: 2,
+  return: 1.8,
   operation: 1.5,
   gossip: 1.2,
   copy: 1,
@@ -50,6 +59,7 @@ export function situationOf(seen: Seen, deployment: Config['deployment'] = 'clus
     waits.push({ waiting: 'detection' });
   if (nodes.some((node) => isCopying(node) && byName.get(node.master ?? '')?.state === 'up'))
     waits.push({ waiting: 'copy' });
+  if (nodes.some(isReturning)) waits.push({ waiting: 'return' });
   if (newcomerIn(nodes)) waits.push({ waiting: 'gossip' });
   if (operating) waits.push({ waiting: 'operation' });
   return mostUrgent(waits);
@@ -69,14 +79,23 @@ function groupWait({ nodes, sentinels = [] }: Seen): Situation {
     process !== 'up' && suspicions < running.length;
   const isComing = ({ sentinelOutlook: outlook, suspicions }: Node): boolean =>
     outlook !== null && (outlook.obstacle === null || suspicions < outlook.missedBy.length);
+  const retry = nodes.find(({ countdown }) => countdown?.kind === 'retry')?.countdown;
+  if (retry && steps.length === 0) return { waiting: 'retry', due: retry.until };
   if (steps.length > 0 || [...nodes, ...sentinels].some(isUnnoticed) || nodes.some(isComing))
     return { waiting: 'detection' };
+  const isResent = running.some(({ relations }) => relations.resendsTo.length > 0);
+  if (isResent || nodes.some((node) => node.prospects?.willFollow === true || isReturning(node)))
+    return { waiting: 'return' };
   const up = new Set(nodes.flatMap(({ name, process }) => (process === 'up' ? name : [])));
   return { waiting: nodes.some((node) => isCopying(node) && up.has(node.master ?? '')) ? 'copy' : 'nothing' };
 }
 
 type Node = Survey['nodes'][number];
 type Nodes = ReadonlyMap<string, Node>;
+
+/** It can be reached again, and the others still doubt it, or it still has to wait before it serves. */
+const isReturning = ({ process, cutOff, condition, state, downBecause }: Node): boolean =>
+  process === 'up' && !cutOff && condition === null && (state !== 'up' || downBecause === 'waiting');
 
 /** Silent, and not yet agreed to be so. Suspicions of a node that has failed itself do not count: it misses all the others. */
 const isMissed = (node: Node, byName: Nodes): boolean =>
@@ -112,6 +131,7 @@ function waitOf({ state, due, master, willFail }: Survey['outlook'][number], byN
   const node = byName.get(master);
   switch (state) {
     case 'unnoticed':
+      return { waiting: 'detection', isUnnoticed: true };
     case 'suspected':
       return { waiting: 'detection' };
     case 'waitingElection':

@@ -162,7 +162,7 @@ describe('the tempo of sentinels', () => {
   test('tells a failover within 20 seconds, from the silence to the switch', () => {
     const stories = seeds.slice(0, 10).map(switchOf);
     expect(Math.max(...stories.map(({ last }) => last))).toBeLessThanOrEqual(20);
-    expect(Math.min(...stories.map(({ first }) => first))).toBeGreaterThan(12);
+    expect(Math.min(...stories.map(({ first }) => first))).toBeGreaterThan(10);
     expect(Math.min(...stories.map(({ noticed }) => noticed))).toBeGreaterThan(2.5);
   });
 });

@@ -7,6 +7,8 @@ export interface Weight {
   readonly from?: number;
   /** A person's action: a new story begins. */
   readonly opens?: boolean;
+  /** A turning point, which has a headline of its own. */
+  readonly turns?: boolean;
   /** Time stands still during the hold. */
   readonly still?: boolean;
   /** How many of a kind are shown until something changes: traffic and large clusters repeat themselves many times a second. */

@@ -128,7 +128,8 @@ function changes(frame: Frame, state: State): Partial<State> {
   const { keyView = null } = frame;
   if (JSON.stringify(keyView) !== JSON.stringify(state.keyView)) changed.keyView = keyView;
   if (frame.playing !== state.playing) changed.playing = frame.playing;
-  const { isLive = false } = frame;
+  const { isLive = false, isWaiting = false } = frame;
+  if (isWaiting !== state.isWaiting) changed.isWaiting = isWaiting;
   if (isLive !== state.isLive) changed.isLive = isLive;
   const isJumping = frame.behind && (!frame.playing || state.isJumping); // Play does not end a jump
   if (isJumping !== state.isJumping) changed.isJumping = isJumping;

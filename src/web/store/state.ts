@@ -119,6 +119,8 @@ export interface State extends RunView {
   readonly holding: number;
   /** A turning point of the run is coming without an action. */
   readonly coming: boolean;
+  /** That, or the end of a copy or an operation. */
+  readonly isWaiting: boolean;
   readonly selection: string | null;
   readonly highlight: Highlight | null;
   /** The followed key, as bytes; whether a lesson chose it; and what the run says of it. */

@@ -17,6 +17,7 @@ export const emptyRun = {
   branches: { current: 1, given: 0, all: [], undo: null, redo: null },
   holding: 0,
   coming: false,
+  isWaiting: false,
   isJumping: false,
   isLive: false,
   selection: null,

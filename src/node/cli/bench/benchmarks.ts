@@ -1,5 +1,5 @@
 // All benchmarks. Prints one measurement a line: `name value unit`, or JSON.
-import { presetNamed } from '../../../runs/share/presets';
+import { presetNamed, presets } from '../../../runs/share/presets';
 import { measureAudit } from './audit';
 import { median } from './measure';
 import type { Report } from './measure';
@@ -9,6 +9,7 @@ import { measureMemory } from './memory';
 import { HOUR_US, growth, slowestSeek } from './rewind';
 import { JOB, measureSpeed, rateOf } from './speed';
 import { storySeconds } from './tempo';
+import { visit } from './waits';
 
 const STORIES = 50; // seeds; enough for a steady median
 
@@ -26,6 +27,14 @@ function measureDirector(report: Report): void {
   report('director-story-longest', Math.max(...stories), 's');
 }
 
+function measureWaits(report: Report): void {
+  const all = presets.map((preset) => ({ name: preset.name, ...visit(preset) }));
+  const longest = all.map(({ waits }) => Math.max(0, ...waits.map(({ seconds }) => seconds)));
+  all.forEach(({ name }, at) => report(`wait-${name}`, longest[at] ?? 0, 's'));
+  report('wait-longest', Math.max(...longest), 's');
+  report('heal-to-loss', all.find(({ name }) => name === 'split-brain')?.untilLoss ?? Infinity, 's');
+}
+
 function reportAll(what: string, measured: readonly Measurement[] | string, report: Report): void {
   if (typeof measured === 'string') process.stderr.write(`the ${what} was not measured: ${measured}\n`);
   else for (const { name, value, unit } of measured) report(name, value, unit);
@@ -36,6 +45,7 @@ export const benchmarks: Readonly<Record<string, (report: Report, against?: stri
   memory: measureMemory,
   rewind: measureRewind,
   director: measureDirector,
+  waits: measureWaits,
   audit: measureAudit,
   bridge: (report) => reportAll('bridge', measureBridge(), report),
   page: (report) => reportAll('page', measureBrowser(), report),

@@ -1,0 +1,111 @@
+// How long a headline stands while something is still to come, in wall seconds at the default pace. A visitor opens a scenario and
+// takes each step that it suggests. Boundary: calls the host itself, and counts wall time by hand.
+import { create, parseConfig } from '../../../engine';
+import type { Config } from '../../../engine';
+import type { Note } from '../../../engine/record';
+import { catalogue } from '../../../i18n/en';
+import { presets } from '../../../runs/share/presets';
+import { isSentinel, isServer } from '../../../scene/diagram/servers';
+import { offerContextOf } from '../../../scene/offers/context';
+import { guides } from '../../../scene/offers/guide';
+import { fits, nextOffers } from '../../../scene/offers/next';
+import { promptIn } from '../../../scene/offers/prompt';
+import type { NodeView } from '../../../scene/run';
+import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
+import type { Known } from '../../../scene/story/facts';
+import { headlineOf } from '../../../scene/story/headline';
+import { createHost } from '../../../worker/host';
+import type { Frame, FromWorker } from '../../../worker/protocol';
+import { weightOf } from '../../../worker/weights';
+
+type Preset = (typeof presets)[number];
+
+interface Wait {
+  readonly headline: string;
+  readonly seconds: number;
+}
+
+interface Visit {
+  /** Each headline that an event has ended. A figure that grows makes no new headline. */
+  readonly waits: readonly Wait[];
+  /** From the visitor's step to the first lost write; Infinity if none is lost. */
+  readonly untilLoss: number;
+}
+
+const RUN = 1;
+/** While nothing is awaited, longer ticks save time. Wall ms. */
+const [TICK_MS, CALM_TICK_MS] = [50, 1000];
+/** The visitor takes the next step after so many wall seconds without news. */
+const PATIENCE = 45;
+/** Or after so many in all, where the same events repeat for ever. */
+const LONGEST_STEP = 70;
+/** A headline that changes later than this after an event has only grown old, wall seconds. */
+const AFTER_EVENT = 1.5;
+
+function open({ name, config: given, seed, timeline, from }: Preset) {
+  const config = parseConfig(given) as Config;
+  const run = { number: RUN, preset: name, config, seed, processes: [] };
+  const nodes = new Map<number, NodeView>();
+  const frames: Frame[] = [];
+  const post = (message: FromWorker): void => void (message.type === 'frame' && frames.push(message.frame));
+  const host = createHost({ post, create, wall: { now: () => 0, sliceMs: Infinity, share: 0 } });
+  host.receive({ type: 'open', run: RUN, config, seed, timeline, from });
+  let kept: Pick<Known, 'ring' | 'outlook' | 'cuts' | 'notes'> = {
+    ring: [],
+    outlook: [],
+    cuts: [],
+    notes: [],
+  };
+  function tick(elapsed: number) {
+    host.receive({ type: 'tick', run: RUN, elapsed });
+    const frame = frames.pop() as Frame;
+    for (const node of frame.nodes) nodes.set(node.index, node);
+    const notes: readonly Note[] = [...(frame.reset ? [] : kept.notes), ...frame.notes];
+    kept = {
+      ring: frame.ring ?? kept.ring,
+      outlook: frame.outlook ?? kept.outlook,
+      cuts: frame.cuts ?? kept.cuts,
+      notes,
+    };
+    const all = [...nodes.values()];
+    const known: Known = {
+      ...kept,
+      ...figuresOf(frame.totals, frame.clients),
+      run,
+      nodes: all.filter(isServer),
+      sentinels: all.filter(isSentinel),
+      justFrom: justFrom(notes, frame.at),
+      recentFrom: recentFrom(notes, frame.at),
+    };
+    return { frame, known };
+  }
+  return { host, tick };
+}
+
+export function visit(preset: Preset): Visit {
+  const { host, tick } = open(preset);
+  const steps = [...guides[preset.name].steps];
+  const waits: Wait[] = [];
+  let [headline, wall, since, stepAt, eventAt, elapsed] = ['', 0, 0, 0, -Infinity, TICK_MS];
+  let untilLoss = Infinity;
+  for (;;) {
+    const { frame, known } = tick(elapsed);
+    wall += elapsed / 1000;
+    elapsed = frame.isWaiting || frame.holding > 0 ? TICK_MS : CALM_TICK_MS;
+    if (!frame.reset && frame.notes.some(({ type }) => weightOf(type).hold > 0)) eventAt = wall;
+    if (frame.totals.writesLost > 0 && untilLoss === Infinity) untilLoss = wall - stepAt;
+    const next = headlineOf(known, catalogue).headline.replaceAll(/\b\d[\d.,]*/g, '#');
+    if (next !== headline) {
+      if (wall - eventAt <= AFTER_EVENT) waits.push({ headline, seconds: wall - since });
+      [headline, since] = [next, wall];
+    }
+    if (wall - Math.max(stepAt, eventAt) < PATIENCE && wall - stepAt < LONGEST_STEP) continue;
+    const step = steps.shift();
+    const context = offerContextOf({ ...known, nodes: [...known.nodes, ...known.sentinels] });
+    const prompt = promptIn(context, { notes: known.notes, preset: preset.name });
+    const offer = step && [...(prompt ? [prompt] : []), ...nextOffers(context, preset.name)].find(fits(step));
+    if (!offer) return { waits, untilLoss };
+    for (const action of offer.actions) host.receive({ type: 'act', run: RUN, action });
+    [since, stepAt, elapsed] = [wall, wall, TICK_MS];
+  }
+}
