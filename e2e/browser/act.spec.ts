@@ -51,9 +51,9 @@ test('one red button stands at its node: it kills at once, nothing moves, and Sp
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(kill).toHaveCount(0);
   expect(await places()).toEqual(before);
-  await expect(button(page, 'Pause')).toBeFocused();
+  await expect(page.locator('.stage-frame')).toBeFocused();
   await page.keyboard.press(' ');
-  await expect(button(page, 'Play')).toBeFocused();
+  await expect(button(page, 'Play')).toBeVisible();
 });
 
 test('a click opens the menu beside its node, another one closes it, and no text is selected', async ({
@@ -105,7 +105,21 @@ test('by keyboard: Enter opens, arrows move, Escape gives the node back, Enter d
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'dead');
-  await expect(button(page, 'Pause')).toBeFocused();
+  await expect(node(page, 'n2')).toBeFocused();
+});
+
+test('a screen reader reaches Kill with three tabs, and hears what the failover has cost', async ({
+  page,
+}) => {
+  await openPage(page, '?scenario=three-masters&seed=7');
+  await expect(page.locator('.first-stage')).toHaveCount(0);
+  for (let tabs = 0; tabs < 3; tabs++) await page.keyboard.press('Tab');
+  await expect(button(page, 'Kill n1')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(node(page, 'n1')).toHaveAttribute('data-countdown', 'silence');
+  await expect(page.locator('.announcer')).toContainText(/n4 is the new master\. .*\d s.* lost/, {
+    timeout: 30_000,
+  });
 });
 
 test.describe('under a finger', () => {

@@ -89,7 +89,7 @@ test('closing a notice by keyboard goes on to the next one, and then to the stag
 test('the scene is one tab stop; arrows go on from there, Enter selects', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
   await expect(page.locator('.hs-stage [tabindex="0"]')).toHaveCount(1);
-  await button(page, 'Menu').focus();
+  await page.getByRole('link', { name: 'Skip to the story' }).focus();
   await page.keyboard.press('Tab');
   await expect(node(page, 'n1')).toBeFocused();
   await page.keyboard.press('ArrowRight');

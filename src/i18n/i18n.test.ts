@@ -162,12 +162,12 @@ describe('a node in words', () => {
     blocker: null,
     others: [],
   } as const;
-  test('holds all that the stage shows', () => {
+  test('holds its role and state, and no figure that moves', () => {
     expect(english.stage.serverName(node, status)).toBe(
-      'n1, master, up, address 127.0.0.1:7000, slots 0 to 5460, epoch 1, offset 8412',
+      'n1, master, up, address 127.0.0.1:7000, slots 0 to 5460, epoch 1',
     );
     expect(korean.stage.serverName(node, status)).toBe(
-      'n1, 마스터, 정상, 주소 127.0.0.1:7000, 슬롯 0부터 5460까지, config epoch 1, 오프셋 8412',
+      'n1, 마스터, 정상, 주소 127.0.0.1:7000, 슬롯 0부터 5460까지, config epoch 1',
     );
   });
 

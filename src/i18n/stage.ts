@@ -141,7 +141,7 @@ export interface SentinelTexts {
 export interface StageTexts {
   /** The accessible name of the whole picture. */
   readonly stage: string;
-  /** The accessible name of a server: everything that the picture shows of it, and more. */
+  /** The accessible name of a server: its role and state, without figures that move. */
   serverName(server: ServerView, status: Status): string;
   role(server: ServerView, standing: Standing): string;
   /** Several wordings, the longest first; the first one with room is used. Empty: there is nothing to say. */
@@ -186,7 +186,6 @@ export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'waitingVotes',
   'serves',
   'empty',
-  'behind',
   'lacksWrites',
   'hasNoKeys',
   'followsOld',

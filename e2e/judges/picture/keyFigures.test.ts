@@ -10,7 +10,7 @@ test('[V5] a single server shows the keys that it has now, in its label and in i
   const page = openPage({ config, seed, timeline: run.timeline }, 0);
   page.play(1, { until: end });
   const { nodes, data } = page.picture().scene;
-  expect(nodes[0]?.spoken).toContain(', 41 keys');
+  expect(nodes[0]?.described).toContain('41 keys');
   expect(data?.stores.map(({ kind, keys }) => `${kind}: ${keys}`)).toEqual([
     'memory: 41 keys',
     'disk: 40 keys',

@@ -248,7 +248,7 @@ export const situations: SituationTexts = {
     headline: does(nodes, 'is the new master', 'are new masters', 'replicas'),
     line: old
       ? `A client still tries ${old}, which does not take its writes.`
-      : 'Masters with an outdated slot table still refuse requests.',
+      : 'The other masters serve again once they hear of it.',
   }),
   promoted: ({ nodes, busy, ...cost }) => ({
     headline: cost.overlaps ? SERVED_AGAIN : does(nodes, 'is the new master', 'are new masters', 'replicas'),

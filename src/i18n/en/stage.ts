@@ -66,11 +66,20 @@ export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
         ...(behind === null ? [] : [`${tenths(behind)} seconds`]),
       ].join(' and ')} behind`;
 
+/** For accessible names, in place of labels with a figure that moves. */
+export const steadyStates: Partial<Record<StateKind, string>> = {
+  behind: 'behind',
+  copying: 'copies everything',
+};
+
+export const lagNoteOf = ({ lagNote }: StatedLag): string => (lagNote ? lagNotes[lagNote] : '');
+
 /** The name has the slots already. */
 const spokenState = (node: ServerView, status: Status): string | undefined =>
+  steadyStates[status.kind] ??
   states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
 
-/** Everything about a server in words. */
+/** A server in words that stay the same while only time passes. */
 function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
   return [
@@ -85,8 +94,7 @@ function serverName(node: ServerView, status: Status): string {
     node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
     slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
     `epoch ${node.configEpoch}`,
-    `offset ${status.offset}`,
-    lagOf(status),
+    lagNoteOf(status),
     spokenAnyway.has(status.kind) ? '' : (spokenState(node, status) ?? ''),
   ]
     .filter((part) => part !== '')

@@ -229,7 +229,7 @@ export const situations: SituationTexts = {
     headline: `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
     line: old
       ? `아직 ${old}에 요청하는 클라이언트는 쓰기를 할 수 없습니다.`
-      : '슬롯 정보가 갱신되지 않은 마스터는 아직 요청을 거부합니다.',
+      : '다른 마스터도 새 슬롯 정보를 받으면 요청 처리를 재개합니다.',
   }),
   promoted: ({ nodes, busy, ...cost }) => ({
     headline: cost.overlaps

@@ -79,11 +79,17 @@ export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
         ...(behind === null ? [] : [`${tenths(behind)}초`]),
       ].join(', ')} 뒤처짐`;
 
+/** For accessible names, in place of labels with a figure that moves. */
+export const steadyStates: Partial<Record<StateKind, string>> = { behind: '뒤처짐', copying: '전체 복사 중' };
+
+export const lagNoteOf = ({ lagNote }: StatedLag): string => (lagNote ? lagNotes[lagNote] : '');
+
 /** The name has the slots already. */
 const spokenState = (node: ServerView, status: Status): string | undefined =>
+  steadyStates[status.kind] ??
   states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
 
-/** Everything about a server in words. */
+/** A server in words that stay the same while only time passes. */
 function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first}부터 ${last}까지`));
   return [
@@ -98,8 +104,7 @@ function serverName(node: ServerView, status: Status): string {
     node.host && !node.address.startsWith(`${node.host}:`) ? `호스트 ${node.host}` : '',
     slots.length > 0 ? `슬롯 ${list(slots)}` : '슬롯 없음',
     `config epoch ${node.configEpoch}`,
-    `오프셋 ${status.offset}`,
-    lagOf(status),
+    lagNoteOf(status),
     spokenAnyway.has(status.kind) ? '' : (spokenState(node, status) ?? ''),
   ]
     .filter((part) => part !== '')

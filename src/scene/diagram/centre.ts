@@ -33,7 +33,7 @@ function fitted(
   const face = kind === 'command' ? 'mono' : 'plain';
   const space = chord(layout.geometry.client, Math.abs(y) + largest * 0.4);
   const size = Math.max(
-    Math.min(least, largest),
+    Math.min(drawn.type.least ?? least, largest),
     Math.min(largest, (largest * space) / measure(text, face, largest)),
   );
   return { kind, text: shortened(text, space + 0.5, face, size, measure), size, y };

@@ -41,7 +41,7 @@ test.each([laptop, { width: 390, height: 420 }])('nothing moves as numbers grow,
 
 test('a master tells its keys and its pile, also to a screen reader and in a still', () => {
   const { scene, svg } = createStill(laptop)(counting(334), '');
-  expect(scene.nodes[0]?.spoken).toMatch(/, 334 keys, 334 writes only on n1$/);
+  expect(scene.nodes[0]?.described).toMatch(/^334 keys, 334 writes only on n1$/);
   for (const part of ['334 keys', 'only on n1', 'stroke-opacity="0.4"']) expect(svg).toContain(part);
 });
 

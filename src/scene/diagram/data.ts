@@ -52,9 +52,6 @@ export function dataBeside(name: string, input: StageInput): string[] {
   ];
 }
 
-/** For the end of a server's accessible name. */
+/** For a server's accessible description. */
 export const spokenData = (node: NodeView, input: StageInput): string =>
-  [keyCountOf(node, input)?.text ?? [], dataBeside(node.name, input)]
-    .flat()
-    .map((text) => `, ${text}`)
-    .join('');
+  [keyCountOf(node, input)?.text ?? [], dataBeside(node.name, input)].flat().join(', ');

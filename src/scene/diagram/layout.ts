@@ -40,6 +40,8 @@ export interface LayoutRequest {
   readonly spaces: readonly Space[];
   /** The nodes that have a label when not all can have one. */
   readonly notable: readonly string[];
+  /** On a slide, nodes and the client grow for letters of this size, px. */
+  readonly letters?: number;
 }
 
 /** From so many nodes on, only some have labels; replicas are dots; nodes are cells of a band. */
@@ -111,15 +113,15 @@ function fit(request: LayoutRequest, master: number, pad: number) {
 const sizesOf = (nodes: readonly NodeView[]): Sizes => (nodes.length >= dotsFrom ? dots : usual);
 
 /** On a small stage, nodes keep the size that their names need, if their neighbours leave room. */
-const shareOf = (extent: number, master: number): number =>
-  Math.min(extent, Math.max(1, leastMaster / master));
+const shareOf = (extent: number, master: number, { letters = 0 }: LayoutRequest): number =>
+  Math.min(extent, Math.max(1, Math.max(leastMaster, letters * 1.6) / master));
 
 function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
   const { nodes, angles } = request;
   const sizes = sizesOf(nodes);
   const extent = spaceOf(nodes, angles, sizes);
   const wanted = fit(request, sizes.master * Math.min(1, extent), pad).ring;
-  const share = shareOf(extent, wanted * shrunk * sizes.master);
+  const share = shareOf(extent, wanted * shrunk * sizes.master, request);
   const { ring: most, shift } = fit(request, Math.max(leastEdge, sizes.master * share), pad);
   return geometryAt(request, most * shrunk, share, shift);
 }
@@ -138,7 +140,11 @@ function geometryAt(request: LayoutRequest, ring: number, share: number, shift: 
     nodes: ring * usual.nodes,
     masterRadius: ring * sizes.master * share,
     replicaRadius: ring * sizes.replica * share,
-    client: Math.max(ring * 0.273, Math.min(46, ring * 0.405)),
+    client: Math.max(
+      ring * 0.273,
+      Math.min(46, ring * 0.405),
+      Math.min((request.letters ?? 0) * 4.2, ring * 0.52),
+    ),
   };
 }
 
@@ -147,7 +153,7 @@ export function limited(request: LayoutRequest, sized: Sized, ring: number): Siz
   const { nodes, angles, width, height } = request;
   const { x, y, ring: own } = sized.geometry;
   if (own <= ring) return sized;
-  const share = shareOf(spaceOf(nodes, angles, sizesOf(nodes)), ring * sizesOf(nodes).master);
+  const share = shareOf(spaceOf(nodes, angles, sizesOf(nodes)), ring * sizesOf(nodes).master, request);
   const shift = { x: (width / 2 - x) / own, y: (height / 2 - y) / own };
   return { ...sized, geometry: geometryAt(request, ring, share, shift) };
 }

@@ -15,7 +15,7 @@ import type { Layout } from './layout';
 import { isLong, marksOf, shownName } from './marks';
 import type { Seat } from './seating';
 import type { Line, NodeLabel, NodeShape } from './shapes';
-import { conditionOf, isServer, shardOf } from './servers';
+import { conditionOf, isPromoted, isServer, shardOf } from './servers';
 import type { NodeView, Range, SentinelView, ServerView, StageInput, Status, WatchStatus } from './stage';
 import {
   doubtOf,
@@ -150,11 +150,10 @@ function ofServer(
     claims: slotted && node.claims ? rangesText(node.claims) : null,
     watch: null,
     doubt: node.state === 'failed' ? null : doubt,
-    spoken:
-      texts.serverName(
-        { ...node, cutOff: world.walled.has(node.name) },
-        statusOf(node, metrics, null, world),
-      ) + spokenData(node, input),
+    spoken: texts.serverName(
+      { ...node, cutOff: world.walled.has(node.name) },
+      statusOf(node, metrics, null, world),
+    ),
     crowned: look === 'master' && node.slots.length > 0 && layout.detail === 'labels',
   };
   const say = (): Said => {
@@ -227,6 +226,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const shape: NodeShape = {
     ...own,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
+    described: input.playing ? '' : spokenData(node, input),
     lost,
     name,
     role,
@@ -243,6 +243,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     condition: input.hidesConditions ? null : conditionOf(node),
     ballots: place?.beside === false && place.y > seat.y ? -1 : 1,
     cutOff,
+    isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,
     highlighted: input.highlight.includes(name),
     disputed: input.disputed.includes(name),

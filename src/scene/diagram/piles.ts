@@ -67,7 +67,7 @@ export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
 
 export const pileText = (pile: Pile): string => pile.wordings(pile.writes)[0]?.join(' ') ?? '';
 
-/** More would hide the picture. The accessible names of the servers have all. */
+/** More would hide the picture. The accessible descriptions of the servers have all. */
 const MOST_PILES = 6;
 export const MOST_SHEETS = 6;
 /** The width of the sheets with the gap before the words, in sizes of the letters. */

@@ -139,7 +139,8 @@ export function place(
 ): Layout {
   const { nodes, ring, selection, settings, deployment, largestRing = Infinity } = input;
   const before = placing.input;
-  const stage = `${width}x${height} ${settings.theme === 'projector'} ${input.texts.stage}`;
+  const type = typeScale(width, settings.theme);
+  const stage = `${width}x${height} ${type.title} ${input.texts.stage}`;
   const isSame =
     before?.nodes === nodes &&
     before.ring === ring &&
@@ -156,7 +157,8 @@ export function place(
     angles: placing.angles,
     width,
     height,
-    spaces: spacesFor(input, typeScale(width, settings.theme), measure),
+    spaces: spacesFor(input, type, measure),
+    letters: type.least ?? 0,
     notable: notableIn(input),
   };
   if (placing.stage !== stage || !placing.sized) {

@@ -20,7 +20,7 @@ import { withSymptomTexts } from './symptomTexts';
 import { tagShapes } from './tags';
 import { roughly } from './type';
 import type { Measure, TypeScale } from './type';
-import { wallsOf } from './walls';
+import { wallsOf, withGapsFor } from './walls';
 import { zoneShapes } from './zones';
 import { keyShapes } from './chips';
 
@@ -92,6 +92,7 @@ export function scene(request: SceneRequest): Scene {
   const nodes = nodeShapes({ input, layout, type, measure });
   const labels = nodes.flatMap(({ label }) => label ?? []);
   const walls = wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn);
+  const data = dataShapes(input, { nodes, walls }, drawn);
   const shapes = {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
@@ -102,8 +103,8 @@ export function scene(request: SceneRequest): Scene {
     thread: threadOf(input, layout),
     nodes,
     tags: tagShapes(input, drawn),
-    data: dataShapes(input, { nodes, walls }, drawn),
-    walls,
+    data,
+    walls: withGapsFor(data?.piles.map(({ box }) => box) ?? [], walls, labels, drawn),
     client,
   };
   const key = keyShapes(input.key, shapes, drawn);

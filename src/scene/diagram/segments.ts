@@ -3,7 +3,7 @@ import { slotAngle } from './geometry';
 import { ringFacts } from './histogram';
 import { bandHue } from './hues';
 import { slotsName } from './picked';
-import { isServer } from './servers';
+import { isPromoted, isServer } from './servers';
 import type { MigrationShape, SegmentShape } from './shapes';
 import type { NodeView, Segment, StageInput } from './stage';
 
@@ -27,13 +27,30 @@ interface Shaped extends Pick<StageInput, 'texts'> {
 /** Scattered slots make ten thousand pieces, and the ring changes far less often than the rest of the scene. */
 const latest = new WeakMap<StageInput['ring'], Shaped>();
 
+/** The nodes that have not heard yet of a new master, which serves already. */
+function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
+  const unaware = nodes.filter(
+    ({ process, cutOff, relations }) => process === 'up' && !cutOff && !relations.agrees,
+  );
+  const isServing = (node: NodeView): boolean =>
+    isServer(node) && node.clusterState === 'ok' && isPromoted(node, nodes);
+  return new Set(unaware.length > 0 && nodes.some(isServing) ? unaware.map(({ name }) => name) : []);
+}
+
 export function segmentShapes(input: StageInput, isBand: boolean): readonly SegmentShape[] {
-  const { ring, nodes, selection, texts, data } = input;
-  const facts = data ? ringFacts(data, texts) : [];
-  const given = JSON.stringify([isBand, selection, facts, nodes.filter(isWell).map(({ name }) => name)]);
+  const { ring, nodes, selection, texts, data, playing } = input;
+  const facts = data && !playing ? ringFacts(data, texts) : [];
+  const unaware = unawareIn(nodes);
+  const given = JSON.stringify([
+    isBand,
+    selection,
+    facts,
+    [...unaware],
+    nodes.filter(isWell).map(({ name }) => name),
+  ]);
   const known = latest.get(ring);
   if (known?.given === given && known.texts === texts) return known.shapes;
-  const shapes = shapesOf(input, facts, isBand);
+  const shapes = shapesOf(input, facts, unaware, isBand);
   latest.set(ring, { given, texts, shapes });
   return shapes;
 }
@@ -42,6 +59,7 @@ export function segmentShapes(input: StageInput, isBand: boolean): readonly Segm
 function shapesOf(
   { ring, nodes, selection, texts }: StageInput,
   facts: ReturnType<typeof ringFacts>,
+  unaware: ReadonlySet<string>,
   isBand: boolean,
 ): SegmentShape[] {
   const byName = new Map(nodes.map((node) => [node.name, node]));
@@ -63,6 +81,7 @@ function shapesOf(
       name,
       shard: owner === null ? -1 : isBand ? bandHue(shard) : shard,
       service,
+      resumes: service === 'down' && unaware.has(owner ?? ''),
       from: slotAngle(first),
       to: slotAngle(last + 1),
       spoken: [texts.segment([first, last], owner, served || partly.length > 0), ...partly, ...within].join(

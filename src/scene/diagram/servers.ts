@@ -46,3 +46,12 @@ export function isDispensable(node: ServerView, { deployment, servers }: Servers
 /** The server was shut down on purpose, so it has not failed, and its return is no repair. */
 export const isRetired = (node: ServerView, all: Servers): boolean =>
   node.process === 'dead' && node.scaling?.isShutDown === true && isDispensable(node, all);
+
+/** It has taken the place of a master that has no new role yet. */
+export const isPromoted = (node: NodeView | undefined, nodes: readonly NodeView[]): boolean =>
+  node?.role === 'master' &&
+  node.state === 'up' &&
+  node.slots.length > 0 &&
+  nodes.some(
+    (old) => old.role === 'master' && old.shard === node.shard && old !== node && old.relations.replaced,
+  );

@@ -78,12 +78,15 @@ export interface NodeShape {
   readonly ballots: 1 | -1;
   /** It is walled off from the largest side. */
   readonly cutOff: boolean;
+  readonly isPromoted: boolean;
   readonly selected: boolean;
   readonly highlighted: boolean;
   readonly disputed: boolean;
   /** The loss that is thought of takes it. */
   readonly lost: boolean;
   readonly spoken: string;
+  /** Its keys and piles in words, while the run is paused. Figures that move would drown a screen reader. */
+  readonly described: string;
   /** Its name, if there is room for it inside. */
   readonly caption: string;
   readonly crowned: boolean;
@@ -98,6 +101,8 @@ export interface SegmentShape {
   readonly shard: number;
   /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
   readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
+  /** It is down only until its owner hears of a promotion. */
+  readonly resumes: boolean;
   readonly from: number;
   readonly to: number;
   readonly spoken: string;

@@ -114,7 +114,8 @@ export interface WhatIf {
 /** Only a cluster has slots and a bus. Besides it, only sentinels talk over the track. */
 export type Deployment = RunInfo['config']['deployment'];
 
-export type StageTheme = Theme;
+/** `slide` keeps the page's colours, and has letters for the back row. */
+export type StageTheme = Theme | 'slide';
 
 interface StageSettings {
   readonly heartbeats: boolean;

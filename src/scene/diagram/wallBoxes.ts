@@ -22,8 +22,8 @@ export function wallBoxes(
 /** On a stage up to this width, px, chips and piles crowd around a cut. */
 export const NARROW = 560;
 
-/** The lines of the borders on a narrow stage. Where there is room, chips and piles keep off them. */
+/** The lines of the borders, unless the nodes are a crowd on a wide stage. Where there is room, chips and piles keep off them. */
 export const borderBoxes = (walls: readonly WallShape[], { layout }: Pick<Drawn, 'layout'>): Box[] =>
-  layout.width > NARROW
+  layout.width > NARROW && layout.detail !== 'labels'
     ? []
     : walls.flatMap(({ outline = [] }) => outline.map((point) => boxAround({ ...point, r: 1 })));

@@ -35,6 +35,9 @@ function wordsOf({ inside, against, letsIn, letsOut }: Border, { nodes, texts }:
   return [zoneOf(inside, nodes), others, texts.cut(letsIn || letsOut)].filter(Boolean).join(' ');
 }
 
+const closedPath = (outline: readonly Point[], gaps: readonly Box[]): string =>
+  pathWithGaps([...outline, ...outline.slice(0, 1)], gaps);
+
 function borderShapes(
   borders: readonly Border[],
   input: StageInput,
@@ -55,7 +58,7 @@ function borderShapes(
     return {
       kind: border.against ? 'partial' : 'border',
       names: border.inside,
-      path: pathWithGaps([...outline, ...outline.slice(0, 1)], gaps),
+      path: closedPath(outline, gaps),
       area: `${pathThrough(outline)}Z`,
       outline,
       fine: rows.length > mostLobes,
@@ -175,6 +178,18 @@ interface Beside {
   /** A parted replication arrow shows its cut by itself. */
   readonly arrows: readonly LinkShape[];
   readonly labels: readonly NodeLabel[];
+}
+
+/** A pile that found no room beside a border gets a gap in it, as labels do. */
+export function withGapsFor(
+  piles: readonly Box[],
+  walls: readonly WallShape[],
+  labels: readonly NodeLabel[],
+  drawn: Drawn,
+): readonly WallShape[] {
+  if (piles.length === 0 || walls.length === 0) return walls;
+  const gaps = [...piles, ...labels.flatMap((label) => boxesOf(label, drawn))];
+  return walls.map((wall) => (wall.outline ? { ...wall, path: closedPath(wall.outline, gaps) } : wall));
 }
 
 export function wallsOf(input: StageInput, { client, arrows, labels }: Beside, drawn: Drawn): WallShape[] {

@@ -9,6 +9,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     class: `hs-node ${hueClass(shape.shard)}`,
     role: 'button',
     'aria-label': shape.spoken,
+    'aria-description': shape.described || null,
     'aria-pressed': `${shape.selected}`,
     'data-node': shape.name,
     'data-role': shape.role,
@@ -29,6 +30,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-look': shape.look,
     'data-dot': shape.caption === '' && shape.look === 'replica' ? 'true' : null,
     'data-disputed': shape.disputed ? 'true' : null,
+    'data-promoted': shape.isPromoted ? 'true' : null,
     'data-lost': shape.lost ? 'true' : null,
     'data-highlighted': `${shape.highlighted}`,
   };

@@ -97,13 +97,14 @@ const outlines: Partial<Record<NodeShape['look'], string>> = {
   leader: hexagonPath,
 };
 
-function fillBody(group: Group, shape: NodeShape): void {
+function fillBody(group: Group, shape: NodeShape, least: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
   group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
   group.select('.hs-crown').attr('data-worn', `${crowned}`);
   write(group.select<SVGTextElement>('.hs-caption').node(), caption);
-  group.select('.hs-caption').attr('font-size', nominal * captionSize(caption, r));
+  const onSlide = Math.min(least / r, 1.8 / Math.max(2, caption.length));
+  group.select('.hs-caption').attr('font-size', nominal * Math.max(onSlide, captionSize(caption, r)));
   group
     .select('.hs-arcs')
     .attr(
@@ -153,17 +154,17 @@ function markCondition(group: Group, { condition, r, label }: NodeShape): void {
 
 /** What the body itself shows, without its place and its words. */
 const bodyOf = (shape: NodeShape) =>
-  JSON.stringify({ ...shape, x: 0, y: 0, spoken: '', label: shape.label?.anchor });
+  JSON.stringify({ ...shape, x: 0, y: 0, spoken: '', described: '', label: shape.label?.anchor });
 
 type Drawn = SVGGElement & { hsBody?: string };
 
-function fill(group: Group, shape: NodeShape): void {
+function fill(group: Group, shape: NodeShape, least: number): void {
   const element: Drawn | null = group.node();
   for (const [name, value] of Object.entries(attributesOf(shape))) setAttribute(element, name, value);
   const body = bodyOf(shape);
   if (!element || element.hsBody === body) return;
   element.hsBody = body;
-  fillBody(group, shape);
+  fillBody(group, shape, least);
   markCondition(group, shape);
 }
 
@@ -172,7 +173,11 @@ export function drawNodes(layer: Layer, { nodes }: Scene, brush: Brush): void {
     .selectAll<SVGGElement, NodeShape>('g.hs-node')
     .data(nodes, ({ name }) => name)
     .join((enter) => enter.append('g').attr('tabindex', -1).call(build));
-  mend(groups, (shape) => JSON.stringify(shape), fill);
+  mend(
+    groups,
+    (shape) => JSON.stringify(shape),
+    (group, shape) => fill(group, shape, brush.type.least ?? 0),
+  );
   groups.call(settle, brush, ({ x, y }: NodeShape) => ({
     transform: `translate(${x.toFixed(2)},${y.toFixed(2)})`,
   }));

@@ -82,12 +82,13 @@ export function drawSegments(layer: Layer, { segments, layout }: Scene): void {
   mend(
     groups,
     (segment) => `${ring} ${segments.length} ${JSON.stringify(segment)}`,
-    (group, { from, to, shard, service, spoken, selected }) => {
+    (group, { from, to, shard, service, resumes, spoken, selected }) => {
       const inset = segments.length === 1 ? 0 : Math.min(gap / 2 / ring, (to - from) * 0.12);
       const span = { from: from + inset, to: to - inset };
       group
         .attr('class', `hs-segment ${hueClass(shard)}`)
         .attr('data-service', service)
+        .attr('data-resumes', resumes ? 'true' : null)
         .attr('aria-label', spoken)
         .attr('aria-pressed', `${selected}`);
       const { filled, failing } = bandsOf(service, geometry);

@@ -1,8 +1,11 @@
-// Tells screen readers the new chapters of the story, politely and at most every few seconds.
+// Tells screen readers the new chapters of the story and what a fault has cost, politely and at most every few seconds.
 import { useEffect, useRef } from 'react';
+import { isAllServed } from '../../scene/run';
 import type { Chapter } from '../../scene/story/chapters';
 import { chapterText } from '../../scene/story/chapters/text';
+import { headlineKindOf, headlineOf } from '../../scene/story/headline';
 import { useChapters, useComing } from '../panels/story/useChapters';
+import { useKnown } from '../panels/story/useKnown';
 import { useStore } from '../store';
 import { useStepScene } from '../store/stepScene';
 import { useCatchingUp } from '../ui/useCatchingUp';
@@ -14,6 +17,19 @@ function isStepSilent(): boolean {
   return isAsking || isStoryHidden;
 }
 
+/** The sentence about a good end, with its outage and its lost writes; or ''. */
+function useResult(): string {
+  const [known, words] = [useKnown(), useWords()];
+  if (!known || !isAllServed(known)) return '';
+  const { phase, tone } = headlineKindOf(known);
+  if (phase !== 'outcome' || tone !== 'agreed') return '';
+  const { headline, line } = headlineOf(known, words);
+  return `${headline}. ${line}`.replace(/[. ]+$/, '');
+}
+
+/** A figure that grows makes no new result. */
+const withoutFigures = (text: string): string => text.replaceAll(/\b\d[\d.,]*/g, '');
+
 const EVERY_MS = 2500;
 const MOST_AT_ONCE = 3;
 
@@ -24,15 +40,18 @@ export function Announcer() {
   const chapters = useChapters();
   const never = useComing(chapters)?.never;
   const isCatchingUp = useCatchingUp();
+  const result = useResult();
   const region = useRef<HTMLDivElement>(null);
-  const announced = useRef<{ before: readonly Chapter[]; said: number; timer: number }>({
+  const announced = useRef<{ before: readonly Chapter[]; result: string; said: number; timer: number }>({
     before: [],
+    result: '',
     said: 0,
     timer: 0,
   });
   const hindered = never ? texts.never[never.why](never).title : '';
   useEffect(() => {
     announced.current.before = [];
+    announced.current.result = '';
     region.current?.replaceChildren();
   }, [run]);
   useEffect(() => {
@@ -44,10 +63,10 @@ export function Announcer() {
       const known = new Set(state.before.map(({ key }) => key));
       const fresh = chapters.filter(({ key, summary }) => !known.has(key) && summary.type !== 'did');
       state.before = chapters;
-      const sentences = [
-        ...fresh.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, words).title),
-        hindered,
-      ];
+      const titles = fresh.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, words).title);
+      const news = withoutFigures(result) === state.result ? '' : result;
+      state.result = withoutFigures(result);
+      const sentences = [...titles.filter((title) => !news.startsWith(title)), hindered, news];
       const text = sentences.filter((sentence) => sentence !== '').join('. ');
       if (!region.current || text === '' || isStepSilent()) return;
       state.said = performance.now();
@@ -56,6 +75,6 @@ export function Announcer() {
     clearTimeout(state.timer);
     state.timer = window.setTimeout(say, Math.max(0, state.said + EVERY_MS - performance.now()));
     return () => clearTimeout(state.timer);
-  }, [chapters, words, hindered, isCatchingUp]);
-  return <div ref={region} className="unseen" role="status" aria-live="polite" />;
+  }, [chapters, words, hindered, result, isCatchingUp]);
+  return <div ref={region} className="unseen announcer" role="status" aria-live="polite" />;
 }

@@ -85,7 +85,6 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       <a className="skip" href="#panel" onClick={toPanel}>
         {labels.page.skipToStory}
       </a>
-      <Header />
       <PageNotices />
       <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
         <Scene fallen={fallen} name={comparing ? <FrontName /> : <ServedRow />} field={!presenting} />
@@ -93,6 +92,8 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       </main>
       <Panel />
       <Transport />
+      {/* Last, so that the keyboard reaches the scene and its button first. */}
+      <Header />
       <AddressSync />
       <Announcer />
       <DropTarget />

@@ -11,7 +11,12 @@ export function focusPast(closing: HTMLElement): void {
   next?.focus();
 }
 
-/** After an action, people want to stop time at the right moment: with the focus here, Space does that. */
+/** After an action: by keyboard to the node that it was about, else to the stage. Space stops time from there. */
+export function focusStage(name = ''): void {
+  const node = isByKeyboard() && document.querySelector<SVGGElement>(`.stage .hs-node[data-node="${name}"]`);
+  (node || document.querySelector<HTMLElement>('.stage-frame'))?.focus({ preventScroll: true });
+}
+
 export function focusPlay(): void {
   document.querySelector<HTMLElement>('.transport .play')?.focus({ preventScroll: true });
 }

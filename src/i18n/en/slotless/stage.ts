@@ -2,7 +2,17 @@
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
 import { spokenAnyway, withTimer } from '../../stage';
-import { shared, states as inCluster, inZone, lagOf, roles, stage as cluster, state, timers } from '../stage';
+import {
+  shared,
+  states as inCluster,
+  inZone,
+  lagNoteOf,
+  roles,
+  stage as cluster,
+  state,
+  steadyStates,
+  timers,
+} from '../stage';
 
 const saidBySentinels = ({ suspicions }: Doubts): string =>
   `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down`;
@@ -92,9 +102,10 @@ export const stage: StageTexts = {
       node.role === 'master' || node.master === null ? node.role : `replica of ${node.master}`,
       [],
       [
-        `offset ${status.offset}`,
-        lagOf(status),
-        spokenAnyway.has(status.kind) ? '' : (states[status.kind](node, status)[0] ?? ''),
+        lagNoteOf(status),
+        spokenAnyway.has(status.kind)
+          ? ''
+          : (steadyStates[status.kind] ?? states[status.kind](node, status)[0] ?? ''),
       ],
     ),
   sentinel,

@@ -7,11 +7,12 @@ import {
   shared,
   states as inCluster,
   inZone,
-  lagOf,
+  lagNoteOf,
   role,
   roles,
   stage as cluster,
   state,
+  steadyStates,
   timers,
 } from '../stage';
 
@@ -95,9 +96,10 @@ export const stage: StageTexts = {
       node.role === 'master' || node.master === null ? role[node.role] : `${node.master}의 ${role.replica}`,
       [],
       [
-        `오프셋 ${status.offset}`,
-        lagOf(status),
-        spokenAnyway.has(status.kind) ? '' : (states[status.kind](node, status)[0] ?? ''),
+        lagNoteOf(status),
+        spokenAnyway.has(status.kind)
+          ? ''
+          : (steadyStates[status.kind] ?? states[status.kind](node, status)[0] ?? ''),
       ],
     ),
   sentinel,

@@ -7,8 +7,7 @@ export const plainTexts: StageTexts = {
   stage: 'The cluster',
   data,
   flow,
-  serverName: (node, { offset }) =>
-    `${node.name}, ${node.role}, ${node.state}, ${node.address}, offset ${offset}`,
+  serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,
   role: ({ master }, standing) => (standing === 'replica' ? `replica of ${master ?? '?'}` : standing),
   state({ slots, election }, { kind, doubt }) {
     const owned = slots.map(([first, last]) => `${first}–${last}`).join(' ');

@@ -2,24 +2,24 @@
 import type { Action } from '../../../engine/record';
 import { quoteArgument } from '../../../runs/rediscli';
 import { controls } from '../../store';
-import { focusNextSteps, focusNode, focusPlay, isByKeyboard } from '../../ui/focus';
+import { focusNextSteps, focusNode, focusStage, isByKeyboard } from '../../ui/focus';
 import { isIn } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
 
-/** Then the play button gets the focus, so that Space stops time at the right moment. A step of growing or shrinking leads on instead. */
+/** Then its node or the stage gets the focus. A step of growing or shrinking leads on instead. */
 export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
   if ('kind' in offer && (isIn('members', offer) || offer.kind === 'follow'))
     return takeStep(offer.actions, () => focusNextSteps() || focusNode(offer.who));
   for (const action of offer.actions) controls.perform(action);
-  focusPlay();
+  focusStage('who' in offer ? offer.who : undefined);
 }
 
-/** After a key, the focus stays, unless `leadOn` moves it. After a click, it goes to the play button. */
+/** After a key, the focus stays, unless `leadOn` moves it. After a click, it goes to the stage. */
 export function takeStep(actions: readonly Action[], leadOn?: () => void): void {
   const isTyped = isByKeyboard();
   for (const action of actions) controls.perform(action);
   if (isTyped) leadOn?.();
-  else focusPlay();
+  else focusStage();
 }
 
 /** The command that a server or redis-cli gets. An action on a process itself is no command. */

@@ -16,7 +16,7 @@ import { isInterrupted, restOfMove } from '../../../scene/offers/restOfMove';
 import { typedMove } from '../../../scene/offers/typed';
 import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
-import { focusNextSteps, focusPlay, isByKeyboard } from '../../ui/focus';
+import { focusNextSteps, focusStage, isByKeyboard } from '../../ui/focus';
 import { useLook } from '../../ui/look';
 import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
@@ -75,7 +75,7 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   }, [whole]);
   const press = () => {
     (onStop ?? onClose)();
-    if (!isByKeyboard() || !focusNextSteps()) focusPlay();
+    if (!isByKeyboard() || !focusNextSteps()) focusStage();
   };
   return (
     <section ref={box} className="progress" aria-label={texts.progress}>
@@ -152,7 +152,7 @@ function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
         <button
           type="button"
           className="progress-finish"
-          onClick={() => takeStep([reshardOf(rest, context)], focusPlay)}
+          onClick={() => takeStep([reshardOf(rest, context)], focusStage)}
         >
           {texts.finish(rest.count, rest.to)}
         </button>

@@ -1,14 +1,17 @@
-// The page as a slide: sentence, scene and a thin track. It listens to the keys of a presenter's remote control.
+// The page as a slide: sentence, scene, counters and a thin track. It listens to the keys of a presenter's remote control.
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
+import { useStepScene } from '../../store/stepScene';
 import { isFree } from '../../ui/keys';
 import { RunVersion } from '../../ui/RunVersion';
 import { useWords } from '../../ui/words';
+import { Counters } from '../story/Counters';
 import { toEvent } from '../time/moves';
 
 export function Present() {
   const { labels } = useWords();
   const on = useStore((state) => state.presenting);
+  const isStoryHidden = useStepScene((step) => step.isStoryHidden || step.isAsking);
   const [blank, setBlank] = useState(false);
   if (!on && blank) setBlank(false);
   useEffect(() => {
@@ -42,6 +45,7 @@ export function Present() {
         ✕
       </button>
       <RunVersion />
+      {!isStoryHidden && <Counters />}
       {blank && <div className="blank" />}
     </>
   );

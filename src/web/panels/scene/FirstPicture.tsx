@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { firstScreen } from '../../firstScreen/take';
 import { controls } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
-import { focusPlay } from '../../ui/focus';
+import { focusStage } from '../../ui/focus';
 
 function adopt(place: HTMLElement | null): void {
   const stage = firstScreen()?.stage;
@@ -12,7 +12,7 @@ function adopt(place: HTMLElement | null): void {
 
 function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>): void {
   if (button.hasAttribute('aria-busy')) controls.perform({ type: 'kill', id: button.value });
-  if (button.hasAttribute('aria-busy') || button === document.activeElement) focusPlay();
+  if (button.hasAttribute('aria-busy') || button === document.activeElement) focusStage(button.value);
   button.remove();
   const live = stage.closest('.stage-frame')?.querySelector('.stage');
   if (!live || matchMedia('(prefers-reduced-motion: reduce)').matches) return stage.remove();

@@ -121,7 +121,7 @@ export function Scene(props: Props) {
         <ShareNotices />
         <Unsimulated />
       </div>
-      <div className="stage-frame" data-eyes={isSeen}>
+      <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>
         {isSeen && <Eyes />}
         <ErrorBoundary>
           {view ?? (
@@ -134,10 +134,10 @@ export function Scene(props: Props) {
           )}
         </ErrorBoundary>
         {!isBeside && <FirstPicture isLive={layout !== null || Boolean(view)} />}
-        {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
         {acts === true && !isSeen && places && (
           <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />
         )}
+        {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
         {view && looks && props.acts === undefined && <Prompt layout={null} hasStory />}
         {typeof acts === 'object' && layout && (
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />

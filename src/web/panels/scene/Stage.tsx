@@ -31,11 +31,14 @@ function inputFrom(
   generation: number,
 ): StageInput {
   const now = stores.state.getState();
-  const input = stageInputOf(now, latest, {
+  const usual = stageInputOf(now, latest, {
     texts,
     generation,
     reducedMotion: isReduced(now.settings.motion),
   });
+  const input: StageInput = now.presenting
+    ? { ...usual, settings: { ...usual.settings, theme: 'slide' } }
+    : usual;
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
   const largestRing = ringBeside(stores, input.deployment);
@@ -43,7 +46,16 @@ function inputFrom(
 }
 
 /** What changes the picture without a new frame. */
-const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'foundSlot', 'settings'] as const;
+const choices = [
+  'selection',
+  'highlight',
+  'belief',
+  'disputed',
+  'verdict',
+  'foundSlot',
+  'settings',
+  'presenting',
+] as const;
 
 interface Props {
   readonly looks: boolean;

@@ -17,7 +17,7 @@ import { FIRST_VALUE, keyMove, maySet, replicaRead, withKeyKill } from '../../..
 import type { KeyMove, ReplicaRead } from '../../../scene/key/offers';
 import { keyText } from '../../../scene/key/text';
 import { controls } from '../../store';
-import { focusNextSteps, focusPlay } from '../../ui/focus';
+import { focusNextSteps, focusStage } from '../../ui/focus';
 
 const isAct = ({ summary }: Chapter): boolean =>
   'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);
@@ -26,7 +26,7 @@ function ReadButton({ of, read }: { readonly of: string; readonly read: ReplicaR
   const { key } = useWords();
   function send(): void {
     for (const argv of read.commands) controls.tryCommand(argv, read.node);
-    focusPlay();
+    focusStage();
   }
   return (
     <button type="button" className="soft key-read" onClick={send}>
@@ -66,9 +66,10 @@ export function NextActions({
   const notes = useRunState((state) => state.notes);
   const isScripted = useIsScriptAhead(preset);
   const isOver = useIsOver();
+  const isWaiting = useRunState((state) => state.isWaiting && state.playing);
   const isResting = (hasBegun(chapters) || context.blockers.length > 0) && isAtRest(coming);
   if (!isResting) return null;
-  const again = chapters.some(isAct) && (
+  const again = !isWaiting && chapters.some(isAct) && (
     <button type="button" className="soft" onClick={replay}>
       {texts.replay}
     </button>
@@ -87,7 +88,7 @@ export function NextActions({
           className="primary key-set"
           onClick={() => {
             controls.tryCommand(['SET', unset, FIRST_VALUE]);
-            focusPlay();
+            focusStage();
           }}
         >
           {key.offerSet(keyText(unset), `"${FIRST_VALUE}"`)}

@@ -1,52 +1,29 @@
 // The sentence about the present situation, above the scene, with a quiet line below it.
-import { useShallow } from 'zustand/react/shallow';
-import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { firstScreen } from '../../firstScreen/take';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useBehind, useComputing } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import type { Known } from '../../../scene/story/facts';
 import { sentenceOf } from '../../../scene/story/sentence';
 import { unsaidLoss, withLoss } from '../../../scene/story/unsaidLoss';
 import type { Said } from '../../../i18n';
 import { hasActed } from '../time/acted';
 import { useStore } from '../../store';
+import { useKnown } from './useKnown';
 
 /** Null while there is nothing to say. */
 function useHeadline(isEnd: boolean): Said | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const isCompared = useStore((state) => state.comparing);
   const words = useWords();
-  const run = useRunState((state) => state.run);
-  const nodes = useRunState((state) => state.nodes);
-  const ring = useRunState((state) => state.ring);
-  const outlook = useRunState((state) => state.outlook);
-  const cuts = useRunState((state) => state.cuts);
-  const notes = useRunState((state) => state.notes);
-  const figures = useRunLive(useShallow(({ totals, clients }) => figuresOf(totals, clients)));
-  const now = useRunLive(({ at }) => justFrom(notes, at));
-  const recent = useRunLive(({ at }) => recentFrom(notes, at));
+  const known = useKnown();
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
   const { headline: ofStep, isFixed, isAsking, isStoryHidden } = useStepScene();
   const keyView = useRunState((state) => state.keyView);
-  if (!run || (nodes.length === 0 && !run.config.lab)) return null;
+  if (!known) return null;
   if (isStoryHidden || isFixed) return { headline: ofStep ?? '', line: '' };
-  const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
-  const known = {
-    run,
-    nodes: servers,
-    sentinels,
-    ring,
-    outlook,
-    cuts,
-    notes,
-    ...figures,
-    justFrom: now,
-    recentFrom: recent,
-  };
   const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
   if (isAsking) return { headline: say(known).headline, line: '' };
   return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);

@@ -1,0 +1,33 @@
+// What a headline is chosen from: the present state of the panel's run.
+import { useShallow } from 'zustand/react/shallow';
+import { isSentinel, isServer } from '../../../scene/diagram/servers';
+import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
+import type { Known } from '../../../scene/story/facts';
+import { useRunLive, useRunState } from '../../ui/runStores';
+
+/** Null until the first frame. */
+export function useKnown(): Known | null {
+  const run = useRunState((state) => state.run);
+  const nodes = useRunState((state) => state.nodes);
+  const ring = useRunState((state) => state.ring);
+  const outlook = useRunState((state) => state.outlook);
+  const cuts = useRunState((state) => state.cuts);
+  const notes = useRunState((state) => state.notes);
+  const figures = useRunLive(useShallow(({ totals, clients }) => figuresOf(totals, clients)));
+  const now = useRunLive(({ at }) => justFrom(notes, at));
+  const recent = useRunLive(({ at }) => recentFrom(notes, at));
+  if (!run || (nodes.length === 0 && !run.config.lab)) return null;
+  const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
+  return {
+    run,
+    nodes: servers,
+    sentinels,
+    ring,
+    outlook,
+    cuts,
+    notes,
+    ...figures,
+    justFrom: now,
+    recentFrom: recent,
+  };
+}
