@@ -25,7 +25,7 @@ test('a survey that finds all as it was is no news after the first keys, though 
   expect(changesIn(sent, later)).toEqual({ nodes: [], ring: null, outlook: null, cuts: null });
 });
 
-test('a failing node is news, and so are its suspicions, the ring and the outlook', () => {
+test('a failing node is news, and so are its countdown, its suspicions, the ring and the outlook', () => {
   const sent = nothingSent();
   const simulation = world();
   changesIn(sent, simulation.survey());
@@ -40,7 +40,7 @@ test('a failing node is news, and so are its suspicions, the ring and the outloo
     const n1 = changesIn(sent, simulation.survey()).nodes.find(({ name }) => name === 'n1');
     if (n1) doubts.push(`${n1.suspectedBy.length} ${n1.state}`);
   }
-  expect(doubts).toEqual(['1 suspected', '2 suspected', '4 suspected', '5 suspected', '5 failed']);
+  expect(doubts).toEqual(['0 dead', '1 suspected', '2 suspected', '4 suspected', '5 suspected', '5 failed']);
 });
 
 test('a sentinel is news when it holds a server down, and so is that server', () => {

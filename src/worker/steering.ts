@@ -45,7 +45,7 @@ export function steer(clock: Clock, message: Steering): void {
       return;
     case 'director':
       moving.directed = message.on;
-      reset(clock.director);
+      reset(clock.director, nowOf(clock));
       return;
     case 'step':
       return message.back ? stepBack(clock, message.by) : step(clock, message.by);
@@ -139,7 +139,7 @@ function goToFound(clock: Clock, found: Found | null): void {
 function goTo(clock: Clock, at: number): void {
   const { sides, director, moving } = clock;
   for (const side of sides) leave(side, at);
-  reset(director);
+  reset(director, at);
   moving.steppedTo = 0;
   clock.answering.clear();
   moving.rush = { until: at, to: 'instant' };

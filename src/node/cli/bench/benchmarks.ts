@@ -28,11 +28,15 @@ function measureDirector(report: Report): void {
 }
 
 function measureWaits(report: Report): void {
-  const all = presets.map((preset) => ({ name: preset.name, ...visit(preset) }));
-  const longest = all.map(({ waits }) => Math.max(0, ...waits.map(({ seconds }) => seconds)));
-  all.forEach(({ name }, at) => report(`wait-${name}`, longest[at] ?? 0, 's'));
-  report('wait-longest', Math.max(...longest), 's');
-  report('heal-to-loss', all.find(({ name }) => name === 'split-brain')?.untilLoss ?? Infinity, 's');
+  let longest = 0;
+  for (const preset of presets) {
+    const { waits, untilLoss } = visit(preset);
+    const own = Math.max(0, ...waits.map(({ seconds }) => seconds));
+    longest = Math.max(longest, own);
+    report(`wait-${preset.name}`, own, 's');
+    if (preset.name === 'split-brain') report('heal-to-loss', untilLoss, 's');
+  }
+  report('wait-longest', longest, 's');
 }
 
 function reportAll(what: string, measured: readonly Measurement[] | string, report: Report): void {
