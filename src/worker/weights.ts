@@ -102,7 +102,7 @@ export const weights: Readonly<
   // Replication.
   failoverStarted: { hold: 800, from: 0.02 },
   failoverAborted: { hold: 800, from: 0.02 },
-  becameReplica: { hold: 800, from: 0.02, turns: true },
+  becameReplica: { hold: 800, from: 0.02 },
   becameMaster: { hold: 800, from: 0.02 },
   saved: { hold: 0 },
   aofRewritten: { hold: 0 },
