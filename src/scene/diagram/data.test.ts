@@ -1,6 +1,7 @@
 // Where the numbers of keys and writes stand, and that they stay there.
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
+import { stage as korean } from '../../i18n/ko/stage';
 import { createStill } from '../draw/still';
 import { boxAround, distance, gapTo, overlaps, touchesCircle } from './geometry';
 import { linkPath } from './links';
@@ -37,6 +38,22 @@ test.each([laptop, { width: 390, height: 420 }])('nothing moves as numbers grow,
     ];
   });
   expect(places).toEqual([places[0], places[0], places[0]]);
+});
+
+test.each([
+  { width: 320, height: 300 },
+  { width: 360, height: 320 },
+  { width: 390, height: 340 },
+  { width: 390, height: 420 },
+])('on a phone each node says whether it is a master or a replica: $width x $height', (size) => {
+  const input = inputAfter('cluster masters=3 replicas=1 preload=1000 seed=7');
+  for (const words of [texts, korean]) {
+    const { nodes } = sceneOn({ ...input, texts: words }, size);
+    const roles =
+      words === texts ? { master: 'master', replica: 'replica' } : { master: '마스터', replica: '레플리카' };
+    for (const { name, role, label } of nodes)
+      expect(label?.lines[0]?.text, name).toContain(roles[role === 'master' ? role : 'replica']);
+  }
 });
 
 test('a master tells its keys and its pile, also to a screen reader and in a still', () => {

@@ -3,8 +3,9 @@
 import { isLabName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { withBareNames } from './bareNames';
+import { withBareRoles } from './bareRoles';
 import { spokenData } from './data';
-import { keyCountOf, withBareCounts, withKeyCount } from './keyCounts';
+import { keyCountOf, withKeyCount } from './keyCounts';
 import type { KeyCount } from './keyCounts';
 import { metricsOf } from './metrics';
 import { bandHue } from './hues';
@@ -104,7 +105,6 @@ function labelOf(
     measure,
     isUsual: isUsual(status),
     isTitled: shown[0] === first[0],
-    isNamed: !standing.includes(role ?? ''),
   });
   const size = { width: Math.max(counted.width, ...widths), height: counted.lines.length * type.line };
   return { ...nearest(place, seat, size), lines: counted.lines };
@@ -284,5 +284,5 @@ export function nodeShapes(request: NodesRequest): NodeShape[] {
   const drawn = { ...request, texts: input.texts };
   const well = all.flatMap(({ shape, status }) => (toneOf(status) === 'quiet' ? shape.name : []));
   const named = withBareNames(shapes, new Set(well), drawn);
-  return withBareCounts(world.isMixed ? withBareVersions(named, world, drawn) : named, input, drawn);
+  return withBareRoles(world.isMixed ? withBareVersions(named, world, drawn) : named, all, input, drawn);
 }

@@ -70,8 +70,8 @@ describe('a phone', () => {
 
   test('adds no label for a dead master, which its outline shows', () => {
     const input = inputAfter(...`${cluster(3)}; kill n1; run for=1s`.split('; '));
-    const { nodes, layout } = sceneOn({ ...input, data: null }, phone);
-    expect(nodes.filter(({ name, label }) => label && !layout.labels.has(name))).toEqual([]);
+    const { nodes } = sceneOn({ ...input, data: null }, phone);
+    expect(nodes.filter(({ label }) => !label).map(({ name }) => name)).toEqual(['n1']);
   });
 });
 
