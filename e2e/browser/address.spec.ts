@@ -1,15 +1,10 @@
 // The address and the page agree: Back and Forward show what the address says, and a reload shows what was opened last.
 import type { Locator, Page } from '@playwright/test';
-import { expect, firstFrame, node, openPage, test } from './fixtures';
+import { chooseScenario, expect, firstFrame, node, openPage, test } from './fixtures';
 
 const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name }).first();
 const nodes = (page: Page) => page.locator('.main > .scene [data-node][data-role]');
 const seed = (page: Page) => page.getByRole('textbox', { name: 'Seed' });
-
-async function choose(page: Page, world: RegExp): Promise<void> {
-  await page.locator('.world-door').first().click();
-  await button(page.getByRole('dialog'), world).click();
-}
 
 async function shareLink(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -42,7 +37,7 @@ test('a chosen world has its own address, and another seed changes it without a 
   page,
 }) => {
   await openPage(page, '?scenario=smallest&lang=en');
-  await choose(page, /^Six masters/);
+  await chooseScenario(page, 'Six masters');
   await expect(nodes(page)).toHaveCount(18);
   await expect(page).toHaveURL(/\?scenario=six-masters-two-replicas&lang=en$/);
   const before = await steps(page);

@@ -1,6 +1,6 @@
 // Choosing a version on the page: what becomes of the run, of a link's actions and of a lesson, and what the page says about it.
 import type { Page } from '@playwright/test';
-import { expect, node, openPage, test } from './fixtures';
+import { chooseScenario, expect, node, openPage, openTool, test } from './fixtures';
 
 const phone = { width: 390, height: 720 };
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
@@ -28,6 +28,18 @@ async function upgradedLink(page: Page): Promise<string> {
   await expect(field).toHaveValue(/#/);
   return new URL(await field.inputValue()).hash;
 }
+
+test('the menu lists eight scenarios and the present one, and another one closes the tool', async ({
+  page,
+}) => {
+  await openPage(page, '?autoplay=no');
+  await openTool(page, 'Over time');
+  await chooseScenario(page, 'Zones');
+  await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
+  await page.locator('.header > .world-door').click();
+  await expect(page.locator('.presets button')).toHaveCount(9);
+  await expect(page.locator('.presets [aria-pressed="true"]')).toContainText('Zones');
+});
 
 test('a server that a link brings back as another version comes back on the chosen one', async ({ page }) => {
   await openPage(page, `?autoplay=no${await upgradedLink(page)}`);
@@ -74,6 +86,7 @@ test('each version gets its own run back, and the offer names it', async ({ page
   await killN1(page);
   await choose(page, 'Redis 8.8');
   await expect(page.locator('.kept')).toContainText('Valkey 9.1');
+  await expect(page.locator('.kept')).toBeInViewport({ ratio: 1 });
   await killN1(page);
   await choose(page, 'Valkey 9.1');
   await back(page).click();

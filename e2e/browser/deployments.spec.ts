@@ -223,7 +223,7 @@ test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no&lang=ko');
   await expect(sentence(page)).toContainText('센티널 3대가 마스터 n1을');
   await page.locator('header > .world-door').click();
-  await expect(page.getByRole('dialog')).toContainText('구성을 바꿔도 버전, 시드, 부하는 그대로입니다');
+  await expect(page.getByRole('dialog')).toContainText('시나리오 더 보기');
 });
 
 test('a long offer stays inside the menu of its node', async ({ page }) => {

@@ -129,6 +129,16 @@ export async function seriousViolations(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`);
 }
 
+/** Chooses a scenario by the beginning of its name, from the whole list. */
+export async function chooseScenario(page: Page, name: string): Promise<void> {
+  await page.locator('.world-door').first().click();
+  await page.getByRole('button', { name: 'More scenarios' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: new RegExp(`^${name}`) })
+    .click();
+}
+
 /** Opens a tool in the place of the story. On a phone, the tools are in the menu. */
 export async function openTool(page: Page, name: string): Promise<void> {
   const isPhone = (page.viewportSize()?.width ?? 0) <= 560;

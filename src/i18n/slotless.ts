@@ -38,14 +38,15 @@ export interface SlotlessLabels {
   readonly deployments: Readonly<Record<Deployment, { readonly name: string; readonly survives: string }>>;
   /** The accessible name of the button; `name` is the present world. */
   readonly choose: (name: string) => string;
-  readonly keeps: string;
   /** Below the choice of a version: what it does, and why some cannot be chosen. */
   readonly version: Readonly<
-    Record<'startsOver' | 'ofA' | 'twoWorlds' | 'twoBranches' | 'lesson' | 'upgrade' | 'atomic', string>
+    Record<'ofA' | 'twoWorlds' | 'twoBranches' | 'lesson' | 'upgrade' | 'atomic', string>
   > & {
     readonly changed: (actions: number, version: string) => string;
   };
   readonly presets: string;
+  readonly morePresets: string;
+  readonly fewerPresets: string;
   /** What each tool is for. */
   readonly tools: Readonly<
     Record<'terminal' | 'network' | 'slots' | 'writes' | 'figures' | 'compare', string>

@@ -8,7 +8,7 @@ import { createPump } from '../../worker/pump';
 import type { PumpClock } from '../../worker/pump';
 import type { Remote } from '../../worker/remote';
 import { clusterIn } from './acting';
-import { homeOf, panelOf, withPanel } from './panel';
+import { homeOf, panelOf, tools, withPanel } from './panel';
 import type { Tool } from './panel';
 import { answered, forgetAllBut } from './look';
 import { receive } from './receive';
@@ -78,7 +78,10 @@ export const arrival = (): Promise<void> =>
   hasArrived() ? Promise.resolve() : new Promise((resolve) => void arrivals.waiting.push(resolve));
 
 /** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
-export const open = (opening: Opening): ConfigError | null => openClosing(opening, ['compare']);
+export function open(opening: Opening): ConfigError | null {
+  const isOtherScenario = opening.preset !== session.front?.opening.preset && !opening.branches;
+  return openClosing(opening, isOtherScenario ? tools : ['compare']);
+}
 
 /** `closed` are the tools that were about the run before it. */
 function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | null {

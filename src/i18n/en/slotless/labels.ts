@@ -8,12 +8,11 @@ export const labels: SlotlessLabels = {
   deployments: {
     standalone: {
       name: 'Standalone',
-      survives: 'No server takes over. Clients wait until it is back, and data that was not on disk is lost',
+      survives: 'No server takes over, and data that was not on disk is lost',
     },
     replication: {
       name: 'Replication',
-      survives:
-        'The data survives the loss of a server; the service waits until a person promotes a replica and points the clients at it',
+      survives: 'Replicas keep a copy. If the master fails, a person has to switch to one',
     },
     sentinel: {
       name: 'Sentinel',
@@ -25,10 +24,7 @@ export const labels: SlotlessLabels = {
     },
   },
   choose: (name) => `Choose what runs: ${name}`,
-  keeps: 'Changing the deployment keeps version, seed and workload.',
   version: {
-    startsOver:
-      'Another version makes a new run. If you have acted in this one, “Back to your run” brings it back.',
     ofA: 'Version of world A',
     twoWorlds:
       'Another version starts both worlds again, and B keeps its own. Choosing a scenario ends the comparison.',
@@ -40,6 +36,8 @@ export const labels: SlotlessLabels = {
       `${count(actions, 'action of this run was', 'actions of this run were')} changed to fit ${version}.`,
   },
   presets: 'Scenarios',
+  morePresets: 'More scenarios',
+  fewerPresets: 'Fewer scenarios',
   tools: {
     terminal: 'redis-cli, on any server',
     network: 'Cut, slow down or lose messages',
@@ -50,10 +48,10 @@ export const labels: SlotlessLabels = {
   },
   purposes: {
     lab: 'An empty machine with a shell: start the servers yourself, as a tutorial does',
-    alone: 'No file on disk: kill it, restart it, and everything is gone',
+    alone: 'Kill it, restart it, and everything is gone',
     'alone-rdb': 'An RDB file every few seconds: what came after it is gone',
-    'alone-aof': 'An append-only file, synced every second: almost all comes back',
-    replicas: 'One master, two replicas: kill the master and promote one by hand',
+    'alone-aof': 'Synced every second: almost all comes back',
+    replicas: 'Kill the master and promote one by hand',
     'stale-reads': 'One replica has a slow link: clients read old values there',
     chain: 'A replica of a replica of a replica',
     'min-replicas': 'Writes are refused while no replica keeps up',

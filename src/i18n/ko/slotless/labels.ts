@@ -7,12 +7,11 @@ export const labels: SlotlessLabels = {
   deployments: {
     standalone: {
       name: '단일 서버(Standalone)',
-      survives: '대신할 서버가 없어 종료되면 서비스가 멈춥니다. 디스크에 저장하지 않은 데이터는 유실됩니다',
+      survives: '대신할 서버가 없고, 디스크에 저장하지 않은 데이터는 유실됩니다',
     },
     replication: {
       name: '복제(Replication)',
-      survives:
-        '서버 1대가 종료돼도 데이터는 남습니다. 사람이 레플리카를 승격하고 클라이언트 접속 주소를 바꿀 때까지 서비스가 멈춥니다',
+      survives: '레플리카가 데이터를 복제합니다. 마스터에 장애가 나면 사람이 직접 전환해야 합니다',
     },
     sentinel: {
       name: '센티널(Sentinel)',
@@ -24,10 +23,7 @@ export const labels: SlotlessLabels = {
     },
   },
   choose: (name) => `구성 선택(현재 ${name})`,
-  keeps: '구성을 바꿔도 버전, 시드, 부하는 그대로입니다.',
   version: {
-    startsOver:
-      '버전을 바꾸면 새 실행이 열립니다. 직접 조작한 실행은 “이전 실행으로 돌아가기” 버튼으로 다시 열 수 있습니다.',
     ofA: '구성 A의 버전',
     twoWorlds:
       '버전을 바꾸면 두 구성을 처음부터 다시 실행하며, B의 버전은 그대로입니다. 시나리오를 고르면 비교가 끝납니다.',
@@ -38,6 +34,8 @@ export const labels: SlotlessLabels = {
     changed: (actions, version) => `이 실행의 조작 ${actions}개를 ${version}에 맞게 바꿨습니다.`,
   },
   presets: '시나리오',
+  morePresets: '시나리오 더 보기',
+  fewerPresets: '시나리오 접기',
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',
     network: '연결 차단, 지연, 메시지 유실',

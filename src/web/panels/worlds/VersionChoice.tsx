@@ -1,4 +1,4 @@
-// The version in the world's menu, and what choosing another one does. The dialog stays open, so that a scenario can be chosen next.
+// The version in the world's menu, and what limits the choice. The dialog stays open, so that a scenario can be chosen next.
 import { useState } from 'react';
 import type { ConfigError } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
@@ -10,7 +10,7 @@ import { useWords } from '../../ui/words';
 
 export function VersionChoice() {
   const { labels, slotless, trouble } = useWords();
-  const { keeps, version: texts } = slotless.labels;
+  const texts = slotless.labels.version;
   const world = useStore(({ opened }) => opened?.world);
   const present = useStore(chosenVersion);
   const two = useStore(
@@ -21,7 +21,7 @@ export function VersionChoice() {
   const preset = presetNamed(world?.preset ?? '');
   const isInLesson = homeOf(world) === 'lesson';
   const limit = preset?.isUpgrade ? texts.upgrade : preset?.isAtomic && texts.atomic;
-  const effects = two ? [texts[two]] : [texts.startsOver, keeps];
+  const help = isInLesson ? texts.lesson : [limit, two && texts[two]].filter(Boolean).join(' ');
 
   function choose(version: Version): void {
     const error = controls.openAs(version);
@@ -55,8 +55,8 @@ export function VersionChoice() {
         )}
         {changed > 0 && present && <p role="alert">{texts.changed(changed, versionName(present))}</p>}
       </fieldset>
-      <p className="muted" id="version-help">
-        {isInLesson ? texts.lesson : [limit, ...effects].filter(Boolean).join(' ')}
+      <p className="muted" id="version-help" hidden={help === ''}>
+        {help}
       </p>
     </>
   );

@@ -1,4 +1,5 @@
-// All worlds in one place: the version, four deployments with what each survives, every preset, and a form.
+// All worlds in one place: the version, four deployments with what each survives, their presets, and a form.
+import { useState } from 'react';
 import { deployments } from '../../../i18n';
 import type { Deployment, PresetName } from '../../../i18n';
 import { deploymentOf, presets } from '../../../runs/share/presets';
@@ -8,6 +9,18 @@ import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { deployed } from './deployed';
 import { VersionChoice } from './VersionChoice';
+
+/** For each deployment, the usual world and one that shows its main risk or remedy. The others are behind "More". */
+const featured: readonly PresetName[] = [
+  'alone',
+  'alone-aof',
+  'replicas',
+  'stale-reads',
+  'sentinel',
+  'split-brain',
+  'three-masters',
+  'partition',
+];
 
 /** Closes the dialog by the element itself, so that the focus returns. */
 const leave = (from: Element): void => from.closest('dialog')?.close();
@@ -32,7 +45,12 @@ function PresetChoice({ name }: { readonly name: PresetName }) {
   );
 }
 
-function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
+interface WorldProps {
+  readonly deployment: Deployment;
+  readonly isListed: (name: PresetName) => boolean;
+}
+
+function WorldChoice({ deployment, isListed }: WorldProps) {
   const { slotless } = useWords();
   const running = useStore(({ run }) => (run?.config.lab ? null : run?.config.deployment));
   const { name, survives } = slotless.labels.deployments[deployment];
@@ -53,7 +71,7 @@ function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
       </button>
       <ul className="presets" aria-label={`${name}: ${slotless.labels.presets}`}>
         {presets
-          .filter((preset) => deploymentOf(preset) === deployment)
+          .filter((preset) => deploymentOf(preset) === deployment && isListed(preset.name))
           .map((preset) => (
             <PresetChoice key={preset.name} name={preset.name} />
           ))}
@@ -65,21 +83,29 @@ function WorldChoice({ deployment }: { readonly deployment: Deployment }) {
 export function WorldsDialog() {
   const { slotless } = useWords();
   const { open } = useDialogs();
+  const [showsAll, showAll] = useState(false);
+  const chosen = useStore((state) => state.run?.preset);
+  const isListed = (name: PresetName): boolean => showsAll || name === chosen || featured.includes(name);
   return (
     <DialogFrame title={slotless.labels.worlds} wide>
       <VersionChoice />
       <div className="worlds">
         {deployments.map((deployment) => (
-          <WorldChoice key={deployment} deployment={deployment} />
+          <WorldChoice key={deployment} deployment={deployment} isListed={isListed} />
         ))}
       </div>
       <div className="worlds-own">
+        <button type="button" aria-expanded={showsAll} onClick={() => showAll(!showsAll)}>
+          {slotless.labels[showsAll ? 'fewerPresets' : 'morePresets']}
+        </button>
         <button type="button" onClick={() => open('form')}>
           {slotless.labels.own} …
         </button>
-        <ul className="presets">
-          <PresetChoice name="lab" />
-        </ul>
+        {isListed('lab') && (
+          <ul className="presets">
+            <PresetChoice name="lab" />
+          </ul>
+        )}
       </div>
     </DialogFrame>
   );
