@@ -8,6 +8,7 @@ const world = '?scenario=three-masters&seed=7&speed=50';
 const boundary = (page: Page, between: string) =>
   page.getByRole('slider', { name: `Boundary between ${between}` });
 const progress = (page: Page) => page.getByRole('region', { name: 'Progress' });
+const showCommands = (page: Page) => progress(page).getByRole('button', { name: 'Commands' }).press('Enter');
 const words = (page: Page) => page.locator('.drag-words');
 
 async function middleOf(element: Locator): Promise<Place> {
@@ -59,6 +60,8 @@ test('mouse: a boundary and a replica are dragged, and Escape or a wrong target 
   await expect(words(page)).toContainText('n1 is left without a replica.');
   await page.mouse.up();
   await expect(progress(page)).toContainText('n1 is left without a replica.');
+  await expect(progress(page)).not.toContainText('redis-cli');
+  await showCommands(page);
   await expect(progress(page)).toContainText('redis-cli -p 7003 CLUSTER REPLICATE');
   await expect(node(page, 'n4')).toHaveAttribute('aria-label', /replica of n2/);
 });
@@ -74,6 +77,7 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
   await expect(node(page, 'n1')).toHaveAttribute('data-slots', '0-5462');
   await expect(boundary(page, 'n1 and n2')).toBeFocused();
   await expect(page.getByText('Cancelled. Nothing was sent.')).toHaveCount(0);
+  await showCommands(page);
   await expect(progress(page)).toContainText('redis-cli --cluster reshard 127.0.0.1:7001');
 
   await page.getByRole('button', { name: 'Add a server' }).press('Enter');
@@ -199,6 +203,7 @@ test('the box with the progress is accessible, and a slide has no "+"', async ({
   await openPage(page, `${world}&autoplay=no`);
   await boundary(page, 'n1 and n2').focus();
   for (const key of ['PageDown', 'Enter']) await page.keyboard.press(key);
+  await showCommands(page);
   await expect(progress(page)).toContainText('redis-cli -p 7001 CLUSTER SETSLOT 5211 IMPORTING'); // the first with a key
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.press('p');

@@ -1,5 +1,5 @@
 // A box in a free corner of the stage, or below it: how far a reshard or a moved replica has come, or what an atomic migration
-// has moved, and the commands that were sent. It stays until it is closed, or until the next action after its end.
+// has moved, and on request the commands that were sent. It stays until it is closed, or until the next action after its end.
 // An interrupted reshard comes back when it can be finished.
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
@@ -26,10 +26,10 @@ import { outcome, tell } from '../act/gesturing';
 import type { MovedReplica } from '../act/gesturing';
 
 const OPERATOR = 'op';
-/** On a stage narrower than this (px), the box stands below it, and the commands are one press away. */
-const narrow = 900;
+/** On a stage narrower than this (px), the box stands below it. */
+const narrow = 700;
 /** Its usual size in a corner, px. */
-const room = { width: 250, height: 160 };
+const room = { width: 250, height: 100 };
 
 interface BoxProps {
   readonly layout: Layout;
@@ -52,7 +52,7 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   const { gestures: texts, labels } = useWords();
   const box = useRef<HTMLElement>(null);
   const [announced, announce] = useState('');
-  const [isOpen, open] = useState(layout.width >= narrow);
+  const [isOpen, open] = useState(false);
   const said = notes.filter((note) => typeof note === 'string');
   const whole = [spoken, ...said].join(' ');
   const { width } = layout;

@@ -37,10 +37,10 @@ function Offer({ onOpen, onDiscard, children }: OfferProps) {
       <button type="button" onClick={onOpen}>
         {texts.goBack}
       </button>
+      <p>{children}</p>
       <button type="button" className="quiet" aria-label={texts.discard} onClick={onDiscard}>
         ✕
       </button>
-      <p>{children}</p>
     </aside>
   );
 }
@@ -60,13 +60,11 @@ export function KeptRun() {
   if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');
   const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
+  const run = texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at));
   return (
     <Offer onOpen={() => goOn(kept)} onDiscard={discard}>
       <span>{versionsOf(kept)}</span>
-      <span className="kept-run">
-        {' · '}
-        {texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at))}
-      </span>
+      <span className="kept-run" title={run}>{` · ${run}`}</span>
     </Offer>
   );
 }
