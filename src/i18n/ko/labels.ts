@@ -125,7 +125,7 @@ export const labels: Labels = {
     unwritable: '쓰기 중단',
     unreadable: '읽기 중단',
     acknowledged: 'OK 받은 쓰기',
-    lost: 'OK 받고 유실',
+    lost: '유실된 쓰기',
     atRisk: '유실 위험',
     keysLost: '초기 키 유실',
     one: {},

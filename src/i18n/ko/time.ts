@@ -72,6 +72,6 @@ export const time: TimeTexts = {
   noFailover: '아직 없음',
   firstDifference: (at) => `${at}부터 달라짐`,
   kept: (run, actions, at) => `${run} · 조작 ${actions}회 · ${at}`,
-  goBack: '이전 실행으로 돌아가기',
+  goBack: '하던 실습 계속하기',
   discard: '저장된 실행 삭제',
 };

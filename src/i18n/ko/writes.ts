@@ -21,7 +21,7 @@ export const writes: WritesTexts = {
   metrics: {
     requests: () => '요청',
     acknowledged: 'OK 받은 쓰기',
-    lost: 'OK 받고 유실',
+    lost: '유실된 쓰기',
     redirects: () => '리다이렉트',
   },
   tally: {
