@@ -208,7 +208,7 @@ test('the story follows from the first chapter on, also where its opening has ju
 }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await openPage(page, '?scenario=three-masters&seed=7&speed=5');
-  await expect(page.locator('[data-chapter="redirected"]')).toBeVisible();
+  await expect(page.locator('.chapter').first()).toContainText('A cluster at work');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await expect(page.getByRole('button', { name: 'Bring n1 back' })).toBeInViewport({ ratio: 1 });
 });

@@ -16,7 +16,7 @@ test('a key is set while paused, is in the address, and survives its master', as
   await page.getByRole('button', { name: 'Kill n1' }).click();
   await expect(page.locator('[data-chip]')).toHaveCount(1);
   await jumpTo(page, 'becomes master');
-  await expect(page.locator('[data-fate]')).toContainText('Your key owner survived');
+  await expect(page.locator('[data-fate]')).toContainText('Your key "owner" survived');
   await page.reload();
   await page.getByRole('button', { name: 'Stop following owner' }).click();
   await expect(page.locator('.hs-pin')).toHaveCount(0);

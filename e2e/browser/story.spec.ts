@@ -17,3 +17,16 @@ test('in Korean a failover is told in chapters, each with its notes', async ({ p
   await chapters.last().press('Enter');
   await expect(page.locator('[data-chapter] .note').first()).toContainText(/[가-힣]/);
 });
+
+test('earlier steps are folded, except one that the reader has opened', async ({ page }) => {
+  await openPage(page, '?scenario=partition&t=14s&autoplay=no');
+  const agreed = page.locator('[data-chapter="failed"]');
+  const election = page.locator('[data-chapter="election"]');
+  await election.locator('.chapter-title').click();
+  await page.getByRole('button', { name: 'Heal the network' }).click();
+  await expect(page.locator('[data-chapter="healed"]')).toBeAttached();
+  await expect(agreed).toHaveCount(0);
+  await expect(election.locator('.notes')).toBeVisible();
+  await page.getByRole('button', { name: /^Show \d+ more steps$/ }).click();
+  await expect(agreed).toBeVisible();
+});

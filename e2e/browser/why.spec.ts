@@ -46,6 +46,6 @@ test('a chain folds the attempts at a full copy, and ends with what the scenario
     .getByRole('button', { name: /^Why\? n1 has dropped its data/ })
     .last()
     .press('Enter');
-  await expect(steps(page).last()).toContainText('the scenario restarted n1');
+  await expect(steps(page).last()).toContainText('an operator restarted n1');
   expect(await steps(page).count()).toBeLessThan(5);
 });

@@ -224,7 +224,6 @@ export type ChapterSummary =
       readonly type: 'copied';
       readonly node: string;
       readonly master: string;
-      readonly bytes: number;
       readonly done: boolean;
       readonly attempts: number;
       readonly drops: number;
@@ -380,6 +379,9 @@ export interface ChapterTexts {
   readonly at: (us: number) => string;
   /** The button that plays again from just before the last action. */
   readonly replay: string;
+  /** The button that shows the folded steps, and folds them again. */
+  readonly moreSteps: (count: number) => string;
+  readonly fewerSteps: string;
   /** Below a vote: the nodes that have voted, and those that have not answered. */
   readonly saidYes: (node: string) => string;
   readonly notAnswered: (node: string) => string;

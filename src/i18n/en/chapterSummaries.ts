@@ -313,11 +313,11 @@ export const summaries: ChapterTexts['summaries'] = {
         : isDone
           ? `${node} has copied everything from ${master}`
           : `${node} begins a full copy of ${master}${attempts > 1 ? ' again' : ''}`,
-    line: ({ master, bytes, done: isDone, attempts, drops, unreadable }) =>
+    line: ({ master, done: isDone, attempts, drops, unreadable }) =>
       sentences(
         unreadable !== undefined &&
           `Its version does not know RDB version ${unreadable.format}. ${unreadable.dropped ? 'It dropped its data before it found out.' : 'It kept its old data.'}`,
-        attempts > 1 ? `This is attempt ${number(attempts)}.` : `${number(bytes)} bytes.`,
+        attempts > 1 && `This is attempt ${number(attempts)}.`,
         drops > 0 &&
           `${master} closed the connection ${drops === 1 ? 'once' : `${number(drops)} times`} at client-output-buffer-limit.`,
         drops > 1 && !isDone && 'This will not end while writes fill that buffer during each copy.',
@@ -356,7 +356,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      `${by === 'chaos' ? 'Chaos' : by === 'world' ? 'The scenario' : 'You'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
+      `${by === 'chaos' ? 'Chaos' : by === 'you' ? 'You' : isClientName(who) ? 'A client' : 'An operator'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
     line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),

@@ -187,6 +187,8 @@ export const chapters: ChapterTexts = {
   },
   at,
   replay: 'Replay',
+  moreSteps: (steps) => `Show ${number(steps)} more steps`,
+  fewerSteps: 'Show fewer steps',
   saidYes: (node) => `${node} says yes`,
   notAnswered: (node) => `No vote from ${node} yet`,
   votes: (have, need) => `${number(have)} of ${count(need, 'vote', 'votes')} so far`,

@@ -3,7 +3,7 @@ import type { ChartTexts } from '../charts';
 
 export const charts: ChartTexts = {
   lead: 'Click an instant to go there.',
-  counting: 'The run is counted from its beginning …',
+  counting: 'Loading the charts …',
   early: 'Nothing to draw yet. Let the run play.',
   uncounted: 'Commands of redis-cli are not counted.',
   requests: 'Requests a second',

@@ -39,7 +39,7 @@ const subject = (who: string): string => (who === '-' ? '' : who);
 const begins: Readonly<Record<string, string>> = {
   you: 'You',
   chaos: 'Chaos',
-  'the scenario': 'The scenario',
+  'an operator': 'An operator',
 };
 
 export const catalogue: Catalogue = {
@@ -77,7 +77,7 @@ export const catalogue: Catalogue = {
   you: 'you',
   clientOf: (server) => `${server}’s client`,
   chaos: 'chaos',
-  scenario: 'the scenario',
+  scenario: 'an operator',
   subject,
   whole: (who, what) => `${begins[who] ?? subject(who)} ${what}`.trim(),
   also: (others) =>

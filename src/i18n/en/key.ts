@@ -6,6 +6,8 @@ import { at, count, list, number } from './format';
 
 const MOST_NAMED = 3;
 
+/** Without quotes, "Your key name" would read as the name of the key. */
+const yours = (name: string): string => `Your key ${name.startsWith('"') ? name : `"${name}"`}`;
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
@@ -88,14 +90,14 @@ export const key: KeyTexts = {
       };
     },
     promoted: ({ key: name, master, value }) => ({
-      headline: `Your key ${name} survived`,
+      headline: `${yours(name)} survived`,
       line: `${master} is its master now, and has ${value}.`,
-      aside: `Your key ${name} survived: ${master} has ${value}.`,
+      aside: `${yours(name)} survived: ${master} has ${value}.`,
     }),
     loaded: ({ key: name, master, value }) => ({
-      headline: `Your key ${name} survived`,
+      headline: `${yours(name)} survived`,
       line: `${master} has loaded ${value} from its disk.`,
-      aside: `Your key ${name} survived: ${master} has loaded ${value} from its disk.`,
+      aside: `${yours(name)} survived: ${master} has loaded ${value} from its disk.`,
     }),
     lost: (missing) => ({
       headline: `Your write to ${missing.key} is lost`,
@@ -109,14 +111,14 @@ export const key: KeyTexts = {
     }),
     undone: ({ key: name, master, now }) => {
       const line = `${has({ node: master, value: now })} What your failed script wrote is not there.`;
-      return { headline: `Your key ${name} went back`, line, aside: `Your key ${name} went back: ${line}` };
+      return { headline: `${yours(name)} went back`, line, aside: `${yours(name)} went back: ${line}` };
     },
     expired: ({ key: name, master }) => ({
-      headline: `Your key ${name} has expired`,
+      headline: `${yours(name)} has expired`,
       line: `Its time to live is over, so ${master} no longer returns it.`,
     }),
     evicted: ({ key: name, node }) => ({
-      headline: `Your key ${name} was evicted`,
+      headline: `${yours(name)} was evicted`,
       line: `${node} was over maxmemory, and removed it to free memory.`,
     }),
     absent: ({ key: name, master, slot, odd, lacked }) => ({
@@ -156,23 +158,23 @@ export const key: KeyTexts = {
       ),
     }),
     moved: ({ key: name, from, node, slot }) => ({
-      title: `Your key ${name} moved to ${node}`,
+      title: `${yours(name)} moved to ${node}`,
       line: `${from} handed it over in the move of slot ${slot}.`,
     }),
     expired: ({ key: name, value }) => ({
-      title: `Your key ${name} has expired`,
+      title: `${yours(name)} has expired`,
       line: `The time to live of ${value} ran out.`,
     }),
     evicted: ({ key: name, value, node }) => ({
-      title: `Your key ${name} was evicted`,
+      title: `${yours(name)} was evicted`,
       line: `${node} was over maxmemory, and removed ${value}. That is not a lost write.`,
     }),
     promoted: ({ key: name, value, node }) => ({
-      title: `Your key ${name} survived`,
+      title: `${yours(name)} survived`,
       line: `${node} had ${value} when it became master.`,
     }),
     loaded: ({ key: name, value, node }) => ({
-      title: `Your key ${name} survived`,
+      title: `${yours(name)} survived`,
       line: `${node} loaded ${value} from its disk.`,
     }),
     lost: ({ key: name, value, node, isOk, ttl }) => ({
@@ -192,7 +194,7 @@ export const key: KeyTexts = {
       line: `It had written to ${name} before the error, and ${node} does not roll that back.`,
     }),
     undone: ({ key: name, node }) => ({
-      title: `Your key ${name} went back`,
+      title: `${yours(name)} went back`,
       line: `Its master ${node} lacked what your failed script had written. That write was never acknowledged.`,
     }),
   },

@@ -311,11 +311,11 @@ export const summaries: ChapterTexts['summaries'] = {
   copied: {
     title: ({ node, master, done: isDone, attempts, unreadable }) =>
       `${josa(node, '이/가')} ${master}의 ${unreadable ? '전체 복사 데이터를 읽지 못했습니다' : isDone ? '데이터를 모두 복사했습니다' : `데이터 전체 복사를 ${attempts > 1 ? '다시 ' : ''}시작했습니다`}`,
-    line: ({ master, bytes, done: isDone, attempts, drops, unreadable }) =>
+    line: ({ master, done: isDone, attempts, drops, unreadable }) =>
       sentences(
         unreadable !== undefined &&
           `지원하지 않는 RDB 버전(${unreadable.format})입니다. ${unreadable.dropped ? '형식을 확인하기 전에 기존 데이터를 지웠습니다.' : '기존 데이터는 남아 있습니다.'}`,
-        attempts > 1 ? `${number(attempts)}번째 시도입니다.` : `${number(bytes)}바이트입니다.`,
+        attempts > 1 && `${number(attempts)}번째 시도입니다.`,
         drops > 0 &&
           `client-output-buffer-limit 초과로 ${josa(master, '이/가')} 연결을 ${number(drops)}번 끊었습니다.`,
         drops > 1 && !isDone && '복사 중에 쓰기가 버퍼를 채우는 한 계속 반복됩니다.',
@@ -357,7 +357,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      `${by === 'chaos' ? '카오스가 ' : by === 'world' ? '시나리오가 ' : ''}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
+      `${by === 'chaos' ? '카오스가 ' : by === 'you' ? '' : isClientName(who) ? '클라이언트가 ' : '운영자가 '}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
     line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),

@@ -191,6 +191,8 @@ export const chapters: ChapterTexts = {
   },
   at,
   replay: '다시 보기',
+  moreSteps: (steps) => `중간 과정 ${steps}개 펼치기`,
+  fewerSteps: '중간 과정 접기',
   saidYes: (node) => `${node} 찬성`,
   notAnswered: (node) => `${node} 투표 대기`,
   votes: (have, need) => `필요한 ${number(need)}표 중 ${number(have)}표`,

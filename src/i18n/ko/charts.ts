@@ -3,7 +3,7 @@ import type { ChartTexts } from '../charts';
 
 export const charts: ChartTexts = {
   lead: '원하는 시점을 누르면 그 시점으로 이동합니다.',
-  counting: '처음부터 집계하는 중…',
+  counting: '차트를 불러오는 중…',
   early: '아직 그릴 내용이 없습니다. 재생해 보세요.',
   uncounted: 'redis-cli로 보낸 명령은 집계하지 않습니다.',
   requests: '초당 요청 수',

@@ -71,7 +71,7 @@ export const catalogue: Catalogue = {
   you: '',
   clientOf: (server) => `${server}의 클라이언트`,
   chaos: '카오스',
-  scenario: '시나리오',
+  scenario: '운영자',
   subject,
   whole: (who, what) => `${subject(who)} ${what}`.trim(),
   also: (others) =>

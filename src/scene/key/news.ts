@@ -100,7 +100,8 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   const stale = staleCopy(view, notes);
   if (stale)
     return { type: 'stale', ...held, node: stale.name, old: copyOf(stale, show, acting.value).value };
-  if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master)
+  const isLatest = view.fates.every(({ n }) => n <= (fate?.n ?? 0)); // a later stale read or move ends the news
+  if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master && isLatest)
     return { type: fate.type, ...held };
   if (write.by !== master || write.hasFailed) return { type: 'holds', ...held };
   const odd = copies.find(({ name }) => name === spread.odd?.node);

@@ -57,7 +57,7 @@ export function hasCondition(
   }[condition];
 }
 
-const copied: Claim<'copied'> = ({ node, master, bytes, done, attempts, drops, unreadable }, at) => {
+const copied: Claim<'copied'> = ({ node, master, done, attempts, drops, unreadable }, at) => {
   const refused = since(at, 'copyUnreadable').findLast(({ process }) => process === node);
   const begun = since(at, 'fullResync').filter(({ process }) => process === node);
   const finished = since(at, 'replicaLinkUp').filter(
@@ -71,7 +71,6 @@ const copied: Claim<'copied'> = ({ node, master, bytes, done, attempts, drops, u
       (at.look.nodes.find(({ name }) => name === node)?.copyLoop?.attempts ?? attempts) === attempts,
     'it could not read that format':
       done || (unreadable?.format === refused?.format && unreadable?.dropped === refused?.dropped),
-    'it has that size': begun.at(-1)?.bytes === bytes,
     'it is complete, or not': done === finished.length > 0,
     'the limit was reached so often':
       since(at, 'outputLimitReached').filter(({ replica, process }) => replica === node && process === master)

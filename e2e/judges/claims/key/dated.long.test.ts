@@ -23,7 +23,7 @@ function chapters(...lines: string[]): string[] {
 const set = (words: string): string => `client c1 SET name ${words}\nrun for=1s`;
 const alone = 'standalone seed=7\nrun until=1s';
 const pair = 'replication replicas=1 seed=7\nrun until=1s';
-const expired = 'Your key name has expired / The time to live of "Ada" ran out.';
+const expired = 'Your key "name" has expired / The time to live of "Ada" ran out.';
 
 test('a SET names neither a later replica nor a later value', () => {
   const later = 'add\nnode n4 REPLICAOF 127.0.0.1 7000\nrun for=8s';
@@ -44,7 +44,7 @@ const reshard =
 
 test('a key moves with its slot, and expires on its new master', () => {
   expect(chapters(cluster, set('Ada EX 8'), reshard)).toEqual([
-    'Your key name moved to n3 / n2 handed it over in the move of slot 5798.',
+    'Your key "name" moved to n3 / n2 handed it over in the move of slot 5798.',
     expired,
     'You set name to "Ada" / It belongs to slot 5798. n2 said OK and sent a copy to n5.',
   ]);
@@ -98,6 +98,6 @@ test('the story of an evicted key ends there, although a file has an older value
     ...evict,
     'run for=1s\nkill n1\nrun for=1s',
   );
-  expect(told.join('\n')).toContain('Your key name was evicted');
+  expect(told.join('\n')).toContain('Your key "name" was evicted');
   expect(told.join('\n')).not.toContain('is lost');
 });

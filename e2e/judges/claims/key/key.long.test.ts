@@ -87,10 +87,15 @@ test.each([
     ],
     'owner is "Grace", not as on the key’s master',
   ],
-  ['a failover', [cluster, ada, failover], 'n4 is the new master / Your key owner survived: n4 has "Ada".'],
+  ['a failover', [cluster, ada, failover], 'n4 is the new master / Your key "owner" survived: n4 has "Ada".'],
   ['a loss', [cluster, ada, 'cut n1 | n4', grace, failover], 'is lost. n1 said OK to "Grace". n4 has "Ada".'],
-  ['the same value twice', [cluster, ada, 'cut n1 | n4', ada, failover], 'Your key owner survived'],
-  ['an expiry', [alone, 'client c1 SET owner Ada PX 300\nrun for=1s'], 'Your key owner has expired'],
+  ['the same value twice', [cluster, ada, 'cut n1 | n4', ada, failover], 'Your key "owner" survived'],
+  [
+    'a stale read after a failover',
+    [cluster, ada, failover, 'restart n1\nrun for=3s', 'node n1 READONLY\nnode n1 GET owner\nrun for=8s'],
+    'owner is "Ada" on n4',
+  ],
+  ['an expiry', [alone, 'client c1 SET owner Ada PX 300\nrun for=1s'], 'Your key "owner" has expired'],
   [
     'an expiry without the master’s DEL',
     [cluster, 'client c1 SET owner Ada PX 300\nrun for=0.1s\ncut n1 | n4\nrun for=1s'],
@@ -101,11 +106,11 @@ test.each([
     [cluster, ada, 'client c1 DEL owner\nrun for=1s', failover],
     'n4 has no key owner',
   ],
-  ['an eviction', [cluster, ada, evict], 'Your key owner was evicted / n1 was over maxmemory'],
+  ['an eviction', [cluster, ada, evict], 'Your key "owner" was evicted / n1 was over maxmemory'],
   [
     'an eviction before a failover',
     [cluster, ada, evict, failover, 'client c1 GET owner\nrun for=1s'],
-    'Your key owner was evicted / n1 was',
+    'Your key "owner" was evicted / n1 was',
   ],
   [
     'an eviction before the time to live ends',
@@ -142,12 +147,12 @@ test.each([
   [
     'a failed script that is not copied',
     [cluster, ada, 'cut n1 | n4', failing, failover],
-    'Your key owner went back: n4 has "Ada".',
+    'Your key "owner" went back: n4 has "Ada".',
   ],
   [
     'a failed script in a split brain',
     [cluster, ada, 'cut n1 | n2 n3 n4 n5 n6', failing, 'run until=promoted within=60s\nheal\nrun for=3s'],
-    'Your key owner went back: n4 has "Ada".',
+    'Your key "owner" went back: n4 has "Ada".',
   ],
   [
     'a failed script after a SAVE',
@@ -216,7 +221,7 @@ test.each([
 });
 
 test('a time to live that was copied survives', () => {
-  expect(told(cluster, ada, sent('EXPIRE owner 500'), failover)).toContain('Your key owner survived');
+  expect(told(cluster, ada, sent('EXPIRE owner 500'), failover)).toContain('Your key "owner" survived');
 });
 
 test('a write that has expired is not lost, even if an older value is left', () => {

@@ -76,7 +76,7 @@ test('the key goes back if a failover loses the write of a failed script', () =>
   page.act(cut);
   page.send(...failing);
   page.act({ type: 'kill', id: 'n1' }, 15_000_000);
-  expect(page.story()).toContain('Your key orders went back / Its master n4 lacked');
+  expect(page.story()).toContain('Your key "orders" went back / Its master n4 lacked');
   expect(page.story()).not.toMatch(/had acknowledged|survived|is lost/);
   expect(page.story(ko)).toContain('orders 키가 이전 상태로 돌아갔습니다');
 });
@@ -86,7 +86,7 @@ test('it also goes back in a restart without a file', () => {
   page.send(...failing);
   page.act({ type: 'kill', id: 'n1' });
   page.act({ type: 'restart', id: 'n1' }, 1_000_000);
-  expect(page.story()).toContain('Your key orders went back');
+  expect(page.story()).toContain('Your key "orders" went back');
 });
 
 test.each([

@@ -65,7 +65,7 @@ test.each([['EXPIRE Mina 500'], ['DEL Mina']])(
     page.act({ type: 'heal' });
     page.press({ type: 'seek', at: 43_000_000 });
     expect(page.titles()).toContain('Your write to Mina is lost');
-    expect(page.titles()).not.toContain('Your key Mina survived');
+    expect(page.titles()).not.toContain('Your key "Mina" survived');
   },
 );
 

@@ -4,11 +4,12 @@ import { parseConfig } from '../../../../src/engine';
 import type { Config } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { setChapterOf, setText } from '../../../../src/scene/key/chapters';
+import { fateText, setText } from '../../../../src/scene/key/chapters';
 import { commandReply } from '../../../../src/scene/key/reply';
 import { senderOf } from '../../../../src/scene/key/sender';
 import { chaptersOf } from '../../../../src/scene/story/chapters';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { entriesOf } from '../../../../src/scene/story/entries';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { openPage } from '../../picture/page';
@@ -32,14 +33,23 @@ function open(name: string, key: string) {
     },
     story(): string {
       const { notes, keyView } = page.picture();
-      const texts = chaptersOf(notes, { preset: null }).map((chapter) => {
-        const set = keyView && setChapterOf(chapter, keyView, notes);
-        return set ? setText(set, en) : chapterText(chapter, en);
-      });
+      const texts = entriesOf(chaptersOf(notes, { preset: null }), keyView, notes).map(({ of, set }) =>
+        set ? setText(set, en) : 'summary' in of ? chapterText(of, en) : fateText(of, key, en),
+      );
       return texts.map(({ title, line }) => `${title} / ${line}`).join('\n');
     },
   };
 }
+
+test('a redirected SET is told in order, and its OK once', () => {
+  const page = open('three-masters', 'name');
+  page.type('SET name Ada');
+  expect(page.story().split('\n').slice(-3)).toEqual([
+    'You sent SET name Ada / The key belongs to slot 5798.',
+    expect.stringMatching(/^n\d answers: moved to n2/),
+    'You set name to "Ada" / n2 said OK and sent a copy to n5.',
+  ]);
+});
 
 test('a cut that treats all clients alike leaves the person their client, and its slot table', () => {
   const page = open('three-masters', 'grade');
@@ -62,7 +72,7 @@ test('the story tells of another client once, and that client stays after the cu
   expect(page.sender()).toBe('c0');
   page.type('GET grade');
   expect(page.story().match(/^.*another client.*$/gm)).toEqual([
-    expect.stringMatching(/^You set grade to "B" \/ It went through another client \(c0\)/),
+    expect.stringMatching(/^You sent SET grade B \/ It went through another client \(c0\)/),
   ]);
   expect(page.story()).toContain('You sent GET grade / ');
 });

@@ -288,7 +288,7 @@ test('a client gives up after the redirect that sent it to a dead master', () =>
 test('the commands of a scenario are not called the reader’s', () => {
   const told = titles(play('upgrade', [], 6));
   expect(told).toEqual(
-    expect.arrayContaining(['The scenario sent CLUSTER FAILOVER to n4', 'n4 becomes master']),
+    expect.arrayContaining(['An operator sent CLUSTER FAILOVER to n4', 'n4 becomes master']),
   );
   expect(
     [...told, ...titles(play('atomic-migration', [], 7)), ...titles(play('reshard', [], 7))].join(),

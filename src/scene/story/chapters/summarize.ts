@@ -94,7 +94,6 @@ const copied: Summarize<'copied'> = (chapter) => {
   return {
     node: last.process,
     master: last.master,
-    bytes: last.bytes,
     done,
     attempts: last.context?.attempt ?? 1,
     drops,

@@ -1,14 +1,12 @@
-// The story of the run in chapters, in reading order; steps that are still to come are grey.
+// The story of the run in chapters, in reading order. Earlier steps are folded, and those that are still to come are grey.
 import { useState } from 'react';
 import type { Dropped } from '../../../scene/story/chapters/dropped';
-import type { ChapterTexts } from '../../../i18n/chapters';
 import { useRunState } from '../../ui/runStores';
 import { part } from '../../ui/part';
 import { useHasPrograms, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
 import type { Chapter } from '../../../scene/story/chapters';
-import { hasBegun } from '../../../scene/story/chapters/ahead';
 import type { Coming } from '../../../scene/story/chapters/ahead';
 import { NextActions } from './NextActions';
 import { NoteRow } from './NoteRow';
@@ -17,7 +15,9 @@ import { toneOfSummary } from '../../../scene/story/tone';
 import { chapterText } from '../../../scene/story/chapters/text';
 import { useChapters, useComing, useDropped, useStart } from './useChapters';
 import { useFollowing } from './useFollowing';
-import { isKeyChapter, setChapterOf, setText, withFates } from '../../../scene/key/chapters';
+import { isKeyChapter, setText } from '../../../scene/key/chapters';
+import { entriesOf, folded } from '../../../scene/story/entries';
+import type { Entry } from '../../../scene/story/entries';
 import { FateItem, WhySlot } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 
@@ -59,36 +59,43 @@ function Notes({ chapter: { notes } }: { readonly chapter: Chapter }) {
 
 interface ChapterProps {
   readonly chapter: Chapter;
-  readonly texts: ChapterTexts;
+  readonly entry: Entry;
   readonly isLast: boolean;
   /** The key whose slot it explains. */
   readonly explains: KeyView | null;
   readonly dropped: readonly Dropped[] | undefined;
+  readonly onOpen: () => void;
 }
 
-function ChapterItem({ chapter, texts, isLast, explains, dropped }: ChapterProps) {
+function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, dropped, onOpen }: ChapterProps) {
   const words = useWords();
   const [open, setOpen] = useState(false);
   const { summary, notes, at } = chapter;
-  const view = useRunState((state) => (summary.type === 'asked' ? state.keyView : null));
-  const told = useRunState((state) => (view ? state.notes : null));
-  const set = view && told && setChapterOf(chapter, view, told);
   const text = set ? setText(set, words) : chapterText(chapter, words);
   return (
     <li
       className={`chapter hs-tone-${toneOfSummary(summary)}`}
       data-chapter={summary.type}
+      data-weight={weight}
       data-last={isLast}
     >
       {notes.length === 0 ? (
         <strong className="chapter-title">{text.title}</strong>
       ) : (
-        <button type="button" className="chapter-title" aria-expanded={open} onClick={() => setOpen(!open)}>
+        <button
+          type="button"
+          className="chapter-title"
+          aria-expanded={open}
+          onClick={() => {
+            setOpen(!open);
+            onOpen();
+          }}
+        >
           {text.title}
         </button>
       )}
       <button type="button" className="chapter-time" onClick={() => standAt(at)}>
-        {texts.at(at)}
+        {words.chapters.at(at)}
       </button>
       {text.line !== '' && <p>{text.line}</p>}
       {dropped?.map(({ node, note, writes, hasLock }) => (
@@ -123,13 +130,6 @@ function ToCome({ coming: { ahead, never } }: { readonly coming: Coming }) {
   );
 }
 
-/** The first MOVED of a new client shows how a cluster works. Once there is more to tell, it is no part of the story. */
-function withoutGreeting(chapters: readonly Chapter[]): readonly Chapter[] {
-  const [first] = chapters;
-  const isGreeting = first?.summary.type === 'redirected' && first.notes[0]?.causes.length === 0; // no person asked
-  return isGreeting && hasBegun(chapters) ? chapters.slice(1) : chapters;
-}
-
 /** The last chapter of the key's last command. After a redirect that is the answer, and a small panel shows only that one. */
 function endOfKeyRequest(chapters: readonly Chapter[], view: KeyView): Chapter | undefined {
   const asked = chapters.findLast((each) => isKeyChapter(each, view));
@@ -148,13 +148,29 @@ export function Story() {
   const story = useFollowing();
   const view = useRunState((state) => state.keyView);
   const [isServed, hasPrograms] = [useIsServed(), useHasPrograms()];
+  const notes = useRunState((state) => state.notes);
+  const [showsAll, showAll] = useState(false);
+  const [opened, setOpened] = useState<readonly string[]>([]);
   if (!coming) return <div ref={story} />;
-  const entries = withFates(withoutGreeting(chapters), view);
   const explained = view && endOfKeyRequest(chapters, view);
+  const all = entriesOf(chapters, view, notes);
+  const few = folded(all, new Set([...opened, ...dropped.keys()]));
+  const entries = showsAll ? all : few;
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
       {(isServed || hasPrograms) && <Programs />}
+      {few.length < all.length && (
+        <button
+          type="button"
+          className="quiet all-steps"
+          aria-expanded={showsAll}
+          aria-controls="story"
+          onClick={() => showAll(!showsAll)}
+        >
+          {showsAll ? texts.fewerSteps : texts.moreSteps(all.length - few.length)}
+        </button>
+      )}
       <ol className="chapters" id="story">
         {start && (
           <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>
@@ -162,25 +178,23 @@ export function Story() {
             <p>{start.line}</p>
           </li>
         )}
-        {entries.map((chapter) =>
-          !('summary' in chapter) ? (
-            <FateItem
-              key={`${chapter.type} ${chapter.n}`}
-              fate={chapter}
-              of={view?.key ?? ''}
-              isLast={chapter === entries.at(-1)}
+        {entries.map((entry) => {
+          const { key, of } = entry;
+          const isLast = entry === entries.at(-1);
+          return 'summary' in of ? (
+            <ChapterItem
+              key={key}
+              chapter={of}
+              entry={entry}
+              isLast={isLast}
+              explains={of === explained ? view : null}
+              dropped={dropped.get(key)}
+              onOpen={() => setOpened([...opened, key])}
             />
           ) : (
-            <ChapterItem
-              key={chapter.key}
-              chapter={chapter}
-              texts={texts}
-              isLast={chapter === entries.at(-1)}
-              explains={chapter === explained ? view : null}
-              dropped={dropped.get(chapter.key)}
-            />
-          ),
-        )}
+            <FateItem key={key} fate={of} of={view?.key ?? ''} isLast={isLast} />
+          );
+        })}
         <ToCome coming={coming} />
       </ol>
       <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>

@@ -9,6 +9,7 @@ import type { Chapter } from '../../../scene/story/chapters';
 import { comingOf } from '../../../scene/story/chapters/ahead';
 import type { Coming, Now } from '../../../scene/story/chapters/ahead';
 import { droppedIn } from '../../../scene/story/chapters/dropped';
+import { withoutFirstRedirects } from '../../../scene/story/entries';
 import { startOf, startText } from '../../../scene/story/opening';
 import type { Opening } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
@@ -17,7 +18,7 @@ export function useChapters(): readonly Chapter[] {
   const run = useRunState((state) => state.run);
   const notes = useRunState((state) => state.notes);
   const nodes = useRunState((state) => state.nodes);
-  const noted = useMemo(() => (run ? chaptersOf(notes, run) : []), [notes, run]);
+  const noted = useMemo(() => (run ? withoutFirstRedirects(chaptersOf(notes, run)) : []), [notes, run]);
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
   const counted = useMemo(() => withLosses(noted, writesLost), [noted, writesLost]);
   return useMemo(() => withConditions(withKeyLosses(counted, nodes), nodes), [counted, nodes]);

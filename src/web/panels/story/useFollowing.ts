@@ -122,7 +122,7 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
       else if (hiddenOf(current, target) <= AIR) follows = true;
     };
     const read = ({ target }: Event) => {
-      if (target instanceof Element && target.closest('.chapter')) follows = false; // an opened chapter stays in its place
+      if (target instanceof Element && target.closest('.chapter, .all-steps')) follows = false; // an opened chapter stays in its place
       // Who has scrolled to a suggestion and taken it wants to see what comes of it.
       const taken = target instanceof Element ? target.closest('.next-acts > button') : null;
       const scroller = scrollerOf(current);
