@@ -139,8 +139,25 @@ function endOfKeyRequest(chapters: readonly Chapter[], view: KeyView): Chapter |
   return chapters.findLast(isItsAnswer) ?? asked;
 }
 
+interface AllStepsProps {
+  /** How many steps it folds. */
+  readonly count: number;
+  readonly isOpen: boolean;
+  readonly onPress: () => void;
+}
+
+function AllSteps({ count, isOpen, onPress }: AllStepsProps) {
+  const texts = useWords().chapters;
+  if (count === 0) return null;
+  return (
+    <button type="button" className="quiet all-steps" aria-expanded={isOpen} onClick={onPress}>
+      {isOpen ? texts.fewerSteps : texts.moreSteps(count)}
+    </button>
+  );
+}
+
 export function Story() {
-  const { labels, gestures, chapters: texts } = useWords();
+  const { labels, gestures } = useWords();
   const chapters = useChapters();
   const coming = useComing(chapters);
   const start = useStart(chapters, coming);
@@ -160,17 +177,7 @@ export function Story() {
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
       {(isServed || hasPrograms) && <Programs />}
-      {few.length < all.length && (
-        <button
-          type="button"
-          className="quiet all-steps"
-          aria-expanded={showsAll}
-          aria-controls="story"
-          onClick={() => showAll(!showsAll)}
-        >
-          {showsAll ? texts.fewerSteps : texts.moreSteps(all.length - few.length)}
-        </button>
-      )}
+      <AllSteps count={all.length - few.length} isOpen={showsAll} onPress={() => showAll(!showsAll)} />
       <ol className="chapters" id="story">
         {start && (
           <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>
