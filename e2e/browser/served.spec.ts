@@ -275,7 +275,6 @@ test('the terminal types at the servers, and another world leaves them alone', a
   await page.getByRole('tab', { name: 'Details' }).click();
   await expect(page.locator('.programs:not([data-brief]) li')).toHaveText([/^ioredis/]);
   await expect(page.getByRole('table', { name: 'Clients' })).toHaveCount(0); // the terminal is no program
-  await openTool(page, 'Terminal');
   client.disconnect();
 
   await page.locator('.world-door').first().click();
@@ -296,6 +295,7 @@ test('the terminal types at the servers, and another world leaves them alone', a
   await served.end();
   await button(page, 'Back to your run').click();
   await expect(page.getByText('This run stops where you left it')).toBeVisible();
+  await openTool(page, 'Terminal');
   await expect(page.locator('.panel')).toContainText('SET name');
   complaints.splice(0); // the request for the stream
 });

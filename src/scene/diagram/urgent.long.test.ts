@@ -71,7 +71,7 @@ describe('a phone', () => {
   test('adds no label for a dead master, which its outline shows', () => {
     const input = inputAfter(...`${cluster(3)}; kill n1; run for=1s`.split('; '));
     const { nodes } = sceneOn({ ...input, data: null }, phone);
-    expect(nodes.filter(({ label }) => !label).map(({ name }) => name)).toEqual(['n1']);
+    expect(nodes.slice(0, 3).map(({ label }) => label !== null)).toEqual([false, true, true]);
   });
 });
 

@@ -79,9 +79,12 @@ export const arrival = (): Promise<void> =>
 
 /** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
 export function open(opening: Opening): ConfigError | null {
-  const isOtherScenario = opening.preset !== session.front?.opening.preset && !opening.branches;
-  return openClosing(opening, isOtherScenario ? tools : ['compare']);
+  const isSameScenario = session.front ? opening.preset === session.front.opening.preset : isReload();
+  return openClosing(opening, isSameScenario ? ['compare'] : tools);
 }
+
+const isReload = (): boolean =>
+  performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
 
 /** `closed` are the tools that were about the run before it. */
 function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | null {
