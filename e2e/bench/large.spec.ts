@@ -129,6 +129,32 @@ test('the frame rate with scattered slots, at rest and in a failover', async ({ 
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', { timeout: 60_000 });
 });
 
+for (const [name, cuts] of [
+  ['flow-1000-writes', []],
+  [
+    'flow-1000-writes-split-brain',
+    [{ type: 'cut', from: ['n1', 'w1'], to: ['n2', 'n3', 's1', 's2', 's3'], oneWay: false }],
+  ],
+] as const)
+  test(`the frame rate with ${name}`, async ({ page }) => {
+    const config = parseConfig({ deployment: 'sentinel', replicas: 2, rate: 1000, reads: 0 }) as Config;
+    const at = 22_000_000 as Instant; // the ledger has all the rows that it keeps
+    const view = { playing: true, speed: 1, director: false, selection: null, panels: [] };
+    const acts = cuts.map((action) => ({ at: (at - 3_000_000) as Instant, action }));
+    await openPage(
+      page,
+      `#${await printLink({ rules: RULES, config, seed: SEED, timeline: acts, at, hash: null, view })}`,
+    );
+    await expect(page.locator('.transport')).toContainText('0:23');
+    const work = await workOf(page);
+    const before = await work();
+    const { times } = await framesFor(page, STEADY_MS);
+    report(`${name}-work-a-frame`, ((await work()) - before) / times.length, 'ms');
+    report(`${name}-frames`, rateOf(times), 'a second');
+    report(`${name}-frame-p95`, quantile(times, 0.95), 'ms');
+    await expect(page.locator('.hs-tile').first()).toBeVisible();
+  });
+
 test('frames while the rows of 120 pasted servers are simulated', async ({ page }) => {
   await openPage(page, '');
   await page.getByRole('button', { name: 'Your cluster', exact: true }).click();

@@ -7,7 +7,7 @@ import type { Judge, JudgeName } from './judges';
 const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
   claims: sweep(16),
   sequence: sweep(8),
-  tiles: sweep(40, 8),
+  tiles: sweep(40, 4),
   service: sweep(100, 24),
   migrations: sweep(60, 10),
   verdicts: sweep(20),

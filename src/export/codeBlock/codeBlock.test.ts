@@ -63,7 +63,7 @@ describe.each(Object.entries(parsers))('%s', (_, render) => {
       '5:9: hashslot: expected for=2s',
     ],
     [page('loop veiw=ring'), '3:18: hashslot: there is no option veiw'],
-    [page('view=rign'), '3:18: hashslot: view: expected ring, sequence, terminal, key, not rign'],
+    [page('view=rign'), '3:18: hashslot: view: expected ring, flow, sequence, terminal, key, not rign'],
     [page('until=promted'), '3:19: hashslot: until: expected'],
     [page('until=demoted'), '3:19: hashslot: until: no demoted comes in this transcript'],
     [page('actions="kill n1;kill n9"'), '3:35: hashslot: actions: there is no n9'],

@@ -37,6 +37,10 @@ export const data: DataTexts = {
   legend: {
     title: 'Data in the picture',
     marks: [
+      [
+        'Tiles in Flow',
+        'A server’s latest writes, the same write in the same column. Filled: others have it too. Outlined: only here. Dashed: not here yet. Amber: at risk. Struck out: lost. Pale: in a dead process. With a dot: written after a promotion.',
+      ],
       ['Keys beside a master', 'The keys in its memory: what DBSIZE answers, added up over all databases.'],
       [
         'Fine bars in the ring',

@@ -63,7 +63,7 @@ export const commands = {
         value: 'TIME',
         help: 'where a moving figure or a sequence diagram starts (a second before the first action)',
       },
-      view: { value: 'NAME', help: 'ring, or sequence for a sequence diagram (ring)' },
+      view: { value: 'NAME', help: 'ring, flow, or sequence for a sequence diagram (ring)' },
       follow: { value: 'KEY', help: 'shows the value of this key at each server' },
       lang: { value: 'CODE', help: 'en or ko (en)' },
       theme: { value: 'NAME', help: "light, dark, or auto for the reader's choice (light)" },

@@ -199,7 +199,7 @@ describe('the query', () => {
       present: fc.option(fc.boolean()),
       until: fc.option(fc.constantFrom(8_000_000, 'promoted', 'clusterDown', '+switch-master')),
       loop: fc.option(fc.boolean()),
-      view: fc.option(fc.constantFrom('ring', 'sequence', 'terminal', 'key' as const)),
+      view: fc.option(fc.constantFrom('ring', 'flow', 'sequence', 'terminal', 'key' as const)),
       controls: fc.option(fc.constantFrom(...controlSets)),
       actions: fc.option(fc.constantFrom([], ['kill n1'], ['cut n1 | n2 n3', 'client c1 SET Foo Bar'])),
       selected: fc.option(fc.constantFrom('n1', 's2')),

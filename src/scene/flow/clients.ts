@@ -98,10 +98,16 @@ function steadyKind(
   return deployment === 'cluster' && names.some(isTrafficName) ? 'again' : 'request';
 }
 
-const isRoutine = ({ client, hops }: Exchange, { masters }: PlacedClients): boolean =>
-  isTrafficName(client) &&
-  client !== CLIENTS &&
-  hops.every(({ to, how }) => masters.includes(to) && (how === 'ok' || how === 'waiting'));
+/** A workload's request that a master serves or that concerns no row; or a plain OK to a command without a key. */
+function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowRequest): boolean {
+  if (client === CLIENTS) return false;
+  if (!isTrafficName(client)) return key === null && hops.at(-1)?.answer === 'OK';
+  const roleOf = (name: string) => input.nodes.find((node) => node.name === name)?.role;
+  return (
+    hops.every(({ to, how }) => roleOf(to) === 'master' && (how === 'ok' || how === 'waiting')) ||
+    hops.every(({ to }) => roleOf(to) !== 'sentinel' && !layout.labels.has(to))
+  );
+}
 
 /** The command on one line or on two, and what became of it if that leaves room. */
 function linesOf(exchange: Exchange, { box }: PlacedClients, { input, type, measure }: FlowRequest) {
@@ -151,10 +157,11 @@ export function clientShapes(request: FlowRequest) {
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked) && layout.seats.has(asked));
   const parts = layout.clients.map((placed) => {
     const { names, masters, box } = placed;
-    const isShown = exchange !== null && placed === sender && !quiet && !isRoutine(exchange, placed);
+    const isShown = exchange !== null && placed === sender && !quiet && !isRoutine(exchange, request);
     const lineOf = (server: string) => {
       const seat = layout.seats.get(server);
-      return seat && lineTo(box, { ...seat, x: layout.sizes.node });
+      if (!seat || seat.x === layout.sizes.node) return seat && lineTo(box, seat);
+      return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
     };
     const rays = isShown ? raysAlong(exchange, lineOf) : [];
     const steady = input.nodes.filter(isServer).flatMap((node): RayShape[] => {

@@ -100,7 +100,7 @@ function drawClients(layers: Layers, clients: readonly ClientShape[], { type }: 
 
 export function drawFlow(layers: Layers, scene: FlowScene, brush: Brush): void {
   drawGround(layers.ground, scene, brush);
-  drawStrips(layers.segments, scene.strips, brush);
+  drawStrips(layers.segments, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
   drawWalls(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
   drawRays(layers.rays, scene, brush);

@@ -13,7 +13,7 @@ import type { FlowLayout, PlacedIsland, PlacedRow } from './places';
 import { route } from './routes';
 import { MOST_SERVERS, foremost, islandsOf, shownServers } from './rows';
 import type { Island, Row } from './rows';
-import { pitchesOn, sizesOf } from './sizes';
+import { NAMED_RADIUS, pitchesOn, sizesOf } from './sizes';
 import type { Sizes } from './sizes';
 
 /** The key field covers so much of the bottom left corner, px. A low stage cannot spare it. */
@@ -33,7 +33,7 @@ function stack(islands: readonly Island[], { size: { width, height }, type, inpu
   const weight = islands.flatMap(({ rows }) => rows).reduce((sum, row) => sum + weightOf(row), 0);
   const room = height - line - 6 - foot;
   const isAmple = room / weight > line * 4.5;
-  const [pad, gap] = [isAmple ? line * 0.5 : 3, line * (isAmple ? 2.2 : 1.2)];
+  const [pad, gap] = [room / weight > line * 3.8 ? line * 0.5 : 3, line * (isAmple ? 2.2 : 1.2)];
   const fixed = islands.length * 2 * pad + (islands.length - 1) * gap;
   const pitch = Math.max(12, Math.min(pitchesOn(width, type)[1], (room - fixed) / weight));
   let y = line + 6 + Math.max(0, room - fixed - pitch * weight) * 0.45;
@@ -57,7 +57,7 @@ const isFront = (node: NodeView): boolean =>
 function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
   const isShared = weightOf(row) < 1;
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
-  const small = Math.min(sizes.replica, Math.max(type.facts, room / row.nodes.length / 2.6));
+  const small = Math.min(sizes.replica, Math.max(type.facts * NAMED_RADIUS, room / row.nodes.length / 2.6));
   const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
   const nodes =
     row.kind === 'disk' ? [] : foremost(row.nodes, Math.max(3, Math.floor(room / (small * 2.6))), input);
@@ -93,14 +93,27 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
   return { placed, seats };
 }
 
-function labelAt({ label: box }: PlacedRow, lines: number): Label {
+/** It asks for both lines. A low row joins them. */
+function labelAt({ label: box }: PlacedRow): Label {
   const [x, y] = [box.left, (box.top + box.bottom) / 2];
-  return { anchor: 'start', beside: false, x, y, extent: box.right - box.left, lines, box };
+  return { anchor: 'start', beside: false, x, y, extent: box.right - box.left, lines: 2, box };
 }
 
 /** Where a row has no room below its label, the value of the followed key stands at the end of its strip. */
 const chipRoom = ({ input, type }: Arranging, sizes: Sizes, pitch: number): number =>
   input.key?.chips.length && sizes.isWide && pitch < type.line * 4.6 ? type.mono * 9 : 0;
+
+/** What buttons and the words of messages should leave in sight: strips with their notes, other rows' labels, and the arrows. */
+function takenBy(rows: readonly PlacedRow[], sizes: Sizes, { type }: Arranging): Box[] {
+  const { hasNotes, isWide, node, master } = sizes;
+  const levels = rows.flatMap(({ kind, y }) => (kind === 'server' ? y : []));
+  const below = hasNotes && isWide ? type.line + 8 : 0;
+  return [
+    ...rows.flatMap(({ strip }) => (strip ? { ...strip, bottom: strip.bottom + below } : [])),
+    ...rows.flatMap(({ kind, label }) => (kind === 'server' ? [] : label)),
+    { left: node - master * 1.35 - 12, right: node + 6, top: levels[0] ?? 0, bottom: levels.at(-1) ?? 0 },
+  ];
+}
 
 function roomForServers({ input, size, type }: Arranging): number {
   const rows = (size.height - type.line - 16) / pitchesOn(size.width, type)[0];
@@ -131,7 +144,7 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
   const chips = chipRoom(request, sizes, pitch);
   const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
   const columns = Math.max(3, Math.floor(length / (Math.max(sizes.tile, type.facts * 1.6) + sizes.gap)));
-  const named = Math.min(columns, Math.floor(length / (type.mono * 4.6 + sizes.gap)));
+  const named = Math.min(columns, Math.floor(length / (type.mono * (sizes.isWide ? 5.6 : 4) + sizes.gap)));
   const middle = { x: (sizes.strip + sizes.right) / 2, y: size.height / 2 };
   const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
   return {
@@ -139,18 +152,11 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
     geometry: { ...middle, ...noRing, masterRadius: sizes.master, replicaRadius: sizes.replica },
     seats,
     labels: new Map(
-      rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row, sizes.lines)]] : [])),
+      rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row)]] : [])),
     ),
     detail: 'labels',
     route,
-    taken: [
-      ...strips.map((box) => ({
-        ...box,
-        bottom: box.bottom + (sizes.hasNotes && sizes.isWide ? type.line + 8 : 0),
-      })),
-      ...rows.flatMap(({ kind, label }) => (kind === 'server' ? [] : label)),
-      ...clients.map(({ box }) => box),
-    ],
+    taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box)],
     tiles: { servers: shown.map(({ name }) => name), columns, named, keys: NAMED_KEYS },
     sizes,
     islands,

@@ -47,16 +47,33 @@ function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
     rows.flatMap((row, at): StrokeShape[] => {
       const above = rows[at - 1];
       if (!above || shardOf(above) === shardOf(row)) return [];
-      const y = isWide ? above.y + (row.y - above.y) * 0.66 : row.label.top - 1;
+      const y = isWide ? above.y + (row.y - above.y) * 0.58 : row.label.top - 1;
       return [{ kind: 'rule', path: `M${rounded(label)},${rounded(y)}H${rounded(right)}`, tone: 'quiet' }];
     }),
   );
 }
 
+/** In a low row, a state that matters follows the role on its line. */
+function onOneLine(node: NodeShape, { layout, type, measure }: FlowRequest): NodeShape {
+  const place = layout.labels.get(node.name);
+  const [role, state] = node.label?.lines ?? [];
+  if (layout.sizes.lines > 1 || !place || !node.label || !role) return node;
+  const aside = `${role.text.replace(role.aside ?? '', '')} · `;
+  const fits = (text: string) =>
+    measure(aside, 'plain', type.facts) + measure(text, 'strong', type.title) <= place.extent;
+  const line =
+    !state || state.tone === 'quiet'
+      ? role
+      : fits(state.text)
+        ? { ...state, text: aside + state.text, aside }
+        : state;
+  return { ...node, label: { ...node.label, y: place.y, lines: [line] } };
+}
+
 export function flowScene(request: FlowRequest): FlowScene {
   const { input, layout, head } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
-  const nodes: readonly NodeShape[] = withSpokenChips(nodeShapes(request), input.key);
+  const nodes = withSpokenChips(nodeShapes(request), input.key).map((node) => onOneLine(node, request));
   const links = linkShapes(input, layout, head);
   const filled = rows.flatMap((row) =>
     [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
@@ -81,6 +98,7 @@ export function flowScene(request: FlowRequest): FlowScene {
     clients,
     islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
     strips,
+    tilesTravel: input.playing || input.data?.tiles?.isNamed === true,
     texts: [...captionOf(strips, request), ...words.flatMap(({ texts }) => texts)],
     strokes: [...rulesOf(request), ...words.flatMap(({ strokes }) => strokes)],
   };

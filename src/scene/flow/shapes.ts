@@ -67,6 +67,8 @@ export interface FlowScene extends Scene {
   /** Empty unless the network is partitioned. */
   readonly islands: readonly Box[];
   readonly strips: readonly StripShape[];
+  /** A paused run shows a person's own writes arrive, but not the bundles that a jump brings. */
+  readonly tilesTravel: boolean;
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];
   readonly clients: readonly ClientShape[];

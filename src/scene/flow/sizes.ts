@@ -28,6 +28,9 @@ export interface Sizes {
 
 const within = (least: number, value: number, most: number): number => Math.max(least, Math.min(value, most));
 
+/** A node of this radius has room for its name, in sizes of the letters. */
+export const NAMED_RADIUS = 1.14;
+
 /** In sizes of the letters. */
 const widths = { client: 24, wide: 46, roomy: 64, most: 84 };
 
@@ -35,7 +38,7 @@ export const isWide = (width: number, { facts }: TypeScale): boolean => width >=
 
 /** The least and the greatest height of a row, px. */
 export const pitchesOn = (width: number, type: TypeScale): readonly [number, number] => [
-  type.line + (isWide(width, type) ? 14 : 18),
+  type.facts * (isWide(width, type) ? 3 : 2.75),
   type.facts * 8.6,
 ];
 
@@ -48,7 +51,7 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, word: num
   const client =
     width < widths.client * em ? 0 : Math.max(word + em * 0.9, em * (isRoomy ? 7.4 : wide ? 6.4 : 5));
   const largest = em * (wide ? 2.2 : 1.8);
-  const master = Math.min(largest, Math.max(pitch * 0.29, Math.min(13, pitch * 0.36)));
+  const master = Math.min(largest, Math.max(pitch * 0.29, Math.min(em * NAMED_RADIUS, pitch * 0.38)));
   const node = left + client + em * (isRoomy ? 5 : wide ? 3.2 : client > 0 ? 2.3 : 1.4) + master;
   const label = node + master * 1.2 + (wide ? em * 0.8 : 6);
   const tile = Math.round(
@@ -62,7 +65,7 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, word: num
     client,
     node,
     master,
-    replica: Math.max(master * 0.82, Math.min(master, 12)),
+    replica: Math.max(master * 0.82, Math.min(master, em * NAMED_RADIUS)),
     label,
     lines: pitch >= (wide ? 2 * line + 4 : tile + 3 * line + 16) ? 2 : 1,
     strip: wide ? label + em * (isRoomy ? 13 : 11.5) : label,

@@ -65,7 +65,7 @@ function tileShapes(row: TileRow, strip: Box, view: TilesView, request: FlowRequ
   const all = view.rows.flatMap(({ tiles }) => tiles.map(({ column }) => column));
   const [first, last] = [all.includes(0) ? 0 : 1, Math.max(0, ...all)];
   const columns = Math.max(last + 1, (view.isNamed ? layout.tiles?.named : layout.tiles?.columns) ?? 1);
-  const widest = view.isNamed ? type.mono * 6 : Math.max(side, type.facts * 1.6);
+  const widest = view.isNamed ? type.mono * 6.6 : Math.max(side, type.facts * 1.6);
   const step = Math.min(widest + gap, layout.stripLength / columns);
   const isDead =
     !row.isDisk && input.nodes.some(({ name, process }) => name === row.name && process === 'dead');

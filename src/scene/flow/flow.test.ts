@@ -1,0 +1,137 @@
+// Flow at the end of short runs: its tiles as text, and that everything has room on any stage.
+import { expect, test } from 'vitest';
+import { create, createTileReader } from '../../engine';
+import type { Simulation } from '../../engine';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { boxesOf } from '../diagram/gaps';
+import { boxAround, overlaps } from '../diagram/geometry';
+import { createStaging, updateStaging } from '../diagram/staging';
+import { inputOf } from '../diagram/testdata/played';
+import { roughly, typeScale } from '../diagram/type';
+import { flow } from '.';
+import type { FlowScene } from './shapes';
+
+function after(...lines: readonly string[]): Simulation {
+  const script = parseTranscript(lines.join('\n'));
+  const made: Simulation[] = [];
+  const done = isMistake(script)
+    ? script
+    : runTranscript(script, {
+        create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
+      });
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  return made[0] as Simulation;
+}
+
+function flowOf(simulation: Simulation, size = { width: 1060, height: 670 }, words = en): FlowScene {
+  const texts = simulation.config.deployment === 'cluster' ? words.stage : words.slotless.stage;
+  const input = { ...inputOf(simulation), texts, playing: false, processes: simulation.processes };
+  const staging = createStaging(size, roughly, flow);
+  const wanted = updateStaging(staging, input, 0).scene.layout.tiles;
+  const { nodes } = simulation.survey();
+  const tiles = wanted && simulation.read(({ run }) => createTileReader()(run, nodes, wanted, false));
+  return updateStaging(staging, { ...input, data: input.data && { ...input.data, tiles } }, 0)
+    .scene as FlowScene;
+}
+
+const told = ({ strips }: FlowScene): string[] =>
+  strips.map(
+    ({ key, tiles }) =>
+      `${key}: ${tiles.map(({ text, state, hasDot }) => `${text} ${state}${hasDot ? ' dot' : ''}`.trim()).join(', ')}`,
+  );
+
+const set = (key: string): string => `client c1 SET ${key} 1\nrun for=1s`;
+const pair = ['replication replicas=1 seed=7 rate=0', 'run until=1s', set('a'), 'cut n1 | n2', set('b')];
+
+test('[W16] a write that no replica has is only on its master, and is lost with it', () => {
+  expect(told(flowOf(after(...pair)))).toEqual(['n1: a copied, b only-here', 'n2: a copied, missing']);
+  const scene = flowOf(
+    after(
+      ...pair,
+      'kill n1',
+      'run for=1s',
+      'node n2 REPLICAOF NO ONE',
+      'run for=1s',
+      'node n2 SET c 1',
+      'run for=1s',
+    ),
+  );
+  expect(told(scene)).toEqual(['n1: missing, b lost', 'n2: a only-here, c only-here dot']);
+  const [old, promoted] = scene.strips.map(({ tiles }) => tiles.map(({ x }) => x));
+  expect(old).toEqual(promoted);
+});
+
+test('[W16] a single server has its memory above its disk', () => {
+  const simulation = after(
+    'standalone seed=7 rate=0',
+    'run until=1s',
+    set('a'),
+    'node n1 SAVE',
+    'run for=1s',
+    set('b'),
+  );
+  expect(told(flowOf(simulation))).toEqual(['n1: a copied, b only-here', 'n1 disk: a copied, missing']);
+});
+
+const split = after(
+  'sentinel replicas=2 down-after-milliseconds=1000 rate=50 reads=0% seed=7',
+  'run until=2s',
+  'cut n1 w1 | n2 n3 s1 s2 s3',
+  'run for=4s',
+);
+
+test('[W16] a partition is two islands, its tiles add up to the counter, and reading them changes nothing', () => {
+  const before = split.checkpoint();
+  const { islands, strips, clients } = flowOf(split);
+  const atRisk = strips.flatMap(({ tiles }) => tiles.filter(({ state }) => state === 'at-risk'));
+  expect([islands.length, clients.map(({ names }) => names)]).toEqual([2, [['w1']]]);
+  expect(atRisk.length).toBeGreaterThan(3);
+  expect(atRisk.reduce((sum, { writes }) => sum + writes, 0)).toBe(split.survey().totals.writesAtRisk);
+  expect(split.checkpoint()).toEqual(before);
+});
+
+const large = after(
+  'cluster masters=15 replicas=1 seed=7 rate=50',
+  'run until=500ms',
+  'kill n2',
+  'run for=100ms',
+);
+
+test('a large cluster shows the shard in trouble, and the other masters in one row', () => {
+  const { strips, nodes, texts } = flowOf(large);
+  expect(strips.map(({ key }) => key)).toEqual(['n2', 'n17']);
+  expect([nodes.length, texts.at(-1)?.text]).toEqual([16, '14 other masters']);
+});
+
+const cluster = after('cluster masters=3 replicas=1 seed=7 rate=100 reads=0%', 'run until=1s');
+
+test.for([
+  [320, 300],
+  [390, 340],
+  [530, 480],
+  [760, 440],
+  [1900, 900],
+] as const)('on a stage of %i by %i nothing lies on anything else, or outside', ([width, height]) => {
+  const letters = { type: typeScale(width, 'light'), measure: roughly };
+  for (const [at, simulation] of [split, large, cluster].entries()) {
+    const { nodes, strips, clients } = flowOf(simulation, { width, height }, at % 2 === 0 ? ko : en);
+    const boxes = [
+      ...nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, letters) : [])]),
+      ...strips.flatMap(({ tiles }) =>
+        tiles.map(({ x, y, ...size }) => ({
+          left: x,
+          top: y,
+          right: x + size.width,
+          bottom: y + size.height,
+        })),
+      ),
+      ...clients.map(({ box }) => box),
+    ].map((box) => ({ ...box, bottom: box.bottom - 0.01 }));
+    expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
+    expect(
+      boxes.filter((box) => box.left < 0 || box.top < 0 || box.right > width || box.bottom > height),
+    ).toEqual([]);
+  }
+});
