@@ -49,7 +49,7 @@ test('the four are chosen from one place, and keep seed and workload; only a clu
     await expect(page.getByLabel('Seed')).toHaveValue('11');
     await page.keyboard.press('Escape');
   }
-  await expect(page.locator('.hs-number').first()).toBeHidden();
+  await expect(page.locator('.hs-stage')).toHaveAttribute('data-view', 'flow');
   await expect(node(page, 'n1')).toHaveAttribute('data-slots', '');
   await expect(page.locator('.counters')).toContainText('without service');
   await expect(page.locator('.panels')).not.toContainText(/slot/i);
@@ -131,7 +131,7 @@ test('sentinel: sdown, odown, a leader, a promotion, and the client is led there
   await button(page, 'Play').click();
   await expect(page.locator('[data-node^="n"][data-role="master"][data-process="up"]')).toHaveCount(1, told);
   await expect(sentence(page)).toContainText('is the new master', told);
-  await expect(page.locator('.hs-client')).toContainText(/GET|SET/, told); // led to the new master by a sentinel
+  await expect(page.locator('.hs-ray-again:not([data-server="n1"])')).toHaveCount(1, told); // led to the new master by a sentinel
   for (const id of ['s1', 's2', 's3'])
     await expect(node(page, id)).not.toHaveAttribute('data-follows', 'n1', told);
   expect(await seriousViolations(page)).toEqual([]);

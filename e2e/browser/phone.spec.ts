@@ -33,7 +33,7 @@ for (const lang of ['en', 'ko']) {
   });
 
   test(`the label of a sentinel stands near it: ${lang}`, async ({ page }) => {
-    await openPage(page, `?scenario=sentinel&autoplay=no&lang=${lang}`);
+    await openPage(page, `?scenario=sentinel&view=ring&autoplay=no&lang=${lang}`);
     await expect(page.locator('.hs-label')).toHaveCount(6);
     for (const name of ['s1', 's2', 's3']) expect(await gapToLabel(page, name), name).toBeLessThan(36);
     const kill = page.locator('.scene').getByRole('button', { name: /^(Kill n1|n1 강제 종료)$/ });
@@ -49,7 +49,7 @@ for (const lang of ['en', 'ko']) {
 
   test(`two worlds have whole words in their centres: ${lang}`, async ({ page }) => {
     const centres = page.locator('.hs-client');
-    await openPage(page, `?scenario=sentinel&compare=three-masters&autoplay=no&lang=${lang}`);
+    await openPage(page, `?scenario=sentinel&compare=three-masters&view=ring&autoplay=no&lang=${lang}`);
     await expect(centres).toHaveText([/^GET[^…]*$/, /^GET[^…]*$/]);
     await openPage(page, `?scenario=three-masters&compare=guarded&t=0s&autoplay=no&lang=${lang}`);
     await expect(centres).toHaveText([/^[^…]+$/, /^[^…]+$/]);

@@ -264,7 +264,7 @@ test('the terminal types at the servers, and another world leaves them alone', a
   await expect(page.locator('.stage-frame')).not.toContainText('frozen');
   for (const type of ['freeze', 'thaw']) await served.act({ type, id: 'n1' });
   await expect(page.locator('.stage-frame')).toContainText('frozen');
-  await button(page, 'Ring').click();
+  await button(page, 'Flow').click();
   await openTool(page, 'Terminal');
   const line = page.locator('.panel').getByRole('textbox').first();
   await expect(page.locator('.panel')).toContainText(`${served.ports[0]}>`);
@@ -370,14 +370,14 @@ test('a click on a busy arrow opens the link, and the page stays live', async ({
   client.disconnect();
 });
 
-test('the middle of the ring chooses the program for a cut', async ({ page, serve }) => {
+test('the box of the clients chooses the program for a cut', async ({ page, serve }) => {
   const served = await serve('--deployment', 'replication');
   const client = new Redis(served.ports[0] ?? 0);
   await client.set('user:7', 'Ada');
   await watch(page, served.address);
   await openTool(page, 'Network');
   await expect(page.locator('.hs-picking')).toBeAttached();
-  await page.locator('.hs-client circle').first().click({ force: true }); // through the layer above it
+  await page.locator('.hs-client rect').first().click({ force: true }); // through the layer above it
   await expect(page.locator('.network-chosen strong')).toHaveText('clients');
   client.disconnect();
 });

@@ -21,6 +21,8 @@ const FIELD = 58;
 const LOW = 400;
 /** A row of sentinels has no strip, and is so much lower than a server's. */
 const SHORT = 0.8;
+/** From one node of a shared row to the next, in radii. */
+const SPACING = 2.4;
 /** How many keys a click on a tile names. */
 const NAMED_KEYS = 3;
 
@@ -57,16 +59,16 @@ const isFront = (node: NodeView): boolean =>
 function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
   const isShared = weightOf(row) < 1;
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
-  const small = Math.min(sizes.replica, Math.max(type.facts * NAMED_RADIUS, room / row.nodes.length / 2.6));
+  const small = Math.min(sizes.replica, Math.max(type.facts * NAMED_RADIUS, room / row.nodes.length / SPACING));
   const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
   const nodes =
-    row.kind === 'disk' ? [] : foremost(row.nodes, Math.max(3, Math.floor(room / (small * 2.6))), input);
+    row.kind === 'disk' ? [] : foremost(row.nodes, Math.max(3, Math.floor(room / (small * SPACING))), input);
   return nodes.map((node, at) => ({
     name: node.name,
     shard: shardOf(node),
     angle: 0,
     front: isFront(node),
-    x: sizes.node + at * small * 2.6,
+    x: sizes.node + at * small * SPACING,
     y,
     r: r(node),
   }));
