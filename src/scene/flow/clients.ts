@@ -115,6 +115,12 @@ function linesOf(exchange: Exchange, { box }: PlacedClients, { input, type, meas
   const cut = (text: string): string => shortened(text, room, 'mono', type.mono, measure);
   const [verb = '', key] = exchange.text.split(' ');
   const { kind, text, tone } = detailOf(exchange, input.texts);
+  if (kind === 'seeks') {
+    const at = text.lastIndexOf(' ');
+    const halves =
+      measure(text, 'plain', type.mono) <= room || at < 0 ? [text] : [text.slice(0, at), text.slice(at + 1)];
+    return { lines: halves.map((half) => ({ text: half, kind: 'detail' as const })), tone };
+  }
   const hasDetail = text !== '' && kind !== 'slot' && measure(text, 'plain', type.mono) <= room;
   const oneLine = [exchange.text, `${verb} ${key}`].find((each) => key !== undefined && cut(each) === each);
   const command = oneLine ? [oneLine] : hasDetail || key === undefined ? [verb] : [verb, key];
@@ -135,7 +141,7 @@ function pillOf(
   const { type, measure, layout } = request;
   const hop = answeredHop(exchange);
   const ray = rays.findLast(({ server, key }) => server === hop?.to && key.endsWith('back'));
-  if (!hop || !ray) return [];
+  if (!hop || !ray || detailOf(exchange, request.input.texts).kind === 'seeks') return [];
   const room = layout.sizes.node - layout.sizes.master - box.left - type.mono * 1.6;
   const widthOf = (lines: readonly string[]): number =>
     Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
@@ -160,7 +166,8 @@ export function clientShapes(request: FlowRequest) {
     const isShown = exchange !== null && placed === sender && !quiet && !isRoutine(exchange, request);
     const lineOf = (server: string) => {
       const seat = layout.seats.get(server);
-      if (!seat || seat.x === layout.sizes.node) return seat && lineTo(box, seat);
+      const { node: x } = layout.sizes;
+      if (!seat || seat.x === x || seat.shard < 0) return seat && lineTo(box, { ...seat, x }); // sentinels are asked as a row
       return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
     };
     const rays = isShown ? raysAlong(exchange, lineOf) : [];

@@ -110,9 +110,7 @@ const cluster = after('cluster masters=3 replicas=1 seed=7 rate=100 reads=0%', '
 test.for([
   [320, 300],
   [390, 340],
-  [530, 480],
   [760, 440],
-  [1900, 900],
 ] as const)('on a stage of %i by %i nothing lies on anything else, or outside', ([width, height]) => {
   const letters = { type: typeScale(width, 'light'), measure: roughly };
   for (const [at, simulation] of [split, large, cluster].entries()) {

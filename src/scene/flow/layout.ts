@@ -36,7 +36,10 @@ function stack(islands: readonly Island[], { size: { width, height }, type, inpu
   const room = height - line - 6 - foot;
   const isAmple = room / weight > line * 4.5;
   const [pad, gap] = [room / weight > line * 3.8 ? line * 0.5 : 3, line * (isAmple ? 2.2 : 1.2)];
-  const fixed = islands.length * 2 * pad + (islands.length - 1) * gap;
+  /** The note of an island's last strip has to stay on the island. */
+  const tailOf = ({ rows }: Island): number =>
+    islands.length > 1 && rows.at(-1)?.kind === 'server' ? line * 0.5 : 0;
+  const fixed = islands.reduce((sum, island) => sum + 2 * pad + tailOf(island) + gap, -gap);
   const pitch = Math.max(12, Math.min(pitchesOn(width, type)[1], (room - fixed) / weight));
   let y = line + 6 + Math.max(0, room - fixed - pitch * weight) * 0.45;
   const stacked = islands.map((island) => {
@@ -46,7 +49,7 @@ function stack(islands: readonly Island[], { size: { width, height }, type, inpu
       row,
       y: (y += weightOf(row) * pitch) - (weightOf(row) * pitch) / 2,
     }));
-    y += pad + gap;
+    y += pad + tailOf(island) + gap;
     return { ...island, rows, top, bottom: y - gap };
   });
   return { pitch, stacked };
@@ -59,7 +62,10 @@ const isFront = (node: NodeView): boolean =>
 function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
   const isShared = weightOf(row) < 1;
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
-  const small = Math.min(sizes.replica, Math.max(type.facts * NAMED_RADIUS, room / row.nodes.length / SPACING));
+  const small = Math.min(
+    sizes.replica,
+    Math.max(type.facts * NAMED_RADIUS, room / row.nodes.length / SPACING),
+  );
   const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
   const nodes =
     row.kind === 'disk' ? [] : foremost(row.nodes, Math.max(3, Math.floor(room / (small * SPACING))), input);

@@ -7,12 +7,12 @@ import type { StripShape, TileShape } from '../../scene/flow/shapes';
 export function tileAt(target: Element, before: PickedTile | null): PickedTile | null {
   const [row, element] = [target.closest('.hs-strip'), target.closest('.hs-tile')];
   if (!row) return null;
-  const { key: strip, tiles } = select<Element, StripShape>(row).datum();
+  const { key: strip, tiles, box } = select<Element, StripShape>(row).datum();
   const at = tiles.findIndex(({ key }) => key === before?.key);
   const tile = element
     ? select<Element, TileShape>(element).datum()
     : tiles[(at < 0 ? tiles.length : at) - 1];
   if (!tile || tile.key === before?.key) return null;
-  const { key, told, x, y, width, height } = tile;
-  return { strip, key, told, box: { left: x, top: y, right: x + width, bottom: y + height } };
+  const { key, told, x, width } = tile;
+  return { strip, key, told, box: { ...box, left: x, right: x + width } };
 }
