@@ -70,6 +70,19 @@ function onOneLine(node: NodeShape, { layout, type, measure }: FlowRequest): Nod
   return { ...node, label: { ...node.label, y: place.y, lines: [line] } };
 }
 
+const noRing = {
+  segments: [],
+  migrations: [],
+  zones: [],
+  spokes: [],
+  tags: [],
+  data: null,
+  mark: null,
+  pin: null,
+  client: null,
+  centre: { idle: true, lines: [], tone: 'quiet' },
+} as const;
+
 export function flowScene(request: FlowRequest): FlowScene {
   const { input, layout, head } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
@@ -85,8 +98,7 @@ export function flowScene(request: FlowRequest): FlowScene {
   ];
   const { clients, rays, pills } = clientShapes(request);
   return {
-    ...{ segments: [], migrations: [], zones: [], spokes: [], tags: [] },
-    ...{ data: null, mark: null, pin: null, client: null, centre: { idle: true, lines: [], tone: 'quiet' } },
+    ...noRing,
     layout,
     nodes,
     links,

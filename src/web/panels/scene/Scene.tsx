@@ -75,6 +75,15 @@ function usePressed() {
   return { pressed, close, onPress };
 }
 
+/** Measured before the first layout, so that the ring does not shrink when the field gets a row. */
+function useFirstWidth() {
+  const [firstWidth, setFirstWidth] = useState(innerWidth);
+  const measure = useCallback((scene: HTMLElement | null) => {
+    if (scene) setFirstWidth(scene.clientWidth);
+  }, []);
+  return { firstWidth, measure };
+}
+
 /** The layout, with the field and its reply among what the red button should leave in sight. */
 function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layout & Pick<Places, 'shown'> {
   if (!hasCorner(layout)) return layout;
@@ -88,11 +97,7 @@ export function Scene(props: Props) {
   const isStoryHidden = useStepScene((step) => step.isStoryHidden);
   const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
-  // Measured before the first layout, so that the ring does not shrink when the field gets a row.
-  const [firstWidth, setFirstWidth] = useState(innerWidth);
-  const measure = useCallback((scene: HTMLElement | null) => {
-    if (scene) setFirstWidth(scene.clientWidth);
-  }, []);
+  const { firstWidth, measure } = useFirstWidth();
   const [reply, setReply] = useState(0);
   const { pressed, close, onPress } = usePressed();
   const isBeside = useRunStores() === beside;
@@ -100,6 +105,7 @@ export function Scene(props: Props) {
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const hasField = field && !isJudged && !isEmpty;
+  const stage = { looks, isFlow, onPress, onLayout: setLayout, hasField: hasField || isBeside };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
     <div
@@ -123,16 +129,7 @@ export function Scene(props: Props) {
       </div>
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>
         {isSeen && <Eyes />}
-        <ErrorBoundary>
-          {view ?? (
-            <Stage
-              {...{ looks, isFlow }}
-              hasField={hasField || isBeside}
-              onLayout={setLayout}
-              onPress={onPress}
-            />
-          )}
-        </ErrorBoundary>
+        <ErrorBoundary>{view ?? <Stage {...stage} />}</ErrorBoundary>
         {!isBeside && <FirstPicture isLive={layout !== null || Boolean(view)} />}
         {acts === true && !isSeen && places && (
           <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />
