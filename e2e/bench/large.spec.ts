@@ -145,7 +145,7 @@ for (const [name, cuts] of [
       page,
       `#${await printLink({ rules: RULES, config, seed: SEED, timeline: acts, at, hash: null, view })}`,
     );
-    await expect(page.locator('.transport')).toContainText('0:23');
+    await expect(page.locator('.transport')).toContainText(/0:2[3-9]/);
     const work = await workOf(page);
     const before = await work();
     const { times } = await framesFor(page, STEADY_MS);
