@@ -3,6 +3,8 @@ import { isMistake } from '../runs/transcript';
 import type { OpenQuestion } from './answers';
 import type { Block, Challenge, DeadEnd, Lesson, Part, Step, WrittenFact } from './lesson';
 import { WrongLine } from './outline';
+import { bestOf } from './puzzle';
+import type { OpenPuzzle } from './puzzle';
 import type { Rotation } from './rotate';
 import { scriptOfBlocks } from './script';
 
@@ -14,6 +16,7 @@ export type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
   solution: Block | null;
   buttons: Block[];
   deadEnds: DeadEnd[];
+  puzzle: OpenPuzzle | null;
   /** A do block is still to come, or has come. */
   hasEvent: boolean;
 };
@@ -86,7 +89,8 @@ const hasContent = ({ text, question, does, goal, hints, solution }: OpenStep): 
   does !== null ||
   solution !== null;
 
-function finishStep({ goal, hints, solution, buttons, deadEnds, hasEvent: _, ...step }: OpenStep): Step {
+function finishStep(open: OpenStep): Step {
+  const { goal, hints, solution, buttons, deadEnds, puzzle, hasEvent: _, ...step } = open;
   const { line, question, does } = step;
   if (question && !question.answers.some(({ isRight }) => isRight))
     throw wrongAt(line, 'the question of this step has no right answer: mark it with *');
@@ -94,7 +98,7 @@ function finishStep({ goal, hints, solution, buttons, deadEnds, hasEvent: _, ...
     throw wrongAt(line, 'a step has a question or a task; --- begins another step');
   if (goal.length > 0 && !solution)
     throw wrongAt(line, 'a goal needs a solution, which shows that it can be reached');
-  if (goal.length === 0 && (solution || hints.length + buttons.length + deadEnds.length > 0))
+  if (goal.length === 0 && (solution || puzzle || hints.length + buttons.length + deadEnds.length > 0))
     throw wrongAt(line, 'hints and a solution need a goal: a block that begins with ```goal');
   for (const button of buttons) check(button);
   const challenge: Challenge | null = solution && {
@@ -103,6 +107,7 @@ function finishStep({ goal, hints, solution, buttons, deadEnds, hasEvent: _, ...
     solution,
     ...(buttons.length > 0 && { buttons: buttons.flatMap(({ lines }) => lines) }),
     ...(deadEnds.length > 0 && { deadEnds }),
+    ...(puzzle && { puzzle: { ...puzzle, best: bestOf(puzzle.moves, solution) } }),
   };
   return { ...step, challenge };
 }

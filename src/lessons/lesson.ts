@@ -43,10 +43,12 @@ export interface Step {
   readonly isSequence?: boolean;
   /** Nothing explains what is wrong, from this step to the end of its part. */
   readonly hidesStory?: boolean;
+  /** Commands that the step's terminal offers. One that ends with … is completed by the student. */
+  readonly chips?: readonly string[];
   /** Without `does`, it is one of knowledge. */
   readonly question: Question | null;
   readonly does: DoBlock | null;
-  /** Passages that are shown once the scene has answered. */
+  /** Passages that are shown once the scene has answered, or the puzzle is solved. */
   readonly because: readonly string[];
   readonly challenge: Challenge | null;
 }
@@ -81,6 +83,24 @@ export interface Challenge {
   /** Lines of a transcript that the student gets as buttons, besides those that the solution needs. */
   readonly buttons?: readonly string[];
   readonly deadEnds?: readonly DeadEnd[];
+  readonly puzzle?: Puzzle;
+}
+
+/** A task that is solved with a few given moves. Its part keeps the seed of its world. */
+export interface Puzzle {
+  /** How long the run goes on after each move. The goal counts only then. */
+  readonly waitUs: number;
+  readonly moves: readonly PuzzleMove[];
+  /** The solution, as positions in `moves`. No other is shorter. */
+  readonly best: readonly number[];
+}
+
+export interface PuzzleMove {
+  /** Null: the page finds words. */
+  readonly label: string | null;
+  /** One action of a transcript, and its line in the file. */
+  readonly text: string;
+  readonly line: number;
 }
 
 /** Tells a student to start again, while all of its facts hold. */

@@ -24,6 +24,8 @@ const markers = [
   ['story', /^story:\s+(?=hidden$)/],
   ['rotate', /^rotate:\s+(?=[ns]\d)/],
   ['buttons', /^buttons:\s+(?=`)/],
+  ['chips', /^chips:\s+(?=`)/],
+  ['moves', /^moves \(\d[\w.]*\):\s+/],
   ['stuck', /^stuck:\s+/],
   ['why', /^why:\s+/],
   ['hint', /^(?:hint|힌트)\s*[:：]\s*/i],

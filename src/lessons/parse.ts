@@ -10,6 +10,7 @@ import { definitionsIn } from './markdown';
 import { takeName } from './names';
 import { FENCE, WrongLine, blockNames, positionOf, segmentsOf } from './outline';
 import type { Segment } from './outline';
+import { readMoves } from './puzzle';
 import { parseRotation } from './rotate';
 
 /** Four hundred times as long as a long lesson. */
@@ -89,6 +90,7 @@ const emptyStep = (line: number): OpenStep => ({
   solution: null,
   buttons: [],
   deadEnds: [],
+  puzzle: null,
   hasEvent: false,
 });
 
@@ -126,9 +128,18 @@ function readSetting(step: OpenStep, segment: Segment): void {
   else if (marker === 'view') step.isSequence = words === 'sequence';
   else if (marker === 'story') step.hidesStory = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
-  else if (/^(?:`[^`]+`[\s,]*)+$/.test(words))
-    for (const [, action = ''] of words.matchAll(/`([^`]+)`/g)) step.buttons.push({ line, lines: [action] });
-  else throw new Wrong(begin + 1, 'expected lines of a transcript as code, such as `kill n1`, `heal`');
+  else if (marker === 'moves') step.puzzle = readMoves(segment);
+  else if (marker === 'chips')
+    step.chips = [...(step.chips ?? []), ...codesIn(segment, 'commands as code, such as `DBSIZE`, `GET …`')];
+  else
+    for (const action of codesIn(segment, 'lines of a transcript as code, such as `kill n1`, `heal`'))
+      step.buttons.push({ line, lines: [action] });
+}
+
+function codesIn({ text, begin }: Segment, expected: string): readonly string[] {
+  const words = text.slice(begin);
+  if (!/^(?:`[^`]+`[\s,]*)+$/.test(words)) throw new Wrong(begin + 1, `expected ${expected}`);
+  return [...words.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
 }
 
 function readRotation(draft: Draft, words: string, begin: number): void {
@@ -173,6 +184,8 @@ function readSegment(draft: Draft, segment: Segment): void {
     case 'view':
     case 'story':
     case 'buttons':
+    case 'chips':
+    case 'moves':
       return readSetting(stepOf(draft, `${marker}:`), segment);
     case 'stuck':
       if (text.endsWith('}')) return readSetting(stepOf(draft, 'stuck:'), segment);
@@ -280,7 +293,10 @@ function readBlock(draft: Draft, { line, lines }: Segment, name: string, label: 
     step.does = { ...block, label: label || null };
     draft.into = step.because;
   } else if (name === 'goal') for (const fact of readGoal(block)) step.goal.push(fact);
-  else step.solution = block;
+  else {
+    step.solution = block;
+    if (step.puzzle) draft.into = step.because;
+  }
 }
 
 /** What `hashslot run` has written into a block ends with it. */

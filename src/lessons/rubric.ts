@@ -20,6 +20,9 @@ export interface RubricStep {
   readonly does?: readonly string[];
   readonly answers?: readonly (readonly [name: string | null, isRight: boolean, fact: string | null])[];
   readonly goal?: readonly string[];
+  /** Links name the moves of a puzzle by their positions. */
+  readonly moves?: readonly string[];
+  readonly waitUs?: number;
 }
 
 export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
@@ -36,6 +39,10 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
         ),
       }),
       ...(challenge && { goal: challenge.goal.map(({ text }) => text) }),
+      ...(challenge?.puzzle && {
+        moves: challenge.puzzle.moves.map(({ text }) => text),
+        waitUs: challenge.puzzle.waitUs,
+      }),
     })),
   })),
 });

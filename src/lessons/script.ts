@@ -1,27 +1,40 @@
 // The transcript of a part of a lesson, up to one of its steps. Boundary: makes the transcript; check.ts and the worker carry it out.
-import { isMistake, parseTranscript } from '../runs/transcript';
+import { isMistake, parseTranscript, printTime } from '../runs/transcript';
 import type { Mistake, Script } from '../runs/transcript';
-import type { Block, Part } from './lesson';
+import type { Block, Part, Puzzle } from './lesson';
 
 export interface Upto {
   /** How many steps have been done. */
   readonly steps: number;
   /** With the solution of the last of them, if that is a challenge. */
   readonly solved?: boolean;
-  /** Replaces the seed in the lesson: in a class, each student may have one. */
+  /** With these moves, if the last of them is a puzzle. */
+  readonly moves?: readonly number[];
+  /** Replaces the seed in the lesson, except in a puzzle: in a class, each student may have one. */
   readonly seed?: number;
 }
 
-const blocksOf = ({ world, steps }: Part, { steps: count, solved }: Upto): readonly Block[] => {
+/** Its action, and the wait after it. */
+export const LINES_OF_MOVE = 2;
+
+const blocksOfMoves = ({ moves, waitUs }: Puzzle, made: readonly number[]): readonly Block[] =>
+  made
+    .flatMap((move) => moves[move] ?? [])
+    .map(({ line, text }) => ({ line, lines: [text, `run for=${printTime(waitUs)}`] }));
+
+function blocksOf({ world, steps }: Part, { steps: count, solved, moves = [] }: Upto): readonly Block[] {
   const done = steps.slice(0, count);
-  const solution = solved ? done.at(-1)?.challenge?.solution : undefined;
-  return [world, ...done.flatMap(({ does }) => does ?? []), ...(solution ? [solution] : [])];
-};
+  const blocks = [world, ...done.flatMap(({ does }) => does ?? [])];
+  const { solution, puzzle } = done.at(-1)?.challenge ?? {};
+  if (puzzle) return [...blocks, ...blocksOfMoves(puzzle, solved ? puzzle.best : moves)];
+  return solved && solution ? [...blocks, solution] : blocks;
+}
 
 /** A mistake has the line of the lesson's file. */
 export function scriptOf(part: Part, upto: Upto): Script | Mistake {
   const script = scriptOfBlocks(blocksOf(part, upto));
-  if (isMistake(script) || upto.seed === undefined) return script;
+  const hasPuzzle = part.steps.some(({ challenge }) => challenge?.puzzle);
+  if (isMistake(script) || upto.seed === undefined || hasPuzzle) return script;
   return { ...script, world: { ...script.world, seed: upto.seed } };
 }
 

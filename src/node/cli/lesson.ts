@@ -1,6 +1,7 @@
 // `hashslot lesson`: checks a lesson for its author. Each complaint is a line that editors can follow: FILE:line:column.
 // Boundary: files and streams only; src/lessons reads a lesson and runs it.
 import { checkLesson } from '../../lessons/check';
+import { shortcutsIn } from '../../lessons/fewest';
 import type { Lesson } from '../../lessons/lesson';
 import { parseLesson } from '../../lessons/parse';
 import { scriptOf } from '../../lessons/script';
@@ -26,9 +27,11 @@ export function lesson({ files: [file = '-'], values }: Arguments): number {
   const found = complaintsAbout(read, first, last);
   for (const [complaint, { seed, count }] of found)
     process.stdout.write(`${complaint} (seed ${seed}${seeds > 1 ? `; ${count} of ${seeds} seeds` : ''})\n`);
-  if (found.size === 0)
-    process.stdout.write(`${name}: holds under ${seeds} ${seeds > 1 ? 'seeds' : 'seed'}\n`);
-  return found.size === 0 ? 0 : 1;
+  const shortcuts = shortcutsIn(read);
+  for (const shortcut of shortcuts) process.stdout.write(print(shortcut));
+  const holds = found.size + shortcuts.length === 0;
+  if (holds) process.stdout.write(`${name}: holds under ${seeds} ${seeds > 1 ? 'seeds' : 'seed'}\n`);
+  return holds ? 0 : 1;
 
   /** Each one with the first seed under which it came, and with how many it did. */
   function complaintsAbout(input: Lesson, from: number, to: number) {
