@@ -125,6 +125,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await page.getByLabel('Your number').fill('3');
   await press(page, 'Begin as a new student');
   await press(page, 'Erase and begin');
+  await press(page, 'In a class');
   await enterNumber(page, '4');
   await expect(page.getByText('Your number is 4')).toBeVisible();
   await press(page, 'Hand in');
@@ -171,6 +172,7 @@ test('a solution stays noted, and a new student inherits nothing', async ({ page
   await press(page, 'Begin as a new student');
   expect(await seriousViolations(page)).toEqual([]);
   await press(page, 'Erase and begin');
+  await press(page, 'In a class');
   await expect(page.getByLabel('In a class?')).toBeVisible();
   expect(await handIn(page, 'The task is not solved yet.')).toMatch(/&said=-&of=\w+&left=1&anew=1&by=/);
 

@@ -17,7 +17,7 @@ for (const [way, device, press, query, praise, sample] of [
 ] as const)
   test.describe(way, () => {
     test.use(device);
-    for (const name of lessonNames)
+    for (const name of lessonNames.filter((each) => !each.startsWith('puzzle-')))
       test(name === sample ? name : `${name} @nightly`, async ({ page }) => {
         await openPage(page, `?lesson=${name}&speed=${speedOf(name)}&${query}`);
         await takeLesson(page, press, () => expect(page.locator('.sentence .quiet')).toHaveText(''));
@@ -46,6 +46,25 @@ test.describe('on a phone', () => {
     await failure.getByRole('button', { name: 'Start again' }).tap();
     await expect(failure).toHaveCount(0);
     await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
+  });
+
+  test('a chip sends its command, or begins it in the input', async ({ page }) => {
+    await openPage(page, '?lesson=alone&step=task');
+    await page.getByRole('button', { name: 'CONFIG GET append*' }).tap();
+    await expect(page.getByRole('log')).toContainText('everysec');
+    await page.getByRole('button', { name: 'CONFIG SET appendfsync …' }).tap();
+    await expect(page.getByLabel('Line for Terminal')).toHaveValue('CONFIG SET appendfsync ');
+  });
+
+  test('an explanation is in sight from its beginning, and Next comes after its end', async ({ page }) => {
+    await openPage(page, '?lesson=alone&speed=100&lang=ko');
+    await page.getByRole('radio').first().tap();
+    await page.locator('.lesson .primary').tap();
+    await expect(page.locator('.answer')).toBeInViewport({ ratio: 0.99 });
+    const [answer, next] = await Promise.all(
+      ['.answer', '.onward'].map((css) => page.locator(css).boundingBox()),
+    );
+    expect(next?.y).toBeGreaterThanOrEqual((answer?.y ?? NaN) + (answer?.height ?? NaN));
   });
 
   test('the reason for a failed try stays in sight while the terminal fills', async ({ page }) => {
@@ -134,6 +153,8 @@ test('the time before the fault does not solve a case, and acting there does not
   await expect(page.getByRole('log')).toContainText('PONG');
   await page.locator('.strip').press('Home');
   await expect(page.locator('.goal [data-holds="false"]')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Hand in' })).toHaveCount(0);
+  await page.getByRole('button', { name: 'In a class' }).click();
   await page.getByRole('button', { name: 'Hand in' }).click();
   await expect(page.getByRole('dialog')).toContainText('not solved yet');
   await page.keyboard.press('Escape');

@@ -64,11 +64,11 @@ const marked = (page: Page) => page.locator('label').filter({ hasText: 'This is 
 test('the list leads to a lesson and shows how far one got; Back leads to each step', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&speed=100');
   await button(page, 'Learn').click();
-  const entry = page.getByRole('listitem').filter({ hasText: 'What does OK promise?' });
+  const entry = page.getByRole('listitem').filter({ hasText: 'Lost writes: what does OK promise?' });
   await expect(entry).toContainText(/\d min/);
   await entry.getByRole('link').click();
   await atStep(page, 1);
-  await expect(page.getByRole('heading', { name: 'What does OK promise?' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Lost writes: what does OK promise?' })).toBeFocused();
   await page.locator('.lesson .primary').click();
   await button(page, 'Next').click();
   await atStep(page, 2);
@@ -246,7 +246,7 @@ test('a reload starts a task again, and says so', async ({ page }) => {
 test('an unknown lesson or step is answered in its place', async ({ page }) => {
   await openPage(page, '?lesson=lots');
   await expect(page.getByRole('alert')).toHaveText('There is no lesson “lots”. Choose one of these.');
-  await page.getByRole('link', { name: 'What does OK promise?' }).click();
+  await page.getByRole('link', { name: 'Lost writes: what does OK promise?' }).click();
   await atStep(page, 1);
   await openPage(page, '?lesson=lost&step=99');
   await expect(page.getByText('There is no step 99')).toBeVisible();

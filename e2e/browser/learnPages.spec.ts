@@ -6,8 +6,8 @@ test.describe('without JavaScript', () => {
 
   test('a lesson can be found and read', async ({ page }) => {
     await page.goto('learn/');
-    await page.getByRole('link', { name: 'What does OK promise?' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('What does OK promise?');
+    await page.getByRole('link', { name: 'Lost writes: what does OK promise?' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lost writes: what does OK promise?');
     const question = page.locator('details', { hasText: 'Show the answer' }).first();
     await expect(question.locator('p')).toBeHidden();
     await question.locator('summary').click();

@@ -35,6 +35,11 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   present: ['opens as a slide', FLAG, 'page'],
   lesson: ['opens a built-in lesson', 'its name, such as `lost`', 'page'],
   step: ["the lesson's step", 'its number or name', 'page'],
+  moves: [
+    'challenges the reader with a solution of the puzzle',
+    'positions of its moves, such as `1-4`',
+    'page',
+  ],
 };
 
 export const parameters: Regions = {

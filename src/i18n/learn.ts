@@ -1,7 +1,42 @@
 // The shape of a language's texts for lessons. Boundary: the lessons themselves are in src/lessons.
 import type { Fact } from '../engine';
+import type { LessonGroup } from '../lessons/order';
+
+export interface PuzzleTexts {
+  /** In the list: the fewest moves. */
+  readonly length: (moves: number) => string;
+  readonly made: (moves: number) => string;
+  readonly fewest: (moves: number) => string;
+  readonly notYet: (fact: string) => string;
+  readonly noMoves: string;
+  readonly undo: string;
+  readonly solved: (moves: number) => string;
+  /** After it, one of the two. */
+  readonly perfect: string;
+  readonly shorter: (fewest: number) => string;
+  readonly tryFewer: string;
+  /** The button that copies the link, and the name of its field. */
+  readonly challenge: string;
+  readonly link: string;
+  readonly copied: string;
+  readonly notCopied: string;
+  /** For the reader of that link. */
+  readonly dare: (moves: number, canBeBeaten: boolean) => string;
+  readonly watch: string;
+  readonly wrongLink: string;
+  /** After a replay. */
+  readonly replayed: (moves: number) => string;
+  readonly noSolution: string;
+  readonly yourTurn: string;
+}
 
 export interface LearnTexts {
+  readonly groups: Readonly<Record<LessonGroup, string>>;
+  readonly puzzle: PuzzleTexts;
+  /** The name of the button behind which are the student's number and Hand in. */
+  readonly forClass: string;
+  /** The name of a step's chips. */
+  readonly commands: string;
   /** Above the list of lessons. */
   readonly lead: string;
   /** Below the list: opens the table of a class. */

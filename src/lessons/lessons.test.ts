@@ -17,7 +17,7 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, question, does, challenge }) => ({
+    steps: steps.map(({ name, question, does, chips, challenge }) => ({
       name,
       answers: question?.answers.map((answer) => [
         answer.name,
@@ -26,6 +26,9 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
       ]),
       does: does?.lines,
       goal: challenge?.goal.map(({ fact }) => fact),
+      moves: challenge?.puzzle?.moves.map(({ text }) => text),
+      waitUs: challenge?.puzzle?.waitUs,
+      chips,
       hints: challenge?.hints.length,
       solution: challenge?.solution.lines,
     })),

@@ -1,22 +1,34 @@
-// The lessons of the page, in the order in which they build on each other. Each is a file of that name in every language.
-export const lessonNames = [
-  'alone',
-  'replica',
-  'sentinels',
-  'failover',
-  'slots',
-  'moved',
-  'build',
-  'lost',
-  'majority',
-  'partition',
-  'lock',
-  'gossip',
-  'spare',
-  'growing',
-  'upgrade',
-  'night',
-  'case-night',
-  'case-change',
-  'case-outage',
+// The lessons of the page in their groups, in the order in which they build on each other. Each is a file of that name in every language.
+export const lessonGroups = [
+  { group: 'start', names: [] },
+  { group: 'basics', names: ['alone', 'replica', 'sentinels', 'slots', 'moved', 'failover'] },
+  { group: 'faults', names: ['lost', 'majority', 'partition', 'lock'] },
+  { group: 'operating', names: ['build', 'growing', 'spare', 'gossip', 'upgrade', 'night'] },
+  {
+    group: 'puzzles',
+    names: [
+      'puzzle-stop',
+      'puzzle-lose',
+      'puzzle-depose',
+      'puzzle-wipe',
+      'puzzle-hurry',
+      'puzzle-split',
+      'puzzle-quorum',
+      'puzzle-copies',
+    ],
+  },
+  { group: 'cases', names: ['case-night', 'case-change', 'case-outage'] },
 ] as const;
+
+export type LessonGroup = (typeof lessonGroups)[number]['group'];
+
+export const lessonNames: readonly string[] = lessonGroups.flatMap(({ names }) => names);
+
+/** The groups that have any of these entries. */
+export const grouped = <T extends { readonly name: string }>(entries: readonly T[]) =>
+  lessonGroups
+    .map(({ group, names }) => ({
+      group,
+      entries: entries.filter(({ name }) => names.some((one: string) => one === name)),
+    }))
+    .filter((each) => each.entries.length > 0);

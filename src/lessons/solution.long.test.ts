@@ -8,12 +8,14 @@ import { builtInLessons } from './known';
 import type { Lesson } from './lesson';
 import { isMissedForGood } from './missed';
 import { parseFact } from './facts';
+import { puzzleOf } from './puzzle';
 import { lessonFor, rotate } from './rotate';
 import { beginnings, scriptOf } from './script';
 import { lengthsFrom, movesOf, withIds } from './solution';
 import type { Move } from './solution';
 
-const lessons = builtInLessons('en');
+/** A puzzle has no terminal. */
+const lessons = new Map([...builtInLessons('en')].filter(([, lesson]) => !puzzleOf(lesson)));
 
 function taskOf({ parts }: Lesson) {
   const part = parts.at(-1);

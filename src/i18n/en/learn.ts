@@ -3,7 +3,41 @@ import type { LearnTexts } from '../learn';
 import { fact } from './facts';
 import { number } from './format';
 
+const moves = (n: number): string => (n === 1 ? '1 move' : `${n} moves`);
+
 export const learn: LearnTexts = {
+  groups: {
+    start: 'Start here',
+    basics: 'The basics',
+    faults: 'When things go wrong',
+    operating: 'Operating a cluster',
+    puzzles: 'Puzzles',
+    cases: 'Cases',
+  },
+  puzzle: {
+    length: moves,
+    made: moves,
+    fewest: (n) => `Fewest possible: ${n}`,
+    notYet: (missing) => `Not true yet: ${missing}.`,
+    noMoves: 'No moves are left.',
+    undo: 'Undo',
+    solved: (n) => `Solved in ${moves(n)}!`,
+    perfect: 'Perfect: no solution is shorter.',
+    shorter: (n) => `It can be done in ${n}.`,
+    tryFewer: 'Try with fewer',
+    challenge: 'Challenge a friend',
+    link: 'Link to your solution',
+    copied: 'The link is copied. It challenges its reader, and can replay your moves.',
+    notCopied: 'Copy this link. It challenges its reader, and can replay your moves.',
+    dare: (n, canBeBeaten) => `A challenge: can you ${canBeBeaten ? 'beat' : 'match'} ${moves(n)}?`,
+    watch: 'Watch them',
+    wrongLink: 'The moves in this link do not fit this puzzle.',
+    replayed: (n) => `That solves it in ${moves(n)}.`,
+    noSolution: 'These moves do not solve it.',
+    yourTurn: 'Your turn',
+  },
+  forClass: 'In a class',
+  commands: 'Commands',
   lead: 'Predict what happens, then watch it happen.',
   forTeachers: 'For teachers',
   minutes: (minutes) => `${minutes} min`,

@@ -23,6 +23,7 @@ export const namingFields = [
   't',
   'lesson',
   'step',
+  'moves',
 ] as const satisfies readonly (keyof Query)[];
 
 /** Every page allows this directive, so no address says it. */

@@ -66,6 +66,8 @@ export interface Query {
   /** The lesson to open, by its name, and one of its steps, from 1. */
   readonly lesson: string | null;
   readonly step: number | string | null;
+  /** A solution of that step's puzzle: positions among its moves, from 0. The address counts from 1. */
+  readonly moves: readonly number[] | null;
   readonly problems: readonly QueryProblem[];
 }
 
@@ -143,6 +145,9 @@ function parseStep(value: string): Query['step'] {
   const step = parseInteger(value) ?? 0;
   return step >= 1 && step <= MOST_STEPS ? step : null;
 }
+
+const parseMoves = (value: string): Query['moves'] =>
+  /^[1-9]\d?(?:-[1-9]\d?)*$/.test(value) ? value.split('-').map((move) => Number(move) - 1) : null;
 
 const parseName = (value: string): string | null =>
   /^(?:[a-z]\d{1,4}|\w+[.-][\w.-]{1,39})$/.test(value) ? value : null;
@@ -232,6 +237,7 @@ export function parseQuery(search: string): Query {
     field: read('field', parseFlag, 'yes, no'),
     lesson: read('lesson', (value) => value, ''),
     step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
+    moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
     problems,
   };
 }
@@ -246,6 +252,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   const params = new URLSearchParams();
   if (lesson != null) params.set('lesson', lesson);
   if (step != null) params.set('step', String(step));
+  if (query.moves != null) params.set('moves', query.moves.map((move) => move + 1).join('-'));
   if (scenario != null) params.set('scenario', scenario);
   if (deployment != null) params.set('deployment', deployment);
   if (version != null) params.set('version', version);

@@ -123,6 +123,7 @@ describe('the query', () => {
       lesson: null,
       preload: null,
       step: null,
+      moves: null,
       problems: [],
     });
   });

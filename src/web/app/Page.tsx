@@ -62,6 +62,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const isComputing = useComputing() !== null;
   const hasPrograms = useHasPrograms();
   const hasTerminal = useStepScene((step) => step.hasTerminal);
+  const isPuzzle = useStepScene((step) => step.isPuzzle);
   useKeys(
     useMemo(
       () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
@@ -74,6 +75,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-beside={panel}
       data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
       data-typing={panel === 'terminal' || (panel === 'lesson' && hasTerminal)}
+      data-puzzle={isPuzzle}
       data-behind={isBehind}
       data-computing={isComputing}
       data-programs={hasPrograms}

@@ -5,7 +5,7 @@ import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
 import type { Move } from '../../lessons/solution';
-import { moveText } from '../panels/learn/moveText';
+import { moveText, puzzleLabels } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
@@ -33,7 +33,7 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
       moments.set(name, lived);
       const figures = await figuresOf(lesson, lived, words);
-      const solutions = lived.map((moment) => moment.moves.map((move) => solutionStep(move, moment, words)));
+      const solutions = solutionsOf(lesson, lived, words);
       const neighbour = (place: number) => {
         const other = entries[place];
         return other ? { name: other.name, title: other.lesson.title } : null;
@@ -47,6 +47,18 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
     }
   }
   return files;
+}
+
+function solutionsOf({ parts }: Lesson, moments: readonly Moment[], words: Catalogue): Article['solutions'] {
+  const steps = parts.flatMap((part) =>
+    part.steps.map(({ challenge }) => ({ part, puzzle: challenge?.puzzle })),
+  );
+  return moments.map((moment, i) => {
+    const { part, puzzle } = steps[i] ?? {};
+    if (!part || !puzzle) return moment.moves.map((move) => solutionStep(move, moment, words));
+    const labels = puzzleLabels(words, part, puzzle);
+    return puzzle.best.map((move) => ({ text: labels[move] ?? '', lines: [] }));
+  });
 }
 
 const solutionStep = (move: Move, { nodes }: Moment, words: Catalogue): SolutionStep => ({

@@ -11,6 +11,8 @@ export interface StepScene {
   readonly isStoryHidden: boolean;
   /** The step has a terminal, which needs room. */
   readonly hasTerminal: boolean;
+  /** Only the moves of the step count, so the scene offers no actions. */
+  readonly isPuzzle: boolean;
 }
 
 export const noStep: StepScene = {
@@ -19,6 +21,7 @@ export const noStep: StepScene = {
   isAsking: false,
   isStoryHidden: false,
   hasTerminal: false,
+  isPuzzle: false,
 };
 
 export const useStepScene = create<StepScene>()(() => noStep);

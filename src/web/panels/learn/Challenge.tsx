@@ -97,6 +97,7 @@ export function Challenge(props: Props) {
       <Goal {...props} />
       {!isTypedFirst && pressed}
       <StepTerminal
+        chips={located.step.chips}
         follows={follows}
         subject={other ? undefined : subject}
         isSolved={stepState.isReached}

@@ -1,8 +1,10 @@
-// The table of contents: what each lesson is about, how long it takes, and how far one has got.
+// The table of contents: the lessons in their groups, how long each takes, and how far one has got.
 import type { MouseEvent } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, plainText } from '../../../lessons/markdown';
 import { stepsDone, storedStep } from '../../../lessons/places';
+import { grouped } from '../../../lessons/order';
+import { puzzleOf } from '../../../lessons/puzzle';
 import type { Done } from '../../../lessons/places';
 import { parseQuery } from '../../../runs/share/query';
 import { useDialogs } from '../../ui/dialogs';
@@ -18,14 +20,18 @@ interface EntryProps {
   readonly id: string;
   readonly lesson: Lesson;
   readonly progress: Done;
+  /** The first lesson that is not done. Only that one has its summary. */
+  readonly isNext: boolean;
 }
 
-function Entry({ id, lesson, progress }: EntryProps) {
+function Entry({ id, lesson, progress, isNext }: EntryProps) {
   const texts = useWords().learn;
   const versions = versionsOf(id);
   const steps = stepsDone(versions, progress);
   const [done, all] = [steps.filter(Boolean).length, steps.length];
   const step = steps.indexOf(false) + 1 || 1;
+  const puzzle = puzzleOf(lesson);
+  const length = puzzle ? texts.puzzle.length(puzzle.best.length) : texts.minutes(lesson.minutes);
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
     event.preventDefault();
@@ -36,8 +42,8 @@ function Entry({ id, lesson, progress }: EntryProps) {
       <a href={`?lesson=${id}${step > 1 ? `&step=${storedStep(versions, step)}` : ''}`} onClick={open}>
         {plainText(lesson.title)}
       </a>
-      <span className="muted">{done >= all ? `✓ ${texts.finished}` : texts.minutes(lesson.minutes)}</span>
-      <div className="prose">{render(parseBlocks([lesson.summary], lesson))}</div>
+      <span className="muted">{done >= all ? `✓ ${texts.finished}` : length}</span>
+      {isNext && <div className="prose">{render(parseBlocks([lesson.summary], lesson))}</div>}
       {done > 0 && done < all && <p className="muted">{texts.halfway(done, all)}</p>}
     </li>
   );
@@ -51,6 +57,8 @@ export function Contents() {
   const dialogs = useDialogs();
   const { lesson: asked } = parseQuery(location.search);
   const isUnknown = asked !== null && asked !== '' && !lessons.has(asked);
+  const all = [...lessons].map(([name, lesson]) => ({ name, lesson, done: progress[name] ?? 0 }));
+  const next = all.find(({ name, done }) => stepsDone(versionsOf(name), done).includes(false));
   return (
     <>
       {isUnknown ? (
@@ -60,11 +68,18 @@ export function Contents() {
       ) : (
         <p className="muted">{texts.lead}</p>
       )}
-      <ol className="lessons">
-        {[...lessons].map(([id, lesson]) => (
-          <Entry key={id} id={id} lesson={lesson} progress={progress[id] ?? 0} />
+      <div className="lessons">
+        {grouped(all).map(({ group, entries }) => (
+          <section key={group}>
+            <h3>{texts.groups[group]}</h3>
+            <ol>
+              {entries.map(({ name, lesson, done }) => (
+                <Entry key={name} id={name} lesson={lesson} progress={done} isNext={name === next?.name} />
+              ))}
+            </ol>
+          </section>
         ))}
-      </ol>
+      </div>
       <button type="button" className="quiet" onClick={() => dialogs.open('class')}>
         {texts.forTeachers}
       </button>

@@ -5,16 +5,17 @@ import { parseLines, plainText } from '../../../lessons/markdown';
 import { findStep, nearestStep } from '../../../lessons/places';
 import { parseQuery } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';
-import { controls, useStore } from '../../store';
+import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { setDrawer } from '../../store/drawer';
 import { useStepScene } from '../../store/stepScene';
 import { useWords } from '../../ui/words';
 import { useStore as useValue } from 'zustand';
 import { Contents } from './Contents';
+import { Foot } from './Foot';
 import { hidesStory, stepsOf, versionsFor } from './lessons';
 import type { LocatedStep } from './lessons';
-import { goTo, isWanted, playbackError, tryFreely } from './moves';
+import { isWanted, playbackError } from './moves';
 import type { After } from './Next';
 import { Definitions, render } from './Prose';
 import { useStepState } from './stepState';
@@ -23,7 +24,6 @@ import { useLesson } from './useLesson';
 import { useSceneSetup } from './useSceneSetup';
 import { useClicker } from './useClicker';
 import { builtInLessons } from '../../../lessons/known';
-import { useDialogs } from '../../ui/dialogs';
 import { keepSolvedRuns } from './solvedRun';
 import { FirstCounts, Student } from './Student';
 
@@ -61,35 +61,6 @@ function useTitleFocus(place: LessonPlace) {
   return title;
 }
 
-function Foot({
-  place,
-  of,
-  isTask,
-}: {
-  readonly place: LessonPlace;
-  readonly of: number;
-  readonly isTask: boolean;
-}) {
-  const { learn: texts, classTexts } = useWords();
-  const dialogs = useDialogs();
-  const back = () =>
-    place.step > 1 ? void goTo({ ...place, step: place.step - 1 }) : controls.show('learn');
-  return (
-    <footer className="lesson-foot">
-      <button type="button" className="quiet" onClick={back}>
-        <span aria-hidden="true">‹</span> {place.step > 1 ? texts.back : texts.allLessons}
-      </button>
-      <span>{texts.step(place.step, of)}</span>
-      <button type="button" className="quiet" onClick={() => (isTask ? void goTo(place) : tryFreely(place))}>
-        {isTask ? texts.startAgain : texts.tryFreely}
-      </button>
-      <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
-        {classTexts.handIn.open}
-      </button>
-    </footer>
-  );
-}
-
 /** So that the browser's history names the lesson. */
 function useTitle(title: string): void {
   const { labels } = useWords();
@@ -123,16 +94,17 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
   useSceneSetup(located, place);
   useRingInSight(place.step, phase === 'playing');
   if (!located) return null;
+  const isPuzzle = located.step.challenge?.puzzle !== undefined; // it has a status of its own
   const asked = parseQuery(location.search).step;
   const versions = versionsFor(place.id, lesson);
   return (
     <article className="lesson">
-      <Bars step={place.step} of={steps.length} />
+      {steps.length > 1 && <Bars step={place.step} of={steps.length} />}
       <h2 id="tool-name" ref={title} tabIndex={-1}>
         {render(parseLines([located.part.title ?? lesson.title], lesson).flat())}
       </h2>
       <p className="unseen" role="status">
-        {phase === 'playing' ? texts.watch : texts.step(place.step, steps.length)}
+        {phase === 'playing' && !isPuzzle ? texts.watch : texts.step(place.step, steps.length)}
       </p>
       {asked !== null &&
         findStep(versions, asked) === null &&
@@ -144,7 +116,7 @@ function Shown({ lesson, place }: { readonly lesson: Read; readonly place: Lesso
       {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
       <Student place={place}>
         <Definitions value={lesson.definitions}>
-          <Step key={place.step} located={located} place={place} after={after} />
+          <Step key={`${place.id} ${place.step}`} located={located} place={place} after={after} />
         </Definitions>
         <FirstCounts place={place} />
         <Foot

@@ -1,6 +1,7 @@
 // The way on: to the next step, or from the last one to the next lesson.
 import { controls } from '../../store';
 import type { LessonPlace } from '../../store';
+import { Badge } from './Badge';
 import { done, goTo, run } from './moves';
 import type { StepState } from './stepState';
 import { inSight } from './inSight';
@@ -50,11 +51,13 @@ export function Next({ place, after, hasEvent, stepState: { phase, isReached, is
   /** A student with a number, for whom the page has played the solution. */
   const mustRepeat = isReached && !isOwn && place.seed !== null;
   const handsIn = isLast && place.seed !== null && !mustRepeat;
+  const isWon = isOwn && !isOpen;
   const praise = isOpen ? texts.reachedEarlier : texts.reached;
   return (
-    <div className="onward" data-reached={isReached} ref={isReached ? present : undefined}>
+    <div className="onward" ref={isReached ? present : undefined}>
       {(isReached || isLast) && (
-        <p className="over" role="status">
+        <p className={isWon ? 'over won' : 'over'} role="status">
+          {isWon && <Badge />}
           {[isReached && (isOwn ? praise : texts.played), isLast && !mustRepeat && texts.over]
             .filter(Boolean)
             .join(' ')}

@@ -20,6 +20,8 @@ interface Props {
   readonly onSubmit: () => void;
 }
 
+const firstAnswerOf = (box: HTMLElement): Element | null => box.querySelector('label');
+
 export function Question({ question, place, isKnowledge, onSubmit, stepState }: Props) {
   const { chosen, phase, isOther } = stepState;
   const texts = useWords().learn;
@@ -31,7 +33,7 @@ export function Question({ question, place, isKnowledge, onSubmit, stepState }: 
     return parseLines(lines, { definitions }).map((nodes) => render(nodes));
   }, [question, definitions]);
   const box = useRef<HTMLFieldSetElement>(null);
-  useRoomFor(box, 'label', isKnowledge || phase === 'asked');
+  useRoomFor(box, firstAnswerOf, isKnowledge || phase === 'asked');
   return (
     <fieldset ref={box} className="question" disabled={phase !== 'asked'}>
       <legend>{legend}</legend>

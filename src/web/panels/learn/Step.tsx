@@ -5,13 +5,14 @@ import { plainText } from '../../../lessons/markdown';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { Challenge } from './Challenge';
-import { useInSight, useRoomFor } from './inSight';
+import { useAnswerInSight, useInSight } from './inSight';
 import { hidesStory, usesTerminal } from './lessons';
 import type { LocatedStep } from './lessons';
 import { check, run, toEnd } from './moves';
 import { Next, goOn } from './Next';
 import type { After } from './Next';
 import { Prose } from './Prose';
+import { Puzzle } from './Puzzle';
 import { Question } from './Question';
 import { useStepState } from './stepState';
 import type { StepState } from './stepState';
@@ -57,7 +58,7 @@ function Do({ located, place, after, stepState: { phase, chosen } }: Props & { s
         </button>
       )}
       {isPlaying && (
-        <button type="button" className="quiet" onClick={() => void toEnd(place)}>
+        <button type="button" className="quiet" onClick={() => toEnd(place)}>
           {texts.toEnd}
         </button>
       )}
@@ -82,9 +83,8 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
     if (activeElement === document.body || activeElement?.closest('#panel'))
       answer.current?.focus({ preventScroll: true });
   }, []);
-  useInSight(answer);
+  useAnswerInSight(answer);
   const chosen = stepState.chosen === null ? undefined : located.step.question?.answers[stepState.chosen];
-  useRoomFor(answer, '.prose', Boolean(chosen?.why));
   const right = located.step.question?.answers.find(({ isRight }) => isRight);
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
@@ -113,21 +113,22 @@ function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepStat
 }
 
 /** The student looks for the cause. */
-function Search() {
+function Search({ located }: Pick<Props, 'located'>) {
   useFirstAct();
-  return <StepTerminal />;
+  return <StepTerminal chips={located.step.chips} />;
 }
 
 export function Step({ located, place, after }: Props) {
   const stepState = useStepState(place);
   const { text, question, does, because, challenge } = located.step;
+  if (challenge?.puzzle) return <Puzzle {...{ located, place, after }} puzzle={challenge.puzzle} />;
   const isAnswered = stepState.phase === 'answered';
   const isOver = challenge ? stepState.isReached : (!does && !question) || isAnswered;
   const isTyped = !challenge && stepState.phase !== 'asked' && usesTerminal(located);
   return (
     <>
       <Prose text={challenge ? [...text, ...because] : text} />
-      {!challenge && !does && hidesStory(located) && <Search />}
+      {!challenge && !does && hidesStory(located) && <Search located={located} />}
       {question && (
         <Question
           question={question}

@@ -1,6 +1,6 @@
 // The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import type { Ref } from 'react';
+import type { RefObject } from 'react';
 import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/solution';
 import { openingLine } from '../../../runs/rediscli';
@@ -13,6 +13,7 @@ import { TerminalScreen } from '../terminal/TerminalScreen';
 import type { Input } from '../terminal/TerminalScreen';
 import { nextWindow, usualTarget } from '../terminal/windows';
 import { hasActed } from '../time/acted';
+import { Chips } from './Chips';
 import { inSight } from './inSight';
 
 /** In the place of a server's name: redis-cli follows redirects. */
@@ -103,7 +104,8 @@ interface Props {
   /** It only shows what the lesson types. */
   readonly isReadOnly?: boolean;
   readonly isSolved?: boolean;
-  readonly input?: Ref<Input>;
+  readonly chips?: readonly string[] | undefined;
+  readonly input?: RefObject<Input | null>;
 }
 
 export function StepTerminal({
@@ -111,8 +113,11 @@ export function StepTerminal({
   subject,
   isReadOnly = false,
   isSolved = false,
-  input,
+  chips,
+  input: given,
 }: Props) {
+  const own = useRef<Input>(null);
+  const input = given ?? own;
   const { labels, learn, terminal } = useWords();
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useScreens(useRunStores());
@@ -150,6 +155,7 @@ export function StepTerminal({
           <Skip />
         </div>
       )}
+      {chips && !isReadOnly && <Chips chips={chips} send={type} fill={(line) => input.current?.fill(line)} />}
       <TerminalScreen
         {...{ screen, texts, playing, isReadOnly, type, interrupt, input }}
         name={labels.tools.terminal}

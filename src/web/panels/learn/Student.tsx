@@ -180,7 +180,7 @@ function FirstLine({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Offers the number on the first step. Where the teacher's link insists on one, the step waits for it, as it does until it is clear whose work this is. */
+/** Names the number on the first step. Where the teacher's link insists on one, the step waits for it, as it does until it is clear whose work this is. */
 export function Student({ place, children }: Props & { readonly children: ReactNode }) {
   const texts = useWords().classTexts.student;
   const other = useOtherNumber(place);
@@ -197,13 +197,9 @@ export function Student({ place, children }: Props & { readonly children: ReactN
   if (other !== null) return <WhoseWork place={place} number={other} />;
   return (
     <>
-      {place.step === 1 && (
+      {place.step === 1 && place.seed !== null && (
         <FirstLine key={place.id}>
-          {place.seed === null ? (
-            <NumberForm place={place} label={texts.offer} />
-          ) : (
-            <p>{`${texts.is(place.seed)} ${texts.firstCounts}`}</p>
-          )}
+          <p>{`${texts.is(place.seed)} ${texts.firstCounts}`}</p>
         </FirstLine>
       )}
       {children}

@@ -23,7 +23,7 @@ function Shown({ place }: { readonly place: LessonPlace }) {
   useSceneSetup(located, place);
   return (
     <aside className="task">
-      {!isFree && located?.step.challenge && (
+      {!isFree && located?.step.challenge && !located.step.challenge.puzzle && (
         <Goal located={located} challenge={located.step.challenge} place={place} stepState={stepState} />
       )}
       {!isFree && stepState.isReached && stepState.phase === 'asked' && (

@@ -17,21 +17,39 @@ export function useInSight(box: RefObject<HTMLElement | null>, isWanted = true):
   }, [box, isWanted, isOpen]);
 }
 
-/** If the box's first such part is cut off by the edge or by the bar with Next, the drawer is up while that is wanted. */
-export function useRoomFor(box: RefObject<HTMLElement | null>, selector: string, isWanted: boolean): void {
+const hasTerminal = (box: HTMLElement | null): boolean =>
+  box?.closest('.page')?.matches('[data-typing="true"]') === true;
+
+/** If `partOf` the box is cut off by the edge, the drawer is up while that is wanted. Beside a terminal it would hide the ring. */
+export function useRoomFor(
+  box: RefObject<HTMLElement | null>,
+  partOf: (box: HTMLElement) => Element | null,
+  isWanted = true,
+): void {
   const [isHidden, setHidden] = useState(false);
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
-      const part = box.current?.querySelector(selector)?.getBoundingClientRect();
-      const bar = box.current?.parentElement?.querySelector('.answer + .onward')?.getBoundingClientRect();
-      const hasTerminal = box.current?.closest('.page')?.matches('[data-typing="true"]'); // the open drawer would hide the ring
-      setHidden(
-        !hasTerminal && part !== undefined && part.bottom > Math.min(innerHeight, bar?.top ?? Infinity),
-      );
+      const part = box.current && partOf(box.current)?.getBoundingClientRect();
+      setHidden(!hasTerminal(box.current) && (part?.bottom ?? 0) > innerHeight);
     });
     return () => cancelAnimationFrame(frame);
-  }, [box, selector]);
+  }, [box, partOf]);
   useOpenDrawer(isHidden && isWanted);
+}
+
+const onwardOf = (answer: HTMLElement): Element | null => answer.nextElementSibling;
+
+/** An explanation is read from its beginning, and Next comes after its end. */
+export function useAnswerInSight(answer: RefObject<HTMLElement | null>): void {
+  const isOpen = useDrawer();
+  useEffect(() => {
+    answer.current?.nextElementSibling?.scrollIntoView({ block: 'nearest' });
+    inSight(answer.current);
+    const [box, panel] = [answer.current, answer.current?.closest('.panel')];
+    if (box && panel && box.getBoundingClientRect().top < panel.getBoundingClientRect().top)
+      box.scrollIntoView({ block: 'start' });
+  }, [answer, isOpen]);
+  useRoomFor(answer, onwardOf);
 }
 
 /** The reason for a failed try stands above the terminal, and must not push its prompt away. */

@@ -1,6 +1,8 @@
 // The words of a task's buttons, and of the steps of its solution. A cut has the words of the page's own offers, where they fit. Pure.
 import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
+import type { Part, Puzzle } from '../../../lessons/lesson';
+import { actionsOf } from '../../../lessons/solution';
 import type { Move } from '../../../lessons/solution';
 import { actionText } from '../time/actionText';
 
@@ -13,9 +15,15 @@ export function buttonText(words: Catalogue, action: Action, nodes: readonly { n
     return action.type === 'cut'
       ? words.learn.cutLink(who, whom)
       : words.offers.names.healLink({ who, whom, amount: 0 });
-  const isFromAll = nodes.every(({ name }) => name === who || to.includes(name));
+  const isFromAll = nodes.length > 0 && nodes.every(({ name }) => name === who || to.includes(name));
   return actionText(words, isFromAll ? { ...action, to: ['*'] } : action);
 }
+
+/** The author's label of each move, or the words of its button in a task. */
+export const puzzleLabels = (words: Catalogue, part: Part, { moves }: Puzzle): readonly string[] =>
+  actionsOf(part, { lines: moves.map(({ text }) => text) }).map(
+    (action, i) => moves[i]?.label ?? buttonText(words, action, []),
+  );
 
 export function moveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
   const { learn } = words;

@@ -54,8 +54,9 @@ export async function goTo(place: LessonPlace): Promise<void> {
   wanted.place = place;
   const opening = await beginningOf(place);
   if (wanted.place !== place || !opening) return;
-  waiting.cancel();
-  updateStepState(place, { phase: 'asked' });
+  stopWaiting();
+  const hasMoves = stepStateAt(place).moves.length > 0;
+  updateStepState(place, { phase: 'asked', ...(hasMoves && { moves: [], missing: null, isReached: false }) });
   controls.replaceTimeline(opening);
   const next = await stepAt({ ...place, step: place.step + 1 });
   if (next) void rangeOf(next, place); // it will be needed soon
@@ -66,9 +67,8 @@ export async function run(place: LessonPlace): Promise<void> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
   if (!range || isMistake(range)) return;
-  play(place, range);
+  watch(place, range, () => void answer(place, located));
   updateStepState(place, { phase: 'playing' });
-  whenOver(range, place, () => void answer(place, located));
 }
 
 /** The run has the last word on which answer is right. */
@@ -82,38 +82,46 @@ async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> 
   done(place);
 }
 
-function play(place: LessonPlace, { begin, end }: TimeRange): void {
+/** Plays a range, and calls back at its end. */
+export function watch(place: LessonPlace, { begin, end }: TimeRange, over: () => void): void {
   controls.replaceTimeline({ ...end, from: Math.max(0, begin.from - LEAD_US), lesson: place }, end.from);
+  whenOver(end, place, over);
 }
 
-const isSame = (a: LessonPlace, b: LessonPlace | null): boolean => a.id === b?.id && a.step === b.step;
+export const isOnPage = ({ id, step }: LessonPlace): boolean =>
+  placeNow()?.id === id && placeNow()?.step === step;
 
-/** Ends the wait for an answer of the scene that the student does not want any more. */
-const waiting: { cancel: () => void } = { cancel: () => undefined };
+/** The wait for an answer of the scene, and the moment at which that is complete. */
+const waiting: { stop?: () => void; end?: Moment } = {};
+
+function stopWaiting(): void {
+  waiting.stop?.();
+  delete waiting.stop;
+  delete waiting.end;
+}
 
 /** Calls back when the run stands at the end, unless the student goes elsewhere before. */
-function whenOver({ end }: TimeRange, place: LessonPlace, over: () => void): void {
+function whenOver(end: Moment, place: LessonPlace, over: () => void): void {
   let hasBegun = false;
   let isKnown = false; // the frame before the jump
-  waiting.cancel();
+  stopWaiting();
   const unsubscribe = frames.subscribe(({ at, playing, reset }) => {
     if (!isKnown) return;
     hasBegun ||= reset || at < end.from;
     if (hasBegun && playing && at > end.from) standAt(end.from); // a person went on, or the engine began anew
     const isOver = hasBegun && !playing && at >= end.from;
-    if (!isOver && isSame(place, placeNow())) return;
+    if (!isOver && isOnPage(place)) return;
     queueMicrotask(unsubscribe);
+    delete waiting.end;
     if (isOver) over();
   });
-  waiting.cancel = unsubscribe;
+  Object.assign(waiting, { stop: unsubscribe, end });
   isKnown = true;
 }
 
 /** To the end of what the scene is answering. */
-export async function toEnd(place: LessonPlace): Promise<void> {
-  const located = await stepAt(place);
-  const range = located && (await rangeOf(located, place));
-  if (range && !isMistake(range)) controls.replaceTimeline({ ...range.end, lesson: place });
+export function toEnd(place: LessonPlace): void {
+  if (waiting.end) controls.replaceTimeline({ ...waiting.end, lesson: place });
 }
 
 export const done = ({ id, step }: LessonPlace): void => {
@@ -137,8 +145,7 @@ export async function playSolution(place: LessonPlace): Promise<void> {
   const range = located && (await solutionOf(located, place));
   if (!range || isMistake(range)) return;
   updateStepState(place, { phase: 'playing' });
-  play(place, range);
-  whenOver(range, place, () => {
+  watch(place, range, () => {
     updateStepState(place, { phase: 'answered', isReached: true });
     done(place);
   });
@@ -149,7 +156,7 @@ export function tryFreely(place: LessonPlace): void {
   const { opened } = useStore.getState();
   const at = frames.current()?.at;
   const lesson = { ...place, isFree: true };
-  waiting.cancel();
+  stopWaiting();
   if (opened && at !== undefined && stepStateAt(place).phase === 'playing') {
     const timeline = opened.world.timeline.filter((action) => action.at <= at);
     controls.replaceTimeline({ ...opened.world, timeline, from: at, lesson });

@@ -15,17 +15,20 @@ import type { Lesson } from '../../../lessons/lesson';
 import { beginningOf, goTo, playbackError } from './moves';
 import { firstOf } from './Next';
 import { rangeOf } from './playing';
+import { updateStepState } from './stepState';
 
 /** A step that the lesson never had counts as the first. */
 async function placeOf(
-  { lesson: name, step, seed }: Query,
+  { lesson: name, step, seed, moves }: Query,
   link: string,
 ): Promise<LessonPlace | ShareRefusal | null> {
   const id = isLessonLink(link) ? link : (name ?? '');
   const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
   if (!lesson || isRefusal(lesson)) return lesson;
   const found = step === null ? null : nearestStep(versionsFor(id, lesson), step);
-  return { ...firstOf(id, seed), step: found ?? 1 };
+  const place = { ...firstOf(id, seed), step: found ?? 1 };
+  if (moves) updateStepState(place, { dare: moves });
+  return place;
 }
 
 export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {

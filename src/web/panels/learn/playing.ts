@@ -1,6 +1,6 @@
 // Carries out the transcript of a part once, in a worker of its own, and says at which instants its steps begin and end.
 import type { Config } from '../../../engine/config';
-import { beginnings, lineOf, scriptOf } from '../../../lessons/script';
+import { LINES_OF_MOVE, beginnings, lineOf, scriptOf } from '../../../lessons/script';
 import type { Upto } from '../../../lessons/script';
 import type { Part } from '../../../lessons/lesson';
 import { lengthsFrom } from '../../../lessons/solution';
@@ -92,6 +92,17 @@ export async function rangeOf(
   const [from = 0, to = from] = beginnings(part).slice(index);
   const missed = played.missed.filter(({ line }) => line > from && line <= to);
   return { begin: momentAfter(played, from), end: momentAfter(played, to), missed };
+}
+
+/** The last one of these moves of a puzzle. */
+export async function lastMoveOf(
+  { part, index }: LocatedStep,
+  moves: readonly number[],
+): Promise<TimeRange | Mistake> {
+  const played = await play(part, { steps: index + 1, moves });
+  if (isMistake(played)) return played;
+  const before = (beginnings(part)[index + 1] ?? 0) + (moves.length - 1) * LINES_OF_MOVE;
+  return { begin: momentAfter(played, before), end: momentAfter(played, Infinity), missed: [] };
 }
 
 interface Solved extends TimeRange {

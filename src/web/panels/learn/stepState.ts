@@ -1,6 +1,7 @@
 // What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
 // keeps the chosen answers. Boundary: what is handed in outlives the visit, and goes to work.ts from here.
 import { createStore, useStore } from 'zustand';
+import type { Fact } from '../../../engine';
 import { versionsOf } from '../../../lessons/known';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
@@ -18,6 +19,10 @@ export interface StepState {
   readonly isOpen: boolean;
   /** In this run, the right answer did not come true: lessons hold under most seeds, not under all. */
   readonly isOther: boolean;
+  /** In a puzzle: the moves so far, a fact of the goal that they miss, and the moves that came with a link. */
+  readonly moves: readonly number[];
+  readonly missing: Fact | null;
+  readonly dare: readonly number[] | null;
 }
 
 const fresh: StepState = {
@@ -28,6 +33,9 @@ const fresh: StepState = {
   isReached: false,
   isOpen: false,
   isOther: false,
+  moves: [],
+  missing: null,
+  dare: null,
 };
 
 const KEY = 'hashslot.predictions';

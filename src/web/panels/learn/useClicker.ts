@@ -14,7 +14,7 @@ function forward(place: LessonPlace, { step }: LocatedStep, after: After): void 
   if (step.challenge && hints < step.challenge.hints.length) updateStepState(place, { hints: hints + 1 });
   else if (!step.challenge && step.does && phase === 'asked') void run(place);
   else if (!step.challenge && step.question && phase === 'asked') check(place);
-  else if (phase === 'playing') void toEnd(place);
+  else if (phase === 'playing') toEnd(place);
   else goOn(place, after);
 }
 

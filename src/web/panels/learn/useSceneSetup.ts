@@ -24,10 +24,14 @@ function useIsInPlace(located: LocatedStep | undefined, place: LessonPlace, isAn
 
 function sceneOf(
   located: LocatedStep,
-  { phase, isReached, isOther }: StepState,
+  { phase, isReached, isOther, moves }: StepState,
   isInPlace: boolean,
 ): StepScene {
   const { headline, outcome = null, question, does, challenge } = located.step;
+  if (challenge?.puzzle) {
+    const isFixed = moves.length === 0 && isInPlace && headline !== null;
+    return { ...noStep, isPuzzle: true, headline: isFixed ? headline : null, isFixed };
+  }
   const isCase = hidesStory(located);
   const hasTerminal = challenge !== null || isCase || usesTerminal(located);
   if (isCase) return { ...noStep, hasTerminal, ...(!isReached && { headline, isStoryHidden: true }) };

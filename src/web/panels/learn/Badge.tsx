@@ -1,0 +1,17 @@
+// The mark of a success. Its rays fly out once; with reduced motion they are simply there.
+import type { CSSProperties } from 'react';
+import { useStore } from '../../store';
+import { isReduced } from '../scene/Stage';
+
+const RAYS = 12;
+
+export function Badge({ isPerfect = false }: { readonly isPerfect?: boolean }) {
+  const isStill = useStore(({ settings }) => isReduced(settings.motion));
+  return (
+    <span className="won-badge" data-still={isStill} data-perfect={isPerfect} aria-hidden="true">
+      {Array.from({ length: RAYS }, (_, i) => (
+        <i key={i} style={{ '--turn': `${i / RAYS}turn` } as CSSProperties} />
+      ))}
+    </span>
+  );
+}
