@@ -260,7 +260,7 @@ test('a step shows its first answer, and after a wrong one what happened and the
   await expectUncovered(page.getByRole('button', { name: 'Next', exact: true }));
   await expectUncovered(page.locator('.answer').getByText('Ada keeps the lock'));
   await expectUncovered(page.getByText('You chose:'));
-  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
+  await expectUncovered(page.locator('.answer .prose').last());
 });
 
 test.describe('with touch', () => {

@@ -209,6 +209,7 @@ describe('the query', () => {
       lesson: fc.option(fc.constantFrom('lost', 'my-own')),
       preload: fc.option(fc.integer({ min: 0, max: 100_000 })),
       step: fc.option(fc.integer({ min: 1, max: 999 })),
+      moves: fc.option(fc.array(fc.nat(98), { minLength: 1, maxLength: 5 })),
     });
     fc.assert(
       fc.property(query, (given) => {

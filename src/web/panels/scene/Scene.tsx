@@ -94,8 +94,7 @@ function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layou
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const [view, isFlow] = [useView(props), useIsFlow(props)];
-  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
-  const isPuzzle = useStepScene((step) => step.isPuzzle);
+  const { isStoryHidden, isPuzzle } = useStepScene();
   const acts = view || isStoryHidden || isPuzzle ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
   const { firstWidth, measure } = useFirstWidth();
