@@ -85,9 +85,12 @@ for (const [address, width, height, headline, kill] of [
     await expect(page.locator('.first-stage .hs-node')).toHaveCount(6);
     const button = page.getByRole('button', { name: kill });
     const [drawn, place] = [await centres(page, '.hs-node'), await button.boundingBox()];
+    const doors = await centres(page, '.tour-door');
+    expect(doors).toHaveLength(address.startsWith('embed') ? 0 : 1);
     arrive();
     await firstFrame(page);
     await expect(page.locator('.first-stage')).toHaveCount(0);
+    expect(await centres(page, '.tour-door')).toEqual(doors);
     expect(await button.boundingBox()).toEqual(place);
     const moved = (await centres(page, '.hs-node')).map(([x = 0, y = 0], i) =>
       Math.hypot(x - (drawn[i]?.[0] ?? 0), y - (drawn[i]?.[1] ?? 0)),

@@ -33,6 +33,7 @@ import type { ArticleTexts } from './articles';
 import type { EmbedTexts } from './embed';
 import type { ServedTexts } from './served';
 import type { StartTexts } from './start';
+import type { TourTexts } from './tour';
 import type { MigrationNote } from './migration';
 
 /** The note of one type, also if several types share a shape. */
@@ -121,6 +122,7 @@ export interface Catalogue {
   readonly articles: ArticleTexts;
   readonly served: ServedTexts;
   readonly start: StartTexts;
+  readonly tour: TourTexts;
   readonly embed: EmbedTexts;
   /** The reader as the subject: `you`. Empty in a language that leaves it out. */
   readonly you: string;

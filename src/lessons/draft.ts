@@ -32,6 +32,7 @@ export interface Draft {
   minutes: number;
   version: number;
   rotation?: Rotation;
+  isTour?: true;
   readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
   readonly summary: string[];
   readonly parts: OpenPart[];
@@ -52,7 +53,7 @@ export interface Passage {
 export const COMMENT = '<!---->';
 
 export function finish(
-  { title, minutes, version, rotation, summary, parts }: Draft,
+  { title, minutes, version, rotation, isTour, summary, parts }: Draft,
   definitions: string,
 ): Lesson {
   if (title === '') throw wrongAt(1, 'expected a title: # Acknowledged, then lost (8 minutes)');
@@ -65,7 +66,8 @@ export function finish(
     if (part.world) check(part.world, []);
   }
   if (read.length === 0) throw wrongAt(1, 'expected a world: a block that begins with ```world');
-  for (const { does, challenge } of read.flatMap(({ steps }) => steps)) {
+  for (const { line, question, does, challenge } of read.flatMap(({ steps }) => steps)) {
+    if (isTour && (question || challenge)) throw wrongAt(line, 'a tour has no questions and no tasks');
     if (does) check(does);
     if (challenge) check(challenge.solution);
   }
@@ -76,6 +78,7 @@ export function finish(
     summary: summary.join('\n\n'),
     definitions,
     ...(rotation && { rotation }),
+    ...(isTour && { isTour }),
     parts: read,
   };
 }

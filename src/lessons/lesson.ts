@@ -14,6 +14,8 @@ export interface Lesson {
   readonly definitions: string;
   /** Names that the student's seed exchanges. */
   readonly rotation?: Rotation;
+  /** It is shown as the whole page, with one button for each step. */
+  readonly isTour?: true;
   /** Each begins again from its world. The first one has no title of its own. */
   readonly parts: readonly Part[];
 }
@@ -41,6 +43,8 @@ export interface Step {
   readonly follows?: string;
   /** The event is shown as a sequence diagram. */
   readonly isSequence?: boolean;
+  /** A tour shows its text in the place of the picture. */
+  readonly isCard?: boolean;
   /** Nothing explains what is wrong, from this step to the end of its part. */
   readonly hidesStory?: boolean;
   /** Commands that the step's terminal offers. One that ends with … is completed by the student. */

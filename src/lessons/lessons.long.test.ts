@@ -12,6 +12,8 @@ const seeds = sweep(40, 6);
 const { href } = pathToFileURL(await bundled('src/lessons/check.ts'));
 const { checkLesson } = (await import(/* @vite-ignore */ href)) as typeof Checks;
 
-test.for([...builtInLessons('en')])(`%s holds under ${seeds.length} seeds`, ([, lesson]) => {
+const lessons = [...builtInLessons('en')].filter(([, { isTour }]) => !isTour);
+
+test.for(lessons)(`%s holds under ${seeds.length} seeds`, ([, lesson]) => {
   for (const seed of seeds) expect(checkLesson(lesson, seed), `seed ${seed}`).toEqual([]);
 });

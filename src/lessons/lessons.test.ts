@@ -35,7 +35,8 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   })),
 });
 
-test.for(originals)('%s holds under seed 7', ([, lesson]) => {
+// A tour has no answers and no goals: tour.long.test.ts checks its sentences.
+test.for(originals.filter(([, { isTour }]) => !isTour))('%s holds under seed 7', ([, lesson]) => {
   expect(checkLesson(lesson, 7)).toEqual([]);
 });
 

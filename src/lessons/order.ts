@@ -1,6 +1,6 @@
 // The lessons of the page in their groups, in the order in which they build on each other. Each is a file of that name in every language.
 export const lessonGroups = [
-  { group: 'start', names: [] },
+  { group: 'start', names: ['tour'] },
   { group: 'basics', names: ['alone', 'replica', 'sentinels', 'slots', 'moved', 'failover'] },
   { group: 'faults', names: ['lost', 'majority', 'partition', 'lock'] },
   { group: 'operating', names: ['build', 'growing', 'spare', 'gossip', 'upgrade', 'night'] },

@@ -20,7 +20,8 @@ const markers = [
   ['number', /^\d{1,2}[.)]\s+/],
   ['headline', /^headline\s*[:：]\s*/],
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
-  ['view', /^view:\s+(?=(?:sequence|ring)$)/],
+  ['view', /^view:\s+(?=(?:sequence|ring|card)$)/],
+  ['style', /^style:\s+(?=tour$)/],
   ['story', /^story:\s+(?=hidden$)/],
   ['rotate', /^rotate:\s+(?=[ns]\d)/],
   ['buttons', /^buttons:\s+(?=`)/],
@@ -32,7 +33,7 @@ const markers = [
 ] as const;
 
 const oneLine: ReadonlySet<string> = new Set(
-  'blank rule title part name follow view story rotate'.split(' '),
+  'blank rule title part name follow view style story rotate'.split(' '),
 );
 
 /** A line with its marker, and the lines that continue it. */

@@ -125,6 +125,7 @@ function readSetting(step: OpenStep, segment: Segment): void {
   const words = text.slice(begin);
   if (marker === 'headline') headStep(step, words);
   else if (marker === 'follow') step.follows = words.slice(1, -1);
+  else if (marker === 'view' && words === 'card') step.isCard = true;
   else if (marker === 'view') step.isSequence = words === 'sequence';
   else if (marker === 'story') step.hidesStory = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
@@ -179,6 +180,9 @@ function readSegment(draft: Draft, segment: Segment): void {
       return nameStep(draft, text);
     case 'rotate':
       return readRotation(draft, words, begin);
+    case 'style':
+      draft.isTour = true;
+      return;
     case 'headline':
     case 'follow':
     case 'view':

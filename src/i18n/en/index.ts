@@ -30,6 +30,7 @@ import { writes } from './writes';
 import { articles } from './articles';
 import { served } from './served';
 import { start } from './start';
+import { tour } from './tour';
 import { embed } from './embed';
 
 /** The network and the run itself are `-`. */
@@ -73,6 +74,7 @@ export const catalogue: Catalogue = {
   articles,
   served,
   start,
+  tour,
   embed,
   you: 'you',
   clientOf: (server) => `${server}’s client`,

@@ -31,6 +31,7 @@ import { writes } from './writes';
 import { articles } from './articles';
 import { served } from './served';
 import { start } from './start';
+import { tour } from './tour';
 import { embed } from './embed';
 
 /** The user is not named, nor are the network and the run itself (`-`). */
@@ -67,6 +68,7 @@ export const catalogue: Catalogue = {
   articles,
   served,
   start,
+  tour,
   embed,
   you: '',
   clientOf: (server) => `${server}의 클라이언트`,

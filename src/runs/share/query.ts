@@ -23,6 +23,8 @@ export const views = ['ring', 'flow', 'sequence', 'terminal', 'key'] as const;
 export type View = (typeof views)[number];
 /** As `until`: when nothing more happens by itself. */
 export const OUTCOME = 'outcome';
+/** The name of a lesson, and the short form of its address: `?tour`. */
+export const TOUR = 'tour';
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
 export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
@@ -235,7 +237,7 @@ export function parseQuery(search: string): Query {
     selected: read('selected', parseName, 'a process such as n1'),
     follow: parseKey(input.get('follow')),
     field: read('field', parseFlag, 'yes, no'),
-    lesson: read('lesson', (value) => value, ''),
+    lesson: read('lesson', (value) => value, '') ?? (input.has(TOUR) ? TOUR : null),
     step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
     moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
     problems,

@@ -1,6 +1,7 @@
 // The page: head, scene, one panel beside it, time, and the open dialog.
 import { useMemo } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
+import { TOUR } from '../../runs/share/query';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls, homeOf, useStore } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
@@ -26,6 +27,7 @@ import { RefusedPage } from '../panels/share/RefusedPage';
 import { LanguageProvider, useWords } from '../ui/words';
 
 const ServedNotices = part(() => import('../panels/served').then((parts) => parts.ServedNotices), null);
+const Tour = part(() => import('../panels/tour/Tour').then((parts) => parts.Tour));
 const comparison = () => import('../panels/compare/Comparison');
 const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
 const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
@@ -105,11 +107,21 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   );
 }
 
-export function Page({ first, fallen, refusal }: Opened) {
+const TourPage = () => (
+  <>
+    <Tour />
+    <PageNotices />
+    <AddressSync />
+    <DropTarget />
+  </>
+);
+
+export function Page({ first, fallen, refusal, query }: Opened) {
+  const isTour = useStore(({ opened }) => (opened ? opened.world.lesson?.isTour : query.lesson === TOUR));
   return (
     <LanguageProvider first={first}>
       <DialogProvider>
-        {refusal ? <RefusedPage refusal={refusal} /> : <Layout fallen={fallen} />}
+        {refusal ? <RefusedPage refusal={refusal} /> : isTour ? <TourPage /> : <Layout fallen={fallen} />}
       </DialogProvider>
     </LanguageProvider>
   );

@@ -45,7 +45,7 @@ export function boot({ scene, languages }: BootOptions, fitting: typeof fit): vo
   function show(): void {
     const [root, [screen]] = [
       document.getElementById('root'),
-      templates(hasPicture ? 'first-screen' : 'first-placeholder'),
+      templates(hasPicture ? 'first-screen' : query.has('tour') ? 'first-tour' : 'first-placeholder'),
     ];
     if (root && screen && !root.firstChild) root.append(screen.content.cloneNode(true));
     const width = Number(saved['panelWidth']) || 380;
@@ -53,6 +53,7 @@ export function boot({ scene, languages }: BootOptions, fitting: typeof fit): vo
     const stage = root?.querySelector<HTMLElement>('.first-stage');
     if (!stage) return;
     const box = stage.closest('.scene') as HTMLElement;
+    box.querySelector('.tour-door')?.setAttribute('href', `?tour${location.search.replace('?', '&')}`);
     new ResizeObserver(() => {
       box.dataset['narrow'] = String(box.clientWidth < 760); // as in diagram/corner.ts
       if (box.isConnected) fitting(stage, templates('first-picture'));

@@ -8,6 +8,9 @@ const said = { headline: textOf('.headline'), line: textOf('.quiet') };
 /** Null unless the HTML shows the default scene, and once the live scene has taken its button away. */
 export const firstScreen = () => (stage && button?.parentNode ? { stage, button, said } : null);
 
+/** The address of the tour, if the HTML links to it. */
+export const tourDoor = document.querySelector('.first .tour-door')?.getAttribute('href') ?? null;
+
 const prompt = stage?.querySelector<HTMLElement>('.prompt');
 
 /** Where that button stood on a stage of this size, so that the live one does not move away under a finger. */

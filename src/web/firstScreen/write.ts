@@ -10,7 +10,7 @@ import type { Catalogue, Said } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { languageCodes } from '../../runs/share/languages';
 import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
-import { parseQuery } from '../../runs/share/query';
+import { TOUR, parseQuery } from '../../runs/share/query';
 import { promptSpot } from '../../scene/diagram/promptSpot';
 import { shownIn } from '../../scene/diagram/spot';
 import type { StageInput } from '../../scene/diagram/stage';
@@ -38,7 +38,9 @@ const TARGET = 'n1';
 
 /** These change how the scene is played or shown, but not its first picture. */
 const harmless = ['theme', 'lang', 'speed', 'autoplay', 'until', 'loop', 'problems'];
-const others = [...Object.keys(parseQuery('')), 'class', 'live'].filter((name) => !harmless.includes(name));
+const others = [...Object.keys(parseQuery('')), 'class', 'live', TOUR].filter(
+  (name) => !harmless.includes(name),
+);
 
 export const bootOptions: BootOptions = {
   scene: {
@@ -76,9 +78,9 @@ function picture(input: StageInput, size: (typeof sizes)[number], kill: string, 
 }
 
 /** The boxes of the live page, without what is in them. */
-function screen(page: Page, { headline, line }: Said, stage: string): string {
+function screen(page: Page, { headline, line }: Said, stage: string, door = ''): string {
   const sentence = `<div class="sentence"><p class="headline">${escapeHtml(headline)}</p><p class="quiet">${escapeHtml(line)}</p></div>`;
-  const field = page === 'index' ? '<div class="key-field"></div>' : '';
+  const field = page === 'index' ? `<div class="key-field"></div>${door}` : '';
   const scene = `<div class="scene">${sentence}<div class="stage-frame">${stage}</div>${field}</div>`;
   if (page === 'embed') return `<main class="embed first">${scene}<div class="transport"></div></main>`;
   const header = '<header class="header"><h1 class="logo">hash<span>slot</span></h1></header>';
@@ -93,10 +95,13 @@ function templatesIn(words: Catalogue, page: Page): readonly string[] {
   const kill = words.offers.names.kill({ who: TARGET, whom: '', amount: 0 });
   const button = `<div class="prompt"><button type="button" class="primary danger" value="${TARGET}">${escapeHtml(kill)}</button></div>`;
   const stage = `<div class="first-stage"><div class="hs-stage" data-deployment="cluster"></div>${button}</div>`;
+  const door = `<a class="tour-door" href="?${TOUR}">${escapeHtml(words.tour.door)}</a>`;
+  const waiting = `<p class="tour-waiting">${escapeHtml(words.labels.page.loading)}</p>`;
   const template = (name: string, html: string): string =>
     `<template class="${name}" lang="${words.language}">${html}</template>`;
   return [
-    template('first-screen', screen(page, saidAt(moment, words), stage)),
+    template('first-screen', screen(page, saidAt(moment, words), stage, door)),
+    template('first-tour', `<main class="tour">${waiting}</main>`),
     template('first-placeholder', screen(page, { headline: words.labels.page.loading, line: '' }, '')),
     ...sizes.map((size) => picture(inputFrom(moment, words), size, kill, words.language)),
   ];

@@ -57,6 +57,7 @@ export interface LocatedStep {
   readonly part: Part;
   readonly index: number;
   readonly step: Step;
+  readonly isTour?: true;
 }
 
 const upTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice(0, index + 1);
@@ -71,5 +72,7 @@ export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
 
 /** All steps of a lesson, one after the other. */
-export const stepsOf = ({ parts }: Lesson): readonly LocatedStep[] =>
-  parts.flatMap((part) => part.steps.map((step, index) => ({ part, index, step })));
+export const stepsOf = ({ parts, isTour }: Lesson): readonly LocatedStep[] =>
+  parts.flatMap((part) =>
+    part.steps.map((step, index) => ({ part, index, step, ...(isTour && { isTour }) })),
+  );

@@ -20,6 +20,8 @@ import { updateStepState, stepStateAt } from './stepState';
 
 /** Long enough to see the calm before something happens. */
 const LEAD_US = 300_000;
+/** A tour has shown that calm already. It goes back only far enough for the director to hear the first action. */
+const leadOf = ({ isTour }: LessonPlace): number => (isTour ? 1 : LEAD_US);
 
 /** A line of a lesson that cannot be carried out. */
 export const playbackError = createStore<Mistake | null>(() => null);
@@ -40,7 +42,11 @@ export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
   playbackError.setState(range && isMistake(range) ? range : null, true);
-  const lesson = { ...place, stored: storedStep(versionsOf(place.id), place.step) };
+  const lesson = {
+    ...place,
+    stored: storedStep(versionsOf(place.id), place.step),
+    ...(located?.isTour && { isTour: located.isTour }),
+  };
   return !range || isMistake(range) ? null : { ...startOf(located, range), lesson };
 }
 
@@ -84,7 +90,10 @@ async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> 
 
 /** Plays a range, and calls back at its end. */
 export function watch(place: LessonPlace, { begin, end }: TimeRange, over: () => void): void {
-  controls.replaceTimeline({ ...end, from: Math.max(0, begin.from - LEAD_US), lesson: place }, end.from);
+  controls.replaceTimeline(
+    { ...end, from: Math.max(0, begin.from - leadOf(place)), lesson: place },
+    end.from,
+  );
   whenOver(end, place, over);
 }
 

@@ -15,6 +15,7 @@ import { NodeActions, Prompt } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
 import { FirstPicture } from './FirstPicture';
 import { Stage } from './Stage';
+import { TourDoor } from './TourDoor';
 import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
@@ -143,6 +144,7 @@ export function Scene(props: Props) {
       {(acts === true || (isBeside && !view)) && !isJudged && layout && <Progress layout={layout} />}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} onReply={setReply} />}
+      {hasField && <TourDoor />}
     </div>
   );
 }

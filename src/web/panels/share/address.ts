@@ -4,7 +4,7 @@ import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/a
 import { printLink } from '../../../runs/share/codec';
 import type { RunStart } from '../../../runs/share/compared';
 import { presetNamed } from '../../../runs/share/presets';
-import { isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
+import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { LIVE } from '../../../runs/timeline/feed';
 import type { Remote } from '../../../worker/remote';
@@ -71,7 +71,7 @@ function runStartOf({ branches, ...opening }: Opening): RunStart {
 function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
   const isOurs = !isLessonLink(id);
   const query = printQuery({ lesson: isOurs ? id : null, step: step === 1 ? null : stored, seed });
-  return [query, isOurs ? '' : `#${id}`];
+  return [id === TOUR ? query.replace('lesson=', '') : query, isOurs ? '' : `#${id}`];
 }
 
 /** Whether Back should lead from one to the other. */
@@ -115,7 +115,7 @@ const printRest = (params: URLSearchParams): string =>
   params
     .toString()
     .replaceAll('%2F', '/')
-    .replace(new RegExp(`(^|&)${LIVE}=(?=&|$)`), `$1${LIVE}`);
+    .replace(new RegExp(`(^|&)(${LIVE}|${TOUR})=(?=&|$)`), '$1$2');
 
 async function write(before: State): Promise<void> {
   const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
@@ -136,7 +136,7 @@ async function write(before: State): Promise<void> {
   let names = '';
   const isNew = opened && opened !== before.opened && opened !== followed.opened;
   if (isNew) {
-    for (const field of [...namingFields, LIVE]) params.delete(field);
+    for (const field of [...namingFields, LIVE, TOUR]) params.delete(field);
     [names, hash] = await namesOf(opened);
   }
   const search = [names, printRest(params)].filter((part) => part !== '').join('&');

@@ -99,7 +99,7 @@ export function GiveLesson({ own }: { readonly own: Own }) {
   const [wanted, setWanted] = useState('');
   const all = [
     ...own.lessons.flatMap((lesson, i) => (own.links[i] ? [[own.links[i], lesson] as const] : [])),
-    ...builtInLessons(language),
+    ...[...builtInLessons(language)].filter(([, { isTour }]) => !isTour),
   ];
   const [chosen = ''] = all.find(([name]) => name === wanted) ?? all[0] ?? [];
   return (

@@ -1,0 +1,74 @@
+// The tour on a phone and by keyboard, its addresses, and a teacher's own. src/lessons/tour.long.test.ts checks what it says.
+import type { Page } from '@playwright/test';
+import { printLessonLink } from '../../src/runs/share/codec';
+import { expect, node, openPage, seriousViolations, test } from './fixtures';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const expectStep = (page: Page, step: number) =>
+  expect(page).toHaveURL(new RegExp(`\\?tour&step=${step}(&|$)`));
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 720 }, hasTouch: true });
+
+  test('the link on the first screen leads through the whole tour, and on to the lessons', async ({
+    page,
+  }) => {
+    await openPage(page, '?lang=ko&speed=100');
+    await page.getByRole('link', { name: '처음이라면 3분 투어부터' }).tap();
+    const main = page.locator('.tour-acts > button');
+    const [place, first] = [await main.boundingBox(), await node(page, 'n1').locator('text').boundingBox()];
+    for (let step = 2; step <= 22; step++) {
+      expect(await main.boundingBox(), `step ${step - 1}`).toEqual(place);
+      await main.tap();
+      await expectStep(page, step);
+      if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('likes');
+      if (step === 10) expect(await node(page, 'n1').locator('text').boundingBox()).toEqual(first);
+      if (step <= 12) await expect(page.locator('.hs-segment')).toHaveCount(0);
+    }
+    await expect(page.getByRole('rowheader')).toHaveText(['단일 서버', '복제', '센티널', '클러스터']);
+    expect(await seriousViolations(page)).toEqual([]);
+    await button(page, '레슨').tap();
+    await expect(page.locator('.lessons li').first()).toContainText('✓');
+    await page.locator('.lessons a').first().tap();
+    await expect(page).toHaveURL(/\?tour&lang=ko/);
+  });
+});
+
+test('a clicker, the keyboard, Back and the browser move through the steps', async ({ page }) => {
+  await openPage(page, '?tour&step=copied');
+  await page.keyboard.press('PageDown');
+  await expectStep(page, 6);
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await page.keyboard.press('PageUp');
+  await expectStep(page, 5);
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
+  await button(page, 'Back').press('Enter');
+  await expectStep(page, 4);
+  await page.goBack();
+  await expect(button(page, 'Kill the master')).toBeVisible();
+  expect(await seriousViolations(page)).toEqual([]);
+  await button(page, 'Skip').click();
+  await expect(page.locator('.headline')).toHaveText('Three masters share all keys');
+  await expect(page).not.toHaveURL(/tour/);
+  await page.goBack();
+  await button(page, 'Kill the master').press('Space');
+  await expectStep(page, 6);
+  await expect(button(page, 'Next')).toBeFocused();
+});
+
+test('before its scripts have arrived, the tour shows no ring', async ({ page }) => {
+  await page.route(/assets\/.*\.js$/, () => undefined);
+  await page.goto('?tour', { waitUntil: 'commit' });
+  await expect(page.locator('#root')).toHaveText('Starting …');
+});
+
+test('a file with the same markers is a tour, too', async ({ page }) => {
+  const lines = ['# Mine (1 minute)', 'style: tour', '```world', 'replication replicas=3', '```', 'Before.'];
+  const link = await printLessonLink(
+    [...lines, '```do Go', 'kill n1', 'run for=10ms', '```', 'After.'].join('\n'),
+  );
+  await openPage(page, `#${link}`);
+  await button(page, 'Go').click();
+  await expect(page.locator('.tour-text')).toHaveText('After.');
+  await expect(page.locator('.hs-strip')).toHaveCount(4);
+});

@@ -1,0 +1,19 @@
+// The shape of a language's texts around a tour. Boundary: the tour itself is a lesson in src/lessons.
+
+export interface TourTexts {
+  /** The link on the first screen. */
+  readonly door: string;
+  readonly skip: string;
+  /** The button while the picture moves. */
+  readonly forward: string;
+  /** The ways on from the last step. */
+  readonly playground: string;
+  readonly lessons: string;
+  readonly puzzles: string;
+  /** In the picture: the client, and a server that is alone. */
+  readonly app: string;
+  readonly server: string;
+  /** What a screen reader says for the marks in a table. */
+  readonly yes: string;
+  readonly no: string;
+}

@@ -1,0 +1,190 @@
+// Each sentence of the tour holds in the run that stands above it. A sentence about what would happen gets a run of its own.
+import { expect, test } from 'vitest';
+import { create } from '../engine';
+import type { Note, Simulation } from '../engine';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../runs/transcript';
+import { isTrue } from './check';
+import { parseFact } from './facts';
+import { builtInLessons } from './known';
+import { plainText } from './markdown';
+import { tableIn } from './table';
+
+/** How the sentence begins, its facts, and what happens before they are read. */
+type Claim = readonly [begins: string, facts: string, then?: string];
+
+const WAIT = 'run for=2m';
+const DROP = 'cut n1 | n2\nclient c1 SET likes 7\nkill n1';
+const slotsOf = (names: string, slots: string): string =>
+  names
+    .split(' ')
+    .map((name) => `${name} slots ${slots}`)
+    .join(', ');
+
+const claims: Readonly<Record<string, readonly Claim[]>> = {
+  standalone: [
+    ['Redis keeps', 'n1 has name = Ada, saved = 0', 'client c1 SET name Ada'],
+    ['One server on its own', 'masters = 1, replicas = 0'],
+  ],
+  stored: [['n1 has your three keys', 'n1 keys = 3, masters = 1, replicas = 0']],
+  gone: [
+    ['The keys were only in memory', 'lost = 3, n1 keys = 0', 'restart n1\nrun for=1s'],
+    [
+      'Redis can also save to disk',
+      'n1 has a, outage > 5s',
+      'restart n1\nrun for=1s\nnode n1 SET a 1\nnode n1 SAVE\nkill n1\nrun for=5s\nrestart n1\nrun for=1s',
+    ],
+  ],
+  replication: [
+    ['A second server keeps a copy', 'n2 replica of n1, n1 keys = 2, n2 keys = 2'],
+    ['Your app writes to the master', 'n1 master, n1 has a, n2 has a', 'client c1 SET a 1\nrun for=10ms'],
+  ],
+  copied: [['Both servers have all three', 'n1 keys = 3, n2 keys = 3']],
+  stuck: [
+    ['The copy is safe', 'n1 dead, n2 keys = 3, lost = 0'],
+    ['But nobody switches', 'n2 replica, unserved > 0', WAIT],
+    ['But nobody switches', 'n2 master, unserved = 0', 'node n2 REPLICAOF NO ONE\nrepoint n2\nrun for=1s'],
+  ],
+  ok: [
+    [
+      'The master answers OK at once',
+      'acknowledged = 3, n2 keys = 2',
+      'link n1 n2 latency=1s\nclient c1 SET a 1',
+    ],
+    ['Suppose that the network stalls', 'cut-off = 0'],
+  ],
+  uncopied: [
+    ['Your app has its OK', 'acknowledged = 3, cut-off = 2'],
+    ['But likes is only on the master', 'n1 has likes, n2 keys = 2'],
+  ],
+  lost: [
+    ['likes never reached the replica', 'acknowledged = 3, lost = 1, n2 has name, n2 has cart, n2 keys = 2'],
+    ['Even with a copy', 'lost = 1, n2 keys = 2', `heal\n${WAIT}`],
+  ],
+  sentinel: [
+    ['A Sentinel is a watcher', 'acknowledged = 2', 'node s1 SET a 1'],
+    ['These three keep asking', '+sdown = 3', 'freeze n1\nrun for=3100ms'],
+  ],
+  agreed: [
+    ['n1 no longer answers', 'n1 dead, +odown > 0, n2 replica'],
+    ['One sentinel alone', '+vote-for-leader > 1, +elected-leader = 1', 'run for=1s'],
+    ['One sentinel alone', '+elected-leader = 0, n2 replica', `kill s2\nkill s3\n${WAIT}`],
+  ],
+  failover: [
+    ['The sentinels have made n2', '+elected-leader = 1, n2 master, n2 has likes, unserved = 0'],
+    ['Replacing a dead master', 'n1 dead, masters = 1, lost = 0'],
+  ],
+  sharding: [
+    ['When the data outgrows', 'n1 keys < 50, n2 keys < 50, n3 keys < 50, masters = 3'],
+    ['The ring stands for all keys', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
+  ],
+  cluster: [
+    ['Servers that share the keys', 'n1 knows = 3, n1 keys > 0, n2 keys > 0, n3 keys > 0'],
+    ['Each key has its place', 'n2 owns name, n2 has name = Ada'],
+  ],
+  moved: [
+    ['n1 does not have this key', 'n2 owns name'],
+    ['It answers MOVED', 'redirected = 1'],
+  ],
+  found: [
+    ['n2 has the value', 'n2 has name = Ada, redirected = 1'],
+    [
+      'In a real app',
+      'redirectFollowed = 1, n1 has name = Lin',
+      'client c2 GET name\noperator reshard n1 --cluster-from n2 --cluster-to n1 --cluster-slots 400 --cluster-yes\nclient c2 SET name Lin',
+    ],
+  ],
+  watch: [
+    ['Now each master has a replica', 'masters = 3, synced = 3'],
+    ['A cluster needs no Sentinel', 'n1 failed', 'kill n1\nrun for=5s'],
+  ],
+  vote: [
+    ['The replica n4 asks', 'n1 dead, n4 replica of n1, electionStarted = 1, voted = 0'],
+    ['It needs the votes', 'voted = 1, promoted = 0', 'kill n3\nrun for=6s'],
+  ],
+  three: [
+    ['n2 and n3 have voted', 'voted = 2, n2 up, n3 up, n4 master, unserved = 0'],
+    [
+      'That is why there are three',
+      'promoted = 0',
+      `cluster masters=2 replicas=1\nrun for=2s\nkill n1\n${WAIT}`,
+    ],
+  ],
+  fourth: [
+    ['n1 is back', 'n1 replica of n4'],
+    ['The new server n7', 'masters = 4, n7 knows = 7, n7 keys = 0'],
+  ],
+  'scale-out': [
+    ['n7 took a piece', `${slotsOf('n2 n3 n4 n7', '= 4096')}, n7 keys > 20, lost = 0`],
+    ['Growing by adding servers', 'masters = 4, unsettled = 0'],
+  ],
+  compare: [
+    ['Each of them can lose', 'n2 master, lost = 1', `sentinel replicas=1\nrun for=2s\n${DROP}\n${WAIT}`],
+    [
+      'Each of them can lose',
+      'n4 master, lost = 1',
+      'cluster\nrun for=2s\ncut n1 | n4\nclient c1 SET user:7 Ada\nkill n1\nrun for=20s',
+    ],
+  ],
+};
+
+const runs = new Map<string, (fact: string) => boolean>();
+
+/** Tells which facts hold at the end of a transcript. */
+function after(text: string): (fact: string) => boolean {
+  const known = runs.get(text);
+  if (known) return known;
+  const [script, notes, made] = [parseTranscript(text), [] as Note[], [] as Simulation[]];
+  const done = isMistake(script)
+    ? script
+    : runTranscript(script, {
+        create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
+        onNote: (note) => notes.push(note),
+      });
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  const holds = (fact: string): boolean => isTrue(made[0] as Simulation, notes, parseFact(fact));
+  runs.set(text, holds);
+  return holds;
+}
+
+const steps = (builtInLessons('en').get('tour')?.parts ?? []).flatMap(({ world, steps: own }) =>
+  own.map(({ name, text }, at) => ({
+    name: `${name}`,
+    paragraphs: text.flatMap((each) => each.split('\n\n')),
+    lines: [world, ...own.slice(0, at).flatMap(({ does }) => does ?? [])].flatMap(({ lines }) => lines),
+  })),
+);
+
+/** Questions and advice claim nothing. */
+const isClaim = (sentence: string): boolean => !/\?$|^Choose /.test(sentence);
+
+test.for(steps)('the step $name says what its run shows', ({ name, paragraphs, lines }) => {
+  const own = claims[name] ?? [];
+  const sentences = plainText(paragraphs.at(-1) ?? '').split(/(?<=\.) /);
+  const claimed = sentences
+    .filter(isClaim)
+    .map((each) => own.find(([begins]) => each.startsWith(begins))?.[0] ?? each);
+  expect(claimed).toEqual([...new Set(own.map(([begins]) => begins))]);
+  const untrue = own.flatMap(([begins, facts, then = '']) => {
+    const isOwnWorld = /^(?:cluster|sentinel)\b/.test(then);
+    const holds = after([...(isOwnWorld ? [] : lines), then].join('\n'));
+    return facts.split(', ').flatMap((fact) => (holds(fact) ? [] : `${begins}: ${fact}`));
+  });
+  expect(untrue).toEqual([]);
+});
+
+test('no request fails while the fourth master gets its share', () => {
+  const lines = steps.find(({ name }) => name === 'scale-out')?.lines ?? [];
+  const holds = after(lines.join('\n').replace('node n7 CLUSTER MIGRATION', 'workload rate=50\n$&'));
+  expect(['requests > 100', 'errors = 0'].filter((fact) => !holds(fact))).toEqual([]);
+});
+
+test('the card ticks what each deployment does', () => {
+  const { rows = [] } = tableIn(steps.at(-1)?.paragraphs[0] ?? '') ?? {};
+  const seen = ['Standalone', 'Replication', 'Sentinel', 'Cluster'].map((name) => {
+    const world = `${name.toLowerCase()}\nrun for=2s`;
+    const [calm, later] = [after(world), after(`${world}\nkill n1\n${WAIT}`)];
+    const has = [calm('synced > 0'), later('unserved = 0'), calm('masters > 1')];
+    return [name, ...has.map((each) => (each ? '✓' : '–'))];
+  });
+  expect(rows).toEqual(seen);
+});

@@ -1,0 +1,43 @@
+// The markers of a tour, and the form of the built-in one. tour.long.test.ts checks what it says.
+import { expect, test } from 'vitest';
+import { languageCodes } from '../runs/share/languages';
+import { parseQuery } from '../runs/share/query';
+import { builtInLessons } from './known';
+import { plainText } from './markdown';
+import { parseLesson } from './parse';
+import { tableIn } from './table';
+
+const lesson = (...lines: readonly string[]) =>
+  parseLesson(['# Mine (1 minute)', '```world', 'standalone', '```', ...lines].join('\n'));
+
+test('style: tour makes a tour, and view: card a card', () => {
+  expect(lesson('style: tour', 'One.', '---', 'view: card', 'Two.')).toMatchObject({
+    isTour: true,
+    parts: [{ steps: [{ text: ['One.'] }, { text: ['Two.'], isCard: true }] }],
+  });
+  expect(lesson('style: bold')).not.toHaveProperty('isTour');
+});
+
+test('a tour with a question is refused', () => {
+  expect(lesson('style: tour', '? Why?', '- * So')).toMatchObject({
+    message: 'a tour has no questions and no tasks',
+  });
+});
+
+test('a table needs its rule', () => {
+  expect(tableIn('| a | b |\n|---|:-:|\n| 1 | |')).toEqual({ head: ['a', 'b'], rows: [['1', '']] });
+  expect(tableIn('| a | b |\n| 1 | 2 |')).toBeNull();
+});
+
+test('?tour names the lesson, unless the address names another', () => {
+  expect(['?tour', '?tour&lesson=lost'].map((each) => parseQuery(each).lesson)).toEqual(['tour', 'lost']);
+});
+
+test.for(languageCodes)('the tour has six parts, and at most two sentences a step, in %s', (language) => {
+  const { parts = [] } = builtInLessons(language).get('tour') ?? {};
+  const steps = parts.flatMap((part) => part.steps);
+  expect(parts).toHaveLength(6);
+  expect(steps.length).toBeLessThanOrEqual(22);
+  for (const { name, text } of steps)
+    expect(plainText(text.join('\n\n')).match(/[.?](?: |$)/g)?.length, `${name}`).toBeLessThanOrEqual(2);
+});

@@ -1,0 +1,79 @@
+// The tour's Flow as data: the usual rows, with one app above them and its arrow to the master. Pure.
+import { rounded } from '../diagram/geometry';
+import type { Seat } from '../diagram/seating';
+import { isServer } from '../diagram/servers';
+import type { PillShape, Tone } from '../diagram/shapes';
+import { shortened } from '../diagram/type';
+import type { FlowRequest } from '../flow/clients';
+import { flowScene } from '../flow/scene';
+import type { FlowScene } from '../flow/shapes';
+import { labelAt } from '../flow/words';
+import type { PlainLayout } from './layout';
+
+export interface Arrow {
+  readonly path: string;
+  readonly tone: Tone;
+}
+
+export interface PlainScene extends FlowScene {
+  readonly arrows: readonly Arrow[];
+}
+
+type Request = FlowRequest & { readonly layout: PlainLayout };
+
+/** Straight down to the first row, and past its left to the second. Only an arrow that is answered has a head. */
+function pathTo({ x, y, r }: Seat, { app, islands }: PlainLayout, isServed: boolean): string {
+  const from = rounded(app.bottom + 5);
+  if (y === islands[0]?.rows[0]?.y)
+    return `M${rounded(x)},${from}V${rounded(y - r * 1.7 - 4)}${isServed ? 'm-5,-6l5,6l5,-6' : ''}`;
+  const around = `M${rounded(app.left + 2)},${from - 2}V${rounded(y - 6)}q0,6 6,6H${rounded(x - r - 4)}`;
+  return around + (isServed ? 'm-6,-5l6,5l-6,5' : '');
+}
+
+/** To each server that gets writes; if none does, to the one that should. */
+function arrowsOf({ input, layout }: Request): Arrow[] {
+  const servers = input.nodes.filter(isServer);
+  const written = servers.filter(({ relations: { writers } }) => writers === 'all' || writers === 'some');
+  const [segment] = input.ring;
+  const wanted = servers.filter(({ name }) => name === (segment?.blocker?.node ?? segment?.owner));
+  return (written.length > 0 ? written : wanted).flatMap(({ name, process }) => {
+    const seat = layout.seats.get(name);
+    const isServed = process === 'up' && !segment?.blocker;
+    return seat ? { path: pathTo(seat, layout, isServed), tone: isServed ? 'agreed' : 'failed' } : [];
+  });
+}
+
+/** The app's last command and its answer, beside the app. */
+function pillsOf({ exchange, layout: { app, sizes }, type, measure }: Request): PillShape[] {
+  const hop = exchange?.hops.at(-1);
+  if (!exchange || !hop || exchange.key === null) return [];
+  const [left, pad] = [app.right + 10, type.mono * 1.6];
+  const said = hop.answer === '' ? exchange.text : `${exchange.text} → ${hop.answer}`;
+  const text = shortened(said, sizes.right - left - pad, 'mono', type.mono, measure);
+  const width = measure(text, 'mono', type.mono) + pad;
+  const tone = hop.how === 'ok' ? 'agreed' : hop.how === 'waiting' ? 'quiet' : 'failed';
+  const [x, y] = [left + width / 2, (app.top + app.bottom) / 2];
+  return [{ key: 'answer', tone, lines: [text], x, y, width, height: type.mono * 2.2 }];
+}
+
+export function plainScene(given: Request): PlainScene {
+  const { input, layout } = given;
+  const request = { ...given, input: { ...input, data: input.data && { ...input.data, disk: null } } };
+  const scene = flowScene(request);
+  const { app, sizes, islands } = layout;
+  const onTwoLines = { ...request, layout: { ...layout, sizes: { ...sizes, lines: 2 as const } } };
+  const watchers = (islands[0]?.rows ?? []).filter(({ kind }) => kind === 'sentinels');
+  const name = { text: input.texts.flow.clients, kind: 'name' } as const;
+  return {
+    ...scene,
+    nodes: scene.nodes.map((node) => (layout.seats.size > 1 ? node : { ...node, crowned: false })),
+    clients: [{ name: null, names: [], spoken: '', selected: false, box: app, lines: [name], tone: 'ink' }],
+    walls: [], // the labels and the arrow between the rows show a cut
+    pills: pillsOf(request),
+    texts: [
+      ...scene.texts.filter(({ key }) => !key.startsWith('sentinels')),
+      ...watchers.flatMap((row) => labelAt(row, onTwoLines).texts),
+    ],
+    arrows: arrowsOf(request),
+  };
+}

@@ -1,0 +1,24 @@
+// The words of the stage in a tour: roles and trouble, but no slots. A single server is not called a master.
+import type { TourTexts } from '../../i18n/tour';
+import type { StageTexts, StateKind } from '../diagram/stage';
+
+const unsaid: ReadonlySet<StateKind> = new Set([
+  'serves',
+  'empty',
+  'stranger',
+  'blocked',
+  'allWrites',
+  'keepsUp',
+  'parted',
+] as const);
+
+export const plainWords = (texts: StageTexts, { app, server }: TourTexts, isAlone: boolean): StageTexts => ({
+  ...texts,
+  idle: app,
+  flow: { ...texts.flow, clients: app },
+  slot: () => '',
+  role: (node, standing) =>
+    isAlone && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
+  // The shortest wording has no details.
+  state: (node, status) => (unsaid.has(status.kind) ? [] : texts.state(node, status).slice(-1)),
+});

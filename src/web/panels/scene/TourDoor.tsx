@@ -1,0 +1,21 @@
+// The link to the tour on the first screen. It stays until the person does something there.
+import { tourDoor } from '../../firstScreen/take';
+import { useStore } from '../../store';
+import { useIsFirstRun } from '../../store/firstRun';
+import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
+
+export function TourDoor() {
+  const { tour } = useWords();
+  const isFirstRun = useIsFirstRun();
+  const isBusy = useStore((state) => hasActed(state) || state.followed !== null || state.comparing);
+  return (
+    tourDoor !== null &&
+    isFirstRun &&
+    !isBusy && (
+      <a className="tour-door" href={tourDoor}>
+        {tour.door}
+      </a>
+    )
+  );
+}

@@ -1,0 +1,58 @@
+// A step of a tour without a picture: its table and its text.
+import type { Lesson } from '../../../lessons/lesson';
+import { parseBlocks, parseLines } from '../../../lessons/markdown';
+import { tableIn } from '../../../lessons/table';
+import { useWords } from '../../ui/words';
+import { render } from '../learn/Prose';
+
+const marks: Readonly<Record<string, 'yes' | 'no'>> = { '✓': 'yes', '–': 'no' };
+
+function Cell({ text, lesson }: { readonly text: string; readonly lesson: Lesson }) {
+  const { tour } = useWords();
+  const mark = Object.hasOwn(marks, text) ? marks[text] : undefined;
+  if (!mark) return render(parseLines([text], lesson).flat());
+  return (
+    <span role="img" aria-label={tour[mark]} data-mark={mark}>
+      {text}
+    </span>
+  );
+}
+
+function Paragraph({ text, lesson }: { readonly text: string; readonly lesson: Lesson }) {
+  const table = tableIn(text);
+  if (!table) return render(parseBlocks([text], lesson));
+  const cell = (each: string) => <Cell text={each} lesson={lesson} />;
+  return (
+    <table>
+      <thead>
+        <tr>
+          {table.head.map((each, at) => (
+            <th key={at} scope="col">
+              {cell(each)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {table.rows.map(([name = '', ...rest], row) => (
+          <tr key={row}>
+            <th scope="row">{cell(name)}</th>
+            {rest.map((each, at) => (
+              <td key={at}>{cell(each)}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export const Card = ({ text, lesson }: { readonly text: readonly string[]; readonly lesson: Lesson }) => (
+  <div className="tour-card">
+    {text
+      .flatMap((passage) => passage.split('\n\n'))
+      .map((each, at) => (
+        <Paragraph key={at} text={each} lesson={lesson} />
+      ))}
+  </div>
+);
