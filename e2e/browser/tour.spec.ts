@@ -38,6 +38,7 @@ test('a clicker, the keyboard, Back and the browser move through the steps', asy
   await openPage(page, '?tour&step=copied');
   await page.keyboard.press('PageDown');
   await expectStep(page, 6);
+  await page.reload();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await page.keyboard.press('PageUp');
   await expectStep(page, 5);

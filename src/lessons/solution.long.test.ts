@@ -14,8 +14,10 @@ import { beginnings, scriptOf } from './script';
 import { lengthsFrom, movesOf, withIds } from './solution';
 import type { Move } from './solution';
 
-/** A puzzle has no terminal. */
-const lessons = new Map([...builtInLessons('en')].filter(([, lesson]) => !puzzleOf(lesson)));
+/** A puzzle has no terminal, and a tour no task. */
+const lessons = new Map(
+  [...builtInLessons('en')].filter(([, lesson]) => !puzzleOf(lesson) && !lesson.isTour),
+);
 
 function taskOf({ parts }: Lesson) {
   const part = parts.at(-1);

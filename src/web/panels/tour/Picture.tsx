@@ -43,7 +43,8 @@ export function Picture({ deployment }: { readonly deployment: string }) {
     const stop = frames.subscribe((latest) => {
       const now = useStore.getState();
       if (latest.reset) generation++;
-      if (now.run?.config.deployment !== deployment) return;
+      const isOnItsWay = latest.at < (now.opened?.world.from ?? 0); // it would not fit the text
+      if (isOnItsWay || now.run?.config.deployment !== deployment) return;
       const input = stageInputOf(now, latest, {
         texts,
         generation,
