@@ -13,6 +13,7 @@ test.describe('on a phone', () => {
   test('the link on the first screen leads through the whole tour, and on to the lessons', async ({
     page,
   }) => {
+    test.slow(); // it has 22 steps
     await openPage(page, '?lang=ko&speed=100');
     await page.getByRole('link', { name: '처음이라면 3분 투어부터' }).tap();
     const main = page.locator('.tour-acts > button');
