@@ -24,6 +24,9 @@ const INSET = { node: 54, strip: 96 };
 const FIRST_SERVERS = ['n1', 'n2'];
 const TILE = { height: 30, gap: 4, columns: 4 };
 
+const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
+const radii = { masterRadius: RADIUS.master, replicaRadius: RADIUS.replica };
+
 /** It has room for two servers and three sentinels, and cannot show a partition among them. */
 export function fitsPlain({ nodes, cuts }: StageInput): boolean {
   const [servers, sentinels] = [nodes.filter(isServer).length, nodes.filter(isSentinel).length];
@@ -70,8 +73,6 @@ export function plainLayout({ input, size, type }: Arranging): PlainLayout {
   };
   const box = { left, right, top, bottom: top + PLAIN_SIZE.height };
   const [appLeft, appTop] = [x - APP.width / 2, top + APP.top];
-  const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
-  const radii = { masterRadius: RADIUS.master, replicaRadius: RADIUS.replica };
   return {
     ...size,
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },
@@ -89,8 +90,16 @@ export function plainLayout({ input, size, type }: Arranging): PlainLayout {
     },
     sizes: {
       ...sizesOf(PLAIN_SIZE.width, ROWS.pitch, type, 0),
-      ...{ left, right, node: x, label: from, strip: from },
-      ...{ tile: TILE.height, gap: TILE.gap, lines: 1, hasNotes: true, isWide: false },
+      left,
+      right,
+      node: x,
+      label: from,
+      strip: from,
+      tile: TILE.height,
+      gap: TILE.gap,
+      lines: 1,
+      hasNotes: true,
+      isWide: false,
     },
     islands: [{ box, border: null, rows: sentinels.length > 0 ? [...rows, watchers] : rows }],
     clients: [],

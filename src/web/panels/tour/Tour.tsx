@@ -111,7 +111,7 @@ function Screen(props: Props) {
   useSurroundings(props, title);
   const { label, act } = {
     event: { label: plainText(step.does?.label ?? learn.run), act: () => void run(place) },
-    forward: { label: tour.forward, act: () => void toEnd(place) },
+    forward: { label: tour.forward, act: () => toEnd(place) },
     next: { label: learn.next, act: () => goOn(place, { type: 'step' }) },
     leave: { label: tour.playground, act: toPlayground },
   }[press];
