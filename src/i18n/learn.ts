@@ -7,6 +7,8 @@ export interface PuzzleTexts {
   readonly length: (moves: number) => string;
   readonly made: (moves: number) => string;
   readonly fewest: (moves: number) => string;
+  /** Before the first move. */
+  readonly wait: (seconds: number) => string;
   readonly notYet: (fact: string) => string;
   readonly noMoves: string;
   readonly undo: string;

@@ -18,6 +18,7 @@ export const learn: LearnTexts = {
     length: moves,
     made: moves,
     fewest: (n) => `Fewest possible: ${n}`,
+    wait: (seconds) => `After each move, the servers have ${seconds} s to react.`,
     notYet: (missing) => `Not true yet: ${missing}.`,
     noMoves: 'No moves are left.',
     undo: 'Undo',

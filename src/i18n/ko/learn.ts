@@ -15,8 +15,9 @@ export const learn: LearnTexts = {
   puzzle: {
     length: (moves) => `${moves}수`,
     made: (moves) => `현재 ${moves}수`,
-    fewest: (moves) => `최소 ${moves}수`,
-    notYet: (missing) => `남은 조건: ${missing}`,
+    fewest: (moves) => `최단 ${moves}수`,
+    wait: (seconds) => `한 수를 둘 때마다 ${seconds}초가 흐릅니다. 그사이에 서버들이 대응합니다.`,
+    notYet: (missing) => `아직 달성하지 못한 목표: ${missing}`,
     noMoves: '더 둘 수 없습니다.',
     undo: '한 수 무르기',
     solved: (moves) => `${moves}수 만에 성공!`,

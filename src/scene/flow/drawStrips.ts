@@ -55,11 +55,22 @@ function fill(
   write(words.attr('class', isNamed ? 'hs-mono' : null).node(), text);
 }
 
-function slide(element: Element, from: Point, to: Point, delay = 0): void {
-  put(element, from, delay > 0 ? 0 : 1);
-  tween(element, 'move', { delay, duration: TRAVEL, ease: arriving }, (share) =>
+function slide(element: Element, from: Point, to: Point): void {
+  put(element, from);
+  tween(element, 'move', { duration: TRAVEL, ease: arriving }, (share) =>
     put(element, between(from, to, share)),
   );
+}
+
+/** A copy grows on its way from the strip at `top`, so that it does not merge with the original. */
+function copy(element: Element, top: number, tile: TileShape, delay: number): void {
+  put(element, tile, 0);
+  tween(element, 'move', { delay, duration: TRAVEL, ease: arriving }, (share) => {
+    const scale = SMALL + (1 - SMALL) * share;
+    const { x, y } = between({ x: tile.x, y: top }, tile, share);
+    const margin = (1 - scale) / 2;
+    put(element, { x: x + tile.width * margin, y: y + tile.height * margin }, share < 1 ? scale : 1);
+  });
 }
 
 /** Small along the clients' arrow. Then it grows in its place, since a way through the label would hide the words. */
@@ -88,8 +99,7 @@ function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Movi
   const source = strips.find(({ key }) => key === strip.source);
   const twin = source?.tiles.find((each) => each.place === tile.place && isHeld(each));
   if (!isHeld(tile) || strip.isDead) put(element, tile);
-  else if (source && twin && isAdded(source))
-    slide(element, { x: tile.x, y: twin.y }, tile, fresh.has(twin) ? TRAVEL : 0);
+  else if (source && twin && isAdded(source)) copy(element, twin.y, tile, fresh.has(twin) ? TRAVEL : 0);
   else if (strip.inlet && isAdded(strip) && tile === strip.tiles.at(-1)) arrive(element, strip.inlet, tile);
   else put(element, tile);
 }

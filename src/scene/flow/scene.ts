@@ -70,6 +70,12 @@ function onOneLine(node: NodeShape, { layout, type, measure }: FlowRequest): Nod
   return { ...node, label: { ...node.label, y: place.y, lines: [line] } };
 }
 
+/** Without slots, a replaced master is a master until it is told. So a split brain has two crowns. */
+function withCrown(node: NodeShape, { input }: FlowRequest): NodeShape {
+  const isActing = input.deployment !== 'cluster' && node.look === 'master';
+  return isActing ? { ...node, crowned: true } : node;
+}
+
 const noRing = {
   segments: [],
   migrations: [],
@@ -86,7 +92,9 @@ const noRing = {
 export function flowScene(request: FlowRequest): FlowScene {
   const { input, layout, head } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
-  const nodes = withSpokenChips(nodeShapes(request), input.key).map((node) => onOneLine(node, request));
+  const nodes = withSpokenChips(nodeShapes(request), input.key).map((node) =>
+    onOneLine(withCrown(node, request), request),
+  );
   const links = linkShapes(input, layout, head);
   const filled = rows.flatMap((row) =>
     [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),

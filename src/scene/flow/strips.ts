@@ -12,6 +12,8 @@ import type { StripShape, TileShape } from './shapes';
 
 /** The least share of a column that a tile gets beside others. */
 const LEAST_SHARE = 0.35;
+/** The share of a column's height that is left above lost writes. */
+const ABOVE_LOST = 0.32;
 
 const sizeOf = ({ writes, initialKeys }: Tile): number => writes + initialKeys;
 
@@ -19,7 +21,7 @@ const sizeOf = ({ writes, initialKeys }: Tile): number => writes + initialKeys;
 function boxesIn(cell: Box, tiles: readonly Tile[], isDead: boolean): Map<Tile, Box> {
   const lost = isDead || tiles.length === 1 ? undefined : tiles.find(({ state }) => state === 'lost');
   const beside = tiles.filter((tile) => tile !== lost);
-  const middle = (cell.top + cell.bottom) / 2;
+  const middle = cell.top + (cell.bottom - cell.top) * ABOVE_LOST;
   const total = beside.reduce((sum, tile) => sum + sizeOf(tile), 0);
   const shares = beside.map((tile) => Math.max(LEAST_SHARE, sizeOf(tile) / total));
   const unit = (cell.right - cell.left + 2) / shares.reduce((sum, share) => sum + share, 0);

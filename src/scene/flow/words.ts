@@ -221,7 +221,7 @@ export function captionOf(strips: readonly StripShape[], { input, layout, type }
   const { perTile, isNamed } = data.tiles;
   const isBundled = !isNamed && strips.some(({ tiles }) => tiles.some(({ place }) => place >= 0));
   const text = [
-    ...(data.disk ? [texts.flow.inMemory] : []),
+    ...(data.disk && !strips[0]?.isDead ? [texts.flow.inMemory] : []),
     ...(isBundled ? [texts.flow.scale(perTile)] : []),
   ].join(' · ');
   const above = isWide ? first.y - tile / 2 - 4 : first.label.top;

@@ -44,10 +44,14 @@ const inWords = (
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
   if (others.length === verdicts.length)
-    return [`${others.join(', ')} 다운 판단`, `${others.length}대 다운 판단`];
+    return [`${others.join(', ')} 다운 판단`, `서버 ${others.length}대 다운 판단`];
   if (others.length === 0) return [`${follows} 다운 판단`, '마스터 다운 판단'];
   const all = [follows, ...others].join(', ');
-  return [`${all} 다운 판단`, `${follows} 외 ${others.length}대 다운 판단`, `${verdicts.length}대 다운 판단`];
+  return [
+    `${all} 다운 판단`,
+    `${follows} 외 ${others.length}대 다운 판단`,
+    `서버 ${verdicts.length}대 다운 판단`,
+  ];
 }
 
 const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {

@@ -56,12 +56,13 @@ function Score({ made, fewest }: { readonly made: number; readonly fewest: numbe
 }
 
 /** What the last move has come to. */
-function resultOf({ learn }: Catalogue, { phase, moves, missing, isReached }: StepState, fewest: number) {
-  const texts = learn.puzzle;
+function resultOf({ learn }: Catalogue, { phase, moves, missing, isReached }: StepState, puzzle: Rules) {
+  const [texts, fewest] = [learn.puzzle, puzzle.best.length];
   if (phase === 'playing') return learn.watch;
   if (phase === 'answered') return isReached ? texts.replayed(moves.length) : texts.noSolution;
   if (isReached)
     return `${texts.solved(moves.length)} ${moves.length <= fewest ? texts.perfect : texts.shorter(fewest)}`;
+  if (moves.length === 0) return texts.wait(puzzle.waitUs / 1_000_000);
   return [moves.length >= MOST_MOVES && texts.noMoves, missing && texts.notYet(learn.fact(missing))]
     .filter(Boolean)
     .join(' ');
@@ -154,7 +155,7 @@ export function Puzzle({ after, ...props }: Props & { readonly after: After }) {
       )}
       <div role="status" className={isWon ? 'unseen' : 'puzzle-result'}>
         {!isWon && moves.length > 0 && made}
-        <p>{resultOf(words, state, fewest)}</p>
+        <p>{resultOf(words, state, puzzle)}</p>
       </div>
       {isWon ? (
         <Solved {...{ place, after, moves, fewest }}>
