@@ -1,23 +1,23 @@
-// What is wrong in the `until`, `actions` and `selected` of a figure, with line and column within the value. Pure.
+// What is wrong in the `until`, `actions`, `selected` and `only` of a figure, with line and column within the value. Pure.
 // Boundary: the figure is shown all the same; the Markdown plugins fail the build.
 import type { Config } from '../engine/config';
 import { hasSeat, withoutConnection } from '../engine/names';
 import type { Action, NoteType } from '../engine/record';
-import { processesIn } from '../runs/share/idle';
 import { parseQuery } from '../runs/share/query';
-import { isMistake, isNoteType, parseTimed } from '../runs/transcript';
-import type { Mistake } from '../runs/transcript';
+import { isMistake, isNoteType, parseActionLine, processesIn } from '../runs/transcript';
+import type { Mark, Mistake } from '../runs/transcript';
 import { weightOf } from '../worker/weights';
 
-export const checkedFields = ['until', 'actions', 'selected'] as const;
+export const checkedFields = ['until', 'actions', 'selected', 'only'] as const;
 
 export interface FigureMistake extends Mistake {
   readonly field: (typeof checkedFields)[number];
 }
 
-interface World {
+export interface FigureWorld {
   readonly config: Config;
   readonly actions: readonly Action[];
+  readonly marks?: readonly Mark[];
 }
 
 /** `offset` counts from the beginning of the value. */
@@ -26,8 +26,8 @@ interface Found {
   readonly message: string;
 }
 
-export function figureMistakes(values: URLSearchParams, world: World): readonly FigureMistake[] {
-  const checks = { until: inUntil, actions: inActions, selected: inSelected };
+export function figureMistakes(values: URLSearchParams, world: FigureWorld): readonly FigureMistake[] {
+  const checks = { until: inUntil, actions: inActions, selected: inSelected, only: inOnly };
   return checkedFields.flatMap((field) => {
     const value = values.get(field);
     if (value === null) return [];
@@ -38,33 +38,32 @@ export function figureMistakes(values: URLSearchParams, world: World): readonly 
   });
 }
 
-const queryWith = (field: string, value: string) =>
-  parseQuery(new URLSearchParams({ [field]: value }).toString());
+const queryWith = (field: string, value: string, marks?: readonly Mark[]) =>
+  parseQuery(new URLSearchParams({ [field]: value }).toString(), marks);
 
 const whole = (value: string, message: string): Found[] => [
   { offset: Math.max(0, value.search(/\S/)), message },
 ];
 
-function inUntil(value: string): Found[] {
-  const { until, problems } = queryWith('until', value);
+function inUntil(value: string, { marks }: FigureWorld): Found[] {
+  const { until, problems } = queryWith('until', value, marks);
   if (problems[0]) return whole(value, `expected ${problems[0].allowed}, not ${value.trim() || 'nothing'}`);
   const isHidden =
     typeof until === 'string' && isNoteType(until) && weightOf(until as NoteType).maxShown === 0;
   return isHidden ? whole(value, `a figure does not show ${until} notes, so it cannot stop at one`) : [];
 }
 
-function inActions(value: string, { config, actions }: World): Found[] {
+function inActions(value: string, { config, actions }: FigureWorld): Found[] {
   const listed = config.servers.map(({ name }) => name);
   const lines = [...value.matchAll(/[^;\s][^;]*/g)].map(({ 0: text, index }) => ({
     text,
     index,
-    parsed: parseTimed(`0s ${text}`, listed),
+    parsed: parseActionLine(text, listed),
   }));
-  const canAdd = lines.some(({ parsed }) => !isMistake(parsed) && parsed.action.type === 'add');
+  const canAdd = lines.some(({ parsed }) => !isMistake(parsed) && parsed.type === 'add');
   return lines.flatMap(({ text, index, parsed }) => {
-    if (isMistake(parsed))
-      return { offset: index + parsed.column - '0s '.length - 1, message: parsed.message };
-    const missing = processesIn(parsed.action)
+    if (isMistake(parsed)) return { offset: index + parsed.column - 1, message: parsed.message };
+    const missing = processesIn(parsed)
       .map(withoutConnection)
       .find((name) => hasSeat(name) && !exists(name, { config, actions }, canAdd));
     if (missing === undefined) return [];
@@ -80,14 +79,22 @@ export function selectedIn(value: string, config: Config): string {
   return isListed ? name : (queryWith('selected', value).selected ?? name);
 }
 
-function inSelected(value: string, world: World): Found[] {
+function inSelected(value: string, world: FigureWorld): Found[] {
   const name = selectedIn(value, world.config);
   if (name === '') return whole(value, 'expected a process such as n1');
   return /^[cw]\d+$/.test(name) || exists(name, world) ? [] : whole(value, `there is no ${name}`);
 }
 
+function inOnly(value: string, world: FigureWorld): Found[] {
+  const names = [...value.matchAll(/[^\s,]+/g)];
+  if (names.length === 0) return whole(value, 'expected names such as n1 n4');
+  return names.flatMap(({ 0: name, index }) =>
+    exists(name, world) ? [] : { offset: index, message: `there is no ${name}` },
+  );
+}
+
 /** Whether the run has this server or sentinel, or may get it. In the lab, people start their own. */
-function exists(name: string, { config, actions }: World, canAdd = false): boolean {
+function exists(name: string, { config, actions }: FigureWorld, canAdd = false): boolean {
   const { masters, replicas, spares, sentinels, servers, deployment, lab } = config;
   if (lab || servers.some((server) => server.name === name)) return true;
   const [, kind, digits] = /^([ns])([1-9]\d*)$/.exec(name) ?? [];

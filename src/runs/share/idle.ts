@@ -1,8 +1,6 @@
 // An action of a saved run that does nothing, because somebody wrote a name into it that no process has.
 // Boundary: servers and sentinels only; clients and terminals begin with their first command.
-import { rowOf } from '../../engine/actions/fields';
-import type { Action } from '../../engine/record';
-import { printTimed } from '../transcript';
+import { printTimed, processesIn } from '../transcript';
 import type { SharedRun } from './run';
 
 export interface Idle {
@@ -29,12 +27,4 @@ export function idleAction({ config, timeline }: SharedRun): Idle | null {
     if (missing !== undefined) return { number: index + 1, text: printTimed(timed), missing };
   }
   return null;
-}
-
-/** All processes that an action is about. */
-export function processesIn(action: Action): readonly string[] {
-  const given = new Map<string, unknown>(Object.entries(action));
-  return Object.entries(rowOf(action)?.takes ?? {}).flatMap(([name, { kind }]) =>
-    kind === 'process' || kind === 'side' ? ([given.get(name) ?? []].flat() as string[]) : [],
-  );
 }

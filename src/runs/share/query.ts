@@ -8,6 +8,8 @@ import { comparables, firstPresets, ownVersion, presetNamed, runsOn, scenarioNam
 import type { Comparable, PresetName } from './presets';
 import { languageCodes } from './languages';
 import type { Language } from './languages';
+import { OUTCOME, markNamed, orMarks } from '../transcript/marks';
+import type { Mark } from '../transcript/marks';
 import { isNoteType } from '../transcript/notes';
 import { quoteArgument } from '../rediscli';
 import { toBytes, toText } from '../transcript/bytes';
@@ -21,10 +23,11 @@ export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
 export const views = ['ring', 'flow', 'sequence', 'terminal', 'key'] as const;
 export type View = (typeof views)[number];
-/** As `until`: when nothing more happens by itself. */
-export const OUTCOME = 'outcome';
 /** The name of a lesson, and the short form of its address: `?tour`. */
 export const TOUR = 'tour';
+export { OUTCOME };
+/** As `headline`: the figure has none. */
+export const NO_HEADLINE = 'none';
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
 export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
@@ -65,6 +68,12 @@ export interface Query {
   readonly follow: string | null;
   /** A figure has the field for a key. */
   readonly field: boolean | null;
+  /** The processes that a figure is about. */
+  readonly only: readonly string[] | null;
+  /** The author's words, or `NO_HEADLINE`. */
+  readonly headline: string | null;
+  /** A figure has no box, no bar and no background. */
+  readonly bare: boolean | null;
   /** The lesson to open, by its name, and one of its steps, from 1. */
   readonly lesson: string | null;
   readonly step: number | string | null;
@@ -134,11 +143,16 @@ const parseUntil = (value: string): number | string | null =>
   [value, `+${value.trim()}`].find(isNoteType) ??
   null;
 
+const UNTIL = '0s to 60m, outcome, or a type of note such as promoted';
+
 const parseLines = (value: string): readonly string[] =>
   value
     .split(';')
     .map((line) => line.trim())
     .filter((line) => line !== '');
+
+/** Names with spaces or commas between them. */
+export const parseNames = (value: string): readonly string[] | null => value.match(/[^\s,]+/g);
 
 const MOST_STEPS = 999;
 
@@ -197,7 +211,8 @@ function parseCompared(value: string, others: readonly Comparable[]): Comparable
   return oneOf(others)(release && isSimulated(release) ? nearestVersion(release) : value);
 }
 
-export function parseQuery(search: string): Query {
+/** `t` and `until` may name one of the `marks` of a transcript. */
+export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
   const input = new URLSearchParams(search);
   const problems: QueryProblem[] = [];
   /** `asIs`: a value in which capitals count. */
@@ -214,6 +229,7 @@ export function parseQuery(search: string): Query {
     if (parsed === null) problems.push({ field, value, allowed });
     return parsed;
   };
+  const marked = (field: string) => markNamed(marks, input.get(field)?.trim() ?? '')?.at;
   const scenario = read('scenario', oneOf(scenarioNames), scenarioNames.join(', '));
   const others = comparables.filter((one) => !isVersion(one) || runsOn(presetNamed(scenario ?? ''), one));
   return {
@@ -227,9 +243,9 @@ export function parseQuery(search: string): Query {
     theme: read('theme', oneOf(themes), themes.join(', ')),
     lang: read('lang', parseLanguage, languageCodes.join(', ')),
     autoplay: read('autoplay', parseFlag, 'yes, no'),
-    t: read('t', parseStart, '0s to 60m'),
+    t: marked('t') ?? read('t', parseStart, `0s to 60m${orMarks(marks)}`),
     present: read('present', parseFlag, 'yes, no'),
-    until: read('until', parseUntil, '0s to 60m, outcome, or a type of note such as promoted', true),
+    until: marked('until') ?? read('until', parseUntil, `${UNTIL}${orMarks(marks)}`, true),
     loop: read('loop', (value) => value === 'loop' || parseFlag(value), 'yes, no'),
     view: read('view', oneOf(views), views.join(', ')),
     controls: read('controls', oneOf(controlSets), controlSets.join(', ')),
@@ -238,6 +254,9 @@ export function parseQuery(search: string): Query {
     follow: parseKey(input.get('follow')),
     field: read('field', parseFlag, 'yes, no'),
     lesson: read('lesson', (value) => value, '') ?? (input.has(TOUR) ? TOUR : null),
+    only: read('only', parseNames, 'names such as n1 n4', true),
+    headline: input.get('headline')?.trim() || null,
+    bare: read('bare', (value) => value === 'bare' || parseFlag(value), 'yes, no'),
     step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
     moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
     problems,
@@ -275,6 +294,9 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (selected != null) params.set('selected', selected);
   if (follow != null) params.set('follow', printKey(follow));
   if (field != null) params.set('field', field ? 'yes' : 'no');
+  if (query.only != null) params.set('only', query.only.join(' '));
+  if (query.headline != null) params.set('headline', query.headline);
+  if (query.bare != null) params.set('bare', query.bare ? 'yes' : 'no');
   return params.toString().replaceAll('%2F', '/');
 }
 

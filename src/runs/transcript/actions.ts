@@ -5,7 +5,7 @@ import { actionTable, rowOf, written } from '../../engine/actions/fields';
 import type { ActionRow, Field } from '../../engine/actions/fields';
 import type { Action } from '../../engine/record';
 import { toBytes } from './bytes';
-import { EVERYBODY, WITH_ZONES, nothingAfter, processName } from './processes';
+import { EVERYBODY, WITH_ZONES, isMasterOf, nothingAfter, processName } from './processes';
 import { Wrong } from './script';
 import type { Token } from './script';
 import { takesTheRest, writingOf } from './values';
@@ -160,7 +160,7 @@ function parseSides(
 ): Action {
   if (type === 'heal' && tokens.length === 0) return { type };
   const separators = type === 'cut' ? ['|', '->'] : ['|'];
-  const at = tokens.findIndex((token) => !/^(?:\w[\w.-]*|\*)$/.test(token.text));
+  const at = tokens.findIndex((token) => !/^(?:\w[\w.-]*|\*)$/.test(token.text) && !isMasterOf(token.text));
   const separator = tokens[at];
   const expected = separators.join(' or ');
   if (!separator) throw new Wrong(end, `expected ${expected} between two groups of processes`);

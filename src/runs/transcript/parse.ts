@@ -3,6 +3,7 @@
 import type { Duration, Instant } from '../../engine/record';
 import { parseAction } from './actions';
 import { hintsOn, hintsOnConfig, hintsOnShell, hintsOnWorld } from './hints';
+import { parseMark } from './marks';
 import { isNoteType } from './notes';
 import type { GivenServer } from '../../engine/servers';
 import { parseTime, TIME_EXAMPLE } from './quantities';
@@ -43,7 +44,7 @@ export function parseTranscript(text: string): Script | Mistake {
         continue;
       }
       if (world === null && isStatement(line.text)) behind = serversBehind(texts, i + 1);
-      const read = parseLine(line, { world, servers: behind.map(({ server }) => server) });
+      const read = parseLine(line, { world, lines, servers: behind.map(({ server }) => server) });
       if (read.statement?.type === 'world') world = read.statement.world;
       lines.push(read);
       hints.push(...hintsAbout(read));
@@ -139,6 +140,7 @@ function endOfResults(texts: readonly string[], start: number): number {
 interface Before {
   /** Null until its line. */
   readonly world: SeededWorld | null;
+  readonly lines: readonly Line[];
   /** Those that the lines behind the world list. */
   readonly servers: readonly GivenServer[];
 }
@@ -149,6 +151,8 @@ function parseLine(line: { number: number; text: string }, before: Before): Line
     return { ...line, statement: null, show: null };
   }
   const all = first ? settingsOf(line.text) : tokensOf(line.text);
+  if (!first && all[0]?.text === 'mark')
+    return { ...line, statement: null, show: null, mark: parseMark(line.text, all.slice(1), before.lines) };
   const shown = findShow(all, first);
   const tokens = all.filter((token) => token !== shown);
   const last = tokens.at(-1);

@@ -7,6 +7,9 @@ import type { Token } from './script';
 /** A zone stands for all its processes, and * for all that the other side does not name. */
 export const WITH_ZONES = 'nscwz';
 export const EVERYBODY = '*';
+/** With a key after it, this stands for the key's master: see masterOf.ts. */
+export const MASTER_OF = 'master-of:';
+export const isMasterOf = (name: string): boolean => name.startsWith(MASTER_OF);
 /** All real clients, and all real servers on the bus, as a side of a cut or a link. */
 const PARTIES: readonly string[] = ['clients', 'outside'];
 
@@ -25,6 +28,8 @@ export function processName(
   const example = isServer && listed[0] ? listed[0] : letters.replace(/\w/g, ' or $&1').slice(' or '.length);
   if (!token) throw new Wrong(end, `expected a process such as ${example}`);
   const { text } = token;
+  if (isServer && text === MASTER_OF) throw new Wrong(token.column, `expected a key after ${MASTER_OF}`);
+  if (isServer && isMasterOf(text)) return text;
   const isParty = (PARTIES.includes(text) && kinds.includes('w')) || (text === 'op' && kinds.includes('o'));
   const another = kinds.includes('#') ? '(?:#(?:[2-9]|[1-9]\\d{1,3}))?' : '';
   const own = kinds.includes('#') ? text.replace(/#(?:[2-9]|[1-9]\d{1,3})$/, '') : text;

@@ -32,10 +32,11 @@ export interface Line {
   /** From 1, as in an editor. */
   readonly number: number;
   readonly text: string;
-  /** null for blank lines, comments, and lines with nothing but show=…. */
+  /** null for blank lines, comments, marks, and lines with nothing but show=…. */
   readonly statement: Statement | null;
   /** The notes to show from this line on; null: as before. */
   readonly show: Show | null;
+  readonly mark?: { readonly name: string; readonly headline: string | null };
 }
 
 export interface Script {

@@ -1,22 +1,36 @@
 // An action with its instant on one line, both ways: 4212.204ms kill n1. Links, files and `at` lines of transcripts use it.
 // Source: the transcript format. Boundary: the engine says whether the action makes sense at that instant.
-import type { Instant, TimedAction } from '../../engine/record';
+import type { Action, Instant, TimedAction } from '../../engine/record';
 import { parseAction, printAction } from './actions';
+import { processesIn } from './masterOf';
+import { isMasterOf } from './processes';
 import { parseTime, printTime, TIME_EXAMPLE } from './quantities';
 import { tokensOf, Wrong } from './script';
 import type { Mistake } from './script';
 
 export const printTimed = ({ at, action }: TimedAction): string => `${printTime(at)} ${printAction(action)}`;
 
-/** `listed` are the names of servers that the world lists. */
-export function parseTimed(text: string, listed: readonly string[] = []): TimedAction | Mistake {
+function orMistake<T>(read: () => T): T | Mistake {
   try {
-    const [when, ...action] = tokensOf(text);
-    const at = when ? parseTime(when.text) : null;
-    if (at === null) throw new Wrong(when?.column ?? 1, `expected ${TIME_EXAMPLE}`);
-    return { at: at as Instant, action: parseAction(text, action, text.trimEnd().length + 1, listed) };
+    return read();
   } catch (wrong) {
     if (!(wrong instanceof Wrong)) throw wrong;
     return { line: 1, column: wrong.column, message: wrong.message };
   }
 }
+
+/** `listed` are the names of servers that the world lists. */
+export const parseTimed = (text: string, listed: readonly string[] = []): TimedAction | Mistake =>
+  orMistake(() => {
+    const [when, ...words] = tokensOf(text);
+    const at = when ? parseTime(when.text) : null;
+    if (at === null) throw new Wrong(when?.column ?? 1, `expected ${TIME_EXAMPLE}`);
+    const action = parseAction(text, words, text.trimEnd().length + 1, listed);
+    const open = processesIn(action).find(isMasterOf);
+    if (open) throw new Wrong(text.indexOf(open) + 1, `expected the name of a server, not ${open}`);
+    return { at: at as Instant, action };
+  });
+
+/** An action that is still to be carried out, so it may contain `master-of:KEY`. */
+export const parseActionLine = (text: string, listed: readonly string[] = []): Action | Mistake =>
+  orMistake(() => parseAction(text, tokensOf(text), text.trimEnd().length + 1, listed));

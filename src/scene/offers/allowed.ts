@@ -1,8 +1,10 @@
 // The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
 import type { Action } from '../../engine/record';
 import type { NodeView } from '../run';
+import { withMasters } from '../../runs/transcript/masterOf';
+import type { Servers } from '../../runs/transcript/masterOf';
 import { isMistake } from '../../runs/transcript/script';
-import { parseTimed } from '../../runs/transcript/timed';
+import { parseActionLine } from '../../runs/transcript/timed';
 import type { Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
 import { hasSeat, withoutConnection } from '../../engine/names';
@@ -14,10 +16,16 @@ export interface Allowed {
 }
 
 /** Lines are read as in a transcript; figureMistakes.ts reports the wrong ones. `listed` are the names of servers that the world lists. */
-export function readAllowed(lines: readonly string[], listed: readonly string[] = []): readonly Allowed[] {
+export function readAllowed(
+  lines: readonly string[],
+  listed: readonly string[] = [],
+  servers: Servers = { nodes: [], deployment: 'cluster' },
+): readonly Allowed[] {
   return lines.flatMap((line) => {
-    const timed = parseTimed(`0s ${line}`, listed);
-    return isMistake(timed) ? [] : { action: timed.action, node: placeOf(timed.action) };
+    const written = parseActionLine(line, listed);
+    if (isMistake(written)) return [];
+    const action = withMasters(written, () => servers);
+    return typeof action === 'string' ? [] : { action, node: placeOf(action) };
   });
 }
 

@@ -18,14 +18,16 @@ interface Props {
 }
 
 export function AllowedActions({ layout, lines, pressed }: Props) {
-  const servers = useRunState((state) => state.run?.config.servers);
+  const config = useRunState((state) => state.run?.config);
+  const nodes = useRunState((state) => state.nodes);
   const allowed = useMemo(
     () =>
       readAllowed(
         lines,
-        servers?.map(({ name }) => name),
+        config?.servers.map(({ name }) => name),
+        config && { nodes, deployment: config.deployment },
       ),
-    [lines, servers],
+    [lines, config, nodes],
   );
   const words = useWords();
   const context = useOfferContext();

@@ -1,0 +1,57 @@
+// Marks give names to instants: mark promoted-at "n4 takes over". Source: the transcript format.
+// Boundary: a mark is no action, so it is not in the timeline and changes no hash.
+import { isNoteType } from './notes';
+import { parseTime } from './quantities';
+import { Wrong } from './script';
+import type { Line, Script, Token } from './script';
+
+/** As `until`: when nothing more happens by itself. */
+export const OUTCOME = 'outcome';
+
+export interface Mark {
+  readonly name: string;
+  /** µs. */
+  readonly at: number;
+  /** The author's words from here to the next mark. */
+  readonly headline: string | null;
+}
+
+const NAME = /^\p{L}[\p{L}\p{N}_-]{0,39}$/u;
+
+/** `tokens` are the words after `mark`, and `before` the lines above it. */
+export function parseMark(
+  text: string,
+  [name, first]: readonly Token[],
+  before: readonly Line[],
+): Line['mark'] {
+  if (!name) throw new Wrong(text.length + 1, 'expected a name, as in: mark dead "n1 is dead"');
+  const problem = problemWith(name.text, before);
+  if (problem) throw new Wrong(name.column, problem);
+  if (!first) return { name: name.text, headline: null };
+  const [, headline] = /^"(.*\S.*)"$/.exec(text.slice(first.column - 1)) ?? [];
+  if (headline === undefined) throw new Wrong(first.column, 'expected a headline in double quotes');
+  return { name: name.text, headline: headline.replaceAll(/\\(["\\])/g, '$1') };
+}
+
+function problemWith(name: string, before: readonly Line[]): string | null {
+  if (parseTime(name) !== null) return `${name} is a time; a mark needs another name`;
+  if (isNoteType(name)) return `${name} is a type of note; a mark needs another name`;
+  if (name === OUTCOME) return `${name} has a meaning of its own; a mark needs another name`;
+  if (!NAME.test(name)) return `expected a name of up to 40 letters, digits and hyphens, not ${name}`;
+  const same = before.find(({ mark }) => mark?.name === name);
+  return same ? `line ${same.number} already has a mark ${name}` : null;
+}
+
+/** `instants` say when each line was carried out. */
+export const marksOf = ({ lines }: Script, instants: readonly number[]): readonly Mark[] =>
+  lines.flatMap(({ mark }, i) => (mark ? { ...mark, at: instants[i] ?? 0 } : []));
+
+export const markNamed = (marks: readonly Mark[], name: string): Mark | undefined =>
+  marks.find((mark) => mark.name === name);
+
+export const headlineAt = (marks: readonly Mark[], at: number): string | null =>
+  marks.findLast((mark) => mark.at <= at)?.headline ?? null;
+
+/** What a message adds to the times that it expects. */
+export const orMarks = (marks: readonly Mark[]): string =>
+  marks.length === 0 ? '' : `, or a mark (${marks.map(({ name }) => name).join(', ')})`;
