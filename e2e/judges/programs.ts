@@ -4,7 +4,7 @@ import { create, promises } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
 import type { Action } from '../../src/engine/record';
 import type { Reply } from '../../src/engine/server/reply';
-import { totalsOf } from '../../src/node/bridge/totals';
+import { totalsOf } from '../../src/runs/share/totals';
 import { summaryOf } from '../../src/node/cli/serveReport';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';

@@ -6,6 +6,7 @@ import type { Action, NoteType } from '../engine/record';
 import { parseQuery } from '../runs/share/query';
 import { isMistake, isNoteType, parseActionLine, processesIn } from '../runs/transcript';
 import type { Mark, Mistake } from '../runs/transcript';
+import { isMasterOf } from '../runs/transcript/processes';
 import { weightOf } from '../worker/weights';
 
 export const checkedFields = ['until', 'actions', 'selected', 'only'] as const;
@@ -65,7 +66,7 @@ function inActions(value: string, { config, actions }: FigureWorld): Found[] {
     if (isMistake(parsed)) return { offset: index + parsed.column - 1, message: parsed.message };
     const missing = processesIn(parsed)
       .map(withoutConnection)
-      .find((name) => hasSeat(name) && !exists(name, { config, actions }, canAdd));
+      .find((name) => hasSeat(name) && !isMasterOf(name) && !exists(name, { config, actions }, canAdd));
     if (missing === undefined) return [];
     const word = [...text.matchAll(/[^\s|]+/g)].find(([each]) => withoutConnection(each) === missing);
     return { offset: index + (word?.index ?? 0), message: `there is no ${missing}` };

@@ -8,7 +8,7 @@ import type { Job } from './jobs';
 import { wantTiles } from './frames';
 import type { FromWorker, RunNumber, ToWorker } from './protocol';
 import { grow } from './served';
-import { actOn, asSent, lookAt, nameBranch, openedAs, recordOf, tripleOf } from './side';
+import { actOn, asSent, lookAt, nameBranch, openedAs, recordOf, totalsAt, tripleOf } from './side';
 import type { Side } from './side';
 import { steer, turnTo } from './steering';
 import { createTracer } from './trace/tracer';
@@ -114,8 +114,14 @@ function answer(
     case 'hash':
       holding.post({ type: 'hash', run, ...recordOf(side, holding.create) });
       return;
-    case 'look':
-      return holding.post({ type: 'seen', run, answer: lookAt(side, message.question) });
+    case 'look': {
+      const { question } = message;
+      const seen =
+        question.kind === 'totals'
+          ? { answer: null, totals: totalsAt(side) }
+          : { answer: lookAt(side, question) };
+      return holding.post({ type: 'seen', run, ...seen });
+    }
     case 'restart':
     case 'replaceTimeline':
     case 'undo':

@@ -9,6 +9,7 @@ import type { Outcome } from '../runs/study/outcome';
 import type { PrintedBranches } from '../runs/timeline';
 import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
 import type {
+  ClientTotals,
   ClientView,
   Cut,
   DataView,
@@ -122,7 +123,11 @@ export type ToWorker =
   /** Finds the messages that led to some notes of a run. It belongs to no run. */
   | { readonly type: 'trace'; readonly run: RunNumber; readonly wanted: TraceWanted }
   /** Asks for something that frames do not carry: see engine/insight. The answer is `seen`. Changes nothing. */
-  | { readonly type: 'look'; readonly run: RunNumber; readonly question: Question };
+  | {
+      readonly type: 'look';
+      readonly run: RunNumber;
+      readonly question: Question | { readonly kind: 'totals' };
+    };
 
 export type FromWorker =
   /** The first message. Later ones are signs of life; one has the name of the lock that the worker holds: see life.ts. */
@@ -151,6 +156,8 @@ export type FromWorker =
       readonly type: 'seen';
       readonly run: RunNumber;
       readonly answer: Answer | null;
+      /** In its place, if they were asked for. */
+      readonly totals?: ClientTotals;
     }
   /** So much of a transcript's lines is carried out. */
   | { readonly type: 'scripting'; readonly run: RunNumber; readonly percent: number }

@@ -5,6 +5,8 @@ import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
 import type { Config } from '../engine/config';
 import type { Action, Note } from '../engine/record';
+import type { ClientTotals } from '../engine/survey/view';
+import { totalsOf } from '../runs/share/totals';
 import {
   actOn as actOnPlayer,
   createBranching,
@@ -189,6 +191,9 @@ export const openedAs = ({
 
 export const lookAt = ({ player: { simulation, log } }: Side, question: Question): Answer | null =>
   simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
+
+export const totalsAt = ({ player, framing }: Side): ClientTotals =>
+  totalsOf(player.simulation, lastSurvey(framing, player));
 
 /** What is needed to compute the run again up to its present instant. */
 export function tripleOf({ player, served }: Side): RunSoFar {

@@ -1,5 +1,6 @@
 // What every view of a run takes and gives. Boundary: types and limits only.
 import type { Catalogue } from '../../i18n';
+import type { Mark } from '../../runs/transcript';
 import type { WatchedRun } from './watch';
 
 export const figureThemes = ['light', 'dark', 'auto'] as const;
@@ -20,6 +21,14 @@ export interface FigureOptions {
   readonly from?: number;
   /** The followed key, as bytes. */
   readonly follow?: string | null;
+  /** As the parameters of the same names. */
+  readonly only?: readonly string[] | null;
+  readonly headline?: string | null;
+  readonly bare?: boolean | null;
+  /** Of the run's transcript, for their headlines. */
+  readonly marks?: readonly Mark[];
+  /** px. */
+  readonly width?: number;
 }
 
 export interface Figure {

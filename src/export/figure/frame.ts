@@ -1,19 +1,26 @@
 // What stands around every view of a run: the headline and the quiet line above it, the time and the version below. Pure.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
+import { NO_HEADLINE } from '../../runs/share/query';
+import { headlineAt } from '../../runs/transcript';
 import { roughly } from '../../scene/diagram/type';
 import type { Printer } from '../../scene/draw/print';
 import { SheetElement } from '../../scene/draw/sheet';
+import type { FigureOptions } from './figure';
 import { wrap } from './wrap';
 
-/** px. As wide as the text of a README. */
-export const WIDTH = 760;
-export const FOOT = 30;
+/** px. As wide as the text of a README, and as that of a phone. */
+const WIDTH = 760;
+export const NARROW = 350;
+const FOOT = 30;
+/** A bare figure has room for two lines, as on a page. */
+const BARE_HEAD = 46;
 const MARGIN = 18;
 const TOP = 14;
 
 const headline = { face: 'strong', size: 24, line: 30, fill: 'ink', weight: 700 } as const;
 const quiet = { face: 'plain', size: 15, line: 21, fill: 'quiet', weight: 400 } as const;
+const caption = { face: 'strong', size: 15, line: 20, fill: 'ink', weight: 650 } as const;
 const small = { size: 13, fill: 'quiet', weight: 400 } as const;
 
 interface Letters {
@@ -22,18 +29,35 @@ interface Letters {
   readonly weight: number;
 }
 
-function linesOf(said: Said) {
-  const broken = (text: string, letters: typeof headline | typeof quiet) =>
-    wrap(text, WIDTH - MARGIN, (line) => roughly(line, letters.face, letters.size)).map((line) => ({
-      line,
-      letters,
-    }));
+export const widthOf = ({ width, bare }: FigureOptions): number => width ?? (bare ? NARROW : WIDTH);
+
+/** The room below the view, px. */
+export const footHeight = ({ bare }: FigureOptions): number => (bare ? 0 : FOOT);
+
+/** The author's words take the place of the run's own. */
+export function authored(said: Said, at: number, { headline: given, marks = [] }: FigureOptions): Said {
+  const own = headlineAt(marks, at) ?? (given === NO_HEADLINE ? null : given);
+  return own ? { headline: own, line: '' } : said;
+}
+
+function linesOf(said: Said, options: FigureOptions) {
+  const broken = (text: string, letters: typeof headline | typeof quiet | typeof caption) =>
+    wrap(text, widthOf(options) - MARGIN, (line) => roughly(line, letters.face, letters.size)).map(
+      (line) => ({
+        line,
+        letters,
+      }),
+    );
+  if (options.headline === NO_HEADLINE) return [];
+  if (options.bare) return broken(said.headline, caption);
   return [...broken(said.headline, headline), ...broken(said.line, quiet)];
 }
 
 /** The room above the view, px. */
-export const headHeight = (said: Said): number =>
-  linesOf(said).reduce((sum, { letters }) => sum + letters.line, TOP + 4);
+export function headHeight(said: Said, options: FigureOptions): number {
+  const lines = linesOf(said, options).reduce((sum, { letters }) => sum + letters.line, 0);
+  return options.bare ? lines && Math.max(BARE_HEAD, lines + 6) : lines + TOP + 4;
+}
 
 function write(
   on: SheetElement,
@@ -52,16 +76,19 @@ export function frameOf(
   said: Said,
   { at, height, versions }: { at: number; height: number; versions: string },
   printer: Printer,
+  options: FigureOptions,
 ): string[] {
   const sheet = new SheetElement('g');
-  let top = TOP;
-  for (const { line, letters } of linesOf(said)) {
-    write(sheet, line, letters, { x: WIDTH / 2, y: top + letters.size, 'text-anchor': 'middle' });
+  const [width, lines] = [widthOf(options), linesOf(said, options)];
+  let top = options.bare ? (headHeight(said, options) - lines.length * caption.line) / 2 : TOP;
+  for (const { line, letters } of lines) {
+    write(sheet, line, letters, { x: width / 2, y: top + letters.size, 'text-anchor': 'middle' });
     top += letters.line;
   }
+  if (options.bare) return printer.children(sheet);
   const y = height - 13;
   write(sheet, clock(at), { ...small, fill: 'ink' }, { x: MARGIN, y, 'text-anchor': 'start' });
-  write(sheet, `${versions} · hashslot`, small, { x: WIDTH - MARGIN, y, 'text-anchor': 'end' });
+  write(sheet, `${versions} · hashslot`, small, { x: width - MARGIN, y, 'text-anchor': 'end' });
   return printer.children(sheet);
 }
 

@@ -17,6 +17,7 @@ export type {
   MovingFigure,
   TooMuch,
 } from './figure';
+export { NARROW } from './frame';
 export { startOf } from './pace';
 export { carryOutOn } from './work';
 

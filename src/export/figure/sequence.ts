@@ -11,7 +11,7 @@ import css from '../../scene/sequence/sequence.css?raw';
 import { sequenceOf, wantedFor } from '../../scene/sequence/sequence';
 import { storyOf } from '../../scene/story/chapters';
 import type { Figure, FigureOptions, FigureRun } from './figure';
-import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
+import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
 import { mermaidOf } from './mermaid';
 import { saidAt, versionsAt } from './moment';
 import { watch } from './watch';
@@ -27,7 +27,7 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
   const { words, theme = 'light', follow: key = null } = options;
   const moment = yield* watch(run, key).momentAt(options.at ?? run.at);
   const { at, known, nodes, hash, writesLost } = moment;
-  const said = saidAt(moment, words);
+  const [said, width] = [authored(saidAt(moment, words), at, options), widthOf(options)];
   const chapters = storyOf({ ...known, nodes }, writesLost);
   const triple = { config: run.config, seed: run.seed, timeline: run.timeline, end: at as Instant };
   const { trace } = yield {
@@ -38,19 +38,23 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
   const sequence = sequenceOf(trace, chapters, words, options.from);
   const layout = layOut(
     sequence,
-    { width: WIDTH, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },
+    { width, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },
     words,
   );
-  const [sheet, head] = [new SheetElement('g'), headHeight(said) + 8];
+  const [sheet, head] = [new SheetElement('g'), headHeight(said, options) + 8];
   const shards = new Map(shardsOf(nodes));
-  const whole = layerIn(sheet).attr('transform', `translate(0,${head}) scale(${WIDTH / layout.width})`);
+  const whole = layerIn(sheet).attr('transform', `translate(0,${head}) scale(${width / layout.width})`);
   drawHeads(whole.append('g'), layout, shards);
   drawRows(whole.append('g').attr('transform', `translate(0,${layout.headHeight})`), layout, shards);
-  const size = { width: WIDTH, height: head + Math.ceil((layout.height * WIDTH) / layout.width) + FOOT };
+  const size = {
+    width,
+    height: head + Math.ceil((layout.height * width) / layout.width) + footHeight(options),
+  };
   const printer = createPrinter(css, theme);
   const result = paragraphOf(said.headline, said.line);
   const svg = printer.file({
     ...size,
+    isClear: options.bare === true,
     language: words.language,
     title: said.headline,
     description: paragraphOf(
@@ -60,7 +64,7 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     ),
     body: [
       ...printer.children(sheet),
-      ...frameOf(said, { at, height: size.height, versions: versionsAt(moment) }, printer),
+      ...frameOf(said, { at, height: size.height, versions: versionsAt(moment) }, printer, options),
     ].join(''),
   });
   const mermaid = mermaidOf(sequence, said, words);

@@ -7,14 +7,14 @@ import type { Drawing } from '../../scene/draw/still';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';
-import { FOOT, WIDTH, frameOf, headHeight, paragraphOf } from './frame';
+import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
+import { stageHeight } from './height';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
 import { beatsOf, startOf } from './pace';
 import { watch } from './watch';
 import type { Moment, Watcher } from './watch';
 import type { Work } from './work';
 
-const stageSize = { width: WIDTH, height: 440 } as const;
 /** The description of a moving figure names the first headlines and the last one. */
 const MOST_HEADLINES = 10;
 
@@ -24,16 +24,19 @@ interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
   readonly versions: string;
 }
 
-function createStudio({ words, theme = 'light' }: FigureOptions, watcher: Watcher, view?: StageView) {
+/** `height` is that of the stage, px. */
+function createStudio(options: FigureOptions, watcher: Watcher, height: number, view?: StageView) {
+  const { words, theme = 'light', only } = options;
+  const [width, isBare] = [widthOf(options), options.bare === true];
   const printer = stagePrinter(theme);
-  const draw = createDrawer(stageSize, printer, view);
+  const draw = createDrawer({ width, height }, printer, view);
   /** `moment` is the watcher's last one. Flow knows from its first drawing which tiles it has room for. */
   function* shoot(moment: Moment, isEnd = true): Work<Shot> {
     const { at, hash } = moment;
-    const said = saidAt(moment, words, isEnd);
+    const said = authored(saidAt(moment, words, isEnd), at, options);
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
-    const input = inputFrom(moment, words);
+    const input = { ...inputFrom(moment, words), only, isBare };
     const first = draw(input);
     const { tiles } = first.scene.layout;
     const { layers, scene } = tiles ? draw({ ...input, data: yield* watcher.dataWith(tiles) }) : first;
@@ -41,9 +44,9 @@ function createStudio({ words, theme = 'light' }: FigureOptions, watcher: Watche
   }
   /** `head` is the room above the stage. */
   function sheet(head: number) {
-    const size = { width: WIDTH, height: head + stageSize.height + FOOT };
+    const size = { width, height: head + height + footHeight(options) };
     const texts = ({ said, at, versions }: Shot): string[] =>
-      frameOf(said, { at, versions, height: size.height }, printer);
+      frameOf(said, { at, versions, height: size.height }, printer, options);
     const file = (shot: Shot, parts: { stage: string; texts: string; told: string; css?: string }): string =>
       printer.file({
         ...size,
@@ -52,6 +55,7 @@ function createStudio({ words, theme = 'light' }: FigureOptions, watcher: Watche
         description: paragraphOf(parts.told, shot.said.line, shot.seen),
         body: `<g transform="translate(0,${head})">${parts.stage}</g>${parts.texts}`,
         css: parts.css,
+        isClear: isBare,
       });
     const still = (shot: Shot): string =>
       file(shot, { stage: shot.layers.flat().join(''), texts: texts(shot).join(''), told: stamped(shot) });
@@ -64,11 +68,18 @@ const stamped = ({ at, said }: Shot): string => `${clock(at)} ${said.headline}`;
 
 function* stillOf(run: FigureRun, options: FigureOptions, view?: StageView): Work<Figure> {
   const watcher = watch(run, options.follow ?? null);
-  const { shoot, sheet } = createStudio(options, watcher, view);
-  const shot = yield* shoot(yield* watcher.momentAt(options.at ?? run.at));
-  const { size, still } = sheet(headHeight(shot.said));
+  const moment = yield* watcher.momentAt(options.at ?? run.at);
+  const { shoot, sheet } = createStudio(
+    options,
+    watcher,
+    stageHeight(run, moment, options, Boolean(view)),
+    view,
+  );
+  const shot = yield* shoot(moment);
+  const { size, still } = sheet(headHeight(shot.said, options));
   const { headline, line } = shot.said;
-  return { ...size, svg: still(shot), title: headline, alt: paragraphOf(headline, line), hash: shot.hash };
+  const alt = paragraphOf(headline, options.bare ? shot.seen : line);
+  return { ...size, svg: still(shot), title: headline, alt, hash: shot.hash };
 }
 
 /** The shots at which the headline changes. */
@@ -81,8 +92,13 @@ function* movingOf(run: FigureRun, options: FigureOptions, view?: StageView): Wo
   const until = options.at ?? run.at;
   const from = Math.min(until, options.from ?? startOf(run, until));
   const watcher = watch(run, options.follow ?? null);
-  const { shoot, sheet } = createStudio(options, watcher, view);
   const end = yield* watcher.momentAt(until);
+  const { shoot, sheet } = createStudio(
+    options,
+    watcher,
+    stageHeight(run, end, options, Boolean(view)),
+    view,
+  );
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
   const beats = yield* beatsOf(watcher, { from, until });
   if (!beats) return { exceeds: 'seconds' };
@@ -90,7 +106,7 @@ function* movingOf(run: FigureRun, options: FigureOptions, view?: StageView): Wo
   for (const { at, ms } of beats)
     shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === until)), ms });
   const last = yield* shoot(view ? yield* watcher.momentAt(until) : end);
-  const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said))));
+  const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said, options))));
   const book = createFlipbook(beats.map(({ ms }) => ms));
   const turns = turnsIn(shots);
   const svg = file(last, {

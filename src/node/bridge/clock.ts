@@ -4,6 +4,7 @@
 import type { Refusal, Simulation } from '../../engine';
 import { refusalText } from '../../engine';
 import type { Action, Instant } from '../../engine/record';
+import { withMastersIn } from '../../runs/transcript/masterOf';
 import { clearImmediate, clearTimeout, setImmediate, setTimeout, steadyMs, unixMs } from './realTime';
 import { append, createTimeline } from './timeline';
 import type { Timeline } from './timeline';
@@ -122,15 +123,17 @@ export function overdue(clock: WallClock): number {
 }
 
 /** Carries out an action at once and records it. Returns why it was refused, or null. */
-export function actNow(clock: WallClock, action: Action): string | null {
+export function actNow(clock: WallClock, written: Action): string | null {
   if (clock.stopped) return 'the simulation has ended';
   const { simulation } = clock;
   let refusal: string | null = null;
   guarded(clock, () => {
     const at = simulation.now;
     simulation.runUntil(at); // an action comes after every event of its instant
-    const why = simulation.act(action);
-    if (why) refusal = refusalText((clock.refused = why));
+    const action = withMastersIn(simulation, written);
+    const why = typeof action === 'string' ? null : simulation.act(action);
+    if (typeof action === 'string') refusal = action;
+    else if (why) refusal = refusalText((clock.refused = why));
     else append(clock.timeline, { at, action });
   });
   clock.askedAt = clock.clocks.steadyMs();

@@ -56,7 +56,7 @@ export const commands = {
       },
       at: {
         value: 'TIME',
-        help: 'the moment to show, such as 7.5s; a moving figure ends there (the end of the run)',
+        help: 'the moment to show, such as 7.5s or a mark; a moving figure ends there (the end of the run)',
       },
       animate: { help: 'writes an SVG that moves without scripts, and loops' },
       from: {
@@ -65,6 +65,16 @@ export const commands = {
       },
       view: { value: 'NAME', help: 'ring, flow, or sequence for a sequence diagram (ring)' },
       follow: { value: 'KEY', help: 'shows the value of this key at each server' },
+      only: {
+        value: 'NAMES',
+        help: 'draws only these servers in Flow, such as n1,n4; the ring dims the others',
+      },
+      headline: { value: 'TEXT', help: 'your own headline, or none' },
+      bare: { help: 'leaves out background and footer, and fits the height to the picture' },
+      width: {
+        value: 'PX',
+        help: '320 to 1600; at 350 its text can be read on a phone (760, with --bare 350)',
+      },
       lang: { value: 'CODE', help: 'en or ko (en)' },
       theme: { value: 'NAME', help: "light, dark, or auto for the reader's choice (light)" },
       site: { value: 'URL', help: 'prints the link, Markdown and the element for the site at this address' },

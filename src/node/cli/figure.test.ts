@@ -77,7 +77,30 @@ test('moment, language and theme are chosen, and a local site is pointed out', a
   expect(stderr).toContain('only works on this computer');
 });
 
+test('a bare picture shows a mark with its headline, at the width of a phone', async () => {
+  const file = fileWith(TRANSCRIPT.replace('kill n1', 'kill n1\nmark dead "Gone & silent"'));
+  const { svg, stdout } = await draw(
+    file,
+    '--at',
+    'dead',
+    '--view',
+    'flow',
+    '--only',
+    'n1,n4',
+    '--bare',
+    ...SITE,
+  );
+  expect(svg).toMatch(/^<svg [^>]*width="350" height="256".*<desc>00:01.000 Gone &amp; silent/);
+  expect(svg.match(/>n\d</g)).toEqual(['>n1<', '>n4<']);
+  expect(stdout).toMatch(/ only="n1 n4" bare="yes" [^]* height="256"/);
+  const ring = await draw(file, '--only', 'n1', '--headline', 'Mine');
+  expect(ring.svg).toMatch(/<title>Gone &amp; silent<\/title>.* opacity="0.25"/);
+});
+
 test.each([
+  ['cluster\nmark a', ['--at', 'b'], 'or a mark (a), not b'],
+  ['cluster', ['--only', 'n9'], '--only: there is no n9'],
+  ['cluster', ['--width', '10'], '--width takes 320 to 1600'],
   ['cluster\nkil n1', [], 'line 2, column 1'],
   ['cluster\nkill n9', [], 'line 2, column'],
   ['cluster', ['--at', 'soon'], '--at takes a time'],

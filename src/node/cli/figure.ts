@@ -15,10 +15,12 @@ import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
-import { MAX_START_US, parseKey } from '../../runs/share/query';
+import { MAX_START_US, parseKey, parseNames } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
-import { parseTime, printTime } from '../../runs/transcript';
+import { markNamed, orMarks, parseInteger, parseTime, printTime } from '../../runs/transcript';
+import type { Mark } from '../../runs/transcript';
+import { figureMistakes } from '../../scene/figureMistakes';
 import { figureInputOf } from './figureInput';
 import type { FigureInput } from './figureInput';
 import { UsageError } from './options';
@@ -53,9 +55,9 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
     throw new UsageError('--site prints code for a picture, so it needs an .svg');
   mustBeWritable(out);
   const input = await figureInputOf(file, values.get('encoding'));
-  const { run } = input;
-  const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US)) ?? run.at;
-  const from = timeIn(values, 'from', at) ?? (moves ? startOf(run, at) : undefined);
+  const { run, marks = [] } = input;
+  const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
+  const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
   const options = {
     words: withProgramsOf(run.config.version, words),
     theme,
@@ -63,6 +65,11 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
     at,
     from,
     follow: parseKey(values.get('follow') ?? null) ?? input.follow,
+    only: onlyIn(values, input),
+    headline: values.get('headline')?.trim() || null,
+    bare: flags.has('bare') || null,
+    width: widthIn(values.get('width')),
+    marks,
   };
   const made = moves ? movingFigureOf(run, options) : figureOf(run, options);
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
@@ -83,12 +90,35 @@ function choice<T extends string>(
   return found;
 }
 
-function timeIn(values: Arguments['values'], name: string, latest: number): number | undefined {
+function timeIn(
+  values: Arguments['values'],
+  name: string,
+  latest: number,
+  marks: readonly Mark[],
+): number | undefined {
   const value = values.get(name);
   if (value === undefined) return undefined;
-  const time = parseTime(value);
+  const time = markNamed(marks, value)?.at ?? parseTime(value);
   if (time !== null && time <= latest) return time;
-  throw new UsageError(`--${name} takes a time from 0s to ${printTime(latest)}, not ${value}`);
+  throw new UsageError(
+    `--${name} takes a time from 0s to ${printTime(latest)}${orMarks(marks.filter(({ at }) => at <= latest))}, not ${value}`,
+  );
+}
+
+function onlyIn(values: Arguments['values'], { run }: FigureInput): readonly string[] | null {
+  const only = values.get('only');
+  if (only === undefined) return null;
+  const actions = run.timeline.map(({ action }) => action);
+  const [wrong] = figureMistakes(new URLSearchParams({ only }), { config: run.config, actions });
+  if (wrong) throw new UsageError(`--only: ${wrong.message}`);
+  return parseNames(only);
+}
+
+function widthIn(value: string | undefined): number | undefined {
+  if (value === undefined) return undefined;
+  const width = parseInteger(value) ?? 0;
+  if (width < 320 || width > 1600) throw new UsageError(`--width takes 320 to 1600, not ${value}`);
+  return width;
 }
 
 /** The address of the site's first page. */
@@ -104,7 +134,17 @@ function siteIn(value: string | undefined): string | null {
 /** The link, the Markdown and the element, with an empty line between them. */
 async function codeFor(
   { run, transcript }: FigureInput,
-  { words, theme, at, from, follow, view }: FigureOptions & { readonly at: number; readonly view: ViewName },
+  {
+    words,
+    theme,
+    at,
+    from,
+    follow,
+    view,
+    only,
+    headline,
+    bare,
+  }: FigureOptions & { readonly at: number; readonly view: ViewName },
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({
@@ -115,7 +155,7 @@ async function codeFor(
     view: { ...run.view, playing: false },
   });
   if (link === null) warn(['this run is too large for a link']);
-  const picture = { file, alt: made.alt };
+  const picture = { file, alt: made.alt, ...(bare && { height: made.height }) };
   const shared = { lang: words.language, follow, view: view === 'ring' ? null : view };
   const plays = from !== undefined && view !== 'sequence';
   const address =
@@ -127,6 +167,9 @@ async function codeFor(
     until: at,
     loop: plays || null,
     autoplay: true,
+    only,
+    headline,
+    bare,
   };
   const element =
     (transcript ?? link) && playerCode({ page, query, link, transcript, title: made.title, picture });

@@ -7,11 +7,12 @@ import {
   describeHint,
   describeMistake,
   isMistake,
+  marksOf,
   parseTranscript,
   printTime,
   runTranscript,
 } from '../../runs/transcript';
-import type { Mistake } from '../../runs/transcript';
+import type { Mark, Mistake } from '../../runs/transcript';
 import type { Input } from './input';
 import { UsageError } from './options';
 import { warn } from './output';
@@ -22,6 +23,7 @@ export interface FigureInput {
   readonly run: SharedRun;
   /** Of a transcript: its lines without comments and results. */
   readonly transcript?: readonly string[];
+  readonly marks?: readonly Mark[];
   /** Of a link: the key that it follows. */
   readonly follow?: string | null;
 }
@@ -42,7 +44,7 @@ function ofTranscript({ name, text }: Input): FigureInput {
   warn(
     script.hints.map((hint) => `${name}: line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`),
   );
-  const { triple, hash, missed } = validate(runTranscript(script));
+  const { triple, hash, missed, instants } = validate(runTranscript(script));
   warn(
     missed.map(({ line, note, within }) => `${name}: line ${line}: no ${note} within ${printTime(within)}`),
   );
@@ -50,6 +52,7 @@ function ofTranscript({ name, text }: Input): FigureInput {
   const { end: at, ...world } = triple;
   return {
     run: { ...world, at, hash, rules: RULES, view: readView(null) },
+    marks: marksOf(script, instants),
     transcript: script.lines.map((line) => line.text.trim()).filter((line) => /^[^#]/.test(line)),
   };
 }

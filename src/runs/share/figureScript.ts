@@ -13,13 +13,20 @@ const LEAD_US = 1_000_000;
 /** Shortly before the first action. */
 export const leadIn = ([first]: readonly TimedAction[]): number => Math.max(0, (first?.at ?? 0) - LEAD_US);
 
+/** It replaces the one in the first line. */
+export type Setting = readonly [name: string, value: string];
+
 /** The first line is changed before it is read, since a version decides which parameters there are. */
-function parseAs(text: string, version: Query['version']): Script | Mistake {
-  if (version === null) return parseTranscript(text);
+function parseAs(text: string, settings: readonly Setting[]): Script | Mistake {
+  if (settings.length === 0) return parseTranscript(text);
   const lines = linesOf(text);
   const first = lines.findIndex(isStatement);
   return parseTranscript(
-    lines.map((line, i) => (i === first ? withSetting(line, 'version', version) : line)).join('\n'),
+    lines
+      .map((line, i) =>
+        i === first ? settings.reduce((all, setting) => withSetting(all, ...setting), line) : line,
+      )
+      .join('\n'),
   );
 }
 
@@ -27,8 +34,9 @@ function parseAs(text: string, version: Query['version']): Script | Mistake {
 export function parseFigureScript(
   text: string,
   { seed = null, version = null }: Partial<Query> = {},
+  settings: readonly Setting[] = [],
 ): Script | Mistake {
-  const script = parseAs(unfenced(text), version);
+  const script = parseAs(unfenced(text), version === null ? settings : [['version', version], ...settings]);
   if (isMistake(script)) return { ...script, line: Math.max(1, script.line) };
   let now = 0;
   for (const { number, text: written, statement } of script.lines) {
@@ -37,5 +45,7 @@ export function parseFigureScript(
     if (now + (statement?.type === 'runUntilNote' ? statement.within : 0) > MAX_START_US)
       return { line: number, column: written.search(/\S/) + 1, message: 'a figure lasts at most 60m' };
   }
-  return seed === null ? script : { ...script, world: { ...script.world, seed } };
+  return seed === null || settings.some(([name]) => name === 'seed')
+    ? script
+    : { ...script, world: { ...script.world, seed } };
 }

@@ -152,7 +152,10 @@ const parseLines = (value: string): readonly string[] =>
     .filter((line) => line !== '');
 
 /** Names with spaces or commas between them. */
-export const parseNames = (value: string): readonly string[] | null => value.match(/[^\s,]+/g);
+export function parseNames(value: string): readonly string[] | null {
+  const names = value.match(/[^\s,]+/g);
+  return names && [...new Set(names)];
+}
 
 const MOST_STEPS = 999;
 

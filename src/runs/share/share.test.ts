@@ -213,6 +213,9 @@ describe('the query', () => {
       preload: fc.option(fc.integer({ min: 0, max: 100_000 })),
       step: fc.option(fc.integer({ min: 1, max: 999 })),
       moves: fc.option(fc.array(fc.nat(98), { minLength: 1, maxLength: 5 })),
+      only: fc.option(fc.constant(['n2', 'n5'])),
+      headline: fc.option(fc.constantFrom('none', 'A & <b> 끝')),
+      bare: fc.option(fc.boolean()),
     });
     fc.assert(
       fc.property(query, (given) => {

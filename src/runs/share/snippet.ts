@@ -21,6 +21,8 @@ export interface SnippetOptions {
 interface Picture {
   readonly file: string;
   readonly alt: string;
+  /** px. A bare figure is as high as its picture. */
+  readonly height?: number;
 }
 
 const HEIGHT = 640;
@@ -48,7 +50,14 @@ export function playerCode(options: SnippetOptions): string {
   const run = transcript ? { transcript: transcript.join('\n') } : { run: link };
   const attributes = written({ ...values, title, ...run });
   // MDX wants the slash at the end. VitePress takes a bare file name for a package. The width fits a page without styles.
-  const image = picture && written({ src: pathOf(picture.file), alt: picture.alt, width: '100%' });
+  const image =
+    picture &&
+    written({
+      src: pathOf(picture.file),
+      alt: picture.alt,
+      width: '100%',
+      height: picture.height?.toString(),
+    });
   const inside = image ? `\n  <img ${image} />\n` : '';
   // When a reader follows a link within a React site, React runs only the async scripts of the new page.
   return [

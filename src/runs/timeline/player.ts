@@ -12,7 +12,7 @@ import type { NoteLog } from './notes';
 import type { Timeline } from './timeline';
 
 /** The part of a simulation that a player uses. It does not touch the state itself. */
-export type Played = Omit<Simulation, 'state' | 'violations' | 'ledger' | 'wholeLedger' | 'isServed'>;
+export type Played = Omit<Simulation, 'state' | 'violations' | 'wholeLedger' | 'isServed'>;
 export type CreateSimulation = (config: Config, seed: number, options: { listener: Listener }) => Played;
 
 export interface Player {

@@ -1,6 +1,7 @@
 // `master-of:KEY` stands for a server in an action. Source: the transcript format.
 // Boundary: it is replaced before the action is carried out, so a timeline has only real names.
 import { keySlot } from '../../engine';
+import type { Simulation } from '../../engine';
 import { rowOf } from '../../engine/actions/fields';
 import type { Config } from '../../engine/config';
 import type { Action } from '../../engine/record';
@@ -55,3 +56,6 @@ export function withMasters(action: Action, look: () => Servers): Action | strin
   ]);
   return { ...action, ...Object.fromEntries(fields) } as Action;
 }
+
+export const withMastersIn = (simulation: Simulation, action: Action): Action | string =>
+  withMasters(action, () => ({ nodes: simulation.survey().nodes, deployment: simulation.config.deployment }));

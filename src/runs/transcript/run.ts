@@ -4,7 +4,7 @@ import { create, seededShare } from '../../engine';
 import { refusalText } from '../../engine/actions/refusals';
 import type { Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
-import { withMasters } from './masterOf';
+import { withMastersIn } from './masterOf';
 import { printNote } from './notes';
 import type { Line, Mistake, Script, Show, Statement, Triple, SeededWorld } from './script';
 import { printTime } from './quantities';
@@ -208,10 +208,7 @@ const ID_OF = /^<[\w.-]+>$/;
 function perform(running: Running, line: Line, written: Action): Mistake | null {
   const { simulation, timeline } = running;
   simulation.runUntil(simulation.now); // an action comes after every event of its instant, here as in a copy of the run
-  const action = withMasters(withIds(simulation, written), () => ({
-    nodes: simulation.survey().nodes,
-    deployment: simulation.config.deployment,
-  }));
+  const action = withMastersIn(simulation, withIds(simulation, written));
   if (typeof action === 'string') return wrong(line, action);
   const refusal = simulation.act(action);
   if (refusal) return wrong(line, refusalText(refusal));

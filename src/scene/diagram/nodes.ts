@@ -246,6 +246,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,
     highlighted: input.highlight.includes(name),
+    ...(input.only?.includes(name) === false && { isDimmed: true }),
     disputed: input.disputed.includes(name),
     caption: captionOf(seat, request),
     label: label ?? null,

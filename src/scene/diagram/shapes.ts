@@ -81,6 +81,8 @@ export interface NodeShape {
   readonly isPromoted: boolean;
   readonly selected: boolean;
   readonly highlighted: boolean;
+  /** The figure is about other nodes. */
+  readonly isDimmed?: true;
   readonly disputed: boolean;
   /** The loss that is thought of takes it. */
   readonly lost: boolean;

@@ -66,6 +66,10 @@ export interface StageInput {
   readonly hidesConditions?: boolean;
   /** The ring's radius is at most this, px: that of a compared world. */
   readonly largestRing?: number;
+  /** A figure is about these processes. Flow draws no others, and the ring dims them. */
+  readonly only?: readonly string[] | null;
+  /** A small figure between paragraphs. */
+  readonly isBare?: boolean;
   /** The followed key. */
   readonly key?: StageKey | null;
   /** The page's key field covers a corner of the stage. */

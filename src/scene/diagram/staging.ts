@@ -92,6 +92,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.selection !== drawn.selection ||
     now.highlight.join() !== drawn.highlight.join() ||
     now.disputed !== drawn.disputed ||
+    now.only !== drawn.only ||
     JSON.stringify(now.whatIf) !== JSON.stringify(drawn.whatIf) ||
     JSON.stringify(now.key) !== JSON.stringify(drawn.key) ||
     !sameSettings(now, drawn) ||

@@ -31,6 +31,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-dot': shape.caption === '' && shape.look === 'replica' ? 'true' : null,
     'data-disputed': shape.disputed ? 'true' : null,
     'data-promoted': shape.isPromoted ? 'true' : null,
+    'data-dimmed': shape.isDimmed ? 'true' : null,
     'data-lost': shape.lost ? 'true' : null,
     'data-highlighted': `${shape.highlighted}`,
   };

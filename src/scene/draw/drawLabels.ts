@@ -20,7 +20,8 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
       const group = enter.append('g').attr('class', 'hs-label');
       for (let line = 0; line < mostLines; line++) group.append('text');
       return group;
-    });
+    })
+    .attr('data-dimmed', ({ isDimmed }) => isDimmed ?? null);
   mend(
     groups,
     ({ label }) => `${type.title} ${JSON.stringify(label)}`,
@@ -55,7 +56,8 @@ function writeLine(element: Element, line: Line | undefined, asideSize: number):
   }
 }
 
-export function drawLinks(layer: Layer, { links, thread }: Scene): void {
+export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
+  const dimmed = new Set(nodes.flatMap(({ name, isDimmed }) => (isDimmed ? name : [])));
   layer
     .selectAll<SVGPathElement, string>('path.hs-thread')
     .data(thread ? [pathThrough(thread)] : [])
@@ -69,7 +71,8 @@ export function drawLinks(layer: Layer, { links, thread }: Scene): void {
       for (const part of ['near', 'shaft', 'copied', 'head', 'sign'])
         group.append('path').attr('class', `hs-${part}`);
       return group;
-    });
+    })
+    .attr('data-dimmed', ({ key }) => dimmed.has(key) || null);
   mend(
     groups,
     (link) => JSON.stringify(link),

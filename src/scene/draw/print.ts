@@ -24,6 +24,8 @@ interface FileParts {
   readonly language?: string;
   readonly body: string;
   readonly css?: string;
+  /** It has no paper, so the page behind it shows. */
+  readonly isClear?: boolean;
 }
 
 /** Browsers draw nothing for them, or only when somebody presses a key. */
@@ -137,10 +139,10 @@ export function createPrinter(css: string, scheme: Scheme): Printer {
         : [print(element, parent)];
       return printed.filter((text) => text !== '');
     },
-    file({ width, height, title, description, language, body, css: more = '' }) {
+    file({ width, height, title, description, language, body, css: more = '', isClear }) {
       const size = `width="${width}" height="${height}"`;
       const paper = attributesOf({ fill: resolve('var(--hs-paper)', root.computed) }, scheme);
-      const drawn = `<rect ${size}${paper}/>${body}`;
+      const drawn = isClear ? body : `<rect ${size}${paper}/>${body}`;
       const rules = darkRules(drawn, scheme) + more;
       return [
         `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" role="img"`,

@@ -145,7 +145,13 @@ function pillOf(
   const room = layout.sizes.node - layout.sizes.master - box.left - type.mono * 1.6;
   const widthOf = (lines: readonly string[]): number =>
     Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
-  const wordings = [...wordingsOf(hop), hop.answer.split(' ').slice(0, hop.how === 'ok' ? 1 : 2)];
+  const wordings = [
+    ...wordingsOf(hop),
+    hop.answer
+      .replace('(integer) ', '')
+      .split(' ')
+      .slice(0, hop.how === 'ok' ? 1 : 2),
+  ];
   const wording =
     wordings.find((each) => widthOf(each) <= room) ?? wordings.at(hop.how === 'ok' ? 0 : -1) ?? [];
   const lines = wording.map((line) => shortened(line, room, 'mono', type.mono, measure));

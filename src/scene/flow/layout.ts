@@ -102,9 +102,9 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
 }
 
 /** It asks for both lines. A low row joins them. */
-function labelAt({ label: box }: PlacedRow): Label {
+function labelAt({ label: box }: PlacedRow, share: number): Label {
   const [x, y] = [box.left, (box.top + box.bottom) / 2];
-  return { anchor: 'start', beside: false, x, y, extent: box.right - box.left, lines: 2, box };
+  return { anchor: 'start', beside: false, x, y, extent: (box.right - box.left) * share, lines: 2, box };
 }
 
 /** Where a row has no room below its label, the value of the followed key stands at the end of its strip. */
@@ -132,7 +132,9 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
   const { input, size, type, measure } = request;
   const shown = shownServers(input, roomForServers(request), before?.tiles?.servers ?? []);
   const { pitch, stacked } = stack(islandsOf(input, shown), request);
-  const sizes = sizesOf(size.width, pitch, type, measure(input.texts.flow.clients, 'strong', type.facts));
+  const usual = sizesOf(size.width, pitch, type, measure(input.texts.flow.clients, 'strong', type.facts));
+  // A text counts the tiles of a bare figure, so a phone gets as many as a laptop.
+  const sizes = input.isBare && !usual.isWide ? { ...usual, tile: Math.min(usual.tile, 20), gap: 3 } : usual;
   const seated = stacked.map(({ rows }) => rows.map(({ row, y }) => placeRow(row, y, sizes, request)));
   const all = seated.flat();
   const rows = all.map(({ placed }) => placed);
@@ -152,7 +154,9 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
   const chips = chipRoom(request, sizes, pitch);
   const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
   const columns = Math.max(3, Math.floor(length / (Math.max(sizes.tile, type.facts * 1.6) + sizes.gap)));
-  const named = Math.min(columns, Math.floor(length / (type.mono * (sizes.isWide ? 5.6 : 4) + sizes.gap)));
+  const keyWidth = input.isBare ? 0 : type.mono * (sizes.isWide ? 5.6 : 4);
+  const named = Math.min(columns, Math.floor(length / (keyWidth + sizes.gap)));
+  const share = input.isBare && sizes.lines === 1 ? 0.82 : 1; // on one line, a state is bold
   const middle = { x: (sizes.strip + sizes.right) / 2, y: size.height / 2 };
   const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
   return {
@@ -160,7 +164,7 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
     geometry: { ...middle, ...noRing, masterRadius: sizes.master, replicaRadius: sizes.replica },
     seats,
     labels: new Map(
-      rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row)]] : [])),
+      rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row, share)]] : [])),
     ),
     detail: 'labels',
     route,
@@ -175,7 +179,7 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
 }
 
 const sameInput = (a: StageInput, b: StageInput): boolean =>
-  (['nodes', 'cuts', 'selection', 'texts', 'processes', 'hasField'] as const).every(
+  (['nodes', 'cuts', 'selection', 'texts', 'processes', 'hasField', 'only', 'isBare'] as const).every(
     (part) => a[part] === b[part],
   ) &&
   a.data?.disk?.name === b.data?.disk?.name &&

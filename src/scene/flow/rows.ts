@@ -32,10 +32,11 @@ export function foremost<N extends NodeView>(nodes: readonly N[], most: number, 
   return nodes.filter((node) => chosen.has(node));
 }
 
-/** All servers if there is room. Otherwise one shard: where something happens, or the one that was shown before. */
+/** Those that an author names, or all servers if there is room. Otherwise one shard: where something happens, or the one that was shown before. */
 export function shownServers(input: StageInput, room: number, before: readonly string[]): ServerView[] {
   const servers = input.nodes.filter(isServer);
   const isCluster = input.deployment === 'cluster';
+  if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
   if (servers.length <= room) return isCluster ? servers.toSorted((a, b) => a.shard - b.shard) : servers;
   const rank = (node: ServerView): number => weightOf(node, input) + (before.includes(node.name) ? 1 : 0);
   const { shard } = servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
@@ -52,11 +53,12 @@ export function islandsOf(input: StageInput, shown: readonly ServerView[]): Isla
   const { nodes, cuts, deployment, data } = input;
   const borders = divisionOf(cuts, nodes).borders.filter(isPartition);
   const borderOf = new Map(borders.flatMap((border) => border.inside.map((name) => [name, border] as const)));
-  const others = nodes
+  const wanted = nodes.filter(({ name }) => input.only?.includes(name) ?? true);
+  const others = wanted
     .filter(isServer)
     .filter((node) => !shown.includes(node))
     .filter(({ role, shard }) => deployment !== 'cluster' || role === 'master' || shard === shown[0]?.shard);
-  const sentinels = nodes.filter(isSentinel);
+  const sentinels = wanted.filter(isSentinel);
   const sides = [...new Set([...shown, ...others, ...sentinels].map(({ name }) => borderOf.get(name)))];
   return sides.map((side, at) => {
     const isHere = ({ name }: NodeView): boolean => borderOf.get(name) === side;

@@ -41,11 +41,12 @@ const withoutRivals = (tiles: readonly Tile[]): readonly Tile[] =>
     ? tiles.filter(({ state }) => state !== 'missing')
     : tiles;
 
-function textOf(tile: Tile, box: Box, isNamed: boolean, { type, measure }: FlowRequest): string {
+function textOf(tile: Tile, box: Box, isNamed: boolean, { input, type, measure }: FlowRequest): string {
   const [width, height] = [box.right - box.left, box.bottom - box.top];
   if (height < type.mono * 1.15 || width < type.mono * 0.8 || tile.state === 'missing') return '';
   const [key] = tile.keys;
-  if (isNamed && tile.column > 0 && key !== undefined)
+  const isCut = key !== undefined && measure(keyText(key), 'mono', type.mono) > width - 5;
+  if (isNamed && tile.column > 0 && key !== undefined && !(input.isBare && isCut))
     return shortened(keyText(key), width - 5, 'mono', type.mono, measure);
   if (tile.state === 'lost') return '';
   return tile.state === 'at-risk' ? '!' : tile.column === 0 && width > type.mono * 1.2 ? '…' : '';

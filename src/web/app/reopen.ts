@@ -18,8 +18,9 @@ export async function reopen(
   { first, refusal }: Opened,
   arrive: Arrive,
 ): Promise<Opened> {
-  const [before, query] = [parseQuery(location.search), parseQuery(search)];
-  const isSame = !refusal && hash.slice(1) === location.hash.slice(1) && isSameWorld(before, query);
+  const marks = useStore.getState().opened?.world.marks;
+  const [before, query] = [parseQuery(location.search, marks), parseQuery(search, marks)];
+  const isSame = !refusal && runIn({ search, hash }) === runIn(location) && isSameWorld(before, query);
   history.replaceState(null, '', location.pathname + search + hash);
   dress(query);
   if (isSame) keep(before, query);
@@ -31,6 +32,10 @@ export async function reopen(
   }
   return { first, fallen: problemsOf(query, hash), refusal: null, query };
 }
+
+/** A slider's setting changes the transcript. */
+const runIn = ({ search, hash }: Address): string =>
+  JSON.stringify([hash.slice(1), new URLSearchParams(search).getAll('setting')]);
 
 const isSameWorld = (a: Query, b: Query): boolean =>
   (['scenario', 'deployment', 'version', 'seed', 'preload'] as const).every((field) => a[field] === b[field]);

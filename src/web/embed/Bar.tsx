@@ -32,7 +32,7 @@ function WholePage() {
   const approach = () => setApproaches(approaches + 1);
   const hash = needsLink ? (link ? new URL(link).hash : '') : location.hash;
   const search = new URLSearchParams(location.search);
-  if (needsLink) for (const field of [...namingFields, 'autoplay']) search.delete(field);
+  if (needsLink) for (const field of [...namingFields, 'autoplay', 'until', 'setting']) search.delete(field);
   return (
     <a
       className="whole-page"

@@ -1,7 +1,8 @@
 // The embedded page: only scene, sentence and time, from 320 px on, and of those what its author wants. Keys work only while the frame
 // has the focus.
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
+import { NO_HEADLINE, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { checkedFields, selectedIn } from '../../scene/figureMistakes';
 import { Announcer } from '../app/Announcer';
@@ -17,6 +18,7 @@ import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { LanguageProvider, useWords } from '../ui/words';
 import { Bar } from './Bar';
+import { followDirection, takeColours } from './direction';
 import { isScripted, watchEnd } from './ending';
 import { WrongAttributes, WrongTranscript } from './Mistakes';
 import { hasTranscript } from './transcript';
@@ -39,22 +41,43 @@ function useMoment({ until, loop }: Query, selected: string | null): void {
   }, [selected, run]);
 }
 
-function Layout({ fallen, query, search }: Props) {
+/** The query with the marks of its transcript, and what is still wrong with it then. */
+function useDirected({ fallen, search }: Props) {
+  const marks = useRunState(({ opened }) => opened?.world.marks);
+  const query = useMemo(() => parseQuery(search, marks), [search, marks]);
+  useLayoutEffect(() => followDirection(query), [query]);
+  useLayoutEffect(() => takeColours(search), [search]);
+  const problems = [
+    ...fallen.filter(({ field }) => field !== 't' && !checkedFields.some((checked) => checked === field)),
+    ...query.problems.filter(({ field }) => field === 't'),
+  ];
+  return { query, problems };
+}
+
+function Layout(props: Props) {
+  const { search } = props;
+  const { query, problems } = useDirected(props);
   const { labels } = useWords();
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
-  const shown = query.controls ?? 'full';
+  const shown = query.controls ?? (query.bare ? 'none' : 'full');
   const view = query.view ?? 'ring';
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   const isDefault = useRunState(({ nodes }) => nodes.every(({ version }) => version === DEFAULT_VERSION));
-  const isWatched = useRunState(isScripted) || view === 'key';
+  const isWatched = useRunState(isScripted) || view === 'key' || query.bare;
   return (
-    <main className="embed" data-controls={shown} data-end={isEnd} aria-label={labels.stage.name}>
+    <main
+      className="embed"
+      data-controls={shown}
+      data-end={isEnd}
+      data-headless={query.headline === NO_HEADLINE}
+      aria-label={labels.stage.name}
+    >
       <Scene
         looks={false}
-        fallen={fallen.filter(({ field }) => !checkedFields.some((checked) => checked === field))}
+        fallen={problems}
         notices={
           <>
             <MissingNotice />
@@ -69,7 +92,7 @@ function Layout({ fallen, query, search }: Props) {
       />
       {view === 'key' && hasSlots && <KeyRow />}
       {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
-      {shown === 'none' && (query.version !== null || !isDefault) && <RunVersion />}
+      {shown === 'none' && !query.bare && (query.version !== null || !isDefault) && <RunVersion />}
       {isThere && <Announcer />}
     </main>
   );

@@ -42,11 +42,12 @@ export function WrongAttributes({ search }: { readonly search: string }) {
   const config = useRunState(({ run }) => run?.config);
   const actions = useRunState(({ strip }) => strip.actions);
   const timeline = useRunState(({ opened }) => opened?.world.timeline);
+  const marks = useRunState(({ opened }) => opened?.world.marks);
   const [closed, setClosed] = useState<readonly string[]>([]);
   const mistakes = useMemo(() => {
     const known = (actions.length > 0 ? actions : (timeline ?? [])).map(({ action }) => action);
-    return config ? figureMistakes(new URLSearchParams(search), { config, actions: known }) : [];
-  }, [search, config, actions, timeline]);
+    return config ? figureMistakes(new URLSearchParams(search), { config, actions: known, marks }) : [];
+  }, [search, config, actions, timeline, marks]);
   return mistakes
     .map(({ field, line, column, message }) => embed.mistakeIn(field, line, column, message))
     .filter((text) => !closed.includes(text))

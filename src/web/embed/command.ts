@@ -1,8 +1,9 @@
 // The element's act() and command(): carries a line out, and says why not, or what the reply was.
 import { refusalText } from '../../engine/actions/refusals';
+import type { Action } from '../../engine/record';
 import { formatReply } from '../../runs/rediscli';
 import type { Reply } from '../../runs/rediscli';
-import { isMistake, parseTimed } from '../../runs/transcript';
+import { isMistake, parseActionLine, withMasters } from '../../runs/transcript';
 import { toText } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
 import { senderOf } from '../../scene/key/sender';
@@ -20,11 +21,35 @@ async function carryOut(send: () => void) {
   throw new Error(refusalText(problem.error));
 }
 
-export async function act(line: string): Promise<void> {
+/** Throws if there is no such server. */
+function withRealNames(written: Action): Action {
+  const { run, nodes } = useStore.getState();
+  const action = withMasters(written, () => ({ nodes, deployment: run?.config.deployment ?? 'cluster' }));
+  if (typeof action === 'string') throw new Error(action);
+  return action;
+}
+
+/** Throws what is wrong with the line. */
+export function actionOf(line: string): Action {
   const listed = useStore.getState().run?.config.servers.map(({ name }) => name);
-  const parsed = parseTimed(`0s ${line}`, listed);
+  const parsed = parseActionLine(line, listed);
   if (isMistake(parsed)) throw new Error(parsed.message);
-  await carryOut(() => controls.perform(parsed.action));
+  return withRealNames(parsed);
+}
+
+export async function act(line: string): Promise<void> {
+  const action = actionOf(line);
+  await carryOut(() => controls.perform(action));
+}
+
+/** As a line of a transcript does, a command waits for its reply. The figure itself tells its reader of a refusal. */
+export async function actForReader(action: Action): Promise<void> {
+  const { problem } = useStore.getState();
+  controls.perform(action);
+  const said = await controls.look(front, { kind: 'said', count: 2 });
+  const sent = said?.lines.findLast(({ type }) => type === 'sent');
+  const isAwaited = action.type === 'command' && action.wait !== false;
+  if (sent && isAwaited && useStore.getState().problem === problem) await replyTo(sent.n).catch(() => null);
 }
 
 /** `to` is a server or a client; empty for the client of the key field. */
@@ -32,7 +57,8 @@ export async function command(line: string, to: string): Promise<CommandReply> {
   const argv = splitText(line.trim());
   if (!argv) throw new Error('the quotes do not match');
   if (argv.length === 0) throw new Error('expected a command such as GET foo');
-  const id = to || senderOf(useStore.getState(), useLive.getState().clients);
+  const named = to || senderOf(useStore.getState(), useLive.getState().clients);
+  const { id } = withRealNames({ type: 'command', id: named, argv }) as Extract<Action, { type: 'command' }>;
   const lines = await carryOut(() => controls.typeCommand(id, argv));
   const sent = lines.findLast(({ type }) => type === 'sent');
   if (!sent) throw new Error('the scene was closed');

@@ -11,6 +11,7 @@ import { isReduced } from '../panels/scene/Stage';
 import { ownActions } from '../panels/time/actionText';
 import { controls, frames, useStore } from '../store';
 import type { Latest } from '../store';
+import { endGlide, followGlide, presentGlide } from './glide';
 
 /** After the last news, so that clients have followed. */
 const SETTLE_US = 1_000_000;
@@ -28,7 +29,24 @@ interface Watch {
   /** The instant at which the worker has been told to pause. */
   told: number | null;
   own: readonly TimedAction[];
+  kept: KeptEnd | null;
 }
+
+/** What a figure has found out about its end. It has to know that again when it wakes at the instant `at`. */
+export interface KeptEnd extends Pick<Watch, 'found' | 'isPassed'> {
+  readonly at: number;
+}
+
+const held: { watch: Watch | null; kept: KeptEnd | null } = { watch: null, kept: null };
+
+export const keepEnd = (at: number): KeptEnd => ({
+  at,
+  found: held.watch?.found ?? null,
+  isPassed: held.watch?.isPassed ?? false,
+});
+
+/** For the run that is opened next. */
+export const restoreEnd = (kept: KeptEnd): void => void (held.kept = kept);
 
 /** A transcript without actions only describes a world, which readers act on. */
 export const isScripted = ({ opened } = useStore.getState()): boolean =>
@@ -37,6 +55,7 @@ export const isScripted = ({ opened } = useStore.getState()): boolean =>
 export function replay(): void {
   const opening = controls.opened();
   if (!opening) return;
+  endGlide();
   const { strip } = useStore.getState();
   const lead = leadIn(strip.actions);
   const now = frames.current()?.at ?? 0;
@@ -82,12 +101,25 @@ function followActions(watch: Watch): void {
 function onFrame(watch: Watch, latest: Latest): void {
   const { at, playing, reset } = latest;
   followActions(watch);
+  followGlide(latest);
+  if (watch.kept && at >= watch.kept.at) {
+    [watch.found, watch.isPassed] = [watch.kept.found, watch.kept.isPassed];
+    watch.kept = null;
+  }
   const end = endOf(watch, latest);
+  const glide = presentGlide();
+  const stop = glide?.until ?? end;
   const isMoving = controls.isSeeking() || useStore.getState().isJumping;
   if (at < end) watch.isPassed = false;
-  if (reset || at >= end) watch.told = null;
-  if (at < end && watch.told !== end) controls.pauseAt((watch.told = end));
-  if (at >= end && !watch.isPassed && !isMoving && (playing || at === end || watch.until === null)) {
+  if (reset || at >= stop) watch.told = null;
+  if (at < stop && watch.told !== stop) controls.pauseAt((watch.told = stop));
+  if (
+    at >= end &&
+    !glide &&
+    !watch.isPassed &&
+    !isMoving &&
+    (playing || at === end || watch.until === null)
+  ) {
     watch.isPassed = true;
     if (playing) {
       controls.pause();
@@ -107,7 +139,16 @@ function onFrame(watch: Watch, latest: Latest): void {
 /** Follows one run. Returns how to stop. */
 export function watchEnd(run: number, { until, loop }: Pick<Query, 'until' | 'loop'>): () => void {
   const wanted = until ?? (loop && !isScripted() ? OUTCOME : null);
-  const watch: Watch = { until: wanted, found: null, after: -1, isPassed: false, told: null, own: [] };
+  const watch: Watch = {
+    until: wanted,
+    found: null,
+    after: -1,
+    isPassed: false,
+    told: null,
+    own: [],
+    kept: held.kept,
+  };
+  [held.watch, held.kept] = [watch, null];
   let timer = 0;
   const stopLooping = ending.subscribe(({ isEnd, goesOn }) => {
     clearTimeout(timer);

@@ -1,14 +1,19 @@
 // The frame's side of the port to the page around it: does what that page asks for, and tells it what happens in the scene.
 // Boundary: player/messages.ts reads what comes. The page can do what a reader can do in the frame, and nothing else.
 import type { ShareRefusal } from '../../runs/share/refusal';
+import { inSeconds, printTotals } from '../../runs/share/totals';
 import { describeMistake } from '../../runs/transcript';
 import { LONGEST_TEXT, readToFrame } from '../player/messages';
 import type { ToFrame, ToPage } from '../player/messages';
 import { controls, frames, useLive, useStore } from '../store';
 import type { State } from '../store';
+import { useDirection } from '../store/direction';
 import { ending } from '../store/ending';
 import { act, command } from './command';
+import { cues } from './cues';
 import { replay } from './ending';
+import { endGlide } from './glide';
+import { keep, restore } from './keeping';
 import { forwardKeys } from './keys';
 import { linkToRun } from './link';
 import { awake, stopWaiting } from './seen';
@@ -36,16 +41,25 @@ export function answerOn(port: MessagePort, { first, show }: Scenes): void {
   const onUnusedKey = forwardKeys(post);
   /** What the page asks for waits for the scene before. */
   let scene = opened(first, post);
+  /** A slider sends scenes faster than they open, so only the last of those that wait is shown. */
+  let last: ToFrame | null = null;
   port.onmessage = ({ data }) => {
     const message = readToFrame(data);
+    if (message) last = message;
     if (message?.type === 'show') {
       const { query: search, run } = message;
-      const next = scene.then(() => show({ search, hash: run && `#${run}` }));
-      scene = opened(next, post);
-    } else if (message?.type === 'unusedKey') onUnusedKey(message.key);
+      const isOvertaken = () => last !== message && last?.type === 'show' && last.query.includes('setting=');
+      scene = scene.then((isOpen) => {
+        if (isOvertaken()) return isOpen;
+        endGlide();
+        return opened(show({ search, hash: run && `#${run}` }), post);
+      });
+    } else if (message?.type === 'restore') scene = scene.then((isOpen) => isOpen && wake(message, post));
+    else if (message?.type === 'unusedKey') onUnusedKey(message.key);
     else if (message) void scene.then((isOpen) => isOpen && obey(message, post));
   };
   postTime(post);
+  postState(post);
   postNotes(post);
   postProblems(post);
 }
@@ -56,6 +70,26 @@ async function opened(scene: Promise<Shown>, post: Post): Promise<boolean> {
   if (refusal) post({ type: 'refused', reason: reasonOf(refusal), isExplained: hasTranscript() });
   else await until(({ run }) => run !== null);
   return !refusal;
+}
+
+/** What the page asks next does not wait for the picture: out of sight, a browser may hold that back. */
+async function wake({ id, kept }: Extract<ToFrame, { type: 'restore' }>, post: Post): Promise<boolean> {
+  const opening = (async () => {
+    const selection = restore(kept);
+    await until(({ run }) => run !== null);
+    controls.select(selection);
+  })();
+  answer(
+    id,
+    opening.then(() => awake(controls.arrival())).then(() => ''),
+    post,
+    () => {
+      post(moment());
+      void sayState(post);
+    },
+  );
+  await opening.catch(() => undefined); // the answer has the reason
+  return true;
 }
 
 const reasonOf = (refusal: ShareRefusal): string =>
@@ -73,8 +107,9 @@ const until = (holds: (state: State) => boolean): Promise<void> =>
     });
   });
 
-function obey(message: Exclude<ToFrame, { type: 'show' | 'unusedKey' }>, post: Post): void {
+function obey(message: Exclude<ToFrame, { type: 'show' | 'restore' | 'unusedKey' }>, post: Post): void {
   if (['play', 'pause', 'replay'].includes(message.type)) stopWaiting();
+  if (['play', 'pause', 'seek', 'speed'].includes(message.type)) endGlide();
   switch (message.type) {
     case 'play':
       return controls.play();
@@ -94,6 +129,16 @@ function obey(message: Exclude<ToFrame, { type: 'show' | 'unusedKey' }>, post: P
       );
     case 'command':
       return answer(message.id, awake(command(message.line, message.to)).then(JSON.stringify), post);
+    case 'cue': {
+      const done = cues[message.cue](message.value);
+      return answer(
+        message.id,
+        done.then(() => (post(moment()), sayState(post))).then(() => ''),
+        post,
+      );
+    }
+    case 'keep':
+      return answer(message.id, Promise.resolve().then(keep), post);
     case 'link':
       return answer(message.id, linkToRun().then(orTooLarge), post);
   }
@@ -104,15 +149,17 @@ function orTooLarge(link: string | null): string {
   return link;
 }
 
-function answer(id: number, work: Promise<string>, post: Post): void {
+function answer(id: number, work: Promise<string>, post: Post, after?: () => void): void {
   const refuse = (refusal: string): void => post({ type: 'answer', id, text: '', refusal });
-  work.then(
-    (text) =>
-      text.length > LONGEST_TEXT
-        ? refuse('the reply is too long')
-        : post({ type: 'answer', id, text, refusal: '' }),
-    (error: unknown) => refuse(error instanceof Error ? error.message : String(error)),
-  );
+  void work
+    .then(
+      (text) =>
+        text.length > LONGEST_TEXT
+          ? refuse('the reply is too long')
+          : post({ type: 'answer', id, text, refusal: '' }),
+      (error: unknown) => refuse(error instanceof Error ? error.message : String(error)),
+    )
+    .then(after);
 }
 
 function moment(): ToPage {
@@ -137,6 +184,32 @@ function postTime(post: Post): void {
   useLive.subscribe(soon);
   ending.subscribe(soon);
   useStore.subscribe(({ playing }, before) => playing !== before.playing && soon());
+  soon();
+}
+
+async function sayState(post: Post): Promise<void> {
+  const isStill = () => controls.hasArrived() && !controls.isSeeking() && !useStore.getState().isJumping;
+  const totals = frames.current() && isStill() ? await controls.totals() : null;
+  if (!totals || !isStill()) return;
+  const state = {
+    totals: inSeconds(totals),
+    numbers: printTotals(totals),
+    headline: useDirection.getState().shown,
+  };
+  post({ type: 'state', json: JSON.stringify(state) });
+}
+
+/** Tells totals and headline as often as the page's own counters change. The element notices whether they differ. */
+function postState(post: Post): void {
+  let timer = 0;
+  const soon = (): void => {
+    timer ||= window.setTimeout(() => {
+      timer = 0;
+      void sayState(post);
+    });
+  };
+  useLive.subscribe(soon);
+  useDirection.subscribe(soon);
   soon();
 }
 

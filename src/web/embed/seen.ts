@@ -40,6 +40,8 @@ export function stopWaiting(): void {
   waiting = null;
 }
 
+export const isWaitingToPlay = (): boolean => waiting !== null && waiting === useStore.getState().opened;
+
 /** Time runs during this work, also out of sight. */
 export async function awake<T>(work: Promise<T>): Promise<T> {
   seen.keptAwake += 1;

@@ -1,10 +1,12 @@
 // Opens the transcript that the element has put into the frame's address. Any other hash is a link.
 import { wrongLine } from '../../runs/share/refusal';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
+import type { Setting } from '../../runs/share/figureScript';
+import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { limits } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
-import { isMistake, isNotText, linesOf, readText } from '../../runs/transcript';
+import { isMistake, isNotText, linesOf, marksOf, readText } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';
 import { carryOutScript } from '../../worker/background';
@@ -13,7 +15,8 @@ import { onPage, presetOf } from '../panels/share/config';
 import { arrive } from '../panels/share/opening';
 import type { Arrival } from '../panels/share/opening';
 import { TRANSCRIPT } from '../player/messages';
-import { playWhenSeen } from './seen';
+import { controls } from '../store';
+import { awake, playWhenSeen } from './seen';
 
 export const hasTranscript = (): boolean => location.hash.startsWith(`#${TRANSCRIPT}`);
 
@@ -21,6 +24,13 @@ export const arriveInFigure: Arrive = (hash, query) =>
   hash.startsWith(TRANSCRIPT)
     ? arriveAtTranscript(hash.slice(TRANSCRIPT.length), query)
     : arrive(hash, query);
+
+/** What the sliders in the text have chosen. */
+const settingsIn = (search: string): readonly Setting[] =>
+  new URLSearchParams(search).getAll('setting').map((setting) => {
+    const [name = '', ...value] = setting.split('=');
+    return [name, value.join('=')];
+  });
 
 /** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
 async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival | ShareRefusal> {
@@ -32,24 +42,31 @@ async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival
   // The whole line, so that the column can be marked in it.
   const refuse = (mistake: Mistake): ShareRefusal =>
     Object.assign(wrongLine('', mistake), { text: linesOf(text)[mistake.line - 1] ?? '' });
-  const script = parseFigureScript(text, query);
+  const settings = settingsIn(location.search);
+  const script = parseFigureScript(text, query, settings);
   if (isMistake(script)) return refuse(script);
   const done = await carryOutScript(script).catch(() => null);
   if (!done) return { why: 'unreadable' };
   if ('mistake' in done) return refuse(done.mistake);
   const { config, seed, timeline, end } = done.triple;
-  const { t, speed, autoplay } = query;
+  const marks = marksOf(script, done.instants);
+  const { t, until, speed, autoplay } = parseQuery(location.search, marks);
   const opening = {
     config: onPage(config),
     seed,
     timeline,
     from: t ?? leadIn(timeline),
     end,
+    marks,
     isScheduled: true,
     preset: presetOf(config, timeline),
   } as const;
   return {
     start: { opening, playing: false, speed: speed ?? 1, director: speed === null },
-    follow: () => autoplay !== false && playWhenSeen(),
+    follow() {
+      if (settings.length === 0) return void (autoplay !== false && playWhenSeen());
+      controls.seek(typeof until === 'number' ? until : end); // a slider is answered with the outcome
+      void awake(controls.arrival());
+    },
   };
 }

@@ -20,6 +20,9 @@ export const parameters = [
   'selected',
   'follow',
   'field',
+  'only',
+  'headline',
+  'bare',
 ] as const;
 
 export interface Scene {
@@ -28,9 +31,9 @@ export interface Scene {
   readonly run: string;
 }
 
-/** `theme` is used when the element has no such attribute. */
-export function sceneOf(element: Element, theme: string, transcript: string | null): Scene {
-  const query = new URLSearchParams({ theme });
+/** `given` are parameters that come from the page around the element. An attribute replaces one of its name. */
+export function sceneOf(element: Element, given: string[][], transcript: string | null): Scene {
+  const query = new URLSearchParams(given);
   for (const name of parameters) {
     const value = element.getAttribute(name);
     if (value !== null) query.set(name, value);

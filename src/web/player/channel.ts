@@ -1,10 +1,8 @@
 // The element's side of the port to its frame. Messages wait while there is no port, and each request has a promise.
 import type { ToFrame } from './messages';
 
-type Request =
-  | { readonly type: 'act'; readonly line: string }
-  | { readonly type: 'command'; readonly line: string; readonly to: string }
-  | { readonly type: 'link' };
+type WithoutId<Message> = Message extends { readonly id: number } ? Omit<Message, 'id'> : never;
+type Request = WithoutId<ToFrame>;
 
 interface Pending {
   resolve(text: string): void;
@@ -20,6 +18,13 @@ export class Channel {
   /** The promises of play(). */
   readonly #starting: number[] = [];
   #count = 0;
+  /** How many messages have been said. */
+  said = 0;
+
+  /** No request waits for its answer. */
+  get isIdle(): boolean {
+    return this.#pending.size === 0;
+  }
 
   /** Null closes the port. */
   connect(port: MessagePort | null): void {
@@ -41,6 +46,7 @@ export class Channel {
   }
 
   say(message: ToFrame): void {
+    this.said++;
     if (this.#port && (!this.#isHeld || message.type === 'show')) return this.#port.postMessage(message);
     const kind = 'id' in message ? `${message.id}` : message.type;
     this.#early.delete(kind);

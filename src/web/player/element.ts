@@ -3,16 +3,20 @@
 // Boundary: the scene is a page of the site in a frame. They share one port, and neither can run code in the other.
 import { framePage, parameters, sceneOf } from './address';
 import type { Scene } from './address';
+import { coloursOf, heightOf, isBare } from './bare';
 import { Channel } from './channel';
-import { GREETING, LONGEST_TEXT, readToPage } from './messages';
-import type { ToFrame, ToPage } from './messages';
+import { directed } from './directed';
+import type { FigureState } from './directed';
+import { createFrame } from './frame';
+import { LONGEST_TEXT } from './messages';
+import type { Cue, ToFrame, ToPage } from './messages';
 import { schemeAt } from './scheme';
+import { Sleep } from './sleep';
 import { startTexts } from './startTexts';
 import { styleElement, stylePicture } from './style';
-import { inLanguage, isSupported } from './support';
+import { inLanguage } from './support';
 import { watchTranscript } from './transcript';
-import type { CommandReply, Happening, HashslotPlayerEvents, On } from './types';
-import { UnsupportedPlayer } from './unsupported';
+import type { CommandReply, Happening, HashslotPlayerEvents, On, Totals } from './types';
 
 declare global {
   interface HTMLElementTagNameMap {
@@ -20,14 +24,11 @@ declare global {
   }
 }
 
-/** Counted from when the frame has loaded, and its script with it, so a slow line does not matter. */
-const ANSWER_WITHIN_MS = 5000;
-
 type Moment = Extract<ToPage, { type: 'time' }>;
 const nowhere = { at: 0, paused: true, ended: false };
 
-/** `home` is the address of the script, for elements without `src`. */
-let home: string | null = null;
+/** The address from which the site's script was loaded, for elements without `src`. */
+export const home: { script: string | null } = { script: null };
 
 export class HashslotPlayer extends HTMLElement {
   declare readonly addEventListener: On<HashslotPlayerEvents> & HTMLElement['addEventListener'];
@@ -42,7 +43,18 @@ export class HashslotPlayer extends HTMLElement {
   readonly #observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
   readonly #channel = new Channel();
   readonly #transcript = watchTranscript(this, () => this.#update());
+  readonly #sleep = new Sleep(this.#channel, {
+    scene: () => (this.getAttribute('loading') === 'eager' || this.#failure !== null ? null : this.#scene),
+    close: () => {
+      this.#isWanted = false;
+      this.#close();
+    },
+  });
+  /** What the sliders in the text have chosen. */
+  readonly #settings = new Map<string, string>();
   #frame: HTMLIFrameElement | null = null;
+  #scene: Scene | null = null;
+  #state: FigureState | null = null;
   #isWanted = false;
   #shown = '';
   /** Why there is no run. It holds until the attributes change, or a run is ready after all. */
@@ -70,6 +82,16 @@ export class HashslotPlayer extends HTMLElement {
       this.play().catch(() => undefined); // the element shows the reason
       this.#frame?.focus();
     };
+    directed.set(this, {
+      element: this,
+      cue: (cue, value) => this.#cue(cue, value),
+      state: () => this.#state,
+      set: (name, value) => {
+        this.#settings.set(name, `${name}=${value}`);
+        this.#isWanted = true;
+        this.#update();
+      },
+    });
   }
 
   connectedCallback(): void {
@@ -89,8 +111,7 @@ export class HashslotPlayer extends HTMLElement {
   attributeChangedCallback(name: string): void {
     this.#button.setAttribute('aria-label', this.title || 'Play');
     if (this.#frame) this.#frame.title = this.title;
-    if (!this.#isWanted) return;
-    if (name === 'src') this.#unload();
+    if (name === 'src' && this.#isWanted) this.#unload();
     queueMicrotask(() => this.#update()); // several attributes are one change
   }
 
@@ -119,6 +140,21 @@ export class HashslotPlayer extends HTMLElement {
   set playbackRate(speed: number) {
     this.#speed = Math.min(100, Math.max(0.001, speed || 1));
     this.#say({ type: 'speed', speed: this.#speed });
+  }
+
+  /** Null until the figure has loaded. */
+  get totals(): Totals | null {
+    return this.#state?.totals ?? null;
+  }
+
+  /** What the figure says now, or would say without `headline="none"`. */
+  get currentHeadline(): string {
+    return this.#state?.headline ?? '';
+  }
+
+  /** Goes to a mark, or to so many simulated seconds. Resolves when the figure is there. */
+  async seek(to: string | number): Promise<void> {
+    await this.#cue('seek', typeof to === 'number' ? `${Math.round(to * 1e6)}us` : to);
   }
 
   /** Resolves when time runs. At the end of a figure, it goes on from there. */
@@ -162,6 +198,12 @@ export class HashslotPlayer extends HTMLElement {
     if (this.#reported.paused) await this.#channel.untilPlaying();
   }
 
+  async #cue(cue: Cue, value: string): Promise<void> {
+    if (this.#button.isConnected && (cue === 'step' || cue === 'point')) return; // only a click loads it
+    this.#need(value);
+    await this.#channel.ask({ type: 'cue', cue, value });
+  }
+
   /** Loads the scene for a request, or throws why it cannot be answered. */
   #need(line = ''): void {
     if (typeof line !== 'string' || line.length > LONGEST_TEXT)
@@ -173,12 +215,15 @@ export class HashslotPlayer extends HTMLElement {
 
   /** Attributes that were set just before count first. */
   #say(message: ToFrame): void {
-    if (this.#frame) this.#update();
+    this.#isWanted ||= this.#sleep.isAsleep;
+    if (this.#frame || this.#sleep.isAsleep) this.#update();
     this.#channel.say(message);
   }
 
   #near(seen: readonly IntersectionObserverEntry[]): void {
-    if (!seen.at(-1)?.isIntersecting || this.getAttribute('loading') === 'click') return;
+    this.#sleep.isFar = !seen.at(-1)?.isIntersecting;
+    this.#sleep.postpone();
+    if (this.#sleep.isFar || this.#button.isConnected) return;
     this.#isWanted = true;
     this.#update();
   }
@@ -192,14 +237,22 @@ export class HashslotPlayer extends HTMLElement {
     if (!this.isConnected) return;
     const scheme = schemeAt(this.#probe);
     this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
+    this.#slot.style.height = this.hasAttribute('bare') ? `${heightOf(this)}px` : '';
+    const colours = coloursOf(this, this.#probe);
     if (!this.#isWanted) return;
+    if (this.#sleep.isAsleep) void this.#sleep.wake((kept) => this.#show(kept)).then(() => this.#reveal());
     const source = this.#transcript(this.#texts);
     if (!source) {
       // Another file is on its way, so the failure of the last one is no answer.
       if (this.#failure !== null) [this.#failure, this.#shown] = [null, ''];
       return this.#channel.hold(true);
     }
-    const scene = 'packed' in source ? sceneOf(this, scheme, source.packed) : source;
+    const given = [
+      ['theme', scheme],
+      ...colours,
+      ...[...this.#settings.values()].map((one) => ['setting', one]),
+    ];
+    const scene = 'packed' in source ? sceneOf(this, given, source.packed) : source;
     const before = this.#shown;
     this.#shown = JSON.stringify(scene);
     if (this.#shown !== before) {
@@ -209,60 +262,61 @@ export class HashslotPlayer extends HTMLElement {
         this.#refuse(scene.failure, scene.failure);
       } else this.#show(scene);
     }
+    if (this.#frame) this.#frame.style.colorScheme = isBare(this) ? scheme : ''; // with another one, it is not transparent
     this.#channel.hold(false);
   }
 
   #show(scene: Scene): void {
+    this.#scene = scene;
     const isSilent = this.#frame !== null && this.#alert.textContent !== '';
     if (!isSilent) this.#recover();
     if (this.#frame) return this.#channel.say({ type: 'show', ...scene });
-    const src = this.getAttribute('src') ?? home;
+    const src = this.getAttribute('src') ?? home.script;
     const page = framePage(src, document.baseURI);
     if (!page) return this.#refuse('src is not the address of the site', this.#texts.noSite(src ?? '""'));
-    const frame = document.createElement('iframe');
-    frame.title = this.title;
-    frame.allow = 'fullscreen';
-    frame.src = `${page.href}${scene.query}${scene.run && `#${scene.run}`}`;
-    frame.onload = () => this.#greet(frame, page);
+    this.#frame = createFrame(page, scene, this.#channel, {
+      onMessage: (message) => this.#hear(message),
+      onSilence: () => this.#refuse('the site does not answer', this.#texts.noSite(page.href)),
+    });
+    this.#frame.title = this.title;
     this.#button.remove();
-    this.#frame = frame;
-    this.shadowRoot?.append(frame);
+    this.shadowRoot?.append(this.#frame);
+  }
+
+  #reveal(): void {
+    this.#slot.classList.toggle('live', this.#frame !== null);
+  }
+
+  #close(): void {
+    this.#frame?.remove();
+    this.#frame = this.#scene = null;
+    this.#channel.connect(null);
+    this.#reveal();
   }
 
   #unload(reason = 'the scene was closed'): void {
-    this.#frame?.remove();
-    this.#frame = null;
-    this.#channel.connect(null);
+    this.#close();
+    this.#sleep.forget();
     this.#channel.rejectAll(reason);
     this.#shown = '';
     this.#paused = true;
     this.#reported = nowhere;
-    this.#slot.classList.remove('live');
-  }
-
-  /** Each document in the frame gets one port. There is a second document when somebody reloads the frame. */
-  #greet(frame: HTMLIFrameElement, page: URL): void {
-    const { port1, port2 } = new MessageChannel();
-    const timer = setTimeout(() => {
-      if (this.#channel.isOn(port1)) this.#refuse('the site does not answer', this.#texts.noSite(page.href));
-    }, ANSWER_WITHIN_MS);
-    port1.onmessage = ({ data }) => {
-      clearTimeout(timer);
-      const message = readToPage(data);
-      if (message) this.#hear(message);
-    };
-    frame.contentWindow?.postMessage(GREETING, page.origin, [port2]);
-    this.#channel.connect(port1);
   }
 
   #hear(message: ToPage): void {
+    this.#sleep.postpone();
+    if (this.#sleep.isWaking && ['ready', 'time', 'state', 'note'].includes(message.type)) return;
     switch (message.type) {
       case 'hello':
         return this.#recover();
       case 'ready':
         this.#recover();
-        this.#slot.classList.add('live');
+        this.#reveal();
         return this.#dispatch('ready');
+      case 'state':
+        if (message.json === JSON.stringify(this.#state)) return;
+        this.#state = JSON.parse(message.json) as FigureState;
+        return this.#dispatch('statechange');
       case 'time':
         return this.#follow(message);
       case 'note': {
@@ -278,7 +332,7 @@ export class HashslotPlayer extends HTMLElement {
         return isUnused ? this.#channel.say({ type: 'unusedKey', key: message.key }) : undefined;
       }
       case 'refused':
-        if (message.isExplained) this.#slot.classList.add('live');
+        if (message.isExplained || isBare(this)) this.#reveal();
         return this.#refuse(message.reason);
       case 'error':
         this.#channel.rejectAll(message.reason);
@@ -316,11 +370,4 @@ export class HashslotPlayer extends HTMLElement {
   #dispatch(type: string, detail?: unknown): void {
     this.dispatchEvent(new CustomEvent(type, { detail }));
   }
-}
-
-/** `script` is the address from which the site's script was loaded, or null. */
-export function definePlayer(script: string | null): void {
-  if (customElements.get('hashslot-player')) return;
-  home = script;
-  customElements.define('hashslot-player', isSupported() ? HashslotPlayer : UnsupportedPlayer);
 }

@@ -1,8 +1,15 @@
-// The script that a page loads for <hashslot-player>. Boundary: element.ts is the element.
-import { definePlayer } from './element';
+// The script that a page loads for <hashslot-player> and <hashslot-link>. Boundary: element.ts and link.ts are the elements.
+import { HashslotPlayer, home } from './element';
+import { HashslotLink } from './link';
+import { isSupported } from './support';
+import { UnsupportedPlayer } from './unsupported';
 
 export type { HashslotPlayer } from './element';
-export type { CommandReply, Happening, ReplyValue } from './types';
+export type { CommandReply, Happening, ReplyValue, Totals } from './types';
 
 const script = document.currentScript;
-definePlayer(script instanceof HTMLScriptElement ? script.src : null);
+if (!customElements.get('hashslot-player')) {
+  home.script = script instanceof HTMLScriptElement ? script.src : null;
+  customElements.define('hashslot-player', isSupported() ? HashslotPlayer : UnsupportedPlayer);
+  if (isSupported()) customElements.define('hashslot-link', HashslotLink);
+}

@@ -6,11 +6,11 @@ import { readToFrame, readToPage } from './messages';
 const sides = { 'the frame': readToFrame, 'the page': readToPage };
 
 const types =
-  'show play pause replay seek speed act command link unusedKey hello ready time note answer key refused error constructor __proto__'.split(
+  'show play pause replay seek speed act command link cue keep restore state unusedKey hello ready time note answer key refused error constructor __proto__'.split(
     ' ',
   );
 const fields =
-  'query run on at speed id line to paused ended isExplained what process about text refusal key code keyCode reason'.split(
+  'query run on at speed id line to paused ended isExplained what process about text refusal key code keyCode reason cue value kept json'.split(
     ' ',
   );
 /** Messages that are nearly right. */

@@ -25,6 +25,10 @@ const whole: Read<number> = (value) => (Number.isSafeInteger(value) ? (value as 
 /** Simulated time. A run that plays on may get far beyond the last instant that a page can ask for. */
 const instant = within(0, 1e9);
 
+const cueNames = ['seek', 'go', 'step', 'act', 'point'] as const;
+export type Cue = (typeof cueNames)[number];
+const cue: Read<Cue> = (value) => cueNames.find((name) => name === value);
+
 const toFrame = {
   /** Shows the scene of this query and of this run, which stands behind # in a shared link. */
   show: { query: text, run: text },
@@ -40,6 +44,11 @@ const toFrame = {
   /** A command as in redis-cli, to a server or a client; `to` may be empty. The answer is a CommandReply as JSON. */
   command: { id: whole, line: text, to: word },
   link: { id: whole },
+  /** From seek(), or from a link in the text. */
+  cue: { id: whole, cue, value: text },
+  /** The answer is all that another frame needs to go on. That frame gets it with `restore`. */
+  keep: { id: whole },
+  restore: { id: whole, kept: text },
   /** The page has no use for this key, which the frame has passed to it. */
   unusedKey: { key: word },
 } as const;
@@ -53,6 +62,8 @@ const toPage = {
   time: { at: instant, paused: flag, ended: flag, speed: within(0, 1e6) },
   /** Something happened in the run. `about` is the process that it is about, or empty. */
   note: { what: word, process: word, about: word, at: instant },
+  /** A FigureState. */
+  state: { json: text },
   /** `refusal` is empty when it was done. */
   answer: { id: whole, text, refusal: text },
   /** A key that the scene does not use. */

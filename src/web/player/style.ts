@@ -4,6 +4,9 @@ import { probeStyle } from './scheme';
 const own = `
 :host { display: block; position: relative; height: 560px; overflow: hidden }
 :host([view='sequence']) { height: 680px }
+:host([bare]) { height: auto }
+:host([bare]) slot { display: block }
+:host([bare]) slot:not(.live) ~ iframe { opacity: 0 }
 :host([hidden]) { display: none }
 iframe, button { position: absolute; inset: 0; border: 0 }
 iframe { width: 100%; height: 100% }
@@ -16,6 +19,7 @@ slot:not(.picture) ~ p { inset: 0 0 auto }
 @media print {
   :host { height: auto !important; overflow: visible; break-inside: avoid }
   iframe { position: static; height: 560px }
+  :host([bare]) iframe { position: absolute; height: 100% }
   slot { visibility: visible !important; color-scheme: light !important }
   slot.picture ~ * { display: none }
 }
@@ -25,7 +29,30 @@ ${probeStyle}`;
 const picture = `
 :where(hashslot-player img, hashslot-player > svg) { display: block; width: 100%; height: 100%; max-height: 100%; object-fit: contain }
 :where(div.hashslot) { margin-block: 16px }
-:where(hashslot-player) :where(picture, p:only-of-type, a:only-child) { display: contents }`;
+:where(hashslot-player) :where(picture, p:only-of-type, a:only-child) { display: contents }
+:where(hashslot-player source) { display: none }
+@media screen {
+  .hashslot-steps { display: flow-root }
+  .hashslot-steps.hashslot-steps > * + * { margin-block: 24px 22vh; padding-left: 16px; border-left: 3px solid color-mix(in srgb, currentcolor 12%, transparent); transition: border-color 0.3s }
+  .hashslot-steps.hashslot-steps > [aria-current] { border-left-color: currentcolor }
+}
+@media screen and (min-height: 480px) {
+  .hashslot-steps > :first-child { position: sticky; top: var(--hashslot-top, 0); z-index: 1; background: var(--hashslot-paper); box-shadow: 0 10px 8px var(--hashslot-paper) }
+}`;
+
+const link = `
+:host { --accent: color-mix(in srgb, currentcolor 25%, #2f6fe8) }
+:host([go]), :host([act]), :host([step]) { color: var(--accent) }
+:host([point]), :host([total]), :host([set]) { font-weight: 700; font-variant-numeric: tabular-nums }
+:host([set]) { white-space: nowrap }
+[role] { cursor: pointer; text-decoration: underline; text-underline-offset: 0.18em; text-decoration-thickness: 0.07em }
+:host([point]) [role] { cursor: default; text-decoration-style: dotted }
+input { width: 7em; height: 1.5em; margin: 0 0.4em 0 0.15em; vertical-align: middle; accent-color: var(--accent); font: inherit; cursor: ew-resize }
+b { font-weight: inherit }
+input + b { display: inline-block }
+small { color: #d23a45 }
+@media screen { b:not(:empty) ~ slot { display: none } }
+@media print { :host { color: inherit !important } input, b, input + b, small { display: none } [role] { text-decoration: none } }`;
 
 const sheets = new Map<string, CSSStyleSheet>();
 
@@ -40,6 +67,8 @@ function adopt(root: Node, text: string): void {
 }
 
 export const styleElement = (root: ShadowRoot): void => adopt(root, own);
+
+export const styleLink = (root: ShadowRoot): void => adopt(root, link);
 
 /** Fits the picture into the element. */
 export const stylePicture = (element: Element): void => adopt(element.getRootNode(), picture);

@@ -24,7 +24,21 @@ export interface CommandReply {
   readonly isError: boolean;
 }
 
-/** The events whose `detail` says more. `ready`, `play`, `pause`, `ended` and `timeupdate` have none. */
+/** What the run has cost its clients so far, as in `GET /state` of `hashslot serve`. */
+export interface Totals {
+  readonly writesAcknowledged: number;
+  readonly writesLost: number;
+  readonly writesAtRisk: number;
+  /** Missing writes whose key was overwritten or deleted later. */
+  readonly writesReplaced: number;
+  /** Error replies by their first word. */
+  readonly errors: Readonly<Record<string, number>>;
+  /** Simulated seconds. */
+  readonly longestPause: number;
+  readonly currentPause: number;
+}
+
+/** The events whose `detail` says more. `ready`, `play`, `pause`, `ended`, `timeupdate` and `statechange` have none. */
 export interface HashslotPlayerEvents {
   readonly note: CustomEvent<Happening>;
   /** The reason. */

@@ -6,6 +6,8 @@ import { inLanguage } from './support';
 export class UnsupportedPlayer extends HTMLElement {
   readonly paused = true;
   readonly ended = false;
+  readonly totals = null;
+  readonly currentHeadline = '';
   currentTime = 0;
   playbackRate = 1;
 
@@ -29,6 +31,7 @@ export class UnsupportedPlayer extends HTMLElement {
   }
 
   readonly play = (): Promise<never> => Promise.reject(new Error(this.#texts.tooOld));
+  readonly seek = this.play;
   readonly act = this.play;
   readonly command = this.play;
   readonly link = this.play;

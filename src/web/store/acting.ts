@@ -1,6 +1,7 @@
 // Actions on a run, and questions to it.
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
+import type { ClientTotals } from '../../engine/survey/view';
 import { versionOfWorld } from '../../runs/share/compared';
 import { isServer } from '../../scene/diagram/servers';
 import { translated } from '../../scene/offers/translation';
@@ -69,6 +70,14 @@ export async function look<Q extends Question>(stores: RunStores, question: Q): 
   const answering = answerFrom(asked.run);
   send({ type: 'look', question }, asked);
   return (await answering) as AnswerTo<Q> | null;
+}
+
+/** What the run has cost its clients so far; null when it is not open any more. */
+export async function totals(): Promise<ClientTotals | null> {
+  if (!session.front) return null;
+  const answering = answerFrom(session.front.run);
+  send({ type: 'look', question: { kind: 'totals' } });
+  return (await answering) as ClientTotals | null;
 }
 
 /** A run as it can be shared; null when none is open. */

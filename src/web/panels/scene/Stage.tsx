@@ -1,8 +1,9 @@
 // The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
 import { controls } from '../../store';
 import type { Latest, RunStores, State } from '../../store';
+import { useDirection } from '../../store/direction';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
 import { wantTiles } from '../../store/tiles';
@@ -42,7 +43,8 @@ function inputFrom(
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
   const largestRing = ringBeside(stores, input.deployment);
-  return { ...input, key, largestRing, hidesConditions: useStepScene.getState().isStoryHidden };
+  const { only, isBare } = useDirection.getState();
+  return { ...input, key, only, isBare, largestRing, hidesConditions: useStepScene.getState().isStoryHidden };
 }
 
 /** What changes the picture without a new frame. */
@@ -66,12 +68,24 @@ interface Props {
   readonly onPress: (name: string | null) => void;
 }
 
+/** Between two runs it stays as it was, so that the picture does. */
+function useIsSlotted(): boolean {
+  const deployment = useRunState(({ run }) => run?.config.deployment);
+  const [last, setLast] = useState(deployment ?? 'cluster');
+  if (deployment && deployment !== last) setLast(deployment);
+  return (deployment ?? last) === 'cluster';
+}
+
+/** A bare figure goes from one picture to the next, without the instants on the way. */
+const isOnItsWay = ({ state }: RunStores): boolean =>
+  useDirection.getState().isBare && state.getState().isJumping;
+
 function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly view?: StageView }) {
   const field = useRef(hasField);
   useEffect(() => void (field.current = hasField));
   const words = useWords();
   const stores = useRunStores();
-  const slotted = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const slotted = useIsSlotted();
   const all = slotted ? words.stage : words.slotless.stage;
   const isStoryHidden = useStepScene((step) => step.isStoryHidden);
   const texts = useMemo(() => (isStoryHidden ? withoutDiagnosis(all) : all), [all, isStoryHidden]);
@@ -95,6 +109,7 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
     let generation = 0;
     const draw = (latest: Latest | null) =>
       latest &&
+      !isOnItsWay(stores) &&
       diagram.update({ ...inputFrom(stores, latest, words, texts, generation), hasField: field.current });
     const stop = frames.subscribe((latest) => {
       if (latest.reset) generation++;
@@ -108,7 +123,11 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
     const stopRings = rings.subscribe((now, before) => {
       if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
     });
+    const stopDirection = useDirection.subscribe((now, before) => {
+      if (now.only !== before.only || now.isBare !== before.isBare) drawAgain();
+    });
     return () => {
+      stopDirection();
       stop();
       stopChoices();
       stopRings();

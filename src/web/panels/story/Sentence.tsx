@@ -1,5 +1,7 @@
 // The sentence about the present situation, above the scene, with a quiet line below it.
+import { useEffect } from 'react';
 import { firstScreen } from '../../firstScreen/take';
+import { useDirection } from '../../store/direction';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
 import { useRunState, useRunLive } from '../../ui/runStores';
@@ -18,10 +20,12 @@ function useHeadline(isEnd: boolean): Said | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const isCompared = useStore((state) => state.comparing);
   const words = useWords();
+  const authored = useDirection((direction) => direction.headline);
   const known = useKnown();
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
   const { headline: ofStep, isFixed, isAsking, isStoryHidden } = useStepScene();
   const keyView = useRunState((state) => state.keyView);
+  if (authored !== null) return { headline: authored, line: '' };
   if (!known) return null;
   if (isStoryHidden || isFixed) return { headline: ofStep ?? '', line: '' };
   const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
@@ -42,6 +46,8 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
     : computed
       ? { headline: served.catchingUp.ofCopy, line: computed }
       : (verdict?.(words) ?? happening);
+  const shown = sentence?.headline ?? '';
+  useEffect(() => useDirection.setState({ shown }), [shown]);
   return (
     <div className="sentence" data-essential={sentence?.essential}>
       <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}

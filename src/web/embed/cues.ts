@@ -1,0 +1,80 @@
+// What `seek()` and the links in a page's text ask of the figure. Boundary: a cue throws what its author did wrong.
+import { parseQuery } from '../../runs/share/query';
+import { selectedIn } from '../../scene/figureMistakes';
+import { isReduced } from '../panels/scene/Stage';
+import { ownActions } from '../panels/time/actionText';
+import type { Cue } from '../player/messages';
+import { controls, frames, useStore } from '../store';
+import { actForReader, actionOf } from './command';
+import { endGlide, startGlide } from './glide';
+import { awake, stopWaiting } from './seen';
+
+const marks = () => controls.opened()?.marks ?? [];
+
+function instantOf(moment: string): number {
+  const { t, problems } = parseQuery(new URLSearchParams({ t: moment }).toString(), marks());
+  if (t === null) throw new Error(`expected ${problems[0]?.allowed}, not ${moment}`);
+  return t;
+}
+
+/** Resolves when the jump that has just been asked for has arrived, or a later one has. */
+const arrival = (at: number): Promise<void> =>
+  new Promise((resolve) => {
+    const before = frames.current();
+    let hasLeft = false;
+    const stop = frames.subscribe((latest) => {
+      hasLeft ||= latest !== before && latest.reset;
+      const isStill = !latest.playing && !useStore.getState().isJumping;
+      if (!hasLeft || controls.isSeeking() || (latest.at < at && !isStill)) return;
+      stop();
+      resolve();
+    });
+  });
+
+function seek(at: number): Promise<void> {
+  endGlide();
+  controls.seek(at);
+  return awake(arrival(at));
+}
+
+/** Shows how the run gets to a moment from the mark before it. Marks are about the author's run, so a reader's actions are dropped. */
+async function go(moment: string, playsBackwards: boolean): Promise<void> {
+  const [to, opening, now] = [instantOf(moment), controls.opened(), frames.current()?.at ?? 0];
+  if (!opening) return;
+  const { branches, strip, settings } = useStore.getState();
+  const hasActed = ownActions(branches, strip.actions).length > 0;
+  stopWaiting();
+  if (hasActed) controls.replaceTimeline(opening);
+  const before = marks().findLast(({ at }) => at < to)?.at ?? opening.from;
+  if (before < to && (playsBackwards || now < to) && !isReduced(settings.motion))
+    return startGlide(!hasActed && now > before && now < to ? now : before, to);
+  const arrived = seek(to);
+  controls.pause();
+  await arrived;
+}
+
+/** `lines` have `;` between them. */
+async function act(lines: string): Promise<void> {
+  stopWaiting();
+  endGlide();
+  for (const line of lines.split(';').filter((each) => each.trim() !== '')) {
+    const done = actForReader(actionOf(line));
+    controls.play();
+    await awake(done);
+  }
+}
+
+/** An empty name ends it. */
+function point(name: string): void {
+  const { run } = useStore.getState();
+  const chosen = name || new URLSearchParams(location.search).get('selected');
+  controls.select(run && chosen ? selectedIn(chosen, run.config) : null);
+}
+
+export const cues: Readonly<Record<Cue, (value: string) => Promise<void>>> = {
+  seek: async (moment) => seek(instantOf(moment)),
+  go: (moment) => go(moment, true),
+  step: (moment) => go(moment, false),
+  act,
+  point: async (name) => point(name),
+};

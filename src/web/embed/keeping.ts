@@ -1,0 +1,52 @@
+// A figure that is far out of sight gives up its frame. The element keeps this text, and gives it to the next frame.
+// Boundary: that frame has opened the same scene.
+import { printKept, readKept } from '../../runs/share/kept';
+import { controls, frames, useStore } from '../store';
+import type { State } from '../store';
+import { keptRunOf } from '../store/handOver';
+import { keepEnd, restoreEnd } from './ending';
+import type { KeptEnd } from './ending';
+import { presentGlide } from './glide';
+import { isWaitingToPlay, playWhenSeen, stopWaiting } from './seen';
+
+interface Kept extends Pick<State, 'playing' | 'speed' | 'director' | 'selection'> {
+  readonly run: string;
+  readonly end: KeptEnd;
+  readonly isWaiting: boolean;
+}
+
+/** Throws if the run cannot be opened again as it is. A glide is kept as if it had ended. */
+export function keep(): string {
+  const [state, glide] = [useStore.getState(), presentGlide()];
+  const shown = keptRunOf(state, frames);
+  if (!shown || (!glide && (state.isJumping || controls.isSeeking()))) throw new Error('the figure is busy');
+  const at = glide?.until ?? shown.at;
+  const run = printKept({ ...shown, at, hash: null });
+  if (!readKept(run)) throw new Error('the run is too large');
+  const { speed, director } = glide?.pace ?? state;
+  const [playing, isWaiting] = [state.playing && !glide, isWaitingToPlay()];
+  const kept: Kept = {
+    run,
+    end: keepEnd(at),
+    selection: state.selection,
+    playing,
+    speed,
+    director,
+    isWaiting,
+  };
+  return JSON.stringify(kept);
+}
+
+/** Opens the run, and sets out for its instant. Returns the process that was selected. */
+export function restore(text: string): string | null {
+  const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as Kept;
+  const [kept, opening] = [readKept(run), controls.opened()];
+  if (!kept || !opening) throw new Error('the run was not kept');
+  const { current, given, branches: all, at } = kept;
+  stopWaiting();
+  restoreEnd(end);
+  controls.openAt({ playing, speed, director }, { ...opening, branches: { current, given, all } });
+  controls.seek(at);
+  if (isWaiting) playWhenSeen();
+  return selection;
+}

@@ -1,0 +1,142 @@
+// <hashslot-link>: words in a page's text that direct a figure or follow it. Without this script, and on paper, they are plain text.
+// Boundary: directed.ts is all that it knows of the figure.
+import { figureOf } from './directed';
+import type { Cue } from './messages';
+import { addStep, markStep } from './steps';
+import { styleLink } from './style';
+
+interface Parts {
+  readonly link: HTMLElement;
+  /** That of the attribute which says what it does. */
+  readonly value: string;
+  /** The author's text. */
+  readonly slot: HTMLSlotElement;
+  readonly signal: AbortSignal;
+  /** Shows an author's mistake beside the link; an empty text removes it. */
+  complain(message: string): void;
+}
+
+function figureFor({ link, complain }: Parts) {
+  const figure = figureOf(link);
+  complain(figure ? '' : `there is no figure with id=${link.getAttribute('figure')}`);
+  return figure;
+}
+
+function cue(parts: Parts, name: Cue, value = parts.value): void {
+  figureFor(parts)
+    ?.cue(name, value)
+    .catch((error: Error) => parts.complain(error.message));
+}
+
+/** Not a <button>, which cannot be broken across lines. */
+function button({ slot }: Parts, press: () => void): HTMLElement {
+  const span = document.createElement('span');
+  span.setAttribute('role', 'button');
+  span.tabIndex = 0;
+  span.append(slot);
+  span.onclick = press;
+  span.onkeydown = (event) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    press();
+  };
+  return span;
+}
+
+/** A figure that is out of sight stands still, so it is brought into sight. */
+const showing = (parts: Parts, name: Cue): HTMLElement =>
+  button(parts, () => {
+    const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
+    figureOf(parts.link)?.element.scrollIntoView({ block: 'nearest', behavior });
+    if (parts.link.hasAttribute('step')) markStep(parts.link);
+    cue(parts, name);
+  });
+
+function step(parts: Parts): Node[] {
+  addStep(parts.link, () => cue(parts, 'step'), parts.signal);
+  return [showing(parts, 'go')];
+}
+
+function point(parts: Parts): Node[] {
+  const [on, off] = [() => cue(parts, 'point'), () => cue(parts, 'point', '')];
+  return [
+    Object.assign(button(parts, on), { onpointerenter: on, onfocus: on, onpointerleave: off, onblur: off }),
+  ];
+}
+
+function total({ link, value, slot, signal, complain }: Parts): Node[] {
+  const number = document.createElement('b');
+  const follow = (): void => {
+    const numbers = figureOf(link)?.state()?.numbers;
+    if (!numbers) return;
+    const text = Object.hasOwn(numbers, value) ? (numbers[value] ?? '') : '';
+    if (number.textContent !== text) number.textContent = text;
+    if (text === '') complain(`expected ${Object.keys(numbers).join(', ')}, not ${value}`);
+  };
+  link.getRootNode().addEventListener('statechange', follow, { capture: true, signal });
+  follow();
+  return [number, slot];
+}
+
+function slider(parts: Parts): Node[] {
+  const { link, slot } = parts;
+  const [name = '', ...values] = parts.value.trim().split(/\s+/);
+  const [input, shown] = [document.createElement('input'), document.createElement('b')];
+  Object.assign(input, { type: 'range', min: 0, max: values.length - 1 });
+  input.setAttribute('aria-label', name);
+  shown.setAttribute('aria-hidden', 'true');
+  shown.style.minWidth = `${Math.max(...values.map(({ length }) => length))}ch`; // the line must not break anew during a drag
+  const show = (): string => {
+    const value = (shown.textContent = values[input.valueAsNumber] ?? '');
+    input.setAttribute('aria-valuetext', value);
+    return value;
+  };
+  const start = (): void => {
+    input.valueAsNumber = Math.max(0, values.indexOf(link.textContent.trim()));
+    show();
+  };
+  start();
+  slot.onslotchange = start; // the parser may not have read the text yet
+  input.oninput = () => {
+    const value = show();
+    figureFor(parts)?.set(name, value);
+  };
+  return [input, shown, slot];
+}
+
+const kinds: Readonly<Record<string, (parts: Parts) => Node[]>> = {
+  go: (parts) => [showing(parts, 'go')],
+  act: (parts) => [showing(parts, 'act')],
+  step,
+  point,
+  total,
+  set: slider,
+};
+
+export class HashslotLink extends HTMLElement {
+  static readonly observedAttributes = ['figure', ...Object.keys(kinds)];
+
+  #listening: AbortController | null = null;
+
+  connectedCallback(): void {
+    this.#listening?.abort();
+    const { signal } = (this.#listening = new AbortController());
+    const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
+    styleLink(root);
+    const [slot, mistake] = [document.createElement('slot'), document.createElement('small')];
+    const complain = (message: string): void => void (mistake.textContent = message && ` (${message})`);
+    const [name, make] = Object.entries(kinds).find(([kind]) => this.hasAttribute(kind)) ?? [''];
+    if (!make) complain(`expected one of the attributes ${Object.keys(kinds).join(', ')}`);
+    const parts = { link: this, value: this.getAttribute(name) ?? '', slot, signal, complain };
+    root.replaceChildren(...(make?.(parts) ?? [slot]), mistake);
+  }
+
+  disconnectedCallback(): void {
+    this.#listening?.abort();
+    this.#listening = null;
+  }
+
+  attributeChangedCallback(): void {
+    if (this.#listening) this.connectedCallback();
+  }
+}
