@@ -6,11 +6,12 @@ import { isLanguage, languageCodes } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
 import { OUTCOME, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { isMistake, runTranscript } from '../../runs/transcript';
-import type { Mistake, Triple } from '../../runs/transcript';
+import { isMistake, marksOf, runTranscript } from '../../runs/transcript';
+import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
-import { figureOf, viewNames } from '../figure';
+import { NARROW, figureOf, viewNames } from '../figure';
+import type { FigureRun } from '../figure';
 import { parseInfo } from './info';
 import type { PluginOptions } from './options';
 
@@ -24,13 +25,23 @@ export interface Block {
   readonly locale?: string | undefined;
 }
 
-type Attributes = Readonly<Record<string, string>>;
+export type Attributes = Readonly<Record<string, string>>;
 
 export interface Embedded {
   readonly script: string;
   readonly player: Attributes;
   readonly image: Attributes;
+  /** Of a bare figure: the `<source>` with its still for phones. */
+  readonly narrow: Attributes | null;
+  /** For the links that direct it. It ends where the still is drawn. */
+  readonly run: FigureRun & { readonly marks: readonly Mark[] };
+  readonly query: Query;
 }
+
+/** The width of a bare figure's still, px: that of an article's text. */
+const WIDE = 680;
+
+const addressOf = (svg: string): string => `data:image/svg+xml;base64,${btoa(toBytes(svg))}`;
 
 /** Checks the plugin's options at once. The result draws each block once, although sites render a page several times. */
 export function createEmbedder({
@@ -58,56 +69,76 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
   if (isMistake(options)) return options;
   const given = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
   const values = new URLSearchParams({ ...site, ...given });
-  const query = parseQuery(values.toString());
-  const run = carryOut(transcript, query);
-  if (isMistake(run)) return run;
+  const done = carryOut(transcript, values.toString());
+  if (isMistake(done)) return done;
+  const query = parseQuery(values.toString(), done.marks);
   const inOption = (name: string, message: string, column = 1): Mistake => ({
     line: 0,
     column: (options.get(name)?.column ?? 1) + column - 1,
     message: `${name}: ${message}`,
   });
-  const [wrong] = figureMistakes(values, { ...run, actions: run.timeline.map(({ action }) => action) });
+  const [wrong] = figureMistakes(values, { ...done, actions: done.timeline.map(({ action }) => action) });
   if (wrong) return inOption(wrong.field, wrong.message, wrong.column);
-  const isUpToReaders = run.timeline.length === 0 || Boolean(query.actions?.length);
-  if (run.at === null && !isUpToReaders)
+  const start = query.problems.find(({ field }) => field === 't');
+  if (start) return inOption('t', `expected ${start.allowed}, not ${start.value || 'nothing'}`);
+  const isUpToReaders = done.timeline.length === 0 || Boolean(query.actions?.length);
+  if (done.at === null && !isUpToReaders)
     return inOption('until', `no ${query.until} comes in this transcript`);
-  const { svg, width, height, title, alt } = figureOf(
-    { ...run, at: run.at ?? run.end },
-    {
-      words: { en, ko }[query.lang ?? 'en'],
-      theme: query.theme === 'projector' ? 'light' : (query.theme ?? 'auto'),
-      follow: query.follow,
-      view: viewNames.find((name) => name === query.view) ?? 'ring',
-    },
-  );
+  const run = { ...done, at: done.at ?? done.end };
+  const { svg, width, height, title, alt } = stillOf(run, query, query.bare ? WIDE : undefined);
+  const narrow = query.bare ? stillOf(run, query, NARROW) : null;
   return {
     script: `${site['src']}hashslot.js`,
     player: { title, ...site, src: `${site['src']}embed.htm`, ...given, transcript },
-    image: {
-      src: `data:image/svg+xml;base64,${btoa(toBytes(svg))}`,
-      alt,
-      width: `${width}`,
-      height: `${height}`,
+    image: { src: addressOf(svg), alt, width: `${width}`, height: `${height}` },
+    narrow: narrow && {
+      media: '(max-width: 559px)',
+      srcset: addressOf(narrow.svg),
+      width: `${narrow.width}`,
+      height: `${narrow.height}`,
     },
+    run,
+    query,
   };
 }
 
+const stillOf = (
+  run: Embedded['run'],
+  { lang, theme, view, follow, only, headline, bare }: Query,
+  width?: number,
+) =>
+  figureOf(run, {
+    words: { en, ko }[lang ?? 'en'],
+    theme: theme === 'projector' ? 'light' : (theme ?? 'auto'),
+    view: viewNames.find((name) => name === view) ?? 'ring',
+    marks: run.marks,
+    follow,
+    only,
+    headline,
+    bare,
+    width,
+  });
+
 /** `at` is where the live figure ends; null if the note of `until` does not come. */
-function carryOut(transcript: string, query: Query): (Triple & { at: number | null }) | Mistake {
-  const { until, t } = query;
+function carryOut(
+  transcript: string,
+  search: string,
+): (Triple & { at: number | null; marks: readonly Mark[] }) | Mistake {
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
-  const script = parseFigureScript(transcript, query);
+  const given = parseQuery(search);
+  const script = parseFigureScript(transcript, given);
   if (isMistake(script)) return script;
   const instants: number[] = [];
   const done = runTranscript(script, {
-    onNote: ({ type, at }) => void (type === until && instants.push(at)),
+    onNote: ({ type, at }) => void (type === given.until && instants.push(at)),
   });
   if (isMistake(done)) return done;
-  const { triple } = done;
-  if (typeof until === 'number') return { ...triple, at: until };
-  if (until === null || until === OUTCOME) return { ...triple, at: triple.end };
-  return { ...triple, at: instants.find((at) => at >= (t ?? leadIn(triple.timeline))) ?? null };
+  const run = { ...done.triple, marks: marksOf(script, done.instants) };
+  const { until, t } = parseQuery(search, run.marks);
+  if (typeof until === 'number') return { ...run, at: until };
+  if (until === null || until === OUTCOME) return { ...run, at: run.end };
+  return { ...run, at: instants.find((at) => at >= (t ?? leadIn(run.timeline))) ?? null };
 }
 
 /** The place of a mistake in the Markdown file. `fence` is the line of the opening ```, from 1; lists and quotes indent a block. */

@@ -64,12 +64,61 @@ describe.each(Object.entries(parsers))('%s', (_, render) => {
     ],
     [page('loop veiw=ring'), '3:18: hashslot: there is no option veiw'],
     [page('view=rign'), '3:18: hashslot: view: expected ring, flow, sequence, terminal, key, not rign'],
+    [page('t=dead'), '3:15: hashslot: t: expected 0s to 60m, not dead'],
+    [page('only=n1,n9'), '3:21: hashslot: only: there is no n9'],
+    [page('id=a', 'standalone').repeat(2), '8:13: hashslot: another figure has id=a'],
     [page('until=promted'), '3:19: hashslot: until: expected'],
     [page('until=demoted'), '3:19: hashslot: until: no demoted comes in this transcript'],
     [page('actions="kill n1;kill n9"'), '3:35: hashslot: actions: there is no n9'],
     [page('actions="kill n1'), '3:21: hashslot: expected a closing quote'],
   ])('fails the build with line and column, case %#', (markdown, message) => {
     expect(() => render(markdown)).toThrow(`${path}:${message}`);
+  });
+
+  const MARKED =
+    'replication replicas=1 latency=1ms\ncut n1 -> n2\nclient c1 SET a 1\nmark alone "<b> & I"\nrun for=1s\nkill n1\nnode n2 REPLICAOF NO ONE\nrun for=1s\nmark gone';
+  const directed = (text: string, info = ''): string => `${page(`id=f ${info}`, MARKED)}\n${text}\n`;
+
+  test('draws a bare figure twice, at a mark, with the words of its author as text', () => {
+    const html = render(directed('', 'view=flow bare only=n1 until=alone'));
+    const stills = [...html.matchAll(/base64,([^"]+)/g)].map(([, svg = '']) => atob(svg));
+    expect(stills.map((svg) => /width="(\d+)" height="(\d+)"/.exec(svg)?.slice(1))).toEqual([
+      ['350', '166'],
+      ['680', '166'],
+    ]);
+    for (const svg of stills)
+      expect([svg.includes('>&lt;b&gt; &amp; I</text>'), svg.includes('>n2<')]).toEqual([true, false]);
+    expect(html).toMatch(/<picture><source media="[^"]+"[^>]* srcset="data:/);
+  });
+
+  test('turns links into elements, with the final numbers, and boxes a figure with its steps', () => {
+    const html = render(
+      directed(
+        '[*Go*](#f "step: alone") [99](#f "total: writesLost")\n\n- [b][last]\n\n[1ms](#f "set: latency 1ms 2ms") [c](#f "A title") [d](#f "act: kill master-of:a")\n\n[last]: #f "step: gone"',
+      ),
+    );
+    expect(html).toContain('<hashslot-link figure="f" step="alone"><em>Go</em></hashslot-link>');
+    expect(html).toContain('<hashslot-link figure="f" total="writesLost">1</hashslot-link>');
+    expect(html).toMatch(
+      /<div class="hashslot-steps">\s*<div class="hashslot">.*step="gone".*<\/ul>\s*<\/div>\s*<p><hashslot-link figure="f" set=/s,
+    );
+    expect(html).toContain('<a href="#f" title="A title">c</a>');
+  });
+
+  test.each([
+    ['#g "go: gone"', 'there is no figure with id=g'],
+    ['#f "goto: gone"', 'expected go, step, act, point, total, set, not goto'],
+    ['#f "go: gnoe"', 'go: expected 0s to 60m, or a mark (alone, gone), not gnoe'],
+    ['#f "act: heal; kill n9"', 'act: there is no n9'],
+    ['#f "point: n9"', 'point: there is no n9'],
+    ['#f "total: lost"', 'total: expected writesAcknowledged'],
+    ['#f "set: latency 2ms soon"', 'set: the figure does not start with latency=2ms'],
+    ['#f "set: latency soon 2ms"', 'set: latency: expected'],
+    ['#f "set: latency 1ms 3ms"', "set: the link's text must be one of the values"],
+  ])('a link to %s fails the build', (target, message) => {
+    expect(() => render(directed(`Text\nand [2ms](${target})`))).toThrow(
+      `${path}:16:15: hashslot: ${message}`,
+    );
   });
 
   test('refuses an address that depends on the page', () => {

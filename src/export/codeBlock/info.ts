@@ -4,10 +4,12 @@ import type { Mistake } from '../../runs/transcript';
 import { checkedFields } from '../../scene/figureMistakes';
 
 /** They may stand without a value. */
-const flags: readonly string[] = ['loop', 'autoplay', 'field'];
+const flags: readonly string[] = ['loop', 'autoplay', 'field', 'bare'];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 const names: readonly string[] = [
-  ...'view until t speed seed controls actions selected follow theme lang title loading'.split(' '),
+  ...'view until t speed seed controls actions selected follow only headline theme lang title loading id'.split(
+    ' ',
+  ),
   ...flags,
 ];
 
@@ -42,6 +44,7 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
 /** What a wrong value should have been. Those that depend on the run are checked with it. */
 function allowedInstead(name: string, value: string): string | undefined {
   if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
-  if (checkedFields.some((field) => field === name)) return undefined;
+  if (name === 'id') return /^[a-z][\w-]*$/i.test(value) ? undefined : 'a name such as failover';
+  if (name === 't' || checkedFields.some((field) => field === name)) return undefined;
   return parseQuery(new URLSearchParams({ [name]: value }).toString()).problems[0]?.allowed;
 }

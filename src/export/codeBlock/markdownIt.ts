@@ -3,6 +3,8 @@ import { escapeHtml } from '../../runs/share/escapeHtml';
 import { isMistake } from '../../runs/transcript';
 import { LANGUAGE, createEmbedder, describeIn, locate } from './block';
 import type { Embedded } from './block';
+import { LINK, STEPS, direct, locateLink, register } from './links';
+import type { Link } from './links';
 import type { PluginOptions } from './options';
 
 /** As much of markdown-it as is used, so that the package's types do not need it. */
@@ -15,15 +17,20 @@ interface MarkdownIt {
 interface State {
   readonly src: string;
   readonly env: unknown;
-  readonly tokens: readonly Token[];
+  readonly tokens: Token[];
+  readonly Token: new (type: string, tag: string, nesting: 0) => Token;
 }
 
 interface Token {
   type: string;
+  tag: string;
   content: string;
+  readonly level: number;
+  readonly nesting: number;
+  readonly children: Token[] | null;
   readonly info: string;
   /** VitePress takes {…} out of the info string. */
-  readonly attrs?: readonly (readonly (string | number)[])[] | null;
+  attrs?: readonly (readonly (string | number)[])[] | null;
   readonly map: readonly number[] | null;
 }
 
@@ -39,16 +46,76 @@ const written = (attributes: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}="${escapeHtml(value).replaceAll('\n', '&#10;')}"`)
     .join(' ');
 
-function htmlOf({ script, player, image }: Embedded, isVue: boolean): string {
+function htmlOf({ script, player, image, narrow }: Embedded, isVue: boolean): string {
   const src = written({ src: script });
   const loader = isVue ? `<component :is="'script'" async ${src} />` : `<script async ${src}></script>`;
-  const element = `<hashslot-player ${isVue ? 'v-pre ' : ''}${written(player)}><img ${written(image)} /></hashslot-player>`;
+  const img = `<img ${written(image)} />`;
+  const still = narrow ? `<picture><source ${written(narrow)} />${img}</picture>` : img;
+  const element = `<hashslot-player ${isVue ? 'v-pre ' : ''}${written(player)}>${still}</hashslot-player>`;
   return `<div class="hashslot">${loader}${element}</div>\n`;
 }
 
 const linesIn = (text: string): number => text.split(/\r\n?|\n/).length;
 
-/** Turns each ```hashslot block into `<hashslot-player>` with its still. A mistake in a block fails the build. */
+const textIn = (tokens: readonly Token[]): string => tokens.map(({ content }) => content).join('');
+
+interface Page {
+  readonly figures: Map<string, Embedded>;
+  readonly isVue: boolean;
+  /** `line` counts from 0, as in a token. */
+  fail(message: string, link: Link, line: number): never;
+}
+
+/** Turns the links of one paragraph into elements. Returns the ids of the figures that it is a step of. */
+function directIn(inlines: Token[], line: number, { figures, isVue, fail }: Page, state: State): string[] {
+  const stepped: string[] = [];
+  for (const [index, open] of inlines.entries()) {
+    if (open.type !== 'link_open') continue;
+    const end = inlines.findIndex(({ type }, at) => at > index && type === 'link_close');
+    const valueOf = (name: string): string => String(open.attrs?.find(([key]) => key === name)?.[1] ?? '');
+    const link = {
+      href: valueOf('href'),
+      title: valueOf('title'),
+      text: textIn(inlines.slice(index + 1, end)),
+    };
+    const made = direct(link, figures);
+    if (made === null) continue;
+    if (typeof made === 'string') return fail(made, link, line);
+    const attrs = Object.entries({ ...(isVue && { 'v-pre': '' }), ...made.attributes });
+    Object.assign(open, { type: 'hashslot_open', tag: LINK, attrs });
+    Object.assign(inlines[end] ?? {}, { type: 'hashslot_close', tag: LINK });
+    if (made.text !== undefined)
+      inlines.splice(index + 1, end - index - 1, tokenOf(state, 'text', made.text));
+    if ('step' in made.attributes) stepped.push(link.href.slice(1));
+  }
+  return stepped;
+}
+
+const tokenOf = (state: State, type: string, content: string): Token =>
+  Object.assign(new state.Token(type, '', 0), { content });
+
+/** Puts a box around a figure and all that follows it, up to its last step. */
+function boxSteps(state: State, figure: Token, lastStep: Token): void {
+  const { tokens } = state;
+  const [from, step] = [tokens.indexOf(figure), tokens.indexOf(lastStep)];
+  const to = tokens.findIndex(({ level, nesting }, at) => at >= step && level <= figure.level && nesting < 0);
+  if (to < from || tokens.slice(from, to + 1).some(({ level }) => level < figure.level)) return;
+  tokens.splice(to + 1, 0, tokenOf(state, 'html_block', '</div>\n'));
+  tokens.splice(from, 0, tokenOf(state, 'html_block', `<div class="${STEPS}">\n`));
+}
+
+/** `blocks` are the tokens of the figures, by id. */
+function directAll(state: State, page: Page, blocks: ReadonlyMap<string | undefined, Token>): void {
+  const lastSteps = new Map<string, Token>();
+  let line = 0;
+  for (const token of state.tokens) {
+    line = token.map?.[0] ?? line;
+    for (const id of directIn(token.children ?? [], line, page, state)) lastSteps.set(id, token);
+  }
+  for (const [id, step] of lastSteps) boxSteps(state, blocks.get(id) ?? step, step);
+}
+
+/** Turns each ```hashslot block into `<hashslot-player>` with its still, and links to it into `<hashslot-link>`. A mistake fails the build. */
 export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): void {
   const embed = createEmbedder(options ?? {});
   // Other plugins cut the front matter off before the parser sees it, but line numbers count it.
@@ -62,8 +129,12 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
       whole = null;
     }
   };
-  md.core.ruler.push(LANGUAGE, ({ src, env, tokens }) => {
+  md.core.ruler.push(LANGUAGE, (state) => {
+    const { src, env, tokens } = state;
     const { path, sfcBlocks, localeIndex: locale } = (env ?? {}) as Env;
+    const [source, isVue] = [whole ?? src, sfcBlocks !== undefined];
+    const lineOf = (index: number): number => index + 1 + linesIn(source) - linesIn(src);
+    const [figures, blocks] = [new Map<string, Embedded>(), new Map<string | undefined, Token>()];
     for (const token of tokens) {
       const [, language, info = ''] = /^\s*(\S+)\s*(.*)$/.exec(token.info) ?? [];
       if (token.type !== 'fence' || language !== LANGUAGE) continue;
@@ -73,14 +144,17 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
         transcript: token.content.replace(/\n$/, ''),
         locale,
       };
-      const made = embed(block);
-      if (isMistake(made)) {
-        const fence = (token.map?.[0] ?? 0) + 1 + linesIn(whole ?? src) - linesIn(src);
-        throw new Error(describeIn(path, locate(made, block, whole ?? src, fence)));
-      }
+      const made = register(figures, embed(block));
+      if (isMistake(made))
+        throw new Error(describeIn(path, locate(made, block, source, lineOf(token.map?.[0] ?? 0))));
       token.type = LANGUAGE;
-      token.content = htmlOf(made, sfcBlocks !== undefined);
+      token.content = htmlOf(made, isVue);
+      blocks.set(made.player['id'], token);
     }
+    const fail: Page['fail'] = (message, link, line) => {
+      throw new Error(describeIn(path, locateLink(message, link, source, lineOf(line))));
+    };
+    if (figures.size > 0) directAll(state, { figures, isVue, fail }, blocks);
   });
   Object.assign(md.renderer.rules, {
     [LANGUAGE]: (tokens: readonly Token[], index: number) => tokens[index]?.content ?? '',

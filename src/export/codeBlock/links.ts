@@ -1,0 +1,123 @@
+// A link that directs a figure, as <hashslot-link>: [kill it](#failover "act: kill n1"). Each is checked against its figure's run.
+// Boundary: the plugins find the links and write the HTML.
+import { create } from '../../engine';
+import { parseFigureScript } from '../../runs/share/figureScript';
+import { parseQuery } from '../../runs/share/query';
+import { printTotals, totalsOf } from '../../runs/share/totals';
+import { isMistake, linesOf } from '../../runs/transcript';
+import type { Mistake } from '../../runs/transcript';
+import { figureMistakes } from '../../scene/figureMistakes';
+import type { Attributes, Embedded } from './block';
+
+export const LINK = 'hashslot-link';
+/** The class of the box around a figure and its steps. The figure stays in sight within it. */
+export const STEPS = 'hashslot-steps';
+
+export interface Link {
+  readonly href: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+export interface Directing {
+  readonly attributes: Attributes;
+  /** It replaces the link's own. */
+  readonly text?: string;
+}
+
+type Checked = { readonly wrong: string } | { readonly wrong?: undefined; readonly text?: string };
+type Check = (value: string, figure: Embedded, text: string) => Checked;
+
+const asOption =
+  (field: 'actions' | 'selected'): Check =>
+  (value, { run }) => {
+    const actions = run.timeline.map(({ action }) => action);
+    const [mistake] = figureMistakes(new URLSearchParams({ [field]: value }), { ...run, actions });
+    return mistake ? { wrong: mistake.message } : {};
+  };
+
+const checkMoment: Check = (value, { run }) => {
+  const [problem] = parseQuery(new URLSearchParams({ t: value }).toString(), run.marks).problems;
+  return problem ? { wrong: `expected ${problem.allowed}, not ${value}` } : {};
+};
+
+const finals = new WeakMap<Embedded, ReadonlyMap<string, string>>();
+
+function finalTotals({ config, seed, timeline, at: end }: Embedded['run']): ReadonlyMap<string, string> {
+  const simulation = create(config, seed);
+  for (const { at, action } of timeline.filter((timed) => timed.at <= end)) {
+    simulation.runUntil(at);
+    simulation.act(action);
+  }
+  simulation.runUntil(end as typeof simulation.now);
+  return new Map(Object.entries(printTotals(totalsOf(simulation, simulation.survey()))));
+}
+
+const checkTotal: Check = (value, figure) => {
+  const totals = finals.get(figure) ?? finalTotals(figure.run);
+  finals.set(figure, totals);
+  const text = totals.get(value);
+  return text === undefined ? { wrong: `expected ${[...totals.keys()].join(', ')}, not ${value}` } : { text };
+};
+
+/** The slider starts at the link's text, so that has to be what the figure starts with. */
+const checkSetting: Check = (value, { player, query, run }, text) => {
+  const [name = '', ...values] = value.split(/\s+/);
+  if (values.length < 2)
+    return { wrong: 'expected a setting and its values, such as latency 1ms 10ms 100ms' };
+  if (!values.includes(text)) return { wrong: `the link's text must be one of the values, not ${text}` };
+  for (const each of values) {
+    const script = parseFigureScript(player['transcript'] ?? '', query, [[name, each]]);
+    if (isMistake(script)) return { wrong: script.message };
+    if (each === text && printed(script.world) !== printed(run))
+      return { wrong: `the figure does not start with ${name}=${text}; write that in its first line` };
+  }
+  return {};
+};
+
+const printed = ({ config, seed }: Pick<Embedded['run'], 'config' | 'seed'>): string =>
+  JSON.stringify([seed, { ...config, parameters: Object.entries(config.parameters).map(String).toSorted() }]);
+
+const checks = new Map<string, Check>([
+  ['go', checkMoment],
+  ['step', checkMoment],
+  ['act', asOption('actions')],
+  ['point', asOption('selected')],
+  ['total', checkTotal],
+  ['set', checkSetting],
+]);
+
+/** Null for an ordinary link, and a string for a mistake. `figures` are those of the page, by id. */
+export function direct(
+  { href, title, text }: Link,
+  figures: ReadonlyMap<string, Embedded>,
+): Directing | string | null {
+  const [, verb = '', value = ''] = /^(\w+):\s*(.*?)\s*$/s.exec(title) ?? [];
+  if (verb === '' || !href.startsWith('#')) return null;
+  const id = href.slice(1);
+  const [figure, check] = [figures.get(id), checks.get(verb)];
+  if (!figure) return check ? `there is no figure with id=${id}` : null;
+  if (!check) return `expected ${[...checks.keys()].join(', ')}, not ${verb}`;
+  const checked = value === '' ? { wrong: 'expected a value' } : check(value, figure, text);
+  return checked.wrong !== undefined
+    ? `${verb}: ${checked.wrong}`
+    : { ...checked, attributes: { figure: id, [verb]: value } };
+}
+
+/** A mistake in a link is at its title, which is in line `from` or below. */
+export function locateLink(message: string, { title }: Link, source: string, from: number): Mistake {
+  const lines = linesOf(source);
+  const index = lines.findIndex((line, i) => i >= from - 1 && line.includes(title));
+  return index < 0
+    ? { line: from, column: 1, message }
+    : { line: index + 1, column: (lines[index]?.indexOf(title) ?? 0) + 1, message };
+}
+
+/** Adds a figure to those of its page. A second one with its id is a mistake in its opening line. */
+export function register(figures: Map<string, Embedded>, made: Embedded | Mistake): Embedded | Mistake {
+  const id = isMistake(made) ? undefined : made.player['id'];
+  if (id === undefined || isMistake(made)) return made;
+  if (figures.has(id)) return { line: 0, column: 1, message: `another figure has id=${id}` };
+  figures.set(id, made);
+  return made;
+}
