@@ -1,7 +1,7 @@
 // Builds what browsers load: the site in dist/, and the two self-contained pages in dist/single/. vite.config.ts says how.
 import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { articlesFolder, manualFolder } from './articles.mjs';
+import { articlesFolder, exampleFolder, manualFolder } from './articles.mjs';
 import { root } from './install.mjs';
 
 export const dist = join(root, 'dist');
@@ -27,10 +27,12 @@ export async function buildPages() {
   await viteBuild({ mode: 'player' });
 }
 
-export const buildArticles = async () => cpSync(await articlesFolder(), dist, { recursive: true });
+export async function buildArticles() {
+  for (const written of [articlesFolder, exampleFolder]) cpSync(await written(), dist, { recursive: true });
+}
 
 export async function buildSite() {
-  await Promise.all([buildPages(), articlesFolder()]);
+  await Promise.all([buildPages(), articlesFolder().then(exampleFolder)]);
   await buildArticles();
   await viteBuild({ mode: 'offline' }); // last: it lists the other files
 }

@@ -1,4 +1,4 @@
-// `node scripts/write.mjs articles|manual FOLDER`: writes the lessons or the manual into a folder. articles.mjs starts it.
+// `node scripts/write.mjs articles|example|manual FOLDER`: writes the lessons, the article or the manual into a folder. articles.mjs starts it.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,7 +7,7 @@ import { root } from './install.mjs';
 import { bundled } from './run-ts.mjs';
 import { viteBuild } from './site.mjs';
 
-const [name, folder = ''] = process.argv.slice(2);
+const [name = '', folder = ''] = process.argv.slice(2);
 const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
 const site = { address: siteAddress(process.env.SITE), icon };
 
@@ -15,6 +15,12 @@ async function articles() {
   /** @type {typeof import('../src/web/articles/write.ts')} */
   const { writeArticles } = await import(pathToFileURL(await bundled('src/web/articles/write.ts')).href);
   return writeArticles(site);
+}
+
+async function example() {
+  /** @type {typeof import('../src/web/manual/example.ts')} */
+  const { writeExample } = await import(pathToFileURL(await bundled('src/web/manual/example.ts')).href);
+  return writeExample(repository().read, site);
 }
 
 async function manual() {
@@ -26,7 +32,11 @@ async function manual() {
   return files;
 }
 
-for (const [path, text] of await (name === 'manual' ? manual() : articles())) {
+for (const [path, text] of await (name === 'manual'
+  ? manual()
+  : name === 'example'
+    ? example()
+    : articles())) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
   writeFileSync(join(folder, path), text);
 }

@@ -1,4 +1,4 @@
-// <hashslot-player> in the documentation page of public/example, as it stands on another origin with a strict policy.
+// <hashslot-player> in a page that drives it with a script, e2e/host/scripted, on another origin with a strict policy.
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -39,7 +39,7 @@ const test = base.extend<Article>({
     ].join('; ');
     await page.route(`${host}example/**`, async (route) => {
       const name = new URL(route.request().url()).pathname.split('/').at(-1) || 'index.html';
-      const text = readFileSync(join(root, 'dist/example', name), 'utf8');
+      const text = readFileSync(join(root, 'e2e/host/scripted', name), 'utf8');
       await route.fulfill({
         body: text.replace('../hashslot.js', `${site}hashslot.js`),
         headers: {

@@ -191,6 +191,9 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
 
   test('the element plays a failover, and follows the colours of its page', async () => {
     await page.goto(`${site.url}example/`);
+    await page.evaluate(() => {
+      document.body.innerHTML = '<hashslot-player scenario="three-masters" t="2s"></hashslot-player>';
+    });
     const frame = await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
     const player = await page.find('hashslot-player');
     const theme = () =>

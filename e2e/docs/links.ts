@@ -63,13 +63,19 @@ function exists(path: string, paths: readonly string[]): boolean {
   return paths.some((each) => pattern.test(each));
 }
 
+/** The ids of a page's figures, which its links may direct. */
+const figuresIn = (markdown: string): string[] => markdown.match(/(?<=^```hashslot .*\bid=)[\w-]+/gm) ?? [];
+
 function checkLink(page: string, url: string, project: Project): string[] {
   if (/^[a-z]+:/.test(url)) return [];
   const [file, anchor] = decodeURI(url).split('#');
   const target = file ? posix.join(posix.dirname(page), file).replace(/\/$/, '') : page;
   if (!project.paths.includes(target)) return [`${target} does not exist`];
   if (sendsToSource(page, target)) return [`${target} is a source file`];
-  const isMissing = anchor && target.endsWith('.md') && !anchorsIn(project.read(target)).includes(anchor);
+  const isMissing =
+    anchor &&
+    target.endsWith('.md') &&
+    ![anchorsIn, figuresIn].some((all) => all(project.read(target)).includes(anchor));
   return isMissing ? [`${target} has no heading #${anchor}`] : [];
 }
 

@@ -20,7 +20,7 @@ export interface Rendered {
 }
 
 /** The plugin wants an absolute address. `render` replaces it with a relative one. */
-const SITE = '/site/';
+export const SITE = '/site/';
 
 /** So many characters fit into a line on a phone. Longer code may be broken, and a longer cell widens its column. */
 const LINE = 30;

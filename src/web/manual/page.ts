@@ -10,7 +10,7 @@ import { CONTENTS, languageOf, manualPath } from './paths';
 import { texts } from './texts';
 import type { Texts } from './texts';
 
-const POLICY = [
+export const POLICY = [
   ...['default-src', 'base-uri', 'form-action'].map((name) => `${name} 'none'`),
   ...['script-src', 'style-src', 'connect-src', 'frame-src'].map((name) => `${name} 'self'`),
   "img-src 'self' data:",

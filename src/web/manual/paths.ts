@@ -8,7 +8,10 @@ export const SEARCH_INDEX = 'docs/search.json';
 /** The pages of the playground, and what Vite copies from public/. */
 const ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
 
-export const isPage = (source: string): boolean => source.endsWith('.md');
+/** In public/, the Markdown of its folder's page: see example.ts. */
+export const ARTICLE = 'article.md';
+
+export const isPage = (source: string): boolean => source.endsWith('.md') && !ON_SITE.test(source);
 
 /** Pictures, and files that lie among the pages, such as an example to download. */
 export const isCopied = (source: string): boolean =>
@@ -16,7 +19,7 @@ export const isCopied = (source: string): boolean =>
 
 /** Null for a file that is not published, such as a source file. */
 export function sitePath(source: string): string | null {
-  if (ON_SITE.test(source)) return source.replace(ON_SITE, '');
+  if (ON_SITE.test(source)) return source.replace(ON_SITE, '').replace(ARTICLE, 'index.html');
   return isPage(source) || isCopied(source) ? manualPath(source) : null;
 }
 

@@ -4,6 +4,7 @@ import type { Language } from '../../runs/share/languages';
 const en = {
   manual: 'Manual',
   playground: 'Playground',
+  articleSource: 'The Markdown of this article',
   skip: 'Skip to the text',
   menu: 'Menu',
   contents: 'Contents',
@@ -28,6 +29,7 @@ export type Texts = typeof en;
 const ko: Texts = {
   manual: '매뉴얼',
   playground: '플레이그라운드',
+  articleSource: '이 글의 Markdown 원문',
   skip: '본문으로 건너뛰기',
   menu: '메뉴',
   contents: '목차',

@@ -9,7 +9,16 @@ import { writeManual } from './write';
 
 const { files, copies } = writeManual(repository(), { address: null, icon: '' });
 /** The build makes them from other sources. */
-const built = ['index.html', 'embed.html', 'embed.htm', 'hashslot.js', 'docs/manual.js', 'docs/manual.css'];
+const built = [
+  'index.html',
+  'embed.html',
+  'embed.htm',
+  'hashslot.js',
+  'docs/manual.js',
+  'docs/manual.css',
+  'example/index.html',
+  'example/ko/index.html',
+];
 const SITE = 'https://site.invalid/sub/';
 
 function isDead(from: string, address: string): boolean {

@@ -23,7 +23,7 @@ const { files, copies } = manualOf({
 A seed decides when a node gets its timeout in a cluster. <!-- unseen -->
 ## The \`redis.conf\` file
 [Options](reference/options.md#run), [rules](../src/SPEC.md), [the code](../src/a.ts), [\`src/b.ts\`](../src/b.ts),
-[an example](../public/example/index.html), [Redis](https://redis.io/), ![A ring](pictures/ring.svg)
+[an example](../public/example/article.md), [Redis](https://redis.io/), ![A ring](pictures/ring.svg)
 
 <picture><source srcset="pictures/dark.svg" /><img src="pictures/ring.svg" alt="" /></picture>
 

@@ -1,0 +1,68 @@
+// Writes the article at example/ from its Markdown in public/example, with the plugin that any author has.
+// Boundary: reads and writes no files; scripts/write.mjs does.
+import MarkdownIt from 'markdown-it';
+import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
+import { languageCodes, languages } from '../../runs/share/languages';
+import type { Language } from '../../runs/share/languages';
+import { describePage, pathTo } from '../articles/frame';
+import type { Site } from '../articles/frame';
+import prose from '../articles/prose.css?raw';
+import style from './example.css?raw';
+import { SITE, textOf } from './markdown';
+import { POLICY } from './page';
+import { ARTICLE } from './paths';
+import { texts } from './texts';
+
+const folderOf = (language: Language): string => `example/${language === 'en' ? '' : `${language}/`}`;
+
+export const articleSource = (language: Language): string => `public/${folderOf(language)}${ARTICLE}`;
+
+function examplePage(language: Language, markdown: string, site: Site): string {
+  const here = folderOf(language);
+  const root = pathTo(here, '');
+  const md = new MarkdownIt().use(markdownItHashslot, { src: SITE, lang: language });
+  const env = { path: articleSource(language) };
+  const tokens = md.parse(markdown, env);
+  const [title = '', description = ''] = tokens.filter(({ type }) => type === 'inline').map(textOf);
+  const others = languageCodes
+    .filter((other) => other !== language)
+    .map(
+      (other) =>
+        `<a href="${root}${folderOf(other)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
+    );
+  const { articleSource: source, playground } = texts[language];
+  return `<!doctype html>
+<html lang="${language}">
+  <head>
+    <meta charset="utf-8" />
+    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+    ${describePage({ language, title, description, here, type: 'article' }, site).join('\n    ')}
+    <link rel="stylesheet" href="${root}example/example.css" />
+    <script src="${root}hashslot.js"></script>
+  </head>
+  <body>
+    <header><a class="home" href="${root}">hash<b>slot</b></a><nav>${others.join(' ')}</nav></header>
+    <main>
+${md.renderer.render(tokens, md.options, env).replaceAll(` src="${SITE}`, ` src="${root}`)}
+    </main>
+    <footer><a href="${root}">${playground}</a> <a href="${ARTICLE}">${source}</a></footer>
+  </body>
+</html>
+`;
+}
+
+/** Path in the site -> its text. `read` takes a path in the repository. */
+export const writeExample = (
+  read: (path: string) => string | null,
+  site: Site,
+): ReadonlyMap<string, string> =>
+  new Map([
+    ['example/example.css', prose + style],
+    ...languageCodes.map(
+      (language) =>
+        [
+          `${folderOf(language)}index.html`,
+          examplePage(language, read(articleSource(language)) ?? '', site),
+        ] as const,
+    ),
+  ]);
