@@ -67,7 +67,7 @@ test('a transcript waits to be seen, ends with its result on a phone, and stops 
   expect(await page.locator('img').boundingBox()).toEqual(await player(page).boundingBox());
   await player(page).evaluate((element) => element.scrollIntoView());
   await expect(button(page, 'Replay')).toBeVisible();
-  await expect(scene(page).getByText(RESULT)).toBeVisible();
+  await expect(scene(page).locator('.sentence').getByText(RESULT)).toBeVisible();
   await expect.poll(() => timeOf(page)).toBe(10);
 
   await set(page, { until: 'promoted' });

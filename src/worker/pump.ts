@@ -92,6 +92,7 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
       if (message.type === 'grow') return; // a paused picture stays as it is
+      if (message.type === 'look' && message.question.kind === 'totals') return; // each frame asks for them
       untold = unanswered;
       schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
     },

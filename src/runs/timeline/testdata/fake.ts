@@ -129,6 +129,9 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       outages: [],
     }),
     flights: () => (state.events > 0 && ping().sentAt + 200 > state.now ? [ping()] : []),
+    ledger() {
+      throw new Error('the fake has no ledger');
+    },
     ledgerRows: () => [],
     read: (reader) => reader({ run: { now: state.now, processes: [] } } as unknown as Seen),
     hash: () => state.mix.toString(16),
