@@ -73,7 +73,7 @@ test('a transcript waits to be seen, ends with its result on a phone, and stops 
   await set(page, { until: 'promoted' });
   await next(page, 'play', () => button(page, 'Replay').click());
   await expect(button(page, 'Replay')).toBeVisible();
-  await expect(scene(page).locator('.sentence')).toContainText(/new master.*still refuse.*were lost/);
+  await expect(scene(page).locator('.sentence')).toContainText(/new master.*serve again.*were lost/);
   await expect.poll(() => timeOf(page)).toBeCloseTo(7.1, 0);
   const stop = await timeOf(page);
   await next(page, 'ended', () => player(page).evaluate((element: Player) => element.replay()));

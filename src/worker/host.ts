@@ -75,6 +75,9 @@ function open(holding: Holding, message: Extract<ToWorker, { type: 'open' }>): v
 
 const alone = (clock: Clock): Held => ({ clock, side: clock.sides[0] });
 
+const seenIn = (side: Side, { question }: Extract<ToWorker, { type: 'look' }>) =>
+  question.kind === 'totals' ? { answer: null, totals: totalsAt(side) } : { answer: lookAt(side, question) };
+
 function answer(
   holding: Holding,
   held: Held,
@@ -114,14 +117,8 @@ function answer(
     case 'hash':
       holding.post({ type: 'hash', run, ...recordOf(side, holding.create) });
       return;
-    case 'look': {
-      const { question } = message;
-      const seen =
-        question.kind === 'totals'
-          ? { answer: null, totals: totalsAt(side) }
-          : { answer: lookAt(side, question) };
-      return holding.post({ type: 'seen', run, ...seen });
-    }
+    case 'look':
+      return holding.post({ type: 'seen', run, ...seenIn(side, message) });
     case 'restart':
     case 'replaceTimeline':
     case 'undo':

@@ -30,6 +30,10 @@ export const pageClock: PumpClock = {
 const isUrgent = ({ type }: ToWorker, { place }: Remote): boolean =>
   type === 'open' || (type === 'seek' && place !== 'page');
 
+/** A paused picture stays as it is when its run grows. Totals are asked for after each frame. */
+const needsNoFrame = (message: ToWorker): boolean =>
+  message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
+
 export function createPump(remote: Remote, clock: PumpClock, listener: (message: FromWorker) => void): Pump {
   let run: RunNumber = 0;
   /** The run that was opened beside `run`. Its frames come with those of `run`. */
@@ -91,8 +95,7 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       if (message.type === 'open' && message.beside !== undefined) beside = message.run;
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
-      if (message.type === 'grow') return; // a paused picture stays as it is
-      if (message.type === 'look' && message.question.kind === 'totals') return; // each frame asks for them
+      if (needsNoFrame(message)) return;
       untold = unanswered;
       schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
     },
