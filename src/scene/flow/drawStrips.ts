@@ -31,10 +31,11 @@ function fill(
 ): void {
   const { width, height, state, writes, text, hasDot, isPicked } = tile;
   const [w, h] = [rounded(width), rounded(height)];
-  const isNamed = text.length > 1;
+  const isNamed = !['', '!', '…'].includes(text);
   group
     .attr('data-write-state', state)
     .attr('data-writes', writes)
+    .attr('data-named', isNamed ? 'true' : null)
     .attr('data-picked', isPicked ? 'true' : null);
   group
     .select('rect')

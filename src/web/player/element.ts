@@ -89,6 +89,7 @@ export class HashslotPlayer extends HTMLElement {
       set: (name, value) => {
         this.#settings.set(name, `${name}=${value}`);
         this.#isWanted = true;
+        this.#state = null; // it was that of another run
         this.#update();
       },
     });

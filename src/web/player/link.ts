@@ -69,6 +69,7 @@ function total({ link, value, slot, signal, complain }: Parts): Node[] {
   const follow = (): void => {
     const numbers = figureOf(link)?.state()?.numbers;
     if (!numbers) return;
+    link.removeAttribute('aria-busy');
     const text = Object.hasOwn(numbers, value) ? (numbers[value] ?? '') : '';
     if (number.textContent !== text) number.textContent = text;
     if (text === '') complain(`expected ${Object.keys(numbers).join(', ')}, not ${value}`);
@@ -99,7 +100,10 @@ function slider(parts: Parts): Node[] {
   slot.onslotchange = start; // the parser may not have read the text yet
   input.oninput = () => {
     const value = show();
-    figureFor(parts)?.set(name, value);
+    const figure = figureFor(parts);
+    figure?.set(name, value);
+    for (const number of (link.getRootNode() as ParentNode).querySelectorAll('hashslot-link[total]'))
+      if (figure && figureOf(number) === figure) number.setAttribute('aria-busy', 'true');
   };
   return [input, shown, slot];
 }

@@ -44,6 +44,7 @@ const link = `
 :host { --accent: color-mix(in srgb, currentcolor 25%, #2f6fe8) }
 :host([go]), :host([act]), :host([step]) { color: var(--accent) }
 :host([point]), :host([total]), :host([set]) { font-weight: 700; font-variant-numeric: tabular-nums }
+:host([aria-busy]) { opacity: 0.15; transition: opacity 0.2s 0.3s }
 :host([set]) { white-space: nowrap }
 [role] { cursor: pointer; text-decoration: underline; text-underline-offset: 0.18em; text-decoration-thickness: 0.07em }
 :host([point]) [role] { cursor: default; text-decoration-style: dotted }
