@@ -57,6 +57,7 @@ const buildPrograms = (extension, input) =>
           entryFileNames: `[name].${extension}`,
           chunkFileNames: `[name]-[hash].${extension}`,
           topLevelVar,
+          comments: { jsdoc: false }, // the declarations have them
         },
       },
     },

@@ -120,8 +120,8 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
     question ? folded(words.answer, `<p>${lineHtml(right, links)}</p>${does ? '' : why}`) : '',
     does ? doBlockHtml(does, words, links) : '',
     figure ? figureOf(figure, article) : '',
-    does && !challenge?.puzzle ? why : '',
-    challenge ? challengeHtml(challenge, step, article, challenge.puzzle ? why : '') : '',
+    does ? why : '',
+    challenge ? challengeHtml(challenge, step, article) : '',
     '</div>',
   ]
     .filter((line) => line !== '')
@@ -138,8 +138,7 @@ function questionHtml({ text, answers }: Question, place: QuestionPlace, links: 
 const doBlockHtml = (does: DoBlock, words: ArticleTexts, links: Links): string =>
   `<div class="done"><p>${lineHtml(does.label ?? words.goOn, links)}</p>${transcript(does)}</div>`;
 
-/** `why` explains the solution. */
-function challengeHtml({ goal, hints }: Challenge, step: number, article: Article, why: string): string {
+function challengeHtml({ goal, hints }: Challenge, step: number, article: Article): string {
   const [words, links, address] = [article.texts, linksOf(article), lessonAddress(article, step)];
   const moves = (article.solutions[step - 1] ?? []).map(
     (move) => `<li>${escapeHtml(move.text)}${move.lines.length > 0 ? transcript(move) : ''}</li>`,
@@ -149,7 +148,7 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
     `<p class="question">${words.goal}</p>`,
     `<ul>${facts}</ul>`,
     ...hints.map((hint, i) => folded(words.hint(i + 1), blocksHtml([hint], links))),
-    folded(words.solution, `<ol>${moves.join('')}</ol>${why}`),
+    folded(words.solution, `<ol>${moves.join('')}</ol>`),
     `<p><a class="button" href="${address}">${words.tryIt}</a></p>`,
   ].join('\n');
 }

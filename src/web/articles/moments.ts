@@ -51,7 +51,7 @@ export function momentsOf(part: Part): readonly Moment[] {
 
 function movesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
   const challenge = part.steps[index]?.challenge;
-  if (!challenge || challenge.puzzle) return [];
+  if (!challenge) return [];
   const { instants } = validate(runTranscript(validate(scriptOf(part, { steps: index + 1, solved: true }))));
   return movesOf(part, challenge, lengthsFrom(instants, beginnings(part)[index + 1] ?? 0), nodes);
 }

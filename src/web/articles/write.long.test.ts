@@ -23,14 +23,15 @@ const built = ['index.html', 'hashslot.js'];
 const exists = (path: string): boolean =>
   files.has(path) || built.includes(path) || existsSync(join(root, 'public', path));
 
-test('each lesson is a page in each language, and named in the table of contents', () => {
+test('each lesson but the tour and the puzzles is a page in each language, and named in the table of contents', () => {
   for (const [language, folder] of [
     ['en', 'learn/'],
     ['ko', 'learn/ko/'],
   ] as const)
     for (const name of sources[language].keys()) {
-      expect(files.has(`${folder}${name}/index.html`)).toBe(true);
-      expect(files.get(`${folder}index.html`)).toContain(`href="${name}/"`);
+      const isPage = !/^(?:tour|puzzle-)/.test(name);
+      expect(files.has(`${folder}${name}/index.html`)).toBe(isPage);
+      expect(files.get(`${folder}index.html`)?.includes(`href="${name}/"`)).toBe(isPage);
     }
 });
 

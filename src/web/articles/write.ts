@@ -4,8 +4,9 @@ import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
+import { grouped } from '../../lessons/order';
 import type { Move } from '../../lessons/solution';
-import { moveText, puzzleLabels } from '../panels/learn/moveText';
+import { moveText } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
@@ -26,14 +27,16 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
   const moments = new Map<string, readonly Moment[]>();
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
-    const entries = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
+    const all = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
+    // The tour and the puzzles are for pressing, not for reading.
+    const entries = grouped(all).flatMap((each) => (['start', 'puzzles'].includes(each.group) ? [] : each.entries));
     files.set(`${folderOf(language, null)}index.html`, contentsPage(words, entries, site));
     for (const [i, { name, lesson }] of entries.entries()) {
       // What happens is the same in every language.
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
       moments.set(name, lived);
       const figures = await figuresOf(lesson, lived, words);
-      const solutions = solutionsOf(lesson, lived, words);
+      const solutions = lived.map((moment) => moment.moves.map((move) => solutionStep(move, moment, words)));
       const neighbour = (place: number) => {
         const other = entries[place];
         return other ? { name: other.name, title: other.lesson.title } : null;
@@ -47,18 +50,6 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
     }
   }
   return files;
-}
-
-function solutionsOf({ parts }: Lesson, moments: readonly Moment[], words: Catalogue): Article['solutions'] {
-  const steps = parts.flatMap((part) =>
-    part.steps.map(({ challenge }) => ({ part, puzzle: challenge?.puzzle })),
-  );
-  return moments.map((moment, i) => {
-    const { part, puzzle } = steps[i] ?? {};
-    if (!part || !puzzle) return moment.moves.map((move) => solutionStep(move, moment, words));
-    const labels = puzzleLabels(words, part, puzzle);
-    return puzzle.best.map((move) => ({ text: labels[move] ?? '', lines: [] }));
-  });
 }
 
 const solutionStep = (move: Move, { nodes }: Moment, words: Catalogue): SolutionStep => ({

@@ -4,7 +4,7 @@ import { create, parseConfig } from '../../../engine';
 import type { Config } from '../../../engine';
 import type { Note } from '../../../engine/record';
 import { catalogue } from '../../../i18n/en';
-import { presets } from '../../../runs/share/presets';
+import type { presets } from '../../../runs/share/presets';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { offerContextOf } from '../../../scene/offers/context';
 import { guides } from '../../../scene/offers/guide';
