@@ -89,6 +89,7 @@ describe('the commands', () => {
 
   // These two need the built site. package.long.test.ts and site.test.ts run them.
   const runnable = examplesOf('sh', 'yaml')
+    .filter(({ text }) => !text.includes('kind: Job')) // a million runs; manual.test.ts checks its options
     .map((example) => ({
       ...example,
       lines: commandLinesIn(example).filter(({ argv }) => !['open', 'site'].includes(argv[0] ?? '')),

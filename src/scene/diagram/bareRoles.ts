@@ -58,7 +58,8 @@ export function withBareRoles(
   return shapes.map((shape, at) => {
     const worded = all[at];
     if (shape.label || !worded) return shape;
-    const [role, count] = [roleOf(worded, drawn), countOf(shape.name, input, drawn)];
+    const role = input.key ? [] : roleOf(worded, drawn); // the values of a followed key need the room
+    const count = countOf(shape.name, input, drawn);
     const suits = (box: Box): boolean => shapes.every((other) => gapTo(box, other) >= gapTo(box, shape));
     for (const parts of [[...role, ...count], role].filter(({ length }) => length > 0)) {
       const width = Math.max(...parts.map((part) => part.width));

@@ -29,7 +29,9 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
     const words = await loadCatalogue(language);
     const all = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
     // The tour and the puzzles are for pressing, not for reading.
-    const entries = grouped(all).flatMap((each) => (['start', 'puzzles'].includes(each.group) ? [] : each.entries));
+    const entries = grouped(all).flatMap((each) =>
+      ['start', 'puzzles'].includes(each.group) ? [] : each.entries,
+    );
     files.set(`${folderOf(language, null)}index.html`, contentsPage(words, entries, site));
     for (const [i, { name, lesson }] of entries.entries()) {
       // What happens is the same in every language.
