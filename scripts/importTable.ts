@@ -3,6 +3,7 @@
 const base = [
   'engine/kernel',
   'engine/versions',
+  'engine/log',
   'engine/config',
   'engine/names',
   'engine/servers',
@@ -24,6 +25,7 @@ const publicFiles = [
   'engine',
   'engine/record',
   'engine/versions',
+  'engine/log',
   'engine/config',
   'engine/names',
   'engine/servers',
@@ -70,6 +72,7 @@ const viewParts = [
 const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/kernel': [],
   'engine/versions': [],
+  'engine/log': ['engine/versions'],
   'engine/lua': [],
   'engine/config': [
     'engine/kernel',

@@ -1,0 +1,58 @@
+// A row of the table of log lines. A wording is a template, in which {name} is a field of fields.ts.
+// Boundary: the form of a row; the rows are in lines/.
+import { row } from '../versions';
+import type { Version } from '../versions';
+
+/** `*` is a notice, and `#` a warning. */
+export type Mark = '*' | '#';
+
+/** The mark in Redis 7.0, Redis 8.8 and Valkey 9.1. `-`: that version has no such line. */
+type Marks = `${Mark | '-'}${Mark | '-'}${Mark | '-'}`;
+
+export interface Wording<Template extends string = string> {
+  readonly mark: Mark;
+  readonly template: Template;
+}
+
+export interface Line<Written extends string = string, Read extends string = string> {
+  readonly wordings: Readonly<Record<Version, Wording<Written> | null>>;
+  /** Wordings that are only read: those of Redis 5, Redis 6 and Valkey 8, and rarer forms. */
+  readonly also: readonly Read[];
+}
+
+interface Changes<Redis, Valkey, Read> {
+  /** Without it, Redis 8.8 has the first wording. */
+  readonly redis88?: Redis;
+  /** Without it, Valkey has the wording of Redis 8.8, with "primary" for "master". */
+  readonly valkey91?: Valkey;
+  readonly also?: readonly Read[];
+}
+
+export function line<
+  First extends string,
+  Redis extends string = never,
+  Valkey extends string = never,
+  Read extends string = never,
+>(
+  marks: Marks,
+  first: First,
+  { redis88, valkey91, also = [] }: Changes<Redis, Valkey, Read> = {},
+): Line<NoInfer<First | Redis | Valkey>, NoInfer<Read>> {
+  const wording = (column: number, template: First | Redis | Valkey) => {
+    const mark = marks[column];
+    return mark === '*' || mark === '#' ? ({ mark, template } as const) : null;
+  };
+  const newer = redis88 ?? first;
+  const wordings = row(wording(0, first), wording(1, newer), wording(2, valkey91 ?? withPrimary(newer)));
+  return { wordings, also };
+}
+
+/** The type stays, because it only tells the fields. */
+const withPrimary = <Template extends string>(template: Template): Template =>
+  template
+    .replaceAll(/\bmaster\b/g, 'primary')
+    .replaceAll('Master', 'Primary')
+    .replaceAll('MASTER', 'PRIMARY') as Template;
+
+/** Splits a template: its words are at the even places, and the names of its fields between them. */
+export const partsOf = (template: string): string[] => template.split(/\{(\w+)\}/);

@@ -1,0 +1,53 @@
+// The one table of log lines, and the events that they mean. write.ts and read.ts use it in the two directions.
+// Source: real servers (e2e/redis/logs), and the messages in the sources of Redis 5 to 7 and Valkey 8.
+// Boundary: the message of a line. Its pid, role and time belong to the caller.
+import type { FieldName, FieldValue } from './fields';
+import type { Line } from './line';
+import { clusterLines } from './lines/cluster';
+import { electionLines } from './lines/election';
+import { lifecycleLines } from './lines/lifecycle';
+import { refusalLines } from './lines/refusals';
+import { replicationLines } from './lines/replication';
+import { routineLines } from './lines/routine';
+import { sentinelLines } from './lines/sentinel';
+
+export const logLines = {
+  ...lifecycleLines,
+  ...clusterLines,
+  ...electionLines,
+  ...replicationLines,
+  ...sentinelLines,
+  ...refusalLines,
+  ...routineLines,
+} as const;
+
+type Table = typeof logLines;
+export type LogEventType = keyof Table;
+
+/** Whether the line tells nothing that another line does not. */
+export const isRoutine = (type: LogEventType): boolean => Object.hasOwn(routineLines, type);
+
+/** The fields that any of these templates has, and those that all have. */
+type InAny<Template> = Template extends `${string}{${infer Name}}${infer Rest}`
+  ? (Name & FieldName) | InAny<Rest>
+  : never;
+type InAll<Template, Name = InAny<Template>> = Name extends FieldName
+  ? [Template] extends [`${string}{${Name}}${string}`]
+    ? Name
+    : never
+  : never;
+
+type Fields<Names extends FieldName> = { readonly [Name in Names]: FieldValue<Name> };
+type Written<Row> = Row extends Line<infer Template> ? Template : never;
+type Known<Row> = Row extends Line<infer Template, infer Other> ? Template | Other : never;
+
+/** An event as it is read. A field is optional if some wording lacks it. */
+export type LogEvent<Type extends LogEventType = LogEventType> = {
+  [T in Type]: { readonly type: T } & Fields<InAll<Known<Table[T]>>> &
+    Partial<Fields<InAny<Known<Table[T]>>>>;
+}[Type];
+
+/** An event as it is written: it has the fields of all three versions. */
+export type FullLogEvent<Type extends LogEventType = LogEventType> = {
+  [T in Type]: { readonly type: T } & Fields<InAny<Written<Table[T]>>>;
+}[Type];

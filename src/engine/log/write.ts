@@ -1,0 +1,24 @@
+// Writes the message of an event in the words of a version. Boundary: the caller adds pid, role and time.
+import type { Version } from '../versions';
+import { writeField } from './fields';
+import type { FieldValue } from './fields';
+import { partsOf } from './line';
+import type { Mark } from './line';
+import { logLines } from './table';
+import type { FullLogEvent } from './table';
+
+export interface LogMessage {
+  readonly mark: Mark;
+  readonly message: string;
+}
+
+/** Returns null if that version has no line for the event. */
+export function writeMessage(event: FullLogEvent, version: Version): LogMessage | null {
+  const wording = logLines[event.type].wordings[version];
+  return wording && { mark: wording.mark, message: fill(wording.template, event) };
+}
+
+export const fill = (template: string, values: Readonly<Record<string, FieldValue>>): string =>
+  partsOf(template)
+    .map((part, at) => (at % 2 === 0 ? part : writeField(values[part] ?? '')))
+    .join('');
