@@ -15,7 +15,7 @@ import type { Story } from './replies';
 export const runOnRedis = (setting: Setting, lines: readonly Line[]): Promise<Story> =>
   runOnServers(setting, lines, (ip) => openReal(setting, programOf(setting.version), ip));
 
-async function openReal(setting: Setting, program: string, ip: string): Promise<Opened> {
+export async function openReal(setting: Setting, program: string, ip: string): Promise<Opened> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-oracle-'));
   const all: Server[] = [];
   const end = async (): Promise<void> => {
