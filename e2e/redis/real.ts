@@ -15,7 +15,12 @@ import type { Story } from './replies';
 export const runOnRedis = (setting: Setting, lines: readonly Line[]): Promise<Story> =>
   runOnServers(setting, lines, (ip) => openReal(setting, programOf(setting.version), ip));
 
-export async function openReal(setting: Setting, program: string, ip: string): Promise<Opened> {
+interface OpenedReal extends Opened {
+  readonly servers: readonly Server[];
+  readonly sentinels: readonly Server[];
+}
+
+export async function openReal(setting: Setting, program: string, ip: string): Promise<OpenedReal> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-oracle-'));
   const all: Server[] = [];
   const end = async (): Promise<void> => {
