@@ -7,15 +7,11 @@ import { shellLine } from '../../../src/i18n/ko/shell';
 import { HINT_ON_WAITING, hintOnCut, hintOnPlaceholder } from '../../../src/runs/rediscli/hints';
 
 const programs =
-  'docker apt service redis-trib create-cluster git ruby bash a.sh chmod top less tee cut yes watch exit ping \u00A0 foo';
+  'docker apt service redis-trib create-cluster git ruby bash a.sh chmod top less tee cut watch exit ping \u00A0 foo';
 const syntax = [
   'a |& b',
-  'while a; do b; done',
-  'for ((;;)); do a; done',
-  'if a; then b; fi',
-  '{ a; }',
+  'select a in b; do c; done',
   'f() { a; }',
-  '((i++))',
   'A=(1 2)',
   'cat <(a)',
   'echo 3>a',
@@ -26,7 +22,8 @@ const syntax = [
   'xargs',
   'port 6380',
   'time ls',
-  '[[ a ]]',
+  '[[ a =~ b ]]',
+  'docker exec a redis-cli ping',
   'ls -R',
   'cat -n',
   'kill -USR1 1',
@@ -38,13 +35,15 @@ test.each(['help', ...programs.split(' '), ...syntax])('`%s` is answered in Kore
   expect(printed.map(shellLine).filter((each) => !/[가-힣]|^Redis {6}/.test(each))).toEqual([]);
 });
 
-test.each(['redis-server --daemonize yes', 'redis-cli debug segfault', 'redis-cli debug sleep 0'])(
-  'the hint after `%s` is in Korean',
-  (line) => {
-    const printed = openShell().paste(`redis-server --daemonize yes; ${line}`).split('\n');
-    expect(shellLine(printed.at(-1) ?? '')).toMatch(/^힌트: /);
-  },
-);
+test.each([
+  'redis-server --daemonize yes',
+  'redis-cli debug segfault',
+  'redis-cli debug sleep 0',
+  'redis-cli -h store ping',
+])('the hint after `%s` is in Korean', (line) => {
+  const printed = openShell().paste(`redis-server --daemonize yes; ${line}`).split('\n');
+  expect(shellLine(printed.at(-1) ?? '')).toMatch(/^힌트: /);
+});
 
 test.each([
   'echo x > nodes.conf; redis-server --cluster-enabled yes',
@@ -68,7 +67,7 @@ test('the lines that Ctrl-C drops are counted in Korean', () => {
 
 const TERMINAL = join(import.meta.dirname, '../../../src/engine/terminal');
 const OF_BASH =
-  /^sh: (?:syntax error|division by 0|invalid regular expression|7: 7$)|^7: command not found(?:\. 7)?$/;
+  /^sh: (?:syntax error|division by 0|invalid regular expression|7: (?:7|unbound variable)$)|^7: command not found(?:\. 7)?$/;
 
 test('each refusal in the source is in Korean, unless it imitates bash', () => {
   const messages = readdirSync(TERMINAL, { recursive: true, encoding: 'utf8' })

@@ -5,7 +5,7 @@ const DAY = 86_400_000;
 const padded = (number: number, length = 2): string => String(Math.floor(number)).padStart(length, '0');
 
 /** `26 Dec 2026 10:31:16.133`. Source: Howard Hinnant's civil_from_days. */
-function timeText(unixMs: number): string {
+export function timeText(unixMs: number): string {
   const days = Math.floor(unixMs / DAY) + 719_468;
   const ofEra = days % 146_097;
   const year = Math.floor(

@@ -65,6 +65,8 @@ export interface System {
   start(launch: Launch): Launched;
   /** The servers and sentinels that have not ended, by pid. */
   processes(): readonly Listed[];
+  /** The machine's clock. */
+  unixMs(): number;
   /** False if there is no such process. */
   signal(pid: number, signal: Signal, cause: NoteNumber): boolean;
 }

@@ -13,7 +13,7 @@ import type { OperatorState } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { PushMessage, ReplyMessage } from '../server/messages';
 import { formatPiped } from './format';
-import { hintOnError } from './hints';
+import { hintOnAddress, hintOnError } from './hints';
 import type { TerminalNote } from './notes';
 import { readOptions } from './options';
 import type { SessionOptions } from './options';
@@ -41,6 +41,9 @@ import type { Running, Session } from './state';
 
 const WAITS: Wait = { for: 'redis-cli' };
 
+/** These leave their input to the next command, as in `while read`. */
+const ASKS_NOTHING = /^(?:check|info|call|add-node|del-node)$/;
+
 export const programOf = ({ terminal, job }: Context): Running | undefined =>
   terminal.programs.find(({ owner }) => owner === job.id);
 
@@ -58,8 +61,8 @@ export function startCli(call: Call): number | Wait {
     return started.status;
   }
   if (started.type === 'cluster') {
-    const input = takeInput(call);
     const argv = spelledOut(terminal.nodes.all, started.argv);
+    const input = ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
     const answers = linesOf(input ?? '');
     const interactive = input === null || argv[0] === MOVE_SLOTS; // only an action may move slots by hand
     const action = { type: 'operate', argv, ahead: started.ahead, version, answers, interactive };
@@ -102,6 +105,7 @@ export function outboxOf(context: Context): Outbox {
       const body = given as TerminalNote | OperatorNote | OutputLine;
       const number = deliver(context, body);
       if (body.type === 'answered' && job.streams.output.to === 'screen') addHint(context, body);
+      if (body.type === 'printed' || body.type === 'operatorSaid') addAddressHint(context, body);
       return number;
     },
   };
@@ -113,6 +117,14 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
   const [system, program] = [systemOf(context.out), programOf(context)];
   const hint = system && program?.kind === 'session' && hintOnError(system, program.to, argv, reply.text);
   if (hint) say(context, hint);
+}
+
+/** T15. */
+function addAddressHint(context: Context, body: { readonly type: string; readonly text: string }): void {
+  const { errors, output } = context.job.streams;
+  const hint = hintOnAddress(body.text);
+  if (hint && (body.type === 'printed' ? errors : output).to === 'screen' && systemOf(context.out))
+    say(context, hint);
 }
 
 function deliver(context: Context, body: TerminalNote | OperatorNote | OutputLine): NoteNumber {

@@ -122,7 +122,6 @@ test.each([
   ['pgrep', 'pgrep redis-server'],
   ['killall', 'killall redis-server'],
   ['xargs', 'pgrep redis | xargs kill'],
-  ['((i++))', 'i=$((i + 1))'],
   ['A=(1)', 'PORTS="7000 7001"'],
   ['export', 'export NAME=value'],
   ['service redis stop', 'redis-cli shutdown'],
@@ -140,9 +139,6 @@ test.each([
   ['awk 1', "'/PATTERN/ {print $1, $2}'", "awk -F: '/port/ {print $1, $2}' redis.conf"],
   ['seq', 'seq [-w] [FIRST [STEP]] LAST', 'seq -w 1 2 10'],
   ['a |& b', '2>&1 |', 'cat none 2>&1 | grep such'],
-  ['while a; do b; done', 'for i in {1..100}; do', 'for i in {1..100}; do sleep 0; done'],
-  ['if a; then b; fi', '&& and ||', 'false && false || true'],
-  ['{ a; }', '( ... )', '( true )'],
   ['cp -r . /tmp', 'DIRECTORY/*', 'cp -r ./* /tmp'],
   ['redis-cli monitor | cat', '> FILE &', 'redis-cli monitor > f & sleep 1; grep OK f'],
   ['redis-server --port 1234 | cat', '> FILE &', 'redis-server --port 1234 > f & grep Ready f'],
@@ -156,6 +152,21 @@ test.each([
   shell.paste('redis-server --daemonize yes');
   expect(shell.paste(line)).toContain(advice);
   expect(shell.paste(`${followed}\necho status $?`)).toMatch(/status 0$/);
+});
+
+test('[T15] the address of another machine is followed by a hint', () => {
+  const shell = openShell();
+  shell.paste(NODES);
+  expect(shell.paste('redis-cli --cluster create 192.0.2.5:{7000..7002}')).toMatch(
+    /refused\nhint: .*Use 127.0.0.1 instead of 192.0.2.5, as in 127.0.0.1:7000\./,
+  );
+  expect(shell.paste('redis-cli -h store ping')).toMatch(/not known\nhint: .*instead of store/);
+  expect(shell.paste('redis-cli -h store ping 2> f; redis-cli -p 1 ping; cat f')).not.toContain('hint');
+});
+
+test('[T15] redis-cli in a container is told how to reach its server', () => {
+  const printed = openShell().paste('docker compose exec store redis-cli set a "b c"');
+  expect(printed).toMatch(/127.0.0.1, without Docker.*: redis-cli -p PORT set a 'b c'$/);
 });
 
 test('[T15] a daemon that fails without a logfile is followed by a hint', () => {

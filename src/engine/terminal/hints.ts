@@ -17,11 +17,28 @@ export function hintOnError(
     : allow;
 }
 
+/** `printed` is a line of redis-cli. */
+export function hintOnAddress(printed: string): string | null {
+  const [, host, port] = /^Could not connect to \w+ at (\S+):(\d+): /.exec(printed) ?? [];
+  if (host === undefined || host === '127.0.0.1' || host === 'localhost') return null;
+  return `hint: The lab is one machine. Use 127.0.0.1 instead of ${host}, as in 127.0.0.1:${port}.`;
+}
+
+/** For `docker` and its like, with these arguments. */
+export function adviceOnContainers(system: System, args: readonly string[]): string {
+  const why = 'The lab is one machine at 127.0.0.1, without Docker.';
+  const at = args.findIndex((word) => /^(?:redis|valkey)-cli$/.test(word));
+  if (at === -1) return `${why} Start a server with: ${commandForServer(system)}`;
+  const [cli, ...rest] = args.slice(at).map(quoted);
+  const port = rest.includes('-p') || rest.includes('--cluster') ? [] : ['-p PORT'];
+  return `${why} Name the server by its port: ${[cli, ...port, ...rest].join(' ')}`;
+}
+
 export const hintOnDaemon = (why: string): string =>
   `hint: The daemon did not start, and has no logfile to say why: ${why}`;
 
 const quoted = (word: string): string =>
-  /^[\w-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  /^[\w.:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
 /** redis-cli with the options that reach a running master, or null if there is none. */
 export function cliForMaster(system: System): string | null {

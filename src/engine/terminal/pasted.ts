@@ -65,4 +65,4 @@ export const isShellLine = (line: string): boolean =>
   afterShellPrompt(line) !== null ||
   opensBlock(line) ||
   /^[ \t]*(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
-  (/^[ \t]*echo\b/.test(line) && /\|[ \t]*(?:redis|valkey)-cli(?:[ \t]|$)/.test(line));
+  (/^[ \t]*(?:echo|yes)\b/.test(line) && /\|[ \t]*(?:redis|valkey)-cli(?:[ \t]|$)/.test(line));

@@ -21,6 +21,7 @@ test.each([
   '$ cat stop.sh\n!pkill redis\n!rm -r 7000\n$ cat redis.conf\n!port 7000\nredis-server redis.conf',
   '$ cd\nwhile true; do\n  rm f\ndone\nif a\nthen\n  rm f\nfi\nf() {\n  rm f\n}\n!OK',
   '$ cd\ndocker run redis \\\n  redis-server\ntee f <<END\nrm f\nEND\n!rm: done',
+  '$ redis-cli get a\n!yes\n!test passed\nyes yes | redis-cli --cluster fix n1',
 ])('[T13] %j', (block) => {
   const lines = block.split('\n');
   const commands = lines.filter((line) => !line.startsWith('!'));

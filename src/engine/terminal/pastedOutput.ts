@@ -33,7 +33,7 @@ function endOfCommand(lines: readonly string[], from: number): number {
 
 /** Output that begins like a command: a version, a process title, a truth value, a bare path, and the start of `ls -a`. */
 const LOOKALIKE =
-  /^(?:(?:redis|valkey)-cli \d+\.\d|\S*(?:redis|valkey)-\w+ \S+:\d+(?: |$)|(?:true|false|\/\S*)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
+  /^(?:(?:redis|valkey)-cli \d+\.\d|\S*(?:redis|valkey)-\w+ \S+:\d+(?: |$)|(?:true|false|yes|\/\S*)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
 const LISTS_FILES = /^(?:ls|find)\b/;
 const FILE_NAMES = /^(?:\S*\/|redis-|valkey-)\S*(?:$|\t| {2})/;
 const PRINTS_SCRIPT = /^(?:cat|head|tail|less|more) [^<>|;&]*\.sh$/;

@@ -15,29 +15,26 @@ describe('[T12] one line, and nothing else runs', () => {
     ['echo ./f > f; ./f; echo ran', '16 deep'],
     ["echo 'source f' > f; source f; echo ran", '16 deep'],
     ["echo '#!/usr/bin/python3' > f; ./f; echo ran", 'only scripts for sh'],
-    ["echo 'echo ran; if a; then b; fi' > f; sh f", 'if is not supported'],
+    ["echo 'echo ran; time a' > f; sh f", 'time is not supported'],
     ["echo 'for i in 1; do' > f; sh f", 'unexpected end of file'],
     ['./none.sh; echo ran', 'vi FILE'],
     ['exit; echo ran', 'stays open'],
     ['echo ran | xargs -P 2 echo', '-P is not supported'],
     ['for i in {1..9}; do systemctl start redis 2> /dev/null; done', 'redis-server FILE &'],
-    ['while true; do\necho ran\ndone', 'while is not supported'],
-    ['if true; then\necho ran\nelse\necho ran\nfi', 'if is not supported'],
+    ['X=$(seq 9999); while true; do Y=$X; done; echo ran', '100,000 commands'],
+    ['if true; then\nfi', 'syntax error'],
+    ['read a; echo ran', 'from the keyboard'],
+    ['(set -u; echo $X; echo ran)', 'X: unbound variable'],
     ['start() {\necho ran\n}', 'a function'],
-    ['for ((i=0; i<3; i++)); do\necho ran\ndone', '{1..100}'],
-    ['if [[ $X =~ ^(a|b)$ ]]; then\necho ran\nfi', 'if is not supported'],
-    ['if ! (false); then\necho ran\nfi', 'if is not supported'],
-    ['until false\ndo\necho ran\ndone', 'until is not supported'],
+    ['if [[ $X =~ ^(a|b)$ ]]; then\necho ran\nfi', '=~ is not supported'],
     ['select a in 1 2; do\necho ran\ndone', 'select is not supported'],
-    ['case a in\na)\necho ran\n;;\nesac', 'case is not supported'],
     ['time for i in 1 2; do\necho ran\ndone', 'time is not supported'],
-    ['for i; do\necho ran\ndone', 'for without in'],
     ['function start\n{\necho ran\n}', 'a function'],
     ['redis::start() (\necho ran\n)', 'a function'],
-    ['echo ${X:-ran}', '${X:-ran} is not supported'],
+    ['echo ${X%ran}', '${X%ran} is not supported'],
     ['A=(1 2); echo ran', 'an array'],
     ['X=1 echo ran', 'before a command'],
-    ['echo $((i++))', 'whole numbers'],
+    ['echo $((1 << 2))', 'whole numbers'],
     ['echo ran | grep -P a', '-P is not supported'],
     ['echo ran | sed /a/d', 'only this form'],
     ["echo ran | awk '{print $1 + 1}'", 'only this form'],
@@ -103,14 +100,56 @@ test('[T13] prompts that are pasted with their lines', () => {
   expect(shell.prompt()?.prompt).toBe('127.0.0.1:7002> ');
 });
 
-test.each(['while true; do', 'if true; then', 'f() {'])(
-  "[T12] %s is refused at redis-cli's prompt, too",
-  (start) => {
-    const end = { w: 'done', i: 'fi', f: '}' }[start.charAt(0)];
-    const printed = inCluster().paste(`127.0.0.1:7000> ping\n${start}\nredis-cli -p 7000 echo ran\n${end}`);
-    expect(printed).toMatch(/^PONG\nsh: .* is not supported.*$/);
+test.each([
+  ['until true; do', 'done', /^PONG$/],
+  ['if false; then', 'fi', /^PONG$/],
+  ['f() {', '}', /^PONG\nsh: .* is not supported.*$/],
+])("[T13] %s goes to the shell at redis-cli's prompt, too", (start, end, printed) => {
+  expect(inCluster().paste(`127.0.0.1:7000> ping\n${start}\nredis-cli -p 7000 echo ran\n${end}`)).toMatch(
+    printed,
+  );
+});
+
+test.each(['while true; do :; done', 'until redis-cli ping; do sleep 1; done', 'yes', 'yes > /dev/null'])(
+  '[T18] %s runs until Ctrl-C',
+  (line) => {
+    const shell = openShell();
+    shell.paste(`${line}; echo ran`, 500_000);
+    expect(shell.prompt()).toBeNull();
+    expect(shell.act(CTRL_C) + shell.paste('echo $?; sleep 2')).toBe('130');
   },
 );
+
+test('[T18] a loop without sleep lets other jobs run, and one with sleep outlasts the limit', () => {
+  const shell = openShell();
+  expect(shell.paste('(sleep 0.3; touch f) & until [ -f f ]; do :; done; echo $?')).toMatch(/\n0$/);
+  expect(shell.paste('X=$(seq 9999); while ((i++ < 999)); do Y=$X; sleep 1; done; echo $i', 2e9)).toBe(
+    '1000',
+  );
+});
+
+test('[T17] a checkpoint in the middle of while, read and shift has the same future', () => {
+  const shell = openShell();
+  shell.paste(`seq 3 | sh -c 'while read n; do sleep 1; echo $n$1; shift; done' sh a b c > f`, 1_500_000);
+  const middle = shell.run.checkpoint();
+  const ends = [1, 2].map(() => {
+    shell.run.restore(middle);
+    shell.run.runUntil(5_000_000 as Instant);
+    return shell.files().get('/home/user/f');
+  });
+  expect(ends).toEqual(['1a\n2b\n3c\n', '1a\n2b\n3c\n']);
+});
+
+test("[T17] date has the servers' clock", () => {
+  const printed = openShell().paste(
+    'redis-server --daemonize yes; redis-cli time | head -1; date; date +%FT%TZ',
+  );
+  const [seconds, usual, iso] = printed.split('\n');
+  const time = new Date(Number(seconds) * 1000);
+  const [weekday = '', day, month, year, clock] = time.toUTCString().split(/,? /);
+  expect(usual).toBe(`${weekday} ${month} ${String(Number(day)).padStart(2)} ${clock} UTC ${year}`);
+  expect(iso).toBe(time.toISOString().replace('.000', ''));
+});
 
 test('[T14] the editor saves a file, and the lines behind it wait', () => {
   const shell = openShell();
@@ -146,14 +185,20 @@ describe('fuzzing', () => {
 
   test('[T12] any text is parsed, incomplete or refused', () => {
     const parses = (text: string) => void parse(text);
-    fc.assert(fc.property(texts(`${signs} for in do done if fi while`, 30), parses), {
-      numRuns: 3000,
-    });
+    fc.assert(
+      fc.property(
+        texts(`${signs} for in do done if then else fi while case esac ;; ! [[ ]] (( \${X:-`, 30),
+        parses,
+      ),
+      {
+        numRuns: 3000,
+      },
+    );
   });
 
   test('[T12] after any line and Ctrl-C the shell works', () => {
     const programs =
-      'echo cat grep sed awk head tail wc seq ls cd cp mv rm mkdir kill pkill ps export vi redis-cli sh source xargs exit set';
+      'echo cat grep sed awk head tail wc seq ls cd cp mv rm mkdir kill pkill ps export vi redis-cli sh source xargs exit set test [ [[ ! break shift read let expr dirname';
     const line = fc.tuple(fc.constantFrom(...programs.split(' ')), texts(`${signs} s/ -i -n -E -r`, 10));
     const shell = openShell();
     const works = (words: readonly string[]) => {

@@ -34,7 +34,6 @@ const advice: ReadonlyMap<string, string> = new Map([
     "Use awk -F: '{print $2}' or sed 's/OLD/NEW/g'.",
     "awk -F: '{print $2}' 또는 sed 's/OLD/NEW/g' 명령을 쓰세요.",
   ],
-  ['Use --cluster-yes, or echo yes.', '--cluster-yes 또는 echo yes를 쓰세요.'],
   ['Use sleep, in a for loop if you like.', 'sleep을 쓰세요. for 반복문 안에서도 쓸 수 있습니다.'],
   ['This is the shell, and it stays open.', '여기는 셸이며, 닫히지 않습니다.'],
   [
@@ -47,16 +46,9 @@ const advice: ReadonlyMap<string, string> = new Map([
     'Use a loop such as: for i in {1..100}; do ...; done',
     '반복문은 이렇게 쓰세요: for i in {1..100}; do ...; done',
   ],
-  [
-    'Use a loop such as: for i in {1..100}; do ...; done. To wait, use sleep.',
-    '기다리려면 sleep을 쓰고, 반복문은 이렇게 쓰세요: for i in {1..100}; do ...; done',
-  ],
-  ['Use && and ||.', '&& 또는 || 연산자를 쓰세요.'],
   ['Use grep -q, with && and ||.', 'grep -q에 && 또는 || 연산자를 이어 쓰세요.'],
   ['Type the command without it.', '이 부분을 빼고 입력하세요.'],
-  ['Use ( ... ).', '( ... ) 구문을 쓰세요.'],
   ['Type its commands, or use a for loop.', '명령을 직접 입력하거나 for 반복문을 쓰세요.'],
-  ['Use i=$((i + 1)).', 'i=$((i + 1)) 구문을 쓰세요.'],
   ['Use a list: PORTS="7000 7001".', '목록을 쓰세요: PORTS="7000 7001"'],
   ['Use a pipe or a file.', '파이프나 파일을 쓰세요.'],
   ['Use <, >, >>, 2> or 2>&1.', '<, >, >>, 2>, 2>&1 중 하나를 쓰세요.'],
@@ -77,13 +69,14 @@ const help: readonly (readonly [start: string, title: string])[] = [
   ['Commands   a; b', '명령       '],
   ['Values     X=1', '값         '],
   ['Loops      for port', '반복문     '],
+  ['Waiting    until', '대기       '],
+  ['Conditions if', '조건문     '],
 ];
 const TITLE_COLUMNS = 11;
 
 const constructs: ReadonlyMap<string, string> = new Map([
   ['a function', '함수'],
   ['an array', '배열'],
-  ['for without in', 'in 없는 for'],
 ]);
 
 /** The lab's own reasons at the end of a line of a server's log or error. */

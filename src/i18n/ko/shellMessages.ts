@@ -3,7 +3,18 @@
 /** What follows `program: ` or `hint: `. %1 and %2 stand for the parts that vary. */
 const messages: readonly (readonly [english: string, korean: string])[] = [
   // Hints
-  ['command not found. Start a server with: %1', 'command not found. 서버는 이렇게 시작하세요: %1'],
+  [
+    'command not found. The lab is one machine at 127.0.0.1, without Docker. Start a server with: %1',
+    'command not found. 여기는 127.0.0.1 머신 한 대뿐이고 Docker가 없습니다. 서버는 이렇게 시작하세요: %1',
+  ],
+  [
+    'command not found. The lab is one machine at 127.0.0.1, without Docker. Name the server by its port: %1',
+    'command not found. 여기는 127.0.0.1 머신 한 대뿐이고 Docker가 없습니다. 서버는 포트로 지정하세요: %1',
+  ],
+  [
+    'The lab is one machine. Use 127.0.0.1 instead of %1, as in %2.',
+    '여기는 머신이 한 대뿐입니다. %1 대신 127.0.0.1을 쓰세요. 예: %2',
+  ],
   [
     'command not found. No master is running. Start one with: %1',
     'command not found. 실행 중인 마스터가 없습니다. 이렇게 시작하세요: %1',
@@ -98,8 +109,8 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   ],
   ['& is not supported inside a pipe or $(...).', '파이프나 $(...) 안에서는 & 기호를 쓸 수 없습니다.'],
   [
-    '$((...)) knows whole numbers, variables, + - * / % and brackets.',
-    '$((...)) 안에는 정수, 변수, + - * / % 연산자, 괄호만 쓸 수 있습니다.',
+    '$((...)) knows whole numbers, variables, + - * / %, comparisons and brackets.',
+    '$((...)) 안에는 정수, 변수, + - * / % 연산자, 비교 연산자, 괄호만 쓸 수 있습니다.',
   ],
   ['back-references are not supported in a pattern.', '패턴 안의 역참조는 지원하지 않습니다.'],
   [
@@ -107,8 +118,8 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     'sh와 bash 스크립트만 실행할 수 있습니다. 첫 줄은 이렇게 쓰세요: #!/bin/bash',
   ],
   [
-    'only -e is supported, in a script. To stop at an error, join commands with &&.',
-    '스크립트 안에서 -e만 쓸 수 있습니다. 오류가 날 때 멈추려면 명령을 && 연산자로 이으세요.',
+    'only -e, -u and -o pipefail are supported, in a script. To stop at an error, join commands with &&.',
+    '스크립트 안에서 -e, -u, -o pipefail만 쓸 수 있습니다. 오류가 날 때 멈추려면 명령을 && 연산자로 이으세요.',
   ],
   ['not needed here. Type the command without it.', '여기서는 필요 없습니다. 이 부분을 빼고 입력하세요.'],
   // Programs

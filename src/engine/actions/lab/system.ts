@@ -17,7 +17,7 @@ import { act } from '../act';
 import type { Context } from '../context';
 import { followServers, markFormed } from './deployment';
 import { writeSaved } from './disks';
-import { entryFor, farewell, isDaemon, log, takeEntries, roleOf } from './output';
+import { entryFor, farewell, isDaemon, log, takeEntries, roleOf, unixMs } from './output';
 import { mustWait } from './stopping';
 import { pidfileOf, running, start } from './start';
 
@@ -69,6 +69,7 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
         mustWait: (launch) => mustWait(held.run, machine(), launch),
         start: (launch) => call((context) => start(context, machine(), launch, caller)),
         processes: () => running(held.run, machine()).map((instance) => listed(held.run, instance)),
+        unixMs: () => unixMs(held.run, machine()),
         signal: (pid, signal, cause) => call((context) => send(context, machine(), { pid, signal, cause })),
       };
     },

@@ -1,7 +1,7 @@
 // What the shell says about itself: `help`, and one line for each program that it does not have.
 import { systemOf } from '../../machine/system';
 import type { System } from '../../machine/system';
-import { cliForMaster, commandForCluster, commandForServer } from '../hints';
+import { adviceOnContainers, cliForMaster, commandForCluster, commandForServer } from '../hints';
 import { refuse } from '../sh/limits';
 import { complain, print } from './call';
 import type { Call } from './call';
@@ -11,14 +11,16 @@ import { traitsOf } from '../../versions';
 const IN_THE_LAB = `Redis      redis-server  redis-sentinel  redis-cli
 Files      mkdir  cd  pwd  ls  cp  mv  rm  touch  cat  vi  nano
 Processes  ps  kill  pkill  pgrep  sleep
-Scripts    sh FILE  ./FILE  source FILE  $1  exit
+Scripts    sh FILE  ./FILE  source FILE  $1  shift  exit
 `;
 const ELSEWHERE = `Programs   redis-cli  sleep  (the scenario "lab" also has files and redis-server)
 `;
-const EVERYWHERE = `Text       echo  seq  grep  head  tail  wc  xargs  sed s///  awk '{print $2}'
+const EVERYWHERE = `Text       echo  seq  yes  grep  head  tail  wc  xargs  sed s///  awk '{print $2}'
 Commands   a; b   a && b   a || b   a | b   a &   > FILE   <<EOF   # comment
 Values     X=1   $X   $(command)   $((X + 1))   {7000..7005}
 Loops      for port in 7000 7001; do redis-cli -p $port ping; done
+Waiting    until redis-cli ping; do sleep 1; done   while  break  continue
+Conditions if [ $X -lt 3 ]; then a; else b; fi   ! a   test  case
 `;
 
 /** With the names of the world's own programs. */
@@ -28,7 +30,7 @@ const spelled = (text: string, { terminal }: Call): string =>
 export const help = (call: Call): number =>
   print(call, spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call));
 
-type Advice = string | ((system: System) => string);
+type Advice = string | ((system: System, args: readonly string[]) => string);
 
 const withMaster =
   (advise: (cli: string) => string): Advice =>
@@ -38,7 +40,7 @@ const withMaster =
   };
 
 const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
-  [/^(?:docker|podman|kubectl|helm)/, (system) => `Start a server with: ${commandForServer(system)}`],
+  [/^(?:docker|podman|kubectl|helm)/, adviceOnContainers],
   [
     /^(?:git|wget|curl)$/,
     'The lab has no network, and Redis is installed already. Paste any other file with vi FILE.',
@@ -58,7 +60,6 @@ const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
   [/^(?:less|more)$/, 'Use cat.'],
   [/^(?:tee|printf)$/, 'Use echo -e or cat <<EOF, with > FILE.'],
   [/^(?:cut|tr)$/, "Use awk -F: '{print $2}' or sed 's/OLD/NEW/g'."],
-  [/^yes$/, 'Use --cluster-yes, or echo yes.'],
   [/^(?:watch|wait)$/, 'Use sleep, in a for loop if you like.'],
   [/^(?:exit|quit|logout|sh|bash|zsh|su)$/, 'This is the shell, and it stays open.'],
   [
@@ -81,8 +82,11 @@ export function skipOrRefuse(call: Call): number {
   return 0;
 }
 
-export function notFound({ name, out }: Call): never {
+export function notFound({ name, args, out }: Call): never {
   const system = systemOf(out) ?? refuse(`${name}: command not found`, 127);
   const found = advice.find(([names]) => names.test(name))?.[1] ?? 'Type help to see what there is.';
-  return refuse(`${name}: command not found. ${typeof found === 'string' ? found : found(system)}`, 127);
+  return refuse(
+    `${name}: command not found. ${typeof found === 'string' ? found : found(system, args)}`,
+    127,
+  );
 }

@@ -7,7 +7,9 @@ import type { Context } from '../sh/context';
 import type { Streams } from '../sh/job';
 import { refuse } from '../sh/limits';
 import { awk } from './awk';
+import { basename, breakOrContinue, date, dirname, expr, letBe, read, shift, which, yes } from './builtins';
 import type { Call, Program } from './call';
+import { test } from './conditions';
 import { cd, copyOrMove, edit, ls, mkdir, pwd, rm, touch } from './files';
 import { grep } from './grep';
 import { help, skipOrRefuse } from './help';
@@ -83,6 +85,20 @@ const programs: Readonly<Record<ProgramName, Program>> = {
   true: succeed,
   ':': succeed,
   false: () => 1,
+  test,
+  '[': test,
+  break: breakOrContinue,
+  continue: breakOrContinue,
+  shift,
+  read,
+  let: letBe,
+  expr,
+  yes,
+  dirname,
+  basename,
+  which,
+  command: which,
+  date,
 };
 
 function isFile(context: Context, path: string): boolean {

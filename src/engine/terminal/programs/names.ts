@@ -1,7 +1,27 @@
 // The names of the shell's programs. Boundary: no code of theirs, since the page reads pasted text with these.
 import { baseName } from '../../machine/files';
 
+/** In pasted text, these are more likely output or redis-cli's words than commands. */
+const ofScripts = [
+  'exit',
+  'set',
+  'test',
+  '[',
+  'break',
+  'continue',
+  'shift',
+  'read',
+  'let',
+  'expr',
+  'dirname',
+  'basename',
+  'which',
+  'command',
+  'date',
+] as const;
+
 const names = [
+  ...ofScripts,
   'redis-cli',
   'redis-server',
   'redis-sentinel',
@@ -41,8 +61,7 @@ const names = [
   'bash',
   'source',
   '.',
-  'exit',
-  'set',
+  'yes',
   'export',
   'help',
   'clear',
@@ -59,11 +78,10 @@ export const isProgramName = (word: string): word is ProgramName =>
 /** The lab has one user, and its servers outlive their window, so these change nothing. */
 export const isPrefix = (word: string): boolean => word === 'sudo' || word === 'nohup';
 
-/** `exit` and `set` are redis-cli's words, too. */
 export const isProgram = (word: string): boolean =>
   isPrefix(word) ||
   word.startsWith('./') ||
-  (word !== 'exit' && word !== 'set' && isProgramName(baseName(word)));
+  (!(ofScripts as readonly string[]).includes(baseName(word)) && isProgramName(baseName(word)));
 
 /** Steps of a tutorial that the lab does not need. */
 export const INSTALLS =

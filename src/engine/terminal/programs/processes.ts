@@ -11,7 +11,7 @@ import { hintOnDaemon } from '../hints';
 import { resume, say, scopeOf, systemFor, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
 import type { Wait } from '../sh/job';
-import { refuse, spend } from '../sh/limits';
+import { STEPS_PER_SECOND, refuse, spend } from '../sh/limits';
 import { compile, search } from '../sh/regex';
 import { complain, print, readOptions } from './call';
 import type { Call } from './call';
@@ -21,12 +21,16 @@ const LONGEST_SLEEP_S = 86_400;
 const RETRY_US = 20_000 as Duration;
 const STEPS_PER_START = 20_000;
 
-export function sleep({ args, job, out }: Call): Wait {
-  const [, amount, unit = ''] = /^(\d{1,9}(?:\.\d*)?|\.\d+)([smh]?)$/.exec(args.join(' ')) ?? [];
+export function sleep(call: Call): Wait {
+  const [, amount, unit = ''] = /^(\d{1,9}(?:\.\d*)?|\.\d+)([smh]?)$/.exec(call.args.join(' ')) ?? [];
   const seconds = Number(amount) * ({ m: 60, h: 3600 }[unit] ?? 1);
   if (!(seconds <= LONGEST_SLEEP_S)) refuse('sleep: give one time of at most a day, as in: sleep 2');
+  return pause(call, seconds, 0);
+}
+
+export function pause({ job, out }: Context, seconds: number, status: number): Wait {
   out.setTimer(SLEEP, job.id, after(out.now, Math.round(seconds * 1_000_000) as Duration));
-  return { for: 'sleep' };
+  return { for: 'sleep', seconds, status };
 }
 
 export function server(call: Call): number | Wait {
@@ -56,6 +60,10 @@ export function server(call: Call): number | Wait {
 /** The timer of `sleep`, or of a start that waits (L7). */
 export function wake(context: Context): void {
   const { job } = context;
+  if (job.waits?.for === 'sleep') {
+    job.steps = Math.max(0, job.steps - Math.floor(job.waits.seconds * STEPS_PER_SECOND));
+    return resume(context, job.waits.status);
+  }
   if (job.waits?.for !== 'shutdown') return resume(context, 0);
   const result = server({ ...context, name: job.waits.name, args: job.waits.args, streams: job.streams });
   if (typeof result === 'number') return resume(context, result);

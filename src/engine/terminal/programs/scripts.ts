@@ -1,8 +1,9 @@
-// Runs saved scripts: sh, bash, ./FILE and source, with exit and set -e. Source: "Shell Scripts" of bash.
+// Runs saved scripts: sh, bash, ./FILE and source, with exit and set. Source: "Shell Scripts" of bash.
 // Boundary: a script is parsed whole, and becomes frames of the job that has called it. Files have no modes, so any can be run.
 import { readFile } from '../../machine/files';
 import { filesFor, scopeOf } from '../sh/context';
 import { enter, enterSubshell, leaveShell, scriptOf } from '../sh/frames';
+import { NO_OPTIONS } from '../sh/job';
 import type { Script } from '../sh/job';
 import { limits, refuse, spend } from '../sh/limits';
 import { parse } from '../sh/parse';
@@ -20,10 +21,10 @@ function parsed({ job }: Call, text: string): Node {
   return refuse(result.type === 'refused' ? result.message : 'sh: syntax error: unexpected end of file');
 }
 
-function inner({ job }: Call, name: string, args: readonly string[]): Script {
+function inner({ job }: Call, name: string, args: readonly string[], file = name): Script {
   const depth = scriptOf(job).depth + 1;
   if (depth > limits.scripts) refuse(`sh: stopped. Scripts may call each other ${limits.scripts} deep.`);
-  return { immutable: true, name, args, depth };
+  return { immutable: true, name, file, args, depth };
 }
 
 /** Null if it cannot be read. That has been said then. */
@@ -37,7 +38,7 @@ function textIn(call: Call, name: string): string | null {
 /** A new shell has only the variables that were exported. */
 function startShell(call: Call, text: string, script: Script, exitsAtError: boolean): 0 {
   enterSubshell(call, parsed(call, text), call.streams, script);
-  const scope = Object.assign(scopeOf(call), { exitsAtError });
+  const scope = Object.assign(scopeOf(call), NO_OPTIONS, { exitsAtError });
   for (const name of scope.variables.keys()) if (!scope.exported.includes(name)) scope.variables.delete(name);
   return 0;
 }
@@ -68,7 +69,7 @@ export function source(call: Call): number {
   const text = textIn(call, name);
   if (text === null) return 1;
   const outer = scriptOf(call.job);
-  const script = inner(call, outer.name, args.length > 0 ? args : outer.args);
+  const script = inner(call, outer.name, args.length > 0 ? args : outer.args, name);
   enter(call.job, parsed(call, text), call.streams, script);
   return 0;
 }
@@ -82,12 +83,25 @@ export function exit(call: Call): number {
   return status;
 }
 
-/** The window's own shell never ends, so it has no -e. */
+const OPTIONS = [
+  [/^[-+]u?e|errexit/, 'exitsAtError'],
+  [/^[-+]e?u|nounset/, 'refusesUnset'],
+  [/pipefail/, 'failsPipes'],
+] as const;
+
+/** The window's own shell never ends, so it has no options. */
 export function set(call: Call): number {
-  const options = call.args.join(' ');
-  if (!/^[-+]/.test(options)) notFound(call);
-  if (!/^[-+]e$/.test(options) || call.job.scopes.length === 0)
-    refuse('set: only -e is supported, in a script. To stop at an error, join commands with &&.');
-  scopeOf(call).exitsAtError = options === '-e';
+  const text = call.args.join(' ');
+  if (!/^[-+]/.test(text)) notFound(call);
+  const groups = text.split(/ (?=[-+])/);
+  const isKnown = (group: string): boolean =>
+    /^[-+](?=.)(?:e?u?|ue)(?:o (?:errexit|nounset|pipefail))?$/.test(group);
+  if (!groups.every(isKnown) || call.job.scopes.length === 0)
+    refuse(
+      'set: only -e, -u and -o pipefail are supported, in a script. To stop at an error, join commands with &&.',
+    );
+  for (const group of groups)
+    for (const [pattern, option] of OPTIONS)
+      if (pattern.test(group)) scopeOf(call)[option] = group.startsWith('-');
   return 0;
 }

@@ -2,21 +2,13 @@
 import { linesOf, scopeOf } from '../sh/context';
 import { enterSubshell } from '../sh/frames';
 import { STEPS_PER_COMMAND, checkBytes, checkWords, refuse, spend } from '../sh/limits';
-import { literal } from '../sh/syntax';
-import type { Assignment, Item, Node, Word } from '../sh/syntax';
+import { listOf, literal, simple } from '../sh/syntax';
+import type { Item } from '../sh/syntax';
 import { countOf, readLeadingOptions, takeInput } from './call';
 import type { Call } from './call';
 
 /** A variable that no command can name. It becomes 123 once a command has failed. */
 const STATUS = 'status of xargs';
-
-const simple = (words: readonly Word[], assignments: readonly Assignment[] = []): Node => ({
-  immutable: true,
-  type: 'simple',
-  words,
-  assignments,
-  redirects: [],
-});
 
 const FAILED: Item = { after: 'failure', node: simple([], [{ name: STATUS, value: [literal('123')] }]) };
 const END: Item = {
@@ -62,7 +54,7 @@ export function xargs(call: Call): number {
     for (const word of words) spend(job, STEPS_PER_COMMAND / 4 + word.length);
     items.push({ after: 'any', node: simple(words.map((word) => [literal(word)])) }, FAILED);
   }
-  enterSubshell(call, { immutable: true, type: 'list', items: [...items, END] }, streams);
+  enterSubshell(call, listOf([...items, END]), streams);
   scopeOf(call).variables.set(STATUS, '0');
   return 0;
 }

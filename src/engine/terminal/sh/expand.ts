@@ -3,13 +3,14 @@
 import { kindOf, listDirectory, resolvePath } from '../../machine/files';
 import { systemOf } from '../../machine/system';
 import { evaluate } from './arithmetic';
-import { filesFor, scopeOf } from './context';
+import type { Variables } from './arithmetic';
+import { assign, filesFor, scopeOf } from './context';
 import type { Context } from './context';
 import { scriptOf } from './frames';
-import { checkBytes, checkWords, spend } from './limits';
+import { checkBytes, checkWords, refuse, spend } from './limits';
 import { compile, search } from './regex';
 import { literal, plain } from './syntax';
-import type { Node, Part, Word } from './syntax';
+import type { Default, Node, Part, Word } from './syntax';
 
 export interface Expander extends Context {
   /** What the substitutions have printed, in the order of `substitutionsIn`. Each is taken once. */
@@ -17,18 +18,43 @@ export interface Expander extends Context {
 }
 
 export const substitutionsIn = (word: Word): Node[] =>
-  word.flatMap((part) =>
-    part.type === 'output' ? [part.body] : part.type === 'arithmetic' ? substitutionsIn(part.parts) : [],
-  );
+  word.flatMap((part) => {
+    if (part.type === 'variable') return substitutionsIn(part.otherwise?.word ?? []);
+    return part.type === 'output'
+      ? [part.body]
+      : part.type === 'arithmetic'
+        ? substitutionsIn(part.parts)
+        : [];
+  });
 
-function variable(context: Context, name: string): string {
+function lookUp(context: Context, name: string): string | undefined {
   const { status, variables } = scopeOf(context);
   const script = scriptOf(context.job);
-  if (/^\d/.test(name)) return Number(name) === 0 ? script.name : (script.args[Number(name) - 1] ?? '');
+  if (/^\d/.test(name)) return Number(name) === 0 ? script.name : script.args[Number(name) - 1];
+  if (name === 'BASH_SOURCE') return script.file;
   if (name === '@' || name === '*') return script.args.join(' ');
   if (name === '#') return String(script.args.length);
   if (name === 'RANDOM') return String(context.out.random('shell', 32_768));
-  return name === '?' ? String(status) : (variables.get(name) ?? '');
+  return name === '?' ? String(status) : variables.get(name);
+}
+
+const variable = (context: Context, name: string): string =>
+  lookUp(context, name) ?? (scopeOf(context).refusesUnset ? refuse(`sh: ${name}: unbound variable`, 1) : '');
+
+export const variablesOf = (context: Context): Variables => ({
+  get: (name) => variable(context, name),
+  set: (name, value) => assign(context, name, value),
+});
+
+function variableOr(expander: Expander, name: string, { how, word }: Default): string {
+  const value = lookUp(expander, name);
+  if (value !== undefined && (value !== '' || !how.startsWith(':'))) {
+    for (let unused = substitutionsIn(word).length; unused > 0; unused--) expander.outputs.next();
+    return value;
+  }
+  const text = joined(expander, word);
+  if (how.endsWith('=')) assign(expander, name, text);
+  return text;
 }
 
 function valueOf(expander: Expander, part: Part): string {
@@ -36,9 +62,9 @@ function valueOf(expander: Expander, part: Part): string {
     case 'text':
       return part.text;
     case 'variable':
-      return variable(expander, part.name);
+      return part.otherwise ? variableOr(expander, part.name, part.otherwise) : variable(expander, part.name);
     case 'arithmetic':
-      return evaluate(joined(expander, part.parts), (name) => variable(expander, name));
+      return evaluate(joined(expander, part.parts), variablesOf(expander));
     case 'output': {
       const text = expander.outputs.next().value ?? '';
       let end = text.length;
@@ -66,6 +92,16 @@ export function joined(expander: Expander, word: Word): string {
   return text;
 }
 
+const escaped = (text: string): string => text.replaceAll(/[*?[]/g, '[$&]');
+
+/** The word as one pattern of `case`. */
+export function patternOf(expander: Expander, word: Word): string {
+  const pattern = (part: Part): Part => (part.quoted ? literal(escaped(joined(expander, [part]))) : part);
+  let text = '';
+  for (const part of word) checkBytes((text += joined(expander, [pattern(part)])).length);
+  return text;
+}
+
 /** One argument. In its pattern, a quoted *, ? or [ stands in brackets. */
 interface Field {
   text: string;
@@ -81,7 +117,7 @@ function piecesOf({ job }: Context, part: Part, value: string): readonly string[
 /** Adds the arguments that a word stands for. */
 export function addFields(expander: Expander, word: Word, values: string[]): void {
   const only = word.length === 1 ? word[0] : undefined;
-  if (only?.type === 'text' && /^[^*?[~]+$/.test(only.text)) {
+  if (only?.type === 'text' && /^(?:[^*?[~]+|\[)$/.test(only.text)) {
     spend(expander.job, only.text.length + 1); // most words stand for themselves
     return checkWords(values.push(only.text));
   }
@@ -99,7 +135,7 @@ export function addFields(expander: Expander, word: Word, values: string[]): voi
       if (piece === '' && !part.quoted) continue;
       if (open === null) fields.push((open = { text: '', pattern: '', isPattern: false }));
       open.text += piece;
-      open.pattern += part.quoted ? piece.replaceAll(/[*?[]/g, '[$&]') : piece;
+      open.pattern += part.quoted ? escaped(piece) : piece;
       open.isPattern ||= !part.quoted && /[*?[]/.test(piece);
     }
   }
@@ -124,7 +160,9 @@ function pathsLike(context: Context, pattern: string): string[] {
       spend(context.job, matches ? files.size * 20 : 20);
       if (matches === null) return [folder + segment];
       const listed = listDirectory(files, resolvePath(cwd, folder));
-      return 'names' in listed ? listed.names.filter(matches).map((name) => folder + name) : [];
+      const names = 'names' in listed ? listed.names : [];
+      const visible = names.filter((name) => segment.startsWith('.') || !name.startsWith('.'));
+      return visible.filter(matches).map((name) => folder + name);
     });
     checkWords(paths.length);
   }
@@ -132,7 +170,7 @@ function pathsLike(context: Context, pattern: string): string[] {
   return paths.filter((path) => wanted.includes(kindOf(files, resolvePath(cwd, path)) ?? ''));
 }
 
-function matcherOf({ job }: Context, segment: string): (name: string) => boolean {
+export function matcherOf({ job }: Context, segment: string): (name: string) => boolean {
   const source = segment.replaceAll(/\[[!^]?[^\]]+\]|[^\w]/g, (sign) => {
     if (sign.length === 1)
       return sign === '*' ? '.*' : sign === '?' ? '.' : '.[\\^$+(){|'.includes(sign) ? `\\${sign}` : sign;
@@ -142,5 +180,5 @@ function matcherOf({ job }: Context, segment: string): (name: string) => boolean
       .replaceAll(/([^[])-([^\]])/g, (range, from: string, to: string) => (from <= to ? range : '\n'));
   });
   const regex = compile(source, { syntax: 'extended', whole: 'line' }, job);
-  return (name) => (segment.startsWith('.') || !name.startsWith('.')) && search(regex, name, job) !== null;
+  return (name) => search(regex, name, job) !== null;
 }

@@ -6,7 +6,7 @@ import type { Frame, Script, ShellJob, Streams } from './job';
 import { spend } from './limits';
 import type { Node } from './syntax';
 
-const TYPED: Script = { immutable: true, name: 'sh', args: [], depth: 0 };
+const TYPED: Script = { immutable: true, name: 'sh', file: '', args: [], depth: 0 };
 
 export const scriptOf = (job: ShellJob): Script => job.frames.at(-1)?.script ?? TYPED;
 
@@ -40,6 +40,16 @@ export function leave(context: Context, frame: Frame, status = scopeOf(context).
   scopeOf(context).status = status;
 }
 
+/** The frames of the innermost script or subshell. */
+export function framesOfShell({ frames, scopes }: ShellJob): readonly Frame[] {
+  return frames.slice(
+    Math.max(
+      0,
+      frames.findLastIndex((frame) => frame.scopes < scopes.length),
+    ),
+  );
+}
+
 /** Ends the innermost script or subshell, or else the job. */
 export function leaveShell(context: Context, status: number): void {
   const { frames, scopes } = context.job;
@@ -48,10 +58,11 @@ export function leaveShell(context: Context, status: number): void {
   else abandon(context, status);
 }
 
-/** An && or || of the present script waits for the status, so `set -e` does not apply. */
+/** A condition, !, && or || of the present script waits for the status, so `set -e` does not apply. */
 export function isTested(job: ShellJob): boolean {
   const shell = job.frames.findLastIndex(({ script }) => script.depth < scriptOf(job).depth);
-  return job.frames
-    .slice(shell + 1)
-    .some(({ node, at }) => node.type === 'list' && (node.items[at]?.after ?? 'any') !== 'any');
+  return job.frames.slice(shell + 1).some(({ node, at, values }) => {
+    if (node.type === 'if' || node.type === 'while') return values !== null && at % 2 === 1;
+    return node.type === 'not' || (node.type === 'list' && (node.items[at]?.after ?? 'any') !== 'any');
+  });
 }

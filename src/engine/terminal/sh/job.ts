@@ -10,16 +10,20 @@ export interface Scope {
   readonly variables: Map<string, string>;
   /** The names that a script gets. */
   exported: readonly string[];
-  /** set -e */
+  /** set -e, set -u and set -o pipefail */
   exitsAtError: boolean;
+  refusesUnset: boolean;
+  failsPipes: boolean;
   status: number;
 }
+
+export const NO_OPTIONS = { exitsAtError: false, refusesUnset: false, failsPipes: false } as const;
 
 export const createScope = (): Scope => ({
   cwd: HOME,
   variables: new Map(Object.entries({ HOME, PWD: HOME, USER: 'user' })),
   exported: ['HOME', 'PWD', 'USER'],
-  exitsAtError: false,
+  ...NO_OPTIONS,
   status: 0,
 });
 
@@ -43,6 +47,8 @@ export const TERMINAL: Streams = { input: null, output: { to: 'screen' }, errors
 export interface Script {
   readonly immutable: true;
   readonly name: string;
+  /** $BASH_SOURCE */
+  readonly file: string;
   readonly args: readonly string[];
   readonly depth: number;
 }
@@ -51,14 +57,14 @@ export interface Script {
 export interface Frame {
   readonly node: Node;
   streams: Streams;
-  readonly script: Script;
+  script: Script;
   readonly buffers: number;
   readonly scopes: number;
-  /** The next item, stage or value of the loop. */
+  /** The next item, stage or value of the loop. In `if` and `while`, it is odd while the condition runs. */
   at: number;
   /** A command first runs its substitutions, one after the other. */
   expansion: Expansion | null;
-  /** $? before the first of them, and after each. */
+  /** $? before the first of them, and after each. A pipe keeps those of its stages here, and `while` that of its body. */
   readonly statuses: number[];
   /** Its words, once they are expanded. */
   values: { readonly immutable: true; readonly all: readonly string[] } | null;
@@ -73,7 +79,9 @@ export interface Expansion {
 }
 
 export type Wait =
-  | { readonly for: 'redis-cli' | 'sleep' }
+  | { readonly for: 'redis-cli' }
+  /** `status` is $? afterwards. */
+  | { readonly for: 'sleep'; readonly seconds: number; readonly status: number }
   /** This start is tried again when its timer fires. */
   | { readonly for: 'shutdown'; readonly name: string; readonly args: readonly string[] }
   | { readonly for: 'server'; readonly program: string; readonly pid: number }

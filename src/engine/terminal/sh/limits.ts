@@ -22,6 +22,8 @@ export const limits = {
 } as const;
 
 export const STEPS_PER_COMMAND = 320;
+/** A line gets these back for each second that it has slept, so a loop with `sleep` can run for ever. */
+export const STEPS_PER_SECOND = 400_000;
 /** What seq prints costs its time also when it goes to /dev/null. */
 export const STEPS_PER_NUMBER = 12;
 

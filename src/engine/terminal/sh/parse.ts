@@ -1,10 +1,20 @@
 // Parses a command line, which may have several lines. Source: the grammar of bash, as far as Redis tutorials use it.
 // Boundary: text in, tree out. Other constructs of bash are read to their end and refused, so their inner lines never run alone.
+import { isNotZero, readCondition, readCounter } from './brackets';
 import { Refused, limits, refuse } from './limits';
-import { Incomplete, nested, readQuoted, readWord, take, unsupported } from './scan';
+import {
+  Incomplete,
+  nested,
+  readArithmetic,
+  readQuoted,
+  readWord,
+  take,
+  unexpected,
+  unsupported,
+} from './scan';
 import type { Scanner } from './scan';
-import { assignmentIn, literal, plain } from './syntax';
-import type { Assignment, Item, Node, Part, Redirect, Word } from './syntax';
+import { BARE, assignmentIn, listOf, literal, plain } from './syntax';
+import type { Assignment, Command, Item, Node, Part, Redirect, Word } from './syntax';
 
 export type Parsed =
   | { readonly type: 'parsed'; readonly node: Node }
@@ -23,7 +33,7 @@ interface Parser extends Scanner {
   readonly documents: HereDocument[];
 }
 
-const NOTHING: Node = { immutable: true, type: 'list', items: [] };
+const NOTHING: Node = listOf([]);
 const ENDS: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', '}', ')']);
 
 /** `text` has no line end after its last line. */
@@ -87,24 +97,25 @@ function expectMore(parser: Parser): void {
   if (!skipLines(parser)) throw new Incomplete();
 }
 
-/** The next word if it could be a keyword, or a closing bracket. */
+/** The next word if it could be a keyword, a closing bracket, or ;; */
 function peek(parser: Parser): string {
   const { at } = parser;
-  const word = take(parser, /\)|(?:[a-z]{2,8}|[{}!]|\[\[)(?=[ \t\n;&|()<>])/y) ?? '';
+  const word = take(parser, /\)|;;|(?:[a-z]{2,8}|[{}!]|\[\[)(?=[ \t\n;&|()<>])/y) ?? '';
   parser.at = at;
   return word;
 }
 
-function unexpected(parser: Parser): never {
-  const token = take(parser, /&&|\|\||;;|[;&|()<>]|[^ \t\n;&|()<>]{1,40}/y) ?? 'newline';
-  return refuse(parser.refusal ?? `sh: syntax error near unexpected token \`${token}'`);
+function takeKeyword(parser: Parser, keyword: string): boolean {
+  const isThere = peek(parser) === keyword;
+  if (isThere) parser.at += keyword.length;
+  return isThere;
 }
 
 /** Reads commands up to one of `ends`, or without any up to the end of the text. */
 function readList(parser: Parser, ends: readonly string[]): Node {
   const items: Item[] = [];
   while (skipLines(parser)) {
-    if (ends.includes(peek(parser))) return { immutable: true, type: 'list', items };
+    if (ends.includes(peek(parser))) return listOf(items);
     const chain = readChain(parser);
     const isBackground = take(parser, /&/y) !== null;
     items.push({
@@ -115,11 +126,24 @@ function readList(parser: Parser, ends: readonly string[]): Node {
       unexpected(parser);
   }
   if (ends.length > 0) throw new Incomplete();
-  return { immutable: true, type: 'list', items };
+  return listOf(items);
 }
 
 function readUntil(parser: Parser, end: string): Node {
   const node = nested(parser, () => readList(parser, [end]));
+  parser.at += end.length;
+  return node;
+}
+
+/** Reads at least one command, and stops before one of `ends`. */
+function readBlock(parser: Parser, ...ends: string[]): Node {
+  expectMore(parser);
+  if (ends.includes(peek(parser))) unexpected(parser);
+  return nested(parser, () => readList(parser, ends));
+}
+
+function readBlockWithEnd(parser: Parser, end: string): Node {
+  const node = readBlock(parser, end);
   parser.at += end.length;
   return node;
 }
@@ -131,10 +155,14 @@ function readChain(parser: Parser): Node {
     expectMore(parser);
     items.push({ after: sign === '&&' ? 'success' : 'failure', node: readPipe(parser) });
   }
-  return items.length === 1 ? first : { immutable: true, type: 'list', items };
+  return items.length === 1 ? first : listOf(items);
 }
 
 function readPipe(parser: Parser): Node {
+  if (takeKeyword(parser, '!')) {
+    skipBlanks(parser);
+    return { immutable: true, type: 'not', body: nested(parser, () => readPipe(parser)) };
+  }
   const first = readCommand(parser);
   const stages = [first];
   while (take(parser, /\|(?!\|)/y)) {
@@ -148,75 +176,97 @@ function readPipe(parser: Parser): Node {
 function readCommand(parser: Parser): Node {
   const keyword = peek(parser);
   if (ENDS.has(keyword)) unexpected(parser);
-  if (keyword === 'for') return readFor(parser);
   if (skipUnsupported(parser, keyword)) {
     readRedirects(parser);
     return NOTHING;
   }
-  if (!take(parser, /\(/y)) return readSimple(parser);
-  const body = readUntil(parser, ')');
-  return { immutable: true, type: 'subshell', body, words: [], redirects: readRedirects(parser) };
+  const compound = readCompound(parser, keyword);
+  return compound ? { ...compound, redirects: readRedirects(parser) } : readSimple(parser);
+}
+
+/** Null if none begins here. */
+function readCompound(parser: Parser, keyword: string): Command | null {
+  if (takeKeyword(parser, 'for')) return readFor(parser);
+  if (takeKeyword(parser, 'if')) return readIf(parser);
+  if (takeKeyword(parser, 'case')) return readCase(parser);
+  if (takeKeyword(parser, 'while') || takeKeyword(parser, 'until')) {
+    const condition = readBlockWithEnd(parser, 'do');
+    const body = readBlockWithEnd(parser, 'done');
+    return { ...BARE, type: 'while', isUntil: keyword === 'until', first: condition, condition, body };
+  }
+  if (takeKeyword(parser, '{')) return { ...BARE, type: 'group', body: readBlockWithEnd(parser, '}') };
+  if (takeKeyword(parser, '[[')) return { ...BARE, type: 'group', body: readCondition(parser) };
+  if (take(parser, /\(\((?=[^\n]*\)\))/y))
+    return { ...BARE, type: 'group', body: isNotZero(readArithmetic(parser)) };
+  return take(parser, /\(/y) ? { ...BARE, type: 'subshell', body: readUntil(parser, ')') } : null;
 }
 
 const LOOP = 'Use a loop such as: for i in {1..100}; do ...; done';
 
 /** Reads a construct that the shell does not run. False if none begins here. */
 function skipUnsupported(parser: Parser, keyword: string): boolean {
-  if (keyword === 'while' || keyword === 'until' || keyword === 'select') {
-    unsupported(parser, keyword, `${LOOP}. To wait, use sleep.`);
-    parser.at += keyword.length;
-    readUntil(parser, 'do');
-    readUntil(parser, 'done');
-  } else if (keyword === 'if') {
-    unsupported(parser, 'if', 'Use && and ||.');
-    for (let word = keyword; word !== 'fi'; word = peek(parser)) {
-      parser.at += word.length;
-      nested(parser, () => readList(parser, ['then', 'elif', 'else', 'fi']));
-    }
-    parser.at += 'fi'.length;
-  } else if (keyword === 'case') {
-    unsupported(parser, 'case', 'Use && and ||.');
-    if (!take(parser, /[^]*?\besac\b/y)) throw new Incomplete();
-  } else if (keyword === 'time' || keyword === '!') {
-    unsupported(parser, keyword, keyword === '!' ? 'Use && and ||.' : 'Type the command without it.');
-    parser.at += keyword.length;
+  if (takeKeyword(parser, 'select')) {
+    unsupported(parser, keyword, LOOP);
+    readFor(parser);
+  } else if (takeKeyword(parser, 'time')) {
+    unsupported(parser, keyword, 'Type the command without it.');
     skipBlanks(parser);
     nested(parser, () => readCommand(parser));
-  } else if (take(parser, /\[\[ [^]*? \]\]/y))
-    unsupported(parser, '[[ ... ]]', 'Use grep -q, with && and ||.');
-  else if (keyword === '{') {
-    unsupported(parser, '{ ... }', 'Use ( ... ).');
-    parser.at += keyword.length;
-    readUntil(parser, '}');
   } else if (take(parser, /function +[\w.:-]+ *(?:\( *\))?|[\w.:-]+ *\( *\)/y)) {
     unsupported(parser, 'a function', 'Type its commands, or use a for loop.');
     expectMore(parser);
     nested(parser, () => readCommand(parser));
-  } else if (take(parser, /\(\([^\n]*?\)\)/y)) unsupported(parser, '((...))', 'Use i=$((i + 1)).');
-  else return false;
+  } else return false;
   return true;
 }
 
-function readFor(parser: Parser): Node {
-  parser.at += 'for'.length;
-  skipBlanks(parser);
-  const words: Word[] = [];
-  const name = take(parser, /[A-Za-z_]\w*/y);
-  if (name !== null) {
-    expectMore(parser);
-    if (peek(parser) === 'in') {
-      parser.at += 'in'.length;
-      for (let word = nextWord(parser); word.length > 0; word = nextWord(parser)) words.push(word);
-    } else if (peek(parser) === 'do' || take(parser, /;/y)) unsupported(parser, 'for without in', LOOP);
-    else unexpected(parser);
-  } else if (take(parser, /\(\([^\n]*?\)\)[ \t]*/y)) unsupported(parser, 'for ((...))', LOOP);
-  else unexpected(parser);
-  take(parser, /;/y);
+function readIf(parser: Parser): Command {
+  const condition = readBlockWithEnd(parser, 'then');
+  const node = { ...BARE, type: 'if', condition, body: readBlock(parser, 'elif', 'else', 'fi') } as const;
+  if (takeKeyword(parser, 'elif')) return { ...node, otherwise: nested(parser, () => readIf(parser)) };
+  if (takeKeyword(parser, 'else')) return { ...node, otherwise: readBlockWithEnd(parser, 'fi') };
+  takeKeyword(parser, 'fi');
+  return node;
+}
+
+function readCase(parser: Parser): Command {
+  const words = [expectWord(parser)];
+  const bodies: Node[] = [];
   expectMore(parser);
-  if (peek(parser) !== 'do') unexpected(parser);
-  parser.at += 'do'.length;
-  const body = readUntil(parser, 'done');
-  return { immutable: true, type: 'for', name: name ?? '', words, body, redirects: readRedirects(parser) };
+  if (!takeKeyword(parser, 'in')) unexpected(parser);
+  for (expectMore(parser); !takeKeyword(parser, 'esac'); expectMore(parser)) {
+    take(parser, /\(/y);
+    do words.push(expectWord(parser));
+    while (take(parser, /[ \t]*\|/y));
+    if (!take(parser, /[ \t]*\)/y)) unexpected(parser);
+    const body = nested(parser, () => readList(parser, [';;', 'esac']));
+    while (bodies.length < words.length - 1) bodies.push(body);
+    takeKeyword(parser, ';;');
+  }
+  return { ...BARE, type: 'case', words, bodies };
+}
+
+function readFor(parser: Parser): Command {
+  skipBlanks(parser);
+  if (take(parser, /\(\(/y))
+    return { ...BARE, type: 'while', isUntil: false, ...readCounter(parser), body: readDo(parser) };
+  const name = take(parser, /[A-Za-z_]\w*/y) ?? unexpected(parser);
+  const words: Word[] = [];
+  expectMore(parser);
+  if (!takeKeyword(parser, 'in')) words.push([{ type: 'variable', name: '@', quoted: true }]);
+  else for (let word = nextWord(parser); word.length > 0; word = nextWord(parser)) words.push(word);
+  return { ...BARE, type: 'for', name, words, body: readDo(parser) };
+}
+
+function readDo(parser: Parser): Node {
+  take(parser, /[ \t]*;/y);
+  expectMore(parser);
+  return takeKeyword(parser, 'do') ? readUntil(parser, 'done') : unexpected(parser);
+}
+
+function expectWord(parser: Parser): Word {
+  const word = nextWord(parser);
+  return word.length > 0 ? word : unexpected(parser);
 }
 
 function nextWord(parser: Parser): Word {
@@ -254,8 +304,7 @@ function readRedirects(parser: Parser): Redirect[] {
     const sign = take(parser, /&>>?|\d{0,9}(?:<<[<-]?|>>|>&|[<>])/y);
     if (sign === null) return redirects;
     const start = parser.at;
-    const word = nextWord(parser);
-    if (word.length === 0) unexpected(parser);
+    const word = expectWord(parser);
     redirects.push(...redirectsOf(parser, sign, word, parser.text.slice(start, parser.at)));
   }
 }

@@ -4,7 +4,8 @@ import { execute } from '../programs';
 import { expandBraces } from './braces';
 import { addJob, assign, guarded, resume, say, scopeOf } from './context';
 import type { Context } from './context';
-import { addFields, joined, substitutionsIn } from './expand';
+import { goOn } from './control';
+import { addFields, joined, patternOf, substitutionsIn } from './expand';
 import type { Expander } from './expand';
 import { enter, enterSubshell, isTested, leave, leaveShell, scriptOf } from './frames';
 import { copyScope } from './job';
@@ -41,7 +42,9 @@ function step(context: Context, frame: Frame): void {
     }
     case 'pipe': {
       const stage = node.stages[frame.at];
-      if (stage === undefined) return finish(context, frame);
+      const { status, failsPipes } = scopeOf(context);
+      if (frame.at > 0 && status !== 0) frame.statuses.push(status);
+      if (stage === undefined) return finish(context, frame, failsPipes ? frame.statuses.at(-1) : status);
       const input = frame.at === 0 ? streams.input : job.buffers.length - 1;
       const isLast = (frame.at += 1) === node.stages.length;
       const output = isLast ? streams.output : ({ to: 'buffer', index: job.buffers.push('') - 1 } as const);
@@ -50,8 +53,13 @@ function step(context: Context, frame: Frame): void {
     case 'background':
       startInBackground(context, node.body, streams);
       return leave(context, frame, 0);
+    case 'not':
+      if (frame.at++ === 0) return enter(job, node.body, streams);
+      return leave(context, frame, Number(scopeOf(context).status === 0));
     default:
-      return frame.values ? goOn(context, frame, node, frame.values.all) : expand(context, frame, node);
+      if (frame.values === null) return expand(context, frame, node);
+      if (node.type === 'simple' || node.type === 'subshell') return finish(context, frame);
+      return goOn(context, frame, node, frame.values.all);
   }
 }
 
@@ -80,7 +88,10 @@ function expand(context: Context, frame: Frame, command: Command): void {
   const lastStatus = substitutions.length > 0 ? scopeOf(context).status : 0;
   scopeOf(context).status = frame.statuses[0] ?? 0;
   const expander = { ...context, outputs: outputsOf(context, frame, job.buffers.splice(frame.buffers)) };
-  const values = valuesOf(expander, words);
+  const values =
+    command.type === 'case'
+      ? words.map((word, i) => (i === 0 ? joined : patternOf)(expander, word))
+      : valuesOf(expander, words);
   const assignments = command.type === 'simple' ? command.assignments : [];
   for (const { name, value } of assignments) {
     if (values.length > 0)
@@ -91,8 +102,9 @@ function expand(context: Context, frame: Frame, command: Command): void {
   if (streams === null) return finish(context, frame, 1);
   Object.assign(frame, { streams, at: 0, expansion: null, values: { immutable: true, all: values } });
   if (command.type === 'subshell') return enterSubshell(context, command.body, streams);
-  if (values.length === 0) return finish(context, frame, command.type === 'for' ? 0 : lastStatus);
-  if (command.type === 'simple') execute(context, values, streams);
+  if (command.type !== 'simple') return;
+  if (values.length === 0) finish(context, frame, lastStatus);
+  else execute(context, values, streams);
 }
 
 /** $? follows the substitutions as their outputs are used, from left to right. */
@@ -107,21 +119,13 @@ function* outputsOf(
   }
 }
 
-function goOn(context: Context, frame: Frame, command: Command, values: readonly string[]): void {
-  const value = values[frame.at++];
-  if (command.type !== 'for') return finish(context, frame);
-  if (value === undefined) return leave(context, frame);
-  assign(context, command.name, value);
-  enter(context.job, command.body, frame.streams);
-}
-
 const mayRun = (word: Word): boolean => word.some(({ type }) => type !== 'text');
 
 function expansionOf(job: ShellJob, command: Command): Expansion {
   spend(job, STEPS_PER_COMMAND);
   const words: Word[] = [];
   for (const word of command.words) {
-    for (const each of expandBraces(word, job)) words.push(each);
+    for (const each of command.type === 'case' ? [word] : expandBraces(word, job)) words.push(each);
     checkWords(words.length);
   }
   const assigned = command.type === 'simple' ? command.assignments.map(({ value }) => value) : [];

@@ -2,7 +2,7 @@
 // Boundary: byte strings. parse.ts reads what stands between words, and passes in how to read a substitution.
 import { limits, refuse } from './limits';
 import { literal, plain } from './syntax';
-import type { Node, Part, Word } from './syntax';
+import type { Default, Node, Part, Word } from './syntax';
 
 export interface Scanner {
   readonly text: string;
@@ -33,6 +33,11 @@ export function take(scanner: Scanner, pattern: RegExp): string | null {
 
 export function unsupported(scanner: Scanner, what: string, instead: string): void {
   scanner.refusal ??= `sh: ${what} is not supported. ${instead}`;
+}
+
+export function unexpected(scanner: Scanner): never {
+  const token = take(scanner, /&&|\|\||;;|[;&|()<>]|[^ \t\n;&|()<>]{1,40}/y) ?? 'newline';
+  return refuse(scanner.refusal ?? `sh: syntax error near unexpected token \`${token}'`);
 }
 
 export function nested<T>(scanner: Scanner, read: () => T): T {
@@ -102,6 +107,14 @@ function readExpansion(scanner: Scanner, quoted: boolean): Part | null {
     take(scanner, /\$(?:[A-Za-z_]\w*|[\d?!#@*])/y)?.slice(1) ??
     take(scanner, /\$\{(?:[A-Za-z_]\w*|\d+|[?!#@*])\}/y)?.slice(2, -1);
   if (name !== undefined) return { type: 'variable', name, quoted };
+  if (take(scanner, /\$\{BASH_SOURCE\[0\]\}/y)) return { type: 'variable', name: 'BASH_SOURCE', quoted };
+  const start = take(scanner, /\$\{(?:[A-Za-z_]\w*|\d+):?[-=]/y);
+  if (start !== null) {
+    const at = start.search(/[-:=]/);
+    const word = nested(scanner, () => readDefault(scanner, quoted));
+    const otherwise = { how: start.slice(at) as Default['how'], word };
+    return { type: 'variable', name: start.slice(2, at), otherwise, quoted };
+  }
   const other = take(
     scanner,
     quoted ? /\$(?:\{[^}\n]{0,40}\}?|[[$-])/y : /\$(?:\{[^}\n]{0,40}\}?|[[$-]|(?=['"]))/y,
@@ -111,6 +124,21 @@ function readExpansion(scanner: Scanner, quoted: boolean): Part | null {
   return literal('');
 }
 
+/** The rest of ${NAME:-…}. */
+function readDefault(scanner: Scanner, quoted: boolean): Word {
+  const parts: Part[] = [];
+  while (!take(scanner, /\}/y)) {
+    if (take(scanner, /"/y)) for (const part of readQuoted(scanner, '"')) parts.push(part);
+    else if (!quoted && scanner.text[scanner.at] === "'")
+      parts.push(literal(closed(scanner, /'[^']*'/y).slice(1, -1)));
+    else
+      parts.push(
+        readExpansion(scanner, true) ?? { type: 'text', text: closed(scanner, /[^][^}"'$`]*/y), quoted },
+      );
+  }
+  return parts;
+}
+
 function readBackticks(scanner: Scanner, quoted: boolean): Node {
   let text = '';
   while (!take(scanner, /`/y))
@@ -118,7 +146,7 @@ function readBackticks(scanner: Scanner, quoted: boolean): Node {
   return scanner.readInner(scanner, text);
 }
 
-function readArithmetic(scanner: Scanner): Word {
+export function readArithmetic(scanner: Scanner): Word {
   const parts: Part[] = [];
   for (let open = 0; open > 0 || !take(scanner, /\)\)/y);) {
     const part = readExpansion(scanner, true) ?? literal(closed(scanner, /[()]|[^][^()$`]*/y));

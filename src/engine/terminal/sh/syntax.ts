@@ -4,13 +4,20 @@
 /** A quoted part is not split into words, and has no patterns or braces. */
 export type Part = { readonly quoted: boolean } & (
   | { readonly type: 'text'; readonly text: string }
-  | { readonly type: 'variable'; readonly name: string }
+  /** `otherwise` is what follows in ${NAME:-…}. */
+  | { readonly type: 'variable'; readonly name: string; readonly otherwise?: Default }
   /** $(…) and `…` */
   | { readonly type: 'output'; readonly body: Node }
   | { readonly type: 'arithmetic'; readonly parts: Word }
 );
 
 export type Word = readonly Part[];
+
+export interface Default {
+  /** With the colon, an empty value counts as none. With =, the variable is set. */
+  readonly how: '-' | ':-' | '=' | ':=';
+  readonly word: Word;
+}
 
 export interface Redirect {
   /** 0 is the input, 1 the output, 2 the errors. */
@@ -33,7 +40,22 @@ export type Command = {
   | { readonly type: 'simple'; readonly assignments: readonly Assignment[] }
   | { readonly type: 'for'; readonly name: string; readonly body: Node }
   | { readonly type: 'subshell'; readonly body: Node }
+  | { readonly type: 'group'; readonly body: Node }
+  /** `elif` is another `if` in `otherwise`. */
+  | { readonly type: 'if'; readonly condition: Node; readonly body: Node; readonly otherwise?: Node }
+  /** `first` is the condition of the first round, which differs only in for ((…)). */
+  | {
+      readonly type: 'while';
+      readonly isUntil: boolean;
+      readonly first: Node;
+      readonly condition: Node;
+      readonly body: Node;
+    }
+  /** The words are the subject and then the patterns. Each pattern has a body. */
+  | { readonly type: 'case'; readonly bodies: readonly Node[] }
 );
+
+export type Compound = Exclude<Command, { readonly type: 'simple' | 'subshell' }>;
 
 /** `after`: it runs only if the status so far is this, as after && and ||. */
 export interface Item {
@@ -45,7 +67,19 @@ export type Node =
   | Command
   | { readonly immutable: true; readonly type: 'list'; readonly items: readonly Item[] }
   | { readonly immutable: true; readonly type: 'pipe'; readonly stages: readonly Node[] }
-  | { readonly immutable: true; readonly type: 'background'; readonly body: Node };
+  | { readonly immutable: true; readonly type: 'background' | 'not'; readonly body: Node };
+
+/** A command without words and redirections. */
+export const BARE = { immutable: true, words: [], redirects: [] } as const;
+
+export const listOf = (items: readonly Item[]): Node => ({ immutable: true, type: 'list', items });
+
+export const simple = (words: readonly Word[], assignments: readonly Assignment[] = []): Node => ({
+  ...BARE,
+  type: 'simple',
+  words,
+  assignments,
+});
 
 export const plain = (text: string): Part => ({ type: 'text', text, quoted: false });
 export const literal = (text: string): Part => ({ type: 'text', text, quoted: true });
