@@ -40,7 +40,7 @@ const publicFiles = [
 /** Outside the engine, a folder imports only those before it in this list. */
 const portable = ['runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
 /** The audit stands on the playground. Of the page, only the panels may import it. */
-const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report'].map(
+const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report', 'logs'].map(
   (name) => `audit/${name}`,
 );
 const web = [

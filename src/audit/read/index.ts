@@ -1,6 +1,6 @@
 // What this folder exports: the deployment that is read from what its servers print.
 // Boundary: nothing else of this folder is imported from outside.
-export { isTopology } from './beginning';
+export { isLog, isTopology, MOST_LOG_BYTES, readLogOrText } from './beginning';
 export { isSameDeployment, laterNames } from './sameDeployment';
 export { withLaterText } from './supersede';
 export { withoutSecrets } from './secrets';

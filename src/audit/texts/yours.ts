@@ -30,6 +30,7 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
     readonly losses: string;
     readonly findings: string;
     readonly home: string;
+    readonly logs: string;
   };
 
   /** The two lines in the middle of the ring. */

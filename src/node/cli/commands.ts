@@ -47,8 +47,8 @@ export const commands = {
   },
   figure: {
     usage: ['FILE --out NAME.svg [options]'],
-    help: 'Draws a transcript, a saved run or a link as an SVG, still or moving. FILE may be - for standard input, or the link itself.',
-    files: 1,
+    help: 'Draws a transcript, a saved run or a link as an SVG, still or moving. FILE may be - for standard input, or the link itself. Logs, in one file or many, become a sequence diagram.',
+    files: 'any',
     options: {
       out: {
         value: 'NAME.svg',
@@ -139,7 +139,7 @@ export const commands = {
   },
   audit: {
     usage: ['FILE … [options]', 'redis://HOST:PORT [FILE …] [options]'],
-    help: 'Says whether your own deployment is down, which loss would stop it, and how to fix that. FILE may be - for standard input.',
+    help: 'Says whether your own deployment is down, which loss would stop it, and how to fix that. Of logs, it tells what happened. FILE may be - for standard input.',
     files: 'any',
     options: {
       'fail-on': {

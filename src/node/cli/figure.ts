@@ -1,6 +1,8 @@
-// `hashslot figure`: a run in, an SVG out, and the code that puts it into a page.
+// `hashslot figure`: a run or logs in, an SVG out, and the code that puts it into a page.
 // Boundary: arguments, files and streams; src/export/figure draws.
 import { basename } from 'node:path';
+import type { Story } from '../../audit/logs';
+import { pictureOf } from '../../audit/logs/picture';
 import {
   figureOf,
   figureThemes,
@@ -23,9 +25,11 @@ import type { Mark } from '../../runs/transcript';
 import { figureMistakes } from '../../scene/figureMistakes';
 import { figureInputOf } from './figureInput';
 import type { FigureInput } from './figureInput';
-import { UsageError } from './options';
+import { checkSizes, logOrTextIn, logsIn } from './logs';
+import { expectFiles, UsageError } from './options';
 import type { Arguments } from './options';
 import { mustBeWritable, save, warn } from './output';
+import { isLink } from './runInput';
 
 const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
   nodes: `a moving figure has at most ${movingLimits.nodes} servers and sentinels; leave out --animate`,
@@ -33,7 +37,9 @@ const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
   kilobytes: `a moving figure has at most ${movingLimits.kilobytes} kB; choose a part of the run with --from and --at`,
 };
 
-export async function figure({ files: [file = '-'], flags, values }: Arguments): Promise<number> {
+export async function figure(args: Arguments): Promise<number> {
+  const { files, flags, values } = args;
+  if (files.length === 0) expectFiles(files, 1);
   const out = values.get('out');
   if (out === undefined) throw new UsageError('--out NAME.svg is missing; see hashslot figure --help');
   const isMermaid = /\.mmd$/i.test(out);
@@ -54,7 +60,8 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
   if (isMermaid && site !== null)
     throw new UsageError('--site prints code for a picture, so it needs an .svg');
   mustBeWritable(out);
-  const input = await figureInputOf(file, values.get('encoding'));
+  const input = await inputOf(args);
+  if ('outcomes' in input) return figureOfLogs(input, out, args);
   const { run, marks = [] } = input;
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
@@ -75,6 +82,27 @@ export async function figure({ files: [file = '-'], flags, values }: Arguments):
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
   save(out, (isMermaid && made.mermaid) || made.svg);
   if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
+  return 0;
+}
+
+async function inputOf({ files, values }: Arguments): Promise<FigureInput | Story> {
+  const encoding = values.get('encoding');
+  checkSizes(files);
+  const inputs = files.some(isLink) ? [] : files.map((file) => logOrTextIn(file, encoding));
+  const { story } = logsIn(inputs);
+  if (story) return story;
+  expectFiles(files, 1);
+  return figureInputOf(files[0] ?? '-', encoding, inputs[0]);
+}
+
+function figureOfLogs(story: Story, out: string, { flags, values }: Arguments): number {
+  const known = ['out', 'lang', 'theme', 'width', 'headline', 'encoding'];
+  const other = [...flags, ...values.keys()].find((name) => !known.includes(name));
+  if (other !== undefined) throw new UsageError(`--${other} needs a run; logs become one sequence diagram`);
+  if (!/\.svg$/i.test(out)) throw new UsageError('the picture of logs needs an .svg');
+  const language = choice(values, 'lang', languageCodes) ?? 'en';
+  const [theme, width] = [choice(values, 'theme', figureThemes), widthIn(values.get('width'))];
+  save(out, pictureOf(story, { language, theme, width, headline: values.get('headline') }));
   return 0;
 }
 

@@ -28,8 +28,8 @@ export interface FigureInput {
   readonly follow?: string | null;
 }
 
-export async function figureInputOf(file: string, encoding?: string): Promise<FigureInput> {
-  const { saved, follow = null, ...input } = await runInputOf(file, encoding);
+export async function figureInputOf(file: string, encoding?: string, read?: Input): Promise<FigureInput> {
+  const { saved, follow = null, ...input } = await runInputOf(file, encoding, read);
   if (!saved) return ofTranscript(input);
   checkSavedHash(input.name, saved);
   return { run: saved, follow };

@@ -8,6 +8,8 @@ export interface Input {
   /** As messages name it. */
   readonly name: string;
   readonly text: string;
+  /** If lines were taken out: the number that each of the others had. */
+  readonly numbers?: readonly number[];
 }
 
 /** `-` is standard input. */

@@ -23,9 +23,11 @@ export interface RunInput extends Input {
 /** What stands before a link, and the link. Mail may have broken it into lines. */
 const LINK = /^\s*(?:\S*#|)([djl]\d+(?::|%(?:25)*3a)[^]*)$/i;
 
-/** `file` may be the link itself. */
-export async function runInputOf(file: string, encoding?: string): Promise<RunInput> {
-  const input = LINK.test(file) ? { name: 'the link', text: file } : textIn(file, encoding);
+export const isLink = (file: string): boolean => LINK.test(file);
+
+/** `file` may be the link itself. `read` is its text, if that has been read already. */
+export async function runInputOf(file: string, encoding?: string, read?: Input): Promise<RunInput> {
+  const input = isLink(file) ? { name: 'the link', text: file } : (read ?? textIn(file, encoding));
   const { name } = input;
   const text = unfenced(input.text);
   const [, options] = text === input.text ? [] : (/^\s*[`~]{3,}\s*hashslot +(\S.*)/m.exec(input.text) ?? []);

@@ -6,7 +6,7 @@ import type { QueryProblem } from '../../runs/share/query';
 import { controls, homeOf, useStore } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { useDrawer } from '../store/drawer';
+import { useDrawer, useWide } from '../store/drawer';
 import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
@@ -60,6 +60,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
+  const isWide = useWide();
   const isBehind = useBehind(() => '') !== null;
   const isComputing = useComputing() !== null;
   const hasPrograms = useHasPrograms();
@@ -82,6 +83,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-computing={isComputing}
       data-programs={hasPrograms}
       data-drawer={isDrawerOpen}
+      data-wide={isWide}
       data-presenting={presenting}
       data-view={view}
       style={{ '--chosen': `${width}px` } as CSSProperties}

@@ -4,3 +4,6 @@ import { create } from 'zustand';
 export const useDrawer = create<boolean>()(() => false);
 
 export const setDrawer = (isOpen: boolean): void => useDrawer.setState(isOpen, true);
+
+/** Whether the panel covers the stage, on every screen. */
+export const useWide = create<boolean>()(() => false);

@@ -25,7 +25,7 @@ export const yours: YoursTexts = {
   lead: 'Paste what your own servers say, and see what each loss would do. Nothing leaves this page.',
   field: 'Output of your servers',
   understood:
-    'CLUSTER NODES, SHARDS or SLOTS, redis-cli --cluster check, INFO, SENTINEL masters, replicas or sentinels, CONFIG GET, the .conf files, kubectl get pods -o wide and get nodes. Several at once make one picture.',
+    'CLUSTER NODES, SHARDS or SLOTS, redis-cli --cluster check, INFO, SENTINEL masters, replicas or sentinels, CONFIG GET, the .conf files, kubectl get pods -o wide and get nodes, or logs. Several at once make one picture.',
   read: 'Show my cluster',
   example: 'Try an example',
   file: 'Open a file …',
@@ -33,7 +33,7 @@ export const yours: YoursTexts = {
     if (refusal.why === 'tooLarge') return `That is more than ${number(refusal.limit / 1_048_576)} MiB.`;
     if (refusal.why === 'tooLong') return `That is more than ${number(refusal.limit)} lines.`;
     if (refusal.why === 'log')
-      return 'This is a log. It says what happened, not which servers there are. Paste the output of CLUSTER NODES, or of SENTINEL masters, replicas and sentinels, or of INFO.';
+      return 'This log is in a form that cannot be read. Paste whole lines of Redis 5 or later, or the output of CLUSTER NODES, or of SENTINEL masters, replicas and sentinels, or of INFO.';
     if (refusal.why === 'denied')
       return 'The server refused the command: it wants a password, or a user who may run it. Run redis-cli again with --askpass, and with --user if you have one.';
     if (refusal.why === 'twoClusters')
@@ -77,6 +77,7 @@ export const yours: YoursTexts = {
     losses: 'What if',
     findings: 'Findings',
     home: 'Take it home',
+    logs: 'Logs',
   },
   centre: (loss, fault) => ({
     title: 'what if',

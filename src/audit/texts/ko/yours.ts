@@ -26,7 +26,7 @@ export const yours: YoursTexts = {
   lead: '서버의 출력을 붙여 넣으면 장애가 났을 때 어떻게 되는지 보여 줍니다. 붙여 넣은 내용은 이 페이지 밖으로 나가지 않습니다.',
   field: '서버의 출력',
   understood:
-    'CLUSTER NODES·SHARDS·SLOTS, redis-cli --cluster check, INFO, SENTINEL masters·replicas·sentinels, CONFIG GET, .conf 파일, kubectl get pods -o wide, kubectl get nodes. 여러 개를 한꺼번에 붙여 넣어도 됩니다.',
+    'CLUSTER NODES·SHARDS·SLOTS, redis-cli --cluster check, INFO, SENTINEL masters·replicas·sentinels, CONFIG GET, .conf 파일, kubectl get pods -o wide, kubectl get nodes, 로그. 여러 개를 한꺼번에 붙여 넣어도 됩니다.',
   read: '클러스터 보기',
   example: '예제로 해 보기',
   file: '파일 열기…',
@@ -34,7 +34,7 @@ export const yours: YoursTexts = {
     if (refusal.why === 'tooLarge') return `${number(refusal.limit / 1_048_576)}MiB보다 큽니다.`;
     if (refusal.why === 'tooLong') return `${number(refusal.limit)}줄보다 깁니다.`;
     if (refusal.why === 'log')
-      return '붙여 넣은 내용은 로그입니다. 로그로는 서버 구성을 알 수 없습니다. CLUSTER NODES의 출력, SENTINEL masters·replicas·sentinels의 출력 또는 INFO의 출력을 붙여 넣으세요.';
+      return '읽을 수 없는 형식의 로그입니다. Redis 5 이상의 로그 원문, CLUSTER NODES의 출력, SENTINEL masters·replicas·sentinels의 출력 또는 INFO의 출력을 붙여 넣으세요.';
     if (refusal.why === 'denied')
       return '서버가 명령을 거부했습니다. 비밀번호나 권한이 있는 사용자가 필요합니다. redis-cli에 --askpass를, 사용자가 있다면 --user도 붙여 다시 실행하세요.';
     if (refusal.why === 'twoClusters')
@@ -78,6 +78,7 @@ export const yours: YoursTexts = {
     losses: '장애 예측',
     findings: '점검 결과',
     home: '내보내기',
+    logs: '로그',
   },
   centre: (loss, fault) => ({
     title: '만약',

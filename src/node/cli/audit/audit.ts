@@ -4,17 +4,23 @@ import { resolve } from 'node:path';
 import { auditOf } from '../../../audit/verdict';
 import { planFix } from '../../../audit/fix';
 import { fixScript } from '../../../audit/fix/script/script';
+import type { Story } from '../../../audit/logs';
+import { logsIn } from '../logs';
 import { parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
 import { mustBeWritable, printable, save, warn } from '../output';
-import { NoModelError, readReported } from '../reported/read';
+import { answersIn } from '../reported/answers';
+import { NoModelError, readInputs, reportedIn } from '../reported/read';
+import type { Reported } from '../reported/read';
 import { howToApply } from './apply';
 import { gateOf, thresholdIn } from './gate';
 import type { Threshold } from './gate';
+import { besideLogs, logsOf, printLogs } from './logs';
 import { reportOf, withAdviceOnce } from './report';
+import type { Report } from './report';
 import { printReport } from './text';
 import { measure, usualRuns } from './trials';
-import { reportWithoutModel } from './unmodelled';
+import { reportOfLogs, reportWithoutModel } from './unmodelled';
 
 export async function audit(args: Arguments): Promise<number> {
   const { files, flags, values } = args;
@@ -27,36 +33,50 @@ export async function audit(args: Arguments): Promise<number> {
       throw new UsageError(`--script would overwrite ${script}, which is to be read`);
     mustBeWritable(script);
   }
-  const reported = await readReported(files, args).catch((error: unknown) => {
-    if (error instanceof NoModelError) return error;
-    throw error;
-  });
-  if (reported instanceof NoModelError) return auditWithoutModel(reported, threshold, flags.has('json'));
+  const answers = answersIn(args);
+  const { inputs, refused } = await readInputs(files, args);
+  const { story, state } = logsIn(inputs);
+  const output = { story, isJson: flags.has('json') };
+  if (story && state.length === 0) return print(reportOfLogs(story), '', output);
+  let reported: Reported;
+  try {
+    reported = { ...reportedIn(state, answers), refused };
+  } catch (error) {
+    if (!(error instanceof NoModelError)) throw error;
+    return auditWithoutModel(error, threshold, output);
+  }
   const { model } = reported;
   const audited = auditOf(model);
   const results = await measure(audited, count ?? usualRuns(model));
   const fix = planFix(model);
-  const gate = gateOf(reported, audited, results, threshold);
-  const report = reportOf({ reported, audit: audited, results, fix, gate });
+  const gate = besideLogs(gateOf(reported, audited, results, threshold), story);
+  const report = reportOf({ reported, audit: audited, results, fix, gate, story });
   const howTo = script === undefined ? undefined : howToApply(script, fix, args);
-  process.stdout.write(
-    flags.has('json')
-      ? `${JSON.stringify(report)}\n`
-      : printable(printReport(withAdviceOnce(report, audited), howTo)),
-  );
+  const code = print(report, printReport(withAdviceOnce(report, audited), howTo), output);
   if (script !== undefined) save(script, fixScript(model, fix));
-  warn([
-    ...gate.failures.map((failure) => `failed: ${failure}`),
-    ...gate.notJudged.map((gap) => `not judged: ${gap}`),
-  ]);
-  return gate.exitCode;
+  return code;
 }
 
-function auditWithoutModel(error: NoModelError, threshold: Threshold, isJson: boolean): number {
-  const report = reportWithoutModel(error, threshold);
-  if (!report) throw error;
-  const { title, text } = report.verdict;
-  process.stdout.write(isJson ? `${JSON.stringify(report)}\n` : printable(`${title}.\n${text}\n`));
-  warn([`failed: ${title}`]);
+interface Output {
+  readonly story: Story | null;
+  readonly isJson: boolean;
+}
+
+/** `text` is what a person reads about the present state. Returns the exit code. */
+function print(report: Report, text: string, { story, isJson }: Output): number {
+  const told = story ? `${text === '' ? '' : '\nLogs\n\n'}${printLogs(story)}` : '';
+  const logs = report.logs ?? (story && logsOf(story));
+  process.stdout.write(isJson ? `${JSON.stringify({ ...report, logs })}\n` : printable(text + told));
+  warn([
+    ...report.failures.map((failure) => `failed: ${failure}`),
+    ...report.notJudged.map((gap) => `not judged: ${gap}`),
+  ]);
   return report.exitCode;
+}
+
+function auditWithoutModel(error: NoModelError, threshold: Threshold, output: Output): number {
+  const report = reportWithoutModel(error, threshold);
+  if (report) return print(report, `${report.verdict.title}.\n${report.verdict.text}\n`, output);
+  if (!output.story) throw error;
+  return print(reportOfLogs(output.story, error.message), '', output);
 }

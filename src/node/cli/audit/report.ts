@@ -7,6 +7,10 @@ import { endOf } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { findingsOf } from '../../../audit/findings/findings';
 import type { Finding, CommandStep } from '../../../audit/findings/findings';
+import { logTexts, withLoggedReasons } from '../../../audit/logs';
+import type { Story } from '../../../audit/logs';
+import type { FindingTexts } from '../../../audit/texts/findings';
+import { logsOf } from './logs';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../audit/texts/en/findings';
 import { yours } from '../../../audit/texts/en/yours';
@@ -26,13 +30,15 @@ interface Parts {
   readonly results: readonly LossResult[];
   readonly fix: Fix;
   readonly gate: Gate;
+  readonly story?: Story | null;
 }
 
 export type Report = ReturnType<typeof reportOf>;
 
-export function reportOf({ reported, audit, results, fix, gate }: Parts) {
+export function reportOf({ reported, audit, results, fix, gate, story }: Parts) {
   const { model, isPlaced } = audit;
   const { topology } = model;
+  const texts = story ? withLoggedReasons(words, { story, servers: topology.servers }, logTexts.en) : words;
   return {
     format: 'hashslot audit',
     version: 1,
@@ -47,7 +53,7 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
     placed: { hosts: isPlaced.hosts, zones: isPlaced.zones },
     servers: serversOf(model),
     losses: results.map((result) => lossOf(audit, result)),
-    findings: findingsOf(model).map(findingOf),
+    findings: findingsOf(model).map((one) => findingOf(one, texts)),
     fix: fixOf(
       fix,
       results.some((one) => one.loss.of !== 'pair' && isFatal(model, one)),
@@ -56,6 +62,7 @@ export function reportOf({ reported, audit, results, fix, gate }: Parts) {
     ignored: model.ignored.map(({ what, name }) => ({ what, name })),
     unread: topology.unread.map(({ line, why }) => ({ place: reported.placeOf(line), why })),
     refused: reported.refused,
+    logs: story ? logsOf(story) : null,
   };
 }
 
@@ -137,11 +144,11 @@ const commandOf = ({ on, address, mayBeDead, argv }: CommandStep) => ({
   argv: argv.map((word) => (word === '""' ? '' : word)), // the quotes are for a person's prompt
 });
 
-function findingOf(finding: Finding) {
-  const { title, cost, todo } = findingText(words, finding);
+function findingOf(finding: Finding, texts: FindingTexts) {
+  const { title, cost, todo } = findingText(texts, finding);
   const { type, severity, commands } = finding;
   const label = words.severities[urgencyOf(finding)];
-  const { afterwards = '' } = findingParts(words, finding);
+  const { afterwards = '' } = findingParts(texts, finding);
   return { type, severity, label, title, text: cost, todo, afterwards, commands: commands.map(commandOf) };
 }
 

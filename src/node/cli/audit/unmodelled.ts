@@ -1,5 +1,7 @@
-// The audit of a text that shows a failure, but not which servers there are: CLUSTER INFO alone, or a file with which no server starts.
+// The audit of a text that shows a failure, but not which servers there are: CLUSTER INFO alone, or a file with which no server starts, or logs.
 // Boundary: the same fields as every report, with empty lists.
+import { logTexts, textOf, titleOf } from '../../../audit/logs';
+import type { Story } from '../../../audit/logs';
 import { bareMasters, failsNow } from '../../../audit/read';
 import { yours } from '../../../audit/texts/en/yours';
 import type { NoModelError } from '../reported/read';
@@ -20,17 +22,29 @@ export function reportWithoutModel(error: NoModelError, threshold: Threshold): R
   if (type === null) return null;
   const { deployment, managed } = error.topology;
   const [title = '', ...rest] = yours.noModel(error.refusal, error.place).split('. ');
+  return { ...bare({ type, title, text: rest.join('. '), guess: false }, deployment), managed };
+}
+
+/** Logs never show that all is well now. `gap` says why the other texts did not help. */
+export function reportOfLogs({ outcomes: [first], deployment, isOpen }: Story, gap?: string): Report {
+  const [title, text] = [titleOf(first, logTexts.en), textOf(first, logTexts.en)];
+  const report = bare({ type: 'unexplained', title, text, guess: false }, deployment);
+  if (isOpen) return { ...report, notJudged: gap === undefined ? [] : [gap] };
+  return { ...report, exitCode: 3, failures: [], notJudged: [gap ?? logTexts.en.page.onlyLogs] };
+}
+
+function bare(verdict: Report['verdict'], deployment: Report['deployment']): Report {
   return {
     format: 'hashslot audit',
     version: 1,
     by: maker,
     rules: '',
     deployment,
-    managed,
+    managed: null,
     exitCode: 1,
-    failures: [title],
+    failures: [verdict.title],
     notJudged: [],
-    verdict: { type, title, text: rest.join('. '), guess: false },
+    verdict,
     placed: { hosts: false, zones: false },
     servers: [],
     losses: [],
@@ -40,5 +54,6 @@ export function reportWithoutModel(error: NoModelError, threshold: Threshold): R
     ignored: [],
     unread: [],
     refused: [],
+    logs: null,
   };
 }

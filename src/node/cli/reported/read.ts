@@ -6,10 +6,10 @@ import type { Model, NoModel } from '../../../audit/verdict';
 import { readTopology } from '../../../audit/read';
 import type { NoTopology, Topology } from '../../../audit/read';
 import { yours } from '../../../audit/texts/en/yours';
-import { textIn } from '../input';
 import type { Input } from '../input';
 import { readLive } from '../live/live';
 import { connectionOptions, isAddress, placeIn } from '../live/place';
+import { checkSizes, logOrTextIn } from '../logs';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
 import { answersIn, checkAnswers } from './answers';
@@ -41,6 +41,11 @@ export class NoModelError extends UsageError {
 /** Each source is a file, `-` or the address of a server. */
 export async function readReported(sources: readonly string[], args: Arguments): Promise<Reported> {
   const answers = answersIn(args);
+  const { inputs, refused } = await readInputs(sources, args);
+  return { ...reportedIn(inputs, answers), refused };
+}
+
+export async function readInputs(sources: readonly string[], args: Arguments) {
   const bare = sources.find(
     (source) => /^(?:[\w.-]+|\[[\da-f:]+\]):\d{1,5}$/i.test(source) && !existsSync(source),
   );
@@ -49,6 +54,7 @@ export async function readReported(sources: readonly string[], args: Arguments):
   if (unused && !sources.some(isAddress))
     throw new UsageError(`--${unused} needs an address such as redis://host:6379`);
   if (sources.filter(isAddress).length > 1) throw new UsageError('give the address of one server only');
+  checkSizes(sources);
   const inputs: Input[] = [];
   const refused: string[] = [];
   for (const source of sources)
@@ -56,8 +62,8 @@ export async function readReported(sources: readonly string[], args: Arguments):
       const printed = await readLive(placeIn(source, args));
       inputs.push(printed);
       refused.push(...printed.refused);
-    } else inputs.push(textIn(source, args.values.get('encoding')));
-  return { ...reportedIn(inputs, answers), refused };
+    } else inputs.push(logOrTextIn(source, args.values.get('encoding')));
+  return { inputs, refused };
 }
 
 export function reportedIn(inputs: readonly Input[], answers: Model['answers']): Reported {
@@ -70,7 +76,8 @@ export function reportedIn(inputs: readonly Input[], answers: Model['answers']):
   function placeOf(line: number, index = 0): string {
     const length = lengths[index] ?? Infinity;
     if (line > length) return placeOf(line - length, index + 1);
-    return inputs.length > 1 ? `line ${line} of ${inputs[index]?.name}` : `line ${line}`;
+    const number = inputs[index]?.numbers?.[line - 1] ?? line;
+    return inputs.length > 1 ? `line ${number} of ${inputs[index]?.name}` : `line ${number}`;
   }
   const model = modelOf(topology, answers);
   if ('why' in model)

@@ -25,8 +25,8 @@ export function DropTarget() {
     on('drop', (event) => {
       event.preventDefault();
       setHeld(false);
-      const file = event.dataTransfer?.files[0];
-      if (file) void openFile(file);
+      const [file, ...others] = event.dataTransfer?.files ?? [];
+      if (file) void openFile(file, others);
     });
     const paste = (event: ClipboardEvent) => {
       const text = pasted(event);

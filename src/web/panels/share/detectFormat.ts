@@ -9,7 +9,7 @@ import {
   unfenced,
 } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
-import { isTopology } from '../../../audit/read';
+import { isLog, isTopology } from '../../../audit/read';
 import { readLessonLink, readLink } from '../../../runs/share/codec';
 import { readFile } from '../../../runs/share/file';
 import { isLessonLink } from '../../../runs/share/query';
@@ -37,6 +37,19 @@ function isLesson(whole: string): boolean {
   // The output of servers may have a title, too: # cache-0 (10.0.0.1:6379)
   const hasWorld = /^(?:cluster|standalone|replication|sentinel)(?: +[\w-]+=|\r?$)/m.test(text);
   return hasWorld || /min|분/i.test(minutes ?? '') || !isTopology(text);
+}
+
+const LOG_BEGINNING = 50_000;
+
+export const hasLog = (text: string): boolean => isLog(text) && !isLesson(text.slice(0, LOG_BEGINNING));
+
+/** By its beginning, since a log may be far larger than any other file. */
+export async function isLogFile(file: File): Promise<boolean> {
+  const bytes = await file
+    .slice(0, LOG_BEGINNING)
+    .arrayBuffer()
+    .catch(() => new ArrayBuffer(0));
+  return ['utf-8', 'utf-16le'].some((encoding) => hasLog(new TextDecoder(encoding).decode(bytes)));
 }
 
 /** Whether a pasted text is meant for the page. */

@@ -63,8 +63,10 @@ const formats = () =>
     () => sayMissing(),
   );
 
-/** Opens a file that was chosen or dropped. If it is refused, the page keeps its run. */
-export async function openFile(file: File): Promise<void> {
+/** Opens a file that was chosen or dropped. If it is refused, the page keeps its run. Only logs come with `others`. */
+export async function openFile(file: File, others: readonly File[] = []): Promise<void> {
+  const areLogs = await Promise.all([file, ...others].map((await formats()).isLogFile));
+  if (areLogs.includes(true)) return openLogs([file, ...others]);
   // One byte more is enough for the refusal.
   const bytes = await file
     .slice(0, limits.transcriptBytes + 1)
@@ -76,7 +78,9 @@ export async function openFile(file: File): Promise<void> {
 
 /** Opens a text that was pasted beside all fields, if it is meant for the page. */
 export async function openPasted(text: string): Promise<void> {
-  if ((await formats()).isMeant(text)) await openBytes('', new TextEncoder().encode(text));
+  const { hasLog, isMeant } = await formats();
+  if (hasLog(text)) await openLogs([text]);
+  else if (isMeant(text)) await openBytes('', new TextEncoder().encode(text));
 }
 
 /** `name` is that of the file, or empty. */
@@ -97,9 +101,19 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   follow(detected.run, 'file');
 }
 
+const yours = () => later(() => import('../yourCluster/controls'), whenMissing('yours'));
+
+async function openLogs(sources: readonly (File | string)[]): Promise<void> {
+  const { readMore, recall, takeLogs } = await yours();
+  recall();
+  controls.show('yours');
+  await takeLogs(sources, readMore);
+}
+
 /** What cannot be read stands in the panel with the reason. */
 async function openReport(text: string): Promise<void> {
-  const { readMore, recall } = await later(() => import('../yourCluster/controls'), whenMissing('yours'));
+  if ((await formats()).hasLog(text)) return openLogs([text]);
+  const { readMore, recall } = await yours();
   recall();
   readMore(text);
   controls.show('yours');

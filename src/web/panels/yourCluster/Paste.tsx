@@ -2,11 +2,11 @@
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import type { NoModel } from '../../../audit/verdict';
+import { isLog } from '../../../audit/read';
 import type { NoTopology } from '../../../audit/read';
 import type { YoursTexts } from '../../../audit/texts/yours';
-import { add, paste, read } from './controls';
+import { add, paste, read, takeLogs } from './controls';
 import { useYours } from './state';
-import { isNotText, readText } from '../../../runs/transcript';
 import { Commands } from './Commands';
 import { example } from './example';
 
@@ -37,11 +37,9 @@ interface ButtonsProps extends Props {
 }
 
 function Buttons({ texts, isMore, isEmpty, show }: ButtonsProps) {
-  const isRead = useYours(({ audit }) => audit !== null);
-  const open = async (file: File | undefined) => {
-    if (!file) return;
-    const found = readText(new Uint8Array(await file.arrayBuffer()));
-    show(isNotText(found) ? '' : found);
+  const isRead = useYours(({ audit, logs }) => audit !== null || logs !== null);
+  const open = async (files: readonly File[]) => {
+    if (files.length > 0) await takeLogs(files, show);
   };
   return (
     <div className="yours-buttons">
@@ -54,7 +52,12 @@ function Buttons({ texts, isMore, isEmpty, show }: ButtonsProps) {
         </button>
       )}
       <label className="yours-file">
-        <input type="file" className="unseen" onChange={(event) => void open(event.target.files?.[0])} />
+        <input
+          type="file"
+          multiple
+          className="unseen"
+          onChange={(event) => void open([...(event.target.files ?? [])])}
+        />
         {texts.file}
       </label>
       {isRead && (
@@ -70,10 +73,11 @@ export function Paste({ texts, isMore }: Props) {
   const before = useYours(({ text }) => text);
   const refused = useYours(({ refusal }) => refusal);
   const [{ text, shown }, setText] = useState(() => fieldOf(isMore ? '' : (refused?.text ?? before)));
-  const show = (wanted: string) => {
+  const showState = (wanted: string) => {
     setText(fieldOf(wanted));
     (isMore ? add : read)(wanted);
   };
+  const show = (wanted: string) => (isLog(wanted) ? void takeLogs([wanted], showState) : showState(wanted));
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     show(text);
@@ -107,7 +111,7 @@ export function Paste({ texts, isMore }: Props) {
           {isNoModel(refused.why) ? texts.noModel(refused.why) : texts.nothing(refused.why)}
         </p>
       )}
-      <Buttons texts={texts} isMore={isMore} isEmpty={text.trim() === ''} show={show} />
+      <Buttons texts={texts} isMore={isMore} isEmpty={text.trim() === ''} show={showState} />
     </form>
   );
 }

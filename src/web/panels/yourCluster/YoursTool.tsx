@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
+import { part } from '../../ui/part';
 import { recall } from './controls';
 import { tabs, useYours } from './state';
 import type { Tab } from './state';
@@ -15,7 +16,9 @@ import { TakeHome } from './TakeHome';
 import { useRoom } from './useRoom';
 import { WhatIf } from './WhatIf';
 
-const parts: Readonly<Record<Tab, (props: { readonly audit: Audit }) => ReactNode>> = {
+const Logs = part(() => import('./Logs').then((loaded) => loaded.Logs));
+
+const parts: Readonly<Record<Exclude<Tab, 'logs'>, (props: { readonly audit: Audit }) => ReactNode>> = {
   losses: WhatIf,
   findings: FindingsList,
   home: TakeHome,
@@ -24,28 +27,31 @@ const parts: Readonly<Record<Tab, (props: { readonly audit: Audit }) => ReactNod
 /** In the head of the panel, in place of its name. */
 export function YoursTabs() {
   const texts = useAuditWords().yours;
-  const shown = useYours(({ tab, pasting }) => (pasting === null ? tab : null));
+  const shown = useYours(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
+  const hasLogs = useYours(({ logs }) => logs !== null);
   if (shown === null) return null;
   return (
     <div className="yours-tabs" role="group" aria-label={texts.tabs.name}>
-      {tabs.map((tab) => (
-        <button
-          key={tab}
-          type="button"
-          className="quiet"
-          aria-pressed={tab === shown}
-          onClick={() => useYours.setState({ tab })}
-        >
-          {texts.tabs[tab]}
-        </button>
-      ))}
+      {tabs
+        .filter((tab) => tab !== 'logs' || hasLogs)
+        .map((tab) => (
+          <button
+            key={tab}
+            type="button"
+            className="quiet"
+            aria-pressed={tab === shown}
+            onClick={() => useYours.setState({ tab })}
+          >
+            {texts.tabs[tab]}
+          </button>
+        ))}
     </div>
   );
 }
 
 function Read({ audit }: { readonly audit: Audit }) {
   const shown = useYours(({ tab }) => tab);
-  const Part = parts[shown];
+  const Part = parts[shown === 'logs' ? 'losses' : shown];
   return (
     <>
       <Part audit={audit} />
@@ -74,6 +80,7 @@ export function YoursTool() {
   const tab = useYours((state) => state.tab);
   const text = useYours((state) => state.text);
   const lastPaste = useYours((state) => state.lastPaste);
+  const isReading = useYours(({ progress }) => progress !== null);
   useRoom(column);
   useEffect(() => void recall(), []);
   useEffect(() => {
@@ -88,7 +95,9 @@ export function YoursTool() {
   }, [lastPaste]);
   return (
     <div ref={column} className="column yours">
-      {audit && pasting === null ? (
+      {isReading || (pasting === null && tab === 'logs') ? (
+        <Logs />
+      ) : audit && pasting === null ? (
         <Read audit={audit} />
       ) : (
         <Paste texts={texts} isMore={pasting === 'more'} />

@@ -103,6 +103,7 @@ export function returnTo(key: string): boolean {
 }
 
 export { showVerdict };
+export { takeLogs } from './logControls';
 
 export const paste = (pasting: 'new' | 'more' | null): void => useYours.setState({ pasting, refusal: null });
 

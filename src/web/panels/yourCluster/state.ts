@@ -1,12 +1,13 @@
 // What the page knows of a person's own cluster. Boundary: data; yours.ts changes it, and yoursStage.ts shows it on the stage.
 import { create } from 'zustand';
+import type * as Reader from '../../../audit/logs';
 import type { Audit } from '../../../audit/verdict';
 import type { PasteEffect } from '../../../audit/texts/yours';
 import { usualQuestion } from '../../../audit/trials/rows';
 import type { LossQuestion, LossRows, Summaries } from '../../../audit/trials/rows';
 import type { Reading, Refused } from './pasting';
 
-export const tabs = ['losses', 'findings', 'home'] as const;
+export const tabs = ['losses', 'findings', 'home', 'logs'] as const;
 export type Tab = (typeof tabs)[number];
 
 /** What the latest text did, and the ways back. */
@@ -32,6 +33,13 @@ export interface Yours {
   /** The field for the text is shown: to replace it, or to add to it. */
   readonly pasting: 'new' | 'more' | null;
   readonly audit: Audit | null;
+  readonly logs: {
+    readonly scanned: readonly Reader.Scanned[];
+    readonly story: Reader.Story;
+    readonly reader: typeof Reader;
+  } | null;
+  /** While logs are read: from 0 to 1. */
+  readonly progress: number | null;
   readonly question: LossQuestion;
   readonly rows: LossRows;
   readonly summaries: Summaries;
@@ -58,6 +66,8 @@ export const useYours = create<Yours>()(() => ({
   refusal: null,
   pasting: 'new',
   audit: null,
+  logs: null,
+  progress: null,
   question: usualQuestion,
   rows: { losses: [], restarts: [], crashes: [] },
   summaries: new Map(),

@@ -4,6 +4,7 @@ import { auditTexts } from '../../../audit/texts';
 import type { AuditTexts } from '../../../audit/texts';
 import type { Catalogue } from '../../../i18n';
 import { useWords } from '../../ui/words';
+import { useYours } from './state';
 
 export type AuditWords = Catalogue & AuditTexts;
 
@@ -11,5 +12,15 @@ export const withAuditTexts = (words: Catalogue): AuditWords => ({ ...words, ...
 
 export function useAuditWords(): AuditWords {
   const words = useWords();
-  return useMemo(() => withAuditTexts(words), [words]);
+  const logs = useYours((state) => state.logs);
+  const servers = useYours(({ audit }) => audit?.model.topology.servers);
+  return useMemo(() => {
+    const all = withAuditTexts(words);
+    if (!logs || !servers) return all;
+    const { story, reader } = logs;
+    return {
+      ...all,
+      findings: reader.withLoggedReasons(all.findings, { story, servers }, reader.logTexts[words.language]),
+    };
+  }, [words, logs, servers]);
 }

@@ -1,0 +1,257 @@
+// Which event of the story a line is. Most lines are steps in between, and are none.
+// Boundary: a reply may repeat a password, so only its code is kept. No text of a client or of `+set` is kept.
+import type { LogEvent, LogEventType } from '../../engine/log/table';
+import type { Cause, Kind } from './kinds';
+import { addFact, addressOf, isAddress, WRITER } from './run';
+import type { Draft, Ref, Run } from './run';
+import type { Quoted } from './types';
+
+type Reading<Type extends LogEventType> = (event: LogEvent<Type>, run: Run) => Draft | null;
+
+const own = (kind: Kind, cause?: Cause) => (): Draft => ({ kind, cause });
+const ofNode =
+  (kind: Kind) =>
+  ({ node }: { readonly node: string }): Draft => ({ kind, about: node });
+const ofMaster =
+  (kind: Kind, cause?: Cause) =>
+  (_: unknown, { master }: Run): Draft => ({ kind, cause, about: master });
+
+interface Located {
+  readonly host: string;
+  readonly port: number;
+}
+const placeOf = ({ host, port }: Located): Ref | null => addressOf(`${host}:${port}`);
+const ofInstance =
+  (kind: Kind, cause?: Cause) =>
+  ({ instance }: { readonly instance: Located }): Draft => ({ kind, cause, about: placeOf(instance) });
+
+/** The words of strerror, and nothing else. */
+const errorIn = ({ reason = '' }: { readonly reason?: string }): string =>
+  /^[A-Z][A-Za-z /-]{1,50}$/.test(reason) && reason !== 'Success' ? reason : '';
+
+const unreachable = (event: { readonly reason?: string }, { master }: Run): Draft => ({
+  kind: 'unreachable',
+  about: master,
+  detail: errorIn(event),
+});
+
+const refused = ({ reason }: { readonly reason: string }, { master }: Run): Draft => ({
+  kind: 'refused',
+  about: master,
+  detail: /^-?([A-Z]{2,20})\b/.exec(reason)?.[1] ?? '',
+});
+
+const promoted =
+  (cause?: Cause) =>
+  (_: unknown, run: Run): Draft => {
+    const old = run.master;
+    run.master = null;
+    return { kind: 'promoted', cause, old };
+  };
+
+function follows({ node }: { readonly node: string }, run: Run): Draft {
+  run.master = node;
+  return { kind: 'follows', about: node };
+}
+
+const saveFailed =
+  (file: 'rdb' | 'aof', cause?: Cause) =>
+  (event: { readonly type: string; readonly reason?: string }, run: Run): Draft => {
+    run.unsaved.add(file);
+    return { kind: 'saveFailed', cause, detail: errorIn(event) };
+  };
+
+const saved =
+  (file: 'rdb' | 'aof') =>
+  (_: unknown, { unsaved }: Run): Draft | null =>
+    unsaved.delete(file) && unsaved.size === 0 ? { kind: 'saved' } : null;
+
+const ofReplica =
+  (kind: Kind, cause?: Cause) =>
+  ({ replica }: { readonly replica: string }): Draft => ({ kind, cause, about: addressOf(replica) });
+
+const byReplica =
+  (kind: Kind) =>
+  ({ replica }: { readonly replica: string }): Draft | null => {
+    const actor = addressOf(replica);
+    return actor ? { kind, actor } : null;
+  };
+
+const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
+  started: own('started'),
+  sigterm: () => ({ kind: 'signalled', detail: 'SIGTERM' }),
+  sigint: () => ({ kind: 'signalled', detail: 'SIGINT' }),
+  exited: own('stopped'),
+  sentinelExited: own('stopped'),
+  exitForced: own('stopped'),
+  shutdownFailed: own('stopFailed'),
+  crashed: ({ signal }) => ({ kind: 'crashed', detail: `signal ${signal}` }),
+  outOfMemory: own('crashed', 'memory'),
+  nodesConfUnwritable: own('crashed', 'disk'),
+  listenFailed: own('startFailed', 'port'),
+  loadFailed: own('startFailed', 'files'),
+  aofDamaged: own('startFailed', 'files'),
+  nodesConfInUse: own('startFailed', 'files'),
+  nodesConfDamaged: own('startFailed', 'files'),
+  sentinelConfUnwritable: own('startFailed', 'files'),
+  rdbTooNew: (_, { master }) => ({
+    kind: master ? 'copyBroke' : 'startFailed',
+    cause: 'format',
+    about: master,
+  }),
+
+  pfail: ofNode('suspects'),
+  failMarked: ofNode('declares'),
+  failReceived: ofNode('declares'),
+  failClearedMaster: ofNode('answers'),
+  failClearedEmptyMaster: ofNode('answers'),
+  failClearedReplica: ofNode('answers'),
+  clusterDown: own('clusterDown'),
+  downInMinority: own('inMinority'),
+  clusterOk: own('clusterUp'),
+
+  manualFailover: own('ordered'),
+  forcedFailover: own('ordered'),
+  handoverRequested: own('ordered'),
+  manualFailoverAsked: ({ node }) => ({ kind: 'ordered', actor: node, about: node }),
+  manualFailoverTimedOut: own('givesUp', 'timeout'),
+  handoverAborted: own('givesUp'),
+  electionStarted: own('asksVotes'),
+  electionExpired: own('givesUp', 'notElected'),
+  dataTooOld: own('givesUp', 'dataTooOld'),
+  voteGranted: ofNode('votes'),
+  voteDeniedOldEpoch: ofNode('deniesVote'),
+  voteDeniedVoted: ofNode('deniesVote'),
+  voteDeniedIsMaster: ofNode('deniesVote'),
+  voteDeniedMasterUnknown: ofNode('deniesVote'),
+  voteDeniedMasterUp: ofNode('deniesVote'),
+  voteDeniedTooSoon: ofNode('deniesVote'),
+  voteDeniedOldSlot: ofNode('deniesVote'),
+  voteDeniedUnsafe: ofNode('deniesVote'),
+  electionWon: promoted(),
+  takeover: promoted('command'),
+  madeMaster: promoted('command'),
+  handoverTaken: promoted('command'),
+  masterSeen: ofNode('namesMaster'),
+  // Redis 8.8 can also write this when a master without slots becomes a replica.
+  failoverSeen: ({ node, by, count }, { involved }) =>
+    count > 0 || involved.has(node) || involved.has(by)
+      ? { kind: 'namesMaster', about: by, old: node }
+      : null,
+  followsNewMaster: (event, run) => ({ ...follows(event, run), old: run.role === 'master' ? WRITER : null }),
+  followsGrandmaster: follows,
+  lostLastSlot: follows,
+  migratesToOrphan: follows,
+  madeReplica: ({ address }) => ({ kind: 'follows', about: addressOf(address) }),
+
+  '+sdown': ofInstance('suspects'),
+  '-sdown': ofInstance('answers'),
+  '+odown': ofInstance('declares'),
+  '+tilt': own('tilt'),
+  '-tilt': own('tiltEnds'),
+  nameUnresolved: ({ host }) => ({ kind: 'unresolved', detail: host.slice(0, 260) }),
+  failoverOrdered: own('ordered'),
+  '+try-failover': own('asksVotes'),
+  '+vote-for-leader': ({ leader }, { id }) => (leader === id ? null : { kind: 'votes', about: leader }),
+  leaderVoteReceived: ({ by, leader }) =>
+    by === leader ? null : { kind: 'votes', actor: by, about: leader },
+  '+elected-leader': own('elected'),
+  '+promoted-slave': ({ instance }) => ({
+    kind: 'namesMaster',
+    about: placeOf(instance),
+    old: instance.master && placeOf(instance.master),
+  }),
+  '+switch-master': (event) => ({
+    kind: 'namesMaster',
+    about: placeOf(event),
+    old: placeOf({ host: event.oldHost, port: event.oldPort }),
+  }),
+  '-failover-abort-not-elected': ofInstance('givesUp', 'notElected'),
+  '-failover-abort-no-good-slave': ofInstance('givesUp', 'noGoodReplica'),
+  '-failover-abort-slave-timeout': ofInstance('givesUp', 'timeout'),
+  '-failover-abort-master-timeout': ofInstance('givesUp', 'timeout'),
+
+  // A replica that has just been promoted writes this, too.
+  masterLost: (_, { role, master }) => (role === 'replica' ? { kind: 'linkLost', about: master } : null),
+  masterTimedOut: ofMaster('linkLost', 'timeout'),
+  connectFailed: unreachable,
+  connectImpossible: unreachable,
+  connectTimedOut: ofMaster('unreachable', 'timeout'),
+  handshakeUnanswered: ofMaster('unreachable'),
+  psyncUnanswered: ofMaster('unreachable'),
+  protectedMode: ofMaster('refused', 'protectedMode'),
+  passwordRejected: ofMaster('refused', 'wrongPassword'),
+  passwordMissing: ofMaster('refused', 'noPassword'),
+  pingRefused: refused,
+  psyncRefused: refused,
+  syncRefused: refused,
+  masterNotReady: refused,
+  fullSyncBegins: ofMaster('copyBegins'),
+  rdbChannelBegins: ofMaster('copyBegins'),
+  copyNeverCame: ofMaster('copyBroke'),
+  copyBroke: ofMaster('copyBroke'),
+  streamBrokeDuringCopy: ofMaster('copyBroke'),
+  copyUnloadable: ofMaster('copyBroke'),
+  copyTimedOut: ofMaster('copyBroke', 'timeout'),
+  copyOpenFailed: ofMaster('copyBroke', 'disk'),
+  copyWriteFailed: ofMaster('copyBroke', 'disk'),
+  copyMoveFailed: ofMaster('copyBroke', 'disk'),
+  fullSyncDone: ofMaster('copyDone'),
+  partialSyncDone: ofMaster('caughtUp'),
+
+  replicaSynced: byReplica('copyDone'),
+  partialSyncAccepted: byReplica('caughtUp'),
+  partialSyncNoBacklog: ofReplica('backlogShort'),
+  replicaLost: ofReplica('replicaLost'),
+  replicaTimedOut: ofReplica('dropsReplica', 'timeout'),
+  replicaTimedOutInCopy: ofReplica('dropsReplica', 'timeout'),
+  outputLimitReached: ({ client }) => ({
+    kind: / flags=[A-Za-z]*S/.test(client) ? 'dropsReplica' : 'dropsClient',
+    cause: 'outputLimit',
+  }),
+  queryLimitReached: own('dropsClient'),
+  clientEvicted: own('dropsClient'),
+
+  forkFailed: (event) => ({ kind: 'warns', detail: `fork: ${errorIn(event)}` }),
+  rdbOpenFailed: saveFailed('rdb', 'disk'),
+  rdbWriteFailed: saveFailed('rdb', 'disk'),
+  rdbMoveFailed: saveFailed('rdb', 'disk'),
+  saveFailed: saveFailed('rdb'),
+  aofWriteFailed: saveFailed('aof', 'aof'),
+  saved: saved('rdb'),
+  saveEnded: saved('rdb'),
+  aofWritesAgain: saved('aof'),
+  aofSyncSlow: own('slowDisk'),
+  // Redis itself ends a save with SIGUSR1, which is 10 on Linux.
+  saveKilled: ({ signal }) => (signal === 10 ? null : { kind: 'warns', detail: `signal ${signal}` }),
+  rewriteFailed: own('warns'),
+  aofTruncated: own('warns'),
+  acceptFailed: (event) => ({ kind: 'warns', detail: errorIn(event) }),
+  httpRefused: own('warns'),
+  sentinelConfUnsaved: own('warns'),
+};
+
+/** `at` is null for the line of a signal handler, which gets the time of the next line. */
+export function noteFact(run: Run, event: LogEvent, at: number | null, quote: () => Quoted): void {
+  const reading = readings[event.type] as ((event: LogEvent, run: Run) => Draft | null) | undefined;
+  const draft = reading?.(event, run);
+  const { pending } = run;
+  // The line with the cause has the port of a connection. The next one names the replica.
+  if (draft?.kind === 'replicaLost' && pending?.draft.kind === 'dropsReplica' && at !== null) {
+    run.pending = null;
+    return addFact(run, { ...pending.draft, about: draft.about }, at, [pending.line, quote()]);
+  }
+  if (draft || pending?.at === null) settle(run, at ?? run.last);
+  if (!draft) return;
+  for (const ref of [draft.about, draft.actor])
+    if (ref && isAddress(ref) && !run.mentions.has(ref)) run.mentions.set(ref, null);
+  if (at === null || draft.kind === 'dropsReplica') run.pending = { draft, at, line: quote() };
+  else addFact(run, draft, at, [quote()], event.type);
+}
+
+/** Adds the fact that no further line has completed. */
+export function settle(run: Run, at: number): void {
+  const { pending } = run;
+  run.pending = null;
+  if (pending) addFact(run, pending.draft, pending.at ?? at, [pending.line]);
+}

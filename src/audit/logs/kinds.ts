@@ -1,0 +1,133 @@
+// The kinds of event and of outcome in a story. Boundary: tables. facts.ts says which line is which event.
+import type { Tone } from '../../scene/sequence/rows';
+
+/** An arrow goes `to` the process that the event is about, or comes `from` it. A green event ends some trouble. */
+export const kinds = {
+  started: ['quiet', 'to'],
+  restarted: ['suspected', 'to'],
+  signalled: ['ink', 'to'],
+  stopped: ['ink', 'to'],
+  stopFailed: ['failed', 'to'],
+  crashed: ['failed', 'to'],
+  startFailed: ['failed', 'to'],
+
+  suspects: ['suspected', 'to'],
+  declares: ['failed', 'to'],
+  answers: ['agreed', 'from'],
+  clusterDown: ['failed', 'to'],
+  inMinority: ['failed', 'to'],
+  clusterUp: ['agreed', 'to'],
+
+  ordered: ['asking', 'to'],
+  asksVotes: ['asking', 'to'],
+  votes: ['asking', 'to'],
+  deniesVote: ['quiet', 'to'],
+  elected: ['agreed', 'to'],
+  givesUp: ['failed', 'to'],
+  promoted: ['agreed', 'to'],
+  namesMaster: ['agreed', 'to'],
+  follows: ['ink', 'to'],
+
+  linkLost: ['suspected', 'to'],
+  unreachable: ['failed', 'to'],
+  refused: ['failed', 'from'],
+  copyBegins: ['frozen', 'from'],
+  copyBroke: ['failed', 'from'],
+  copyDone: ['agreed', 'from'],
+  caughtUp: ['agreed', 'from'],
+  backlogShort: ['quiet', 'to'],
+  replicaLost: ['quiet', 'to'],
+  dropsReplica: ['failed', 'to'],
+
+  tilt: ['suspected', 'to'],
+  tiltEnds: ['agreed', 'to'],
+  unresolved: ['failed', 'to'],
+  saveFailed: ['failed', 'to'],
+  saved: ['agreed', 'to'],
+  slowDisk: ['suspected', 'to'],
+  dropsClient: ['suspected', 'to'],
+  warns: ['suspected', 'to'],
+} as const satisfies Readonly<Record<string, readonly [Tone, 'to' | 'from']>>;
+
+export type Kind = keyof typeof kinds;
+
+export const toneOf = (kind: Kind): Tone => kinds[kind][0];
+
+/** Only a line gives a cause. */
+export type Cause =
+  | 'timeout'
+  | 'outputLimit'
+  | 'protectedMode'
+  | 'wrongPassword'
+  | 'noPassword'
+  | 'memory'
+  | 'disk'
+  | 'aof'
+  | 'format'
+  | 'port'
+  | 'files'
+  | 'notElected'
+  | 'noGoodReplica'
+  | 'dataTooOld'
+  | 'command';
+
+/** Trouble that lasts until the end of the logs, the gravest first. */
+const open = [
+  'clusterDown',
+  'masterDown',
+  'masterSilent',
+  'partlyDown',
+  'refused',
+  'cannotCopy',
+  'unlinked',
+  'cannotSave',
+  'tilt',
+  'unresolved',
+] as const;
+
+/** In the order in which they are told. */
+export const outcomeKinds = [
+  ...open,
+  'tookOver',
+  'ended',
+  'silent',
+  'restarted',
+  'clusterBack',
+  'tiltOver',
+  'answersAgain',
+  'resynced',
+  'shutDown',
+  'unclear',
+  'calm',
+] as const;
+
+export type OutcomeKind = (typeof outcomeKinds)[number];
+
+export const isOpen = (kind: OutcomeKind): boolean => open.some((one) => one === kind);
+
+const ofFailover: readonly Kind[] = [
+  'suspects',
+  'declares',
+  'answers',
+  'clusterDown',
+  'clusterUp',
+  'ordered',
+  'asksVotes',
+  'votes',
+  'elected',
+  'promoted',
+  'namesMaster',
+  'follows',
+];
+const ofReplication: readonly Kind[] = ['linkLost', 'unreachable', 'copyBegins', 'copyDone', 'caughtUp'];
+const usual = { cluster: 'three-masters', sentinel: 'sentinel', replication: 'replicas' };
+
+/** Null if no built-in scenario shows it. */
+export function scenarioOf(kind: Kind, cause: Cause | null, deployment: keyof typeof usual): string | null {
+  if (cause === 'format') return 'upgrade';
+  if (cause === 'notElected') return deployment === 'sentinel' ? 'too-few-sentinels' : null;
+  if (kind === 'inMinority') return 'partition';
+  if (kind === 'restarted') return 'alone-rdb';
+  if (ofReplication.includes(kind)) return 'replicas';
+  return ofFailover.includes(kind) ? usual[deployment] : null;
+}

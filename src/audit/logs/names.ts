@@ -1,0 +1,38 @@
+// Gives each process the shortest name that its owner will recognise, and that fits no other one.
+import type { Someone } from './processes';
+import { hostOf, isAddress } from './run';
+
+const USUAL_PORTS = new Set([6379, 26_379]);
+const LONGEST = 60;
+
+function candidatesOf({ runs, refs, port, role }: Someone, isOneHost: boolean): string[] {
+  const [label, pid] = [runs[0]?.label ?? '', runs[0]?.pid];
+  const [path = ''] = label.split(' ');
+  const stem = path.replace(/^.*[/\\]|\.(?:log|txt|json|out)$/g, '');
+  const ownPort = port === null || USUAL_PORTS.has(port) ? '' : String(port);
+  const all = [
+    stem.includes(ownPort) ? ownPort : '',
+    stem,
+    isOneHost ? ownPort : '',
+    label,
+    refs.find(isAddress) ?? '',
+    ownPort,
+    refs.find((ref) => !isAddress(ref))?.slice(0, 8) ?? '',
+    role === 'sentinel' ? role : '',
+    pid === undefined ? '' : `pid ${pid}`,
+  ];
+  return [...new Set(all.map((name) => name.slice(0, LONGEST)))].filter((name) => name !== '');
+}
+
+export function namesOf(all: readonly Someone[]): ReadonlyMap<Someone, string> {
+  const isOneHost = new Set(all.flatMap(({ refs }) => refs.filter(isAddress).map(hostOf))).size <= 1;
+  const candidates = new Map(all.map((one) => [one, candidatesOf(one, isOneHost)]));
+  const uses = new Map<string, number>();
+  for (const name of [...candidates.values()].flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
+  return new Map(
+    [...candidates].map(([one, names], index) => [
+      one,
+      names.find((name) => uses.get(name) === 1) ?? `${names[0] ?? '?'} #${index + 1}`,
+    ]),
+  );
+}

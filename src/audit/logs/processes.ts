@@ -1,0 +1,173 @@
+// Works out who wrote each log, and whom each id and address means.
+// Boundary: where several processes fit, none is chosen, and the id or address becomes a process without a log.
+import { addressOf, hostOf, isAddress, portOf } from './run';
+import type { Ref, Run } from './run';
+import { COMMON_PID } from './scan';
+import type { Role } from './types';
+
+export interface Someone {
+  /** In order of time. Empty if its log is missing. */
+  readonly runs: Run[];
+  readonly refs: Ref[];
+  port: number | null;
+  role: Role | null;
+}
+
+interface Directory {
+  readonly writers: readonly Someone[];
+  readonly runs: readonly Run[];
+  readonly byRef: Map<Ref, Someone>;
+}
+
+/** Keeps the search linear in a text with very many pids. */
+const MOST_COMPARED = 500;
+const HANDSHAKE_MS = 250;
+
+export function identify(given: readonly Run[]): { all: readonly Someone[]; byRef: Map<Ref, Someone> } {
+  const runs = withoutCopies(given).toSorted((a, b) => a.first - b.first);
+  const directory: Directory = { writers: join(runs), runs, byRef: new Map() };
+  const { writers, byRef } = directory;
+  const pairs = runs.flatMap((run) => [...run.pairs]);
+  const mentions = runs.flatMap((run) => [...run.mentions]);
+  const addresses = new Set([...mentions.map(([ref]) => ref), ...pairs.map(([, address]) => address)]);
+  const followPairs = (): void => {
+    for (const [id, address] of pairs) {
+      claim(directory, address, byRef.get(id));
+      claim(directory, id, byRef.get(address));
+    }
+  };
+  claimOwn(directory, new Set([...addresses].map(portOf)));
+  followPairs();
+  for (const address of addresses)
+    if (!byRef.has(address)) claim(directory, address, ownerOf(directory, address, addresses));
+  claimByHandshake(directory);
+  followPairs();
+
+  const all = [...writers];
+  const named = runs.flatMap(({ facts }) => facts.flatMap(({ about, actor, old }) => [about, actor, old]));
+  const idOf = new Map(pairs.map(([id, address]) => [address, id]));
+  const addressById = new Map(pairs);
+  for (const ref of [...mentions.map(([one]) => one), ...named]) {
+    if (!ref || byRef.has(ref)) continue;
+    const other = idOf.get(ref) ?? addressById.get(ref);
+    const known = other === undefined ? undefined : byRef.get(other);
+    const someone = known ?? { runs: [], refs: [], port: null, role: null };
+    if (!known) all.push(someone);
+    for (const one of [ref, other]) claim(directory, one, someone);
+  }
+  for (const [ref, role] of mentions) {
+    const someone = byRef.get(ref);
+    if (someone?.runs.length === 0) someone.role = role ?? someone.role;
+  }
+  return { all, byRef };
+}
+
+function claim({ byRef }: Directory, ref: Ref | null | undefined, someone: Someone | undefined): void {
+  if (!ref || !someone || byRef.has(ref)) return;
+  byRef.set(ref, someone);
+  someone.refs.push(ref);
+  if (isAddress(ref)) someone.port ??= portOf(ref);
+}
+
+const only = <T>(all: Iterable<T>): T | undefined => {
+  const [first, ...others] = new Set(all);
+  return others.length === 0 ? first : undefined;
+};
+
+/** Of a log that was given twice, the longer one counts. */
+function withoutCopies(runs: readonly Run[]): Run[] {
+  const kept = new Map<string, Run>();
+  for (const run of runs) {
+    const key = [run.pid, run.first, run.port, run.id, run.pid <= COMMON_PID && run.label].join(' ');
+    if (run.last > (kept.get(key)?.last ?? -Infinity)) kept.set(key, run);
+  }
+  return [...kept.values()];
+}
+
+/** Joins the restarts of a process, and the pieces of its log. */
+function join(runs: readonly Run[]): Someone[] {
+  const writers: Someone[] = [];
+  for (const run of runs) {
+    const ended = writers.slice(-MOST_COMPARED).filter((one) => (one.runs.at(-1)?.last ?? 0) <= run.first);
+    const known =
+      ended.findLast((one) => run.id !== null && one.runs.at(-1)?.id === run.id) ??
+      only(ended.filter((one) => continues(one, run)));
+    const writer: Someone = known ?? { runs: [], refs: [], port: null, role: null };
+    if (!known) writers.push(writer);
+    writer.runs.push(run);
+    writer.port = run.port ?? writer.port;
+    writer.role = run.role ?? writer.role;
+  }
+  return writers;
+}
+
+function continues({ runs, port, role }: Someone, run: Run): boolean {
+  const last = runs.at(-1);
+  if (!last || (port !== null && run.port !== null && port !== run.port)) return false;
+  if (role !== null && run.role !== null && (role === 'sentinel') !== (run.role === 'sentinel')) return false;
+  const isSameStream = last.label === run.label && (run.label !== '' || last.input === run.input);
+  if (run.hasStart) return isSameStream && (run.label !== '' || last.id === null || run.id === null);
+  return last.pid === run.pid && (isSameStream || run.pid > COMMON_PID);
+}
+
+/** `ports` are those that some line names. The name of a file may have one of them. */
+function claimOwn(directory: Directory, ports: ReadonlySet<number>): void {
+  const votes = directory.runs.flatMap((run) => [...run.votes]);
+  for (const writer of directory.writers)
+    for (const { id, host, label, won } of writer.runs) {
+      const numbers = (label.match(/\d{4,}/g) ?? []).map(Number);
+      writer.port ??= only(numbers.filter((number) => ports.has(number))) ?? null;
+      claim(directory, id, writer);
+      claim(directory, addressOf(label), writer);
+      if (host !== null && writer.port !== null) claim(directory, `${host}:${writer.port}`, writer);
+      // The winner of an election is the node that got the votes of that epoch.
+      for (const epoch of id === null ? won : [])
+        claim(directory, only(votes.flatMap(([one, node]) => (one === epoch ? [node] : []))), writer);
+    }
+}
+
+/** Pods are called like the first part of their host name, and Compose adds a project and a number to a service. */
+function isCalled({ runs }: Someone, host: string): boolean {
+  const [name = ''] = /^[a-z][\w-]*/i.exec(host) ?? [];
+  const [label = ''] = (runs[0]?.label ?? '').replace(/^.*\/|\.\w+$/g, '').split(' ');
+  return name !== '' && [label, label.replace(/[-_]1$/, '')].includes(name);
+}
+
+function ownerOf({ writers, runs }: Directory, address: Ref, addresses: ReadonlySet<Ref>) {
+  const port = portOf(address);
+  const isSentinel = runs.some(({ mentions }) => mentions.get(address) === 'sentinel');
+  // No process names itself as its master or replica.
+  const possible = writers.filter(
+    (one) =>
+      (one.port ?? port) === port &&
+      (one.role === 'sentinel') === isSentinel &&
+      !one.runs.some(({ mentions }) => mentions.has(address)),
+  );
+  const replids = runs.flatMap(({ copied }) => [...copied].filter(([, from]) => from === address));
+  const isSource = (one: Someone): boolean =>
+    one.runs.some(({ marks }) => replids.some(([replid]) => marks.get(`replid ${replid}`)?.isCause));
+  const isOnlyHost = [...addresses].every((other) => other === address || portOf(other) !== port);
+  const byPort = isOnlyHost ? only(writers.filter((one) => one.port === port)) : undefined;
+  return (
+    only(possible.filter((one) => isCalled(one, hostOf(address)))) ??
+    (byPort && possible.includes(byPort) ? byPort : only(possible.filter(isSource)))
+  );
+}
+
+/** A replica and its master both log a request to sync. That ties them if there was no other request at that time. */
+function claimByHandshake(directory: Directory): void {
+  const { writers, byRef } = directory;
+  const asks = writers.flatMap((writer) =>
+    writer.runs.flatMap(({ asked }) => asked.map((one) => ({ ...one, writer }))),
+  );
+  for (const master of writers)
+    for (const { wasAsked } of master.runs)
+      for (const { at, other } of wasAsked) {
+        if (byRef.has(other)) continue;
+        const isNear = (one: { readonly at: number }): boolean => Math.abs(one.at - at) < HANDSHAKE_MS;
+        const near = asks.filter((one) => isNear(one) && byRef.get(one.other) === master);
+        const replica = only(near.map(({ writer }) => writer));
+        const isAlone = wasAsked.every((one) => one.other === other || !isNear(one));
+        if (isAlone && (replica?.port ?? portOf(other)) === portOf(other)) claim(directory, other, replica);
+      }
+}

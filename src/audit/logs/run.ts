@@ -1,0 +1,135 @@
+// What the lines of one process say, from its start to its end. Repeats are folded while they are read.
+// Boundary: other processes are only ids and addresses here. processes.ts finds out who they are.
+import { toneOf } from './kinds';
+import type { Cause, Kind } from './kinds';
+import type { Quoted, Role } from './types';
+
+/** The id of a node or a sentinel, or host:port. */
+export type Ref = string;
+
+export const isAddress = (ref: Ref): boolean => ref.includes(':');
+
+/** Null if the text is no address. */
+export const addressOf = (text = ''): Ref | null =>
+  /^\S{1,260}:\d{1,5}$/.test(text) ? text.replace(/^localhost:/, '127.0.0.1:') : null;
+
+export const hostOf = (address: Ref): string => address.slice(0, address.lastIndexOf(':'));
+export const portOf = (address: Ref): number => Number(address.slice(address.lastIndexOf(':') + 1));
+
+export interface Draft {
+  readonly kind: Kind;
+  about?: Ref | null;
+  /** Who did it, if that is not the writer. Without `about`, it is then about the writer. */
+  readonly actor?: Ref | null;
+  /** Of a promotion: the master that was replaced, or `WRITER`. */
+  readonly old?: Ref | null;
+  readonly cause?: Cause;
+  readonly detail?: string;
+}
+
+export const WRITER = '';
+
+export interface Fact extends Draft {
+  readonly at: number;
+  until: number;
+  count: number;
+  /** The number of its last line, which orders facts of the same millisecond. */
+  order: number;
+  readonly lines: Quoted[];
+  /** How many facts the run had at its last repeat. */
+  known: number;
+}
+
+/** A moment that two logs both name. The effect cannot come before the cause. */
+export interface Mark {
+  readonly at: number;
+  readonly isCause: boolean;
+}
+
+export function createRun(input: object, label: string, pid: number, at: number) {
+  return {
+    input,
+    label,
+    pid,
+    first: at,
+    last: at,
+    hasStart: false,
+    isCluster: false,
+    role: null as Role | null,
+    port: null as number | null,
+    id: null as Ref | null,
+    host: null as string | null,
+    facts: [] as Fact[],
+    /** The latest fact of each key since the role last changed. */
+    twins: new Map<string, Fact>(),
+    /** The others that it names. */
+    mentions: new Map<Ref, Role | null>(),
+    /** The address of each id. */
+    pairs: new Map<Ref, Ref>(),
+    marks: new Map<string, Mark>(),
+    /** The master's address, by the replication id that came from there. */
+    copied: new Map<string, Ref>(),
+    /** When it asked its master to sync, and when a replica asked it. */
+    asked: [] as { readonly at: number; readonly other: Ref }[],
+    wasAsked: [] as { readonly at: number; readonly other: Ref }[],
+    /** The elections that it won, and its vote in each. */
+    won: new Set<number>(),
+    votes: new Map<number, Ref>(),
+
+    // What the next lines are read against.
+    master: null as Ref | null,
+    epoch: 0,
+    isManual: false,
+    failed: new Set<Ref>(),
+    /** Nodes that it has seen fail or has voted for. */
+    involved: new Set<Ref>(),
+    unsaved: new Set<'rdb' | 'aof'>(),
+    /** A fact that the next line completes. */
+    pending: null as { readonly draft: Draft; readonly at: number | null; readonly line: Quoted } | null,
+    latest: null as { readonly fact: Fact; readonly type: string } | null,
+  };
+}
+
+export type Run = ReturnType<typeof createRun>;
+
+export const MOST_QUOTED = 10;
+/** A sentinel repeats a failover after six minutes by default. */
+const REPEAT_MS = 15 * 60_000;
+/** Trouble that returns this soon after it has ended is a repeat, too. */
+const FLAP_MS = 60_000;
+const ECHO_MS = 1000;
+
+export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quoted[], type = ''): void {
+  const { kind, about, actor, cause, detail } = draft;
+  const { latest, facts, twins } = run;
+  const key = `${kind} ${about} ${actor} ${cause} ${detail}`;
+  // Redis often writes a general line right after the one with the cause.
+  const isEcho =
+    latest?.fact.kind === kind &&
+    latest.type !== type &&
+    !cause &&
+    latest.fact.about === about &&
+    latest.fact.actor === actor &&
+    at - latest.fact.until < ECHO_MS;
+  const twin = twins.get(key);
+  let fact = isEcho ? latest.fact : twin && isRepeat(run, twin, at) ? twin : null;
+  if (!fact) {
+    if (kind === 'promoted' || kind === 'follows') twins.clear();
+    fact = { ...draft, at, until: at, count: 0, order: 0, lines: [], known: 0 };
+    facts.push(fact);
+    twins.set(key, fact);
+  }
+  if (!isEcho) fact.count++;
+  fact.until = at;
+  fact.order = lines.at(-1)?.number ?? 0;
+  fact.known = facts.length;
+  if (fact.lines.length < MOST_QUOTED) fact.lines.push(...lines);
+  run.latest = isEcho ? null : { fact, type };
+}
+
+function isRepeat({ facts }: Run, twin: Fact, at: number): boolean {
+  if (twin.known === facts.length) return true;
+  const gap = at - twin.until;
+  if (toneOf(twin.kind) === 'agreed' || gap >= REPEAT_MS) return false;
+  return gap < FLAP_MS || facts.slice(twin.known).every(({ kind }) => toneOf(kind) !== 'agreed');
+}

@@ -1,0 +1,123 @@
+// Puts the logs together into one story: its processes, its events in order, and how it ended.
+// Boundary: clocks are compared, and never corrected.
+import { isOpen, scenarioOf } from './kinds';
+import { namesOf } from './names';
+import { outcomesOf } from './outcomes';
+import { identify } from './processes';
+import type { Someone } from './processes';
+import { isAddress, MOST_QUOTED, WRITER } from './run';
+import type { Ref } from './run';
+import { MOST_UNKNOWN } from './scan';
+import type { Scanned } from './scan';
+import { keyOf, questionsTo, toldOf } from './seen';
+import type { Seen } from './seen';
+import type { Process, Skew, Story, StoryEvent } from './types';
+
+/** The lines of several logs are one event if they are this close. */
+const TOGETHER_MS = 3000;
+/** Clocks that differ by less cannot change the story. */
+const EARLY_MS = 100;
+/** No vote comes this long after its request. Time zones differ by more. */
+const LATE_MS = 10 * 60_000;
+
+export function storyOf(logs: readonly Scanned[]): Story {
+  const { all, byRef } = identify(logs.flatMap(({ runs }) => runs));
+  const names = namesOf(all);
+  const nameOf = (one: Someone | undefined): string | null => (one && names.get(one)) ?? null;
+  const processes = [...names].map(([{ role, runs, port, refs }, name]): Process => {
+    return { name, role, hasLog: runs.length > 0, port, refs };
+  });
+  const facts = [...names]
+    .flatMap(([one, name]) => seenBy(one, name, (ref) => nameOf(byRef.get(ref))))
+    .toSorted((a, b) => a.at - b.at);
+  const isCluster = all.some(({ runs }) => runs.some((run) => run.isCluster));
+  const hasSentinel = all.some(({ role }) => role === 'sentinel');
+  const deployment = isCluster ? 'cluster' : hasSentinel ? 'sentinel' : 'replication';
+  const outcomes = outcomesOf(questionsTo(facts, processes), facts);
+  return {
+    deployment,
+    processes: processes.toSorted(inOrder),
+    events: eventsOf(facts, deployment),
+    outcomes,
+    isOpen: isOpen(outcomes[0].kind),
+    skew: skewOf(names),
+    unplaced: processes.filter((one) => isUnplaced(one, processes)).map(({ name }) => name),
+    lineCount: logs.reduce((sum, { lineCount }) => sum + lineCount, 0),
+    unknownCount: logs.reduce((sum, { unknownCount }) => sum + unknownCount, 0),
+    unknown: logs.flatMap(({ unknown }) => unknown).slice(0, MOST_UNKNOWN),
+  };
+}
+
+const collator = new Intl.Collator('en', { numeric: true });
+const inOrder = (a: Process, b: Process): number =>
+  Number(a.role === 'sentinel') - Number(b.role === 'sentinel') || collator.compare(a.name, b.name);
+
+/** Its log could be that of a process which others only name. A lone log cannot, since it is the one that names them. */
+function isUnplaced(one: Process, processes: readonly Process[]): boolean {
+  if (!one.hasLog || !processes.some((other) => other.hasLog && other !== one)) return false;
+  const lacks = (ref: Ref): boolean => !one.refs.some((own) => isAddress(own) === isAddress(ref));
+  return processes.some(
+    ({ hasLog, role, port, refs }) =>
+      !hasLog &&
+      (role === null || (role === 'sentinel') === (one.role === 'sentinel')) &&
+      (port === null || one.port === null || port === one.port) &&
+      refs.every(lacks),
+  );
+}
+
+function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string | null): Seen[] {
+  const named = (ref: Ref | null | undefined): string | null =>
+    ref === WRITER ? writer : ref ? nameOf(ref) : null;
+  return runs.flatMap(({ facts }, index) => {
+    const before = runs[index - 1]?.facts;
+    const isSudden = before?.every(({ kind }) => !['stopped', 'crashed', 'startFailed'].includes(kind));
+    return facts.flatMap((fact): Seen[] => {
+      const { at, until, order, count, lines, cause = null, detail = '' } = fact;
+      const by = named(fact.actor) ?? writer;
+      const other = named(fact.about) ?? (fact.actor ? writer : null);
+      if (other === by && (fact.kind === 'votes' || fact.kind === 'namesMaster')) return [];
+      const kind = fact.kind === 'started' && isSudden ? 'restarted' : fact.kind;
+      const [about, old] = [other === by ? null : other, named(fact.old)];
+      return [{ kind, writer, by, about, old, cause, detail, at, until, order, count, lines }];
+    });
+  });
+}
+
+function eventsOf(facts: readonly Seen[], deployment: Story['deployment']): StoryEvent[] {
+  const groups: [Seen, ...Seen[]][] = [];
+  const open = new Map<string, [Seen, ...Seen[]]>();
+  for (const fact of facts) {
+    const key = keyOf(fact);
+    const known = open.get(key);
+    const isNew = ({ writer, by }: Seen): boolean => writer !== fact.writer || by !== fact.by;
+    if (known && fact.at - known[0].at < TOGETHER_MS && known.every(isNew)) known.push(fact);
+    else {
+      const group: [Seen, ...Seen[]] = [fact];
+      groups.push(group);
+      open.set(key, group);
+    }
+  }
+  return groups.map((group) => ({
+    ...toldOf(group),
+    at: group[0].at,
+    until: group.reduce((last, { until }) => Math.max(last, until), group[0].at),
+    lines: group.flatMap(({ lines }) => lines).slice(0, 3 * MOST_QUOTED),
+    scenario: scenarioOf(group[0].kind, group[0].cause, deployment),
+  }));
+}
+
+/** The largest one. */
+function skewOf(names: ReadonlyMap<Someone, string>): Skew | null {
+  const marks = [...names].flatMap(([{ runs }, name]) =>
+    runs.flatMap((run) => [...run.marks].map(([key, mark]) => ({ ...mark, key, name }))),
+  );
+  const causes = new Map(marks.filter(({ isCause }) => isCause).map((mark) => [mark.key, mark]));
+  const skews = marks.flatMap(({ key, name, at }): Skew[] => {
+    const cause = causes.get(key);
+    if (!cause || cause.name === name) return [];
+    if (cause.at - at > EARLY_MS) return [{ ahead: cause.name, behind: name, ms: cause.at - at }];
+    const isLate = key.startsWith('vote') && at - cause.at > LATE_MS;
+    return isLate ? [{ ahead: name, behind: cause.name, ms: at - cause.at }] : [];
+  });
+  return skews.toSorted((a, b) => b.ms - a.ms)[0] ?? null;
+}

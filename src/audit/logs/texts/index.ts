@@ -1,0 +1,40 @@
+// The sentences of a story, in each language.
+import type { Language } from '../../../i18n';
+import { sentences } from '../../../i18n/sentences';
+import type { Outcome, Story, Told } from '../types';
+import { english } from './en';
+import { korean } from './ko';
+import type { LogTexts } from './shape';
+
+export const logTexts: Readonly<Record<Language, LogTexts>> = { en: english, ko: korean };
+
+const inOrder = (names: readonly string[]): string[] => names.toSorted();
+
+/** As the log has them: 2026-03-03 and 08:10:05.120. */
+export const dayOf = (at: number): string => new Date(at).toISOString().slice(0, -14);
+export const timeOf = (at: number): string => new Date(at).toISOString().slice(-13, -1);
+
+export function sentenceOf({ kind, by, about, cause, detail, count }: Told, texts: LogTexts): string {
+  const reasons = [cause === null ? '' : texts.causes[cause], detail].filter((text) => text !== '');
+  return texts.sentence(texts.events[kind](texts.names(inOrder(by)), about ?? undefined), reasons, count);
+}
+
+export const titleOf = ({ kind, names, other }: Outcome, texts: LogTexts): string =>
+  texts.titles[kind](inOrder(names), other ?? undefined);
+
+export const textOf = ({ kind, names, evidence, gaps, lengthMs }: Outcome, texts: LogTexts): string =>
+  sentences(
+    ...evidence.map((told) => sentenceOf(told, texts)),
+    ...gaps.map((gap) => texts.gaps[gap.kind](gap.name)),
+    lengthMs !== undefined && texts.outage(names[0] ?? '', lengthMs),
+    kind === 'calm' && texts.calm,
+  );
+
+/** What limits the whole story. */
+export function remarksOn({ processes, unplaced, skew }: Story, texts: LogTexts): string[] {
+  const missing = processes.filter(({ hasLog }) => !hasLog).map(({ name }) => name);
+  return [
+    skew ? texts.skew(skew) : '',
+    sentences(missing.length > 0 && texts.missing(missing), unplaced.length > 0 && texts.unplaced(unplaced)),
+  ].filter((text) => text !== '');
+}

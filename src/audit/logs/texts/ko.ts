@@ -1,0 +1,137 @@
+// Korean: the story of some logs.
+import { josa } from '../../../i18n/josa';
+import { length, number } from '../../../i18n/ko/format';
+import { few, names } from '../../texts/ko/grammar';
+import type { LogTexts } from './shape';
+
+const MASTER = '마스터';
+const REPLICA = '레플리카';
+const OTHER = '다른 프로세스';
+
+const who = (name: string): string => josa(name, '이/가');
+const whom = (name: string): string => josa(name, '을/를');
+const along = (name: string): string => josa(name, '과/와');
+
+export const korean: LogTexts = {
+  names,
+  events: {
+    started: (by) => `${who(by)} 시작됐습니다`,
+    restarted: (by) => `${who(by)} 종료 기록 없이 다시 시작됐습니다`,
+    signalled: (by) => `${who(by)} 종료 시그널을 받았습니다`,
+    stopped: (by) => `${who(by)} 종료됐습니다`,
+    stopFailed: (by) => `${who(by)} 종료에 실패했습니다`,
+    crashed: (by) => `${who(by)} 비정상 종료됐습니다`,
+    startFailed: (by) => `${who(by)} 시작에 실패했습니다`,
+    suspects: (by, about = OTHER) => `${who(by)} ${about}의 응답을 받지 못했습니다`,
+    declares: (by, about = OTHER) => `${who(by)} ${whom(about)} 장애로 판정했습니다`,
+    answers: (by, about = OTHER) => `${who(by)} ${about}의 응답을 다시 받았습니다`,
+    clusterDown: (by) => `${by}의 클러스터 상태가 fail로 바뀌었습니다`,
+    inMinority: (by) => `${who(by)} 마스터 과반수와 통신하지 못했습니다`,
+    clusterUp: (by) => `${by}의 클러스터 상태가 ok로 바뀌었습니다`,
+    ordered: (by) => `${who(by)} 페일오버 명령을 받았습니다`,
+    asksVotes: (by) => `${who(by)} 투표를 요청했습니다`,
+    votes: (by, about = OTHER) => `${who(by)} ${about}에 투표했습니다`,
+    deniesVote: (by, about = OTHER) => `${who(by)} ${about}의 투표 요청을 거부했습니다`,
+    elected: (by) => `${who(by)} 페일오버 리더로 선출됐습니다`,
+    givesUp: (by) => `${who(by)} 페일오버에 실패했습니다`,
+    promoted: (by) => `${who(by)} 마스터로 승격됐습니다`,
+    namesMaster: (by, about = OTHER) => `${who(by)} ${about}의 승격을 확인했습니다`,
+    follows: (by, about = '다른 마스터') => `${who(by)} ${about}의 레플리카가 됐습니다`,
+    linkLost: (by, about = MASTER) => `${by}에서 ${along(about)}의 복제 연결이 끊겼습니다`,
+    unreachable: (by, about = MASTER) => `${who(by)} ${about}에 연결하지 못했습니다`,
+    refused: (by, about = MASTER) => `${who(about)} ${by}의 복제 요청을 거부했습니다`,
+    copyBegins: (by, about = MASTER) => `${who(by)} ${along(about)} 전체 동기화를 시작했습니다`,
+    copyBroke: (by, about = MASTER) => `${who(by)} ${along(about)} 전체 동기화를 끝내지 못했습니다`,
+    copyDone: (by, about = MASTER) => `${who(by)} ${along(about)} 전체 동기화를 마쳤습니다`,
+    caughtUp: (by, about = MASTER) => `${who(by)} ${along(about)} 부분 동기화를 마쳤습니다`,
+    backlogShort: (by, about = REPLICA) => `${who(about)} 놓친 데이터가 ${by}의 백로그에 없었습니다`,
+    replicaLost: (by, about = REPLICA) => `${by}에서 ${along(about)}의 연결이 끊겼습니다`,
+    dropsReplica: (by, about = REPLICA) => `${who(by)} ${about}의 연결을 끊었습니다`,
+    tilt: (by) => `${who(by)} TILT 모드에 들어갔습니다`,
+    tiltEnds: (by) => `${who(by)} TILT 모드를 해제했습니다`,
+    unresolved: (by) => `${who(by)} 호스트 이름을 조회하지 못했습니다`,
+    saveFailed: (by) => `${who(by)} 저장에 실패했습니다`,
+    saved: (by) => `${who(by)} 다시 저장에 성공했습니다`,
+    slowDisk: (by) => `${by}의 AOF fsync가 지연됐습니다`,
+    dropsClient: (by) => `${who(by)} 클라이언트 연결을 끊었습니다`,
+    warns: (by) => `${who(by)} 경고를 남겼습니다`,
+  },
+  causes: {
+    timeout: '타임아웃',
+    outputLimit: '출력 버퍼 한도 초과',
+    protectedMode: 'protected mode',
+    wrongPassword: '비밀번호 인증 실패',
+    noPassword: '비밀번호 필요',
+    memory: '메모리 부족',
+    disk: '파일 쓰기 실패',
+    aof: 'AOF 쓰기 실패',
+    format: '지원하지 않는 RDB 형식',
+    port: '포트 열기 실패',
+    files: '데이터 또는 설정 파일 오류',
+    notElected: '선출 실패',
+    noGoodReplica: '승격할 레플리카 없음',
+    dataTooOld: '마스터와 연결이 끊긴 시간이 너무 긺',
+    command: '명령으로 승격',
+  },
+  sentence(event, reasons, count) {
+    const more = [...reasons, ...(count > 1 ? [`${number(count)}회`] : [])];
+    return more.length > 0 ? `${event}(${more.join(', ')}).` : `${event}.`;
+  },
+  titles: {
+    clusterDown: () => '클러스터가 중단된 채 로그가 끝납니다',
+    masterDown: (all) => `마스터 ${who(names(all))} 다운된 채 로그가 끝납니다`,
+    masterSilent: (all) => `마스터 ${who(names(all))} 끝까지 응답하지 않습니다`,
+    partlyDown: (all) => `${names(all)}의 클러스터 상태가 끝까지 fail입니다`,
+    refused: (all, other = MASTER) => `${who(other)} 레플리카 ${whom(names(all))} 거부합니다`,
+    cannotCopy: (all, other = MASTER) => `${who(names(all))} ${along(other)} 전체 동기화를 끝내지 못합니다`,
+    unlinked: (all, other = MASTER) => `${who(names(all))} 끝까지 ${other}에 연결되지 않습니다`,
+    cannotSave: (all) => `${who(names(all))} 끝까지 저장에 실패합니다`,
+    tilt: (all) => `${who(names(all))} TILT 모드인 채 로그가 끝납니다`,
+    unresolved: (all) => `${who(names(all))} 호스트 이름을 조회하지 못합니다`,
+    tookOver: (all, other) => `${who(names(all))} ${other ? `${other} 대신 ` : ''}마스터가 됐습니다`,
+    ended: (all) => `${who(names(all))} 멈춘 채 로그가 끝납니다`,
+    silent: (all) => `${names(all)}의 응답이 끊겼습니다`,
+    restarted: (all) => `${who(names(all))} 재시작됐습니다`,
+    clusterBack: () => '클러스터가 중단됐다가 복구됐습니다',
+    tiltOver: (all) => `${who(names(all))} 한동안 TILT 모드였습니다`,
+    answersAgain: (all) => `${who(names(all))} 다시 응답합니다`,
+    resynced: (all, other = MASTER) => `${who(names(all))} ${along(other)} 다시 동기화됐습니다`,
+    shutDown: (all) => `${who(names(all))} 정상 종료됐습니다`,
+    unclear: () => '로그만으로는 결과를 알 수 없습니다',
+    calm: () => '이 로그에는 장애 기록이 없습니다',
+  },
+  gaps: {
+    noReason: (name) => `${name}의 로그에는 원인이 없습니다.`,
+    noLog: (name) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
+    noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
+    notBack: (name) => `${who(name)} 복귀했다는 기록은 없습니다.`,
+    noFailover: () => '그동안 페일오버를 시작하지 않았습니다.',
+  },
+  outage: (name, ms) => `${name}의 로그에서 마지막 중단 시간은 ${length(1000 * ms)}입니다.`,
+  calm: '강제 종료되거나 정지된 프로세스는 로그를 남기지 않으므로, 문제가 없다는 뜻은 아닙니다.',
+  missing: (all) => `${few(all, 8)}의 로그는 찾지 못했습니다.`,
+  unplaced: (all) => `${names(all)}의 주소나 ID가 로그에 없어, 같은 프로세스가 두 번 표시될 수 있습니다.`,
+  skew: ({ ahead, behind, ms }) =>
+    `${ahead}의 시계가 ${behind}보다 약 ${length(1000 * ms)} 이상 빠릅니다. 이벤트 순서와 결과가 실제와 다를 수 있습니다.`,
+  omitted: (count) => `앞선 이벤트 ${number(count)}개는 생략했습니다.`,
+  unknown: (count, total) => `${number(total)}줄 중 해석하지 못한 ${number(count)}줄`,
+
+  logsSay: '원인은 로그에 있습니다.',
+  beforeRepair:
+    '레플리카의 데이터는 마스터의 데이터로 바뀌므로, 연결을 복구하기 전에 양쪽의 DBSIZE 값을 비교하세요.',
+  afterRepair: '원인을 해결한 뒤 BGSAVE 명령을 실행하세요.',
+
+  page: {
+    reading: '로그를 읽는 중…',
+    events: '이벤트',
+    legend:
+      '굵은 선은 마스터, 점선은 종료됐거나 장애로 판정된 프로세스입니다. 이벤트를 클릭하면 로그 원문이 나옵니다.',
+    until: (time) => `${time}까지 반복됐습니다.`,
+    scenario: '시뮬레이션으로 보기',
+    state: (headline) => `서버 출력의 판정: ${headline}`,
+    onlyLogs: '로그는 지난 일만 보여 줍니다. 현재 상태를 보려면 CLUSTER NODES 또는 INFO의 출력을 추가하세요.',
+    add: '더 붙여 넣기',
+    remove: '로그 지우기',
+    save: 'SVG로 저장',
+  },
+};

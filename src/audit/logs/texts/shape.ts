@@ -1,0 +1,41 @@
+// The shape of a language's texts for the story of some logs.
+import type { Cause, Kind, OutcomeKind } from '../kinds';
+import type { Gap, Skew } from '../types';
+
+type Names = readonly string[];
+
+export interface LogTexts {
+  readonly names: (names: Names) => string;
+  /** In the past tense, without a full stop. `about` is undefined if no line names the other process. */
+  readonly events: Readonly<Record<Kind, (by: string, about?: string) => string>>;
+  readonly causes: Readonly<Record<Cause, string>>;
+  /** Puts an event together with its cause, its detail and its count. */
+  readonly sentence: (event: string, reasons: readonly string[], count: number) => string;
+  readonly titles: Readonly<Record<OutcomeKind, (names: Names, other?: string) => string>>;
+  readonly gaps: Readonly<Record<Gap['kind'], (name: string) => string>>;
+  readonly outage: (name: string, ms: number) => string;
+  readonly calm: string;
+  readonly missing: (names: Names) => string;
+  readonly unplaced: (names: Names) => string;
+  readonly skew: (skew: Skew) => string;
+  readonly omitted: (count: number) => string;
+  readonly unknown: (count: number, total: number) => string;
+
+  /** In a finding about the present state. */
+  readonly logsSay: string;
+  readonly beforeRepair: string;
+  readonly afterRepair: string;
+
+  readonly page: {
+    readonly reading: string;
+    readonly events: string;
+    readonly legend: string;
+    readonly until: (time: string) => string;
+    readonly scenario: string;
+    readonly state: (headline: string) => string;
+    readonly onlyLogs: string;
+    readonly add: string;
+    readonly remove: string;
+    readonly save: string;
+  };
+}

@@ -1,0 +1,87 @@
+// The story of some logs, as plain data. Times are milliseconds on the clocks of the logs, printed as UTC.
+import type { Cause, Kind, OutcomeKind } from './kinds';
+
+export type Role = 'master' | 'replica' | 'sentinel';
+
+/** A line as it was given. It may be shown to its owner, and is never exported. */
+export interface Quoted {
+  /** The name of its file, or empty. */
+  readonly source: string;
+  readonly number: number;
+  readonly text: string;
+}
+
+export interface Process {
+  /** Unique in the story. */
+  readonly name: string;
+  /** The last one that a line shows. */
+  readonly role: Role | null;
+  readonly hasLog: boolean;
+  readonly port: number | null;
+  /** The ids and addresses by which lines name it. */
+  readonly refs: readonly string[];
+}
+
+/** What one sentence says. */
+export interface Told {
+  readonly kind: Kind;
+  readonly by: readonly string[];
+  readonly about: string | null;
+  readonly cause: Cause | null;
+  /** An error of the system, the code of a reply, a signal or a host name. */
+  readonly detail: string;
+  readonly count: number;
+}
+
+export interface StoryEvent extends Told {
+  readonly at: number;
+  /** The time of its last repeat. */
+  readonly until: number;
+  /** The first ones. */
+  readonly lines: readonly Quoted[];
+  /** The built-in scenario that shows the same thing. */
+  readonly scenario: string | null;
+}
+
+/** What the logs do not say. */
+export interface Gap {
+  readonly kind: 'noReason' | 'noLog' | 'noSuccessor' | 'notBack' | 'noFailover';
+  readonly name: string;
+}
+
+/** How one thread of the story ended. */
+export interface Outcome {
+  readonly kind: OutcomeKind;
+  readonly names: readonly string[];
+  /** The master of a replica, or the master that was replaced. */
+  readonly other: string | null;
+  readonly evidence: readonly Told[];
+  readonly gaps: readonly Gap[];
+  /** Of the cluster's last outage, as the first of `names` saw it. */
+  readonly lengthMs?: number;
+}
+
+/** `ahead` has the later clock, by about this much or more. */
+export interface Skew {
+  readonly ahead: string;
+  readonly behind: string;
+  readonly ms: number;
+}
+
+export interface Story {
+  readonly deployment: 'cluster' | 'sentinel' | 'replication';
+  readonly processes: readonly Process[];
+  readonly events: readonly StoryEvent[];
+  /** The gravest first. It is the headline. */
+  readonly outcomes: readonly [Outcome, ...Outcome[]];
+  /** Whether the logs end in trouble. */
+  readonly isOpen: boolean;
+  readonly skew: Skew | null;
+  /** Logs that no id, address or port ties to a process. */
+  readonly unplaced: readonly string[];
+  /** All lines but the empty ones and the output of commands. */
+  readonly lineCount: number;
+  readonly unknownCount: number;
+  /** The first ones. */
+  readonly unknown: readonly Quoted[];
+}

@@ -1,0 +1,97 @@
+// The story of the logs in the result of an audit, as data and for a person. Source: audit/SPEC.md, Logs.
+// Boundary: a line is named by its place and never shown, since it may contain a secret.
+import {
+  dayOf,
+  diagramOf,
+  logTexts,
+  remarksOn,
+  sentenceOf,
+  textOf,
+  timeOf,
+  titleOf,
+} from '../../../audit/logs';
+import type { Quoted, Row, Story } from '../../../audit/logs';
+import type { Gate } from './gate';
+
+const texts = logTexts.en;
+const MOST_ROWS = 200;
+const MOST_PLACES = 5;
+const LONGEST_NAME = 9;
+
+const placeOf = ({ source, number }: Quoted): string => `${source}:${number}`;
+const stamp = (at: number): string => `${dayOf(at)}T${timeOf(at)}`;
+
+export const logsOf = (story: Story) => ({
+  open: story.isOpen,
+  outcomes: story.outcomes.map((one) => ({
+    type: one.kind,
+    title: titleOf(one, texts),
+    text: textOf(one, texts),
+    names: one.names,
+  })),
+  remarks: remarksOn(story, texts),
+  processes: story.processes.map(({ name, role, port, hasLog }) => ({ name, role, port, hasLog })),
+  events: story.events.map((event) => ({
+    type: event.kind,
+    time: stamp(event.at),
+    until: stamp(event.until),
+    count: event.count,
+    by: event.by,
+    about: event.about,
+    cause: event.cause,
+    text: sentenceOf(event, texts),
+    scenario: event.scenario,
+    places: event.lines.map(placeOf),
+  })),
+  lines: story.lineCount,
+  unknown: { count: story.unknownCount, places: story.unknown.map(placeOf) },
+});
+
+/** Trouble that has ended is history. If it has not, nothing says whether the logs or the output are newer. */
+export function besideLogs(gate: Gate, story: Story | null): Gate {
+  if (!story?.isOpen || gate.exitCode === 1) return gate;
+  const gap = `the logs end in trouble: ${titleOf(story.outcomes[0], texts)}. If that is over, leave them out.`;
+  return { ...gate, exitCode: 3, notJudged: [gap, ...gate.notJudged] };
+}
+
+function lanesOf({ dots, tips, span, states }: Row, pitch: number): string {
+  const cells = states.flatMap((state) => (state === 'dead' ? ':' : '|').padEnd(pitch).split(''));
+  if (span) cells.fill('-', span[0] * pitch, span[1] * pitch + 1);
+  for (const { lane, way } of tips) cells[lane * pitch] = way > 0 ? '>' : '<';
+  for (const lane of dots) cells[lane * pitch] = 'o';
+  return cells.join('');
+}
+
+function eventLines(story: Story): string[] {
+  const { lanes, rows, omitted } = diagramOf(story, MOST_ROWS);
+  const names = lanes.map(({ name }) =>
+    name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name,
+  );
+  const pitch = Math.max(2, ...names.map(({ length }) => length)) + 1;
+  const heads = names.map((name) => name.padEnd(pitch)).join('');
+  return [
+    ...(omitted > 0 ? [`${texts.omitted(omitted)} --json has all.`] : []),
+    ...rows.flatMap((row, i) => {
+      const { event } = row;
+      const isNewDay = i === 0 || dayOf(event.at) !== dayOf(rows[i - 1]?.event.at ?? 0);
+      const place = event.lines[0] ? ` [${placeOf(event.lines[0])}]` : '';
+      return [
+        ...(isNewDay ? [`${dayOf(event.at)}    ${heads}`.trimEnd()] : []),
+        `${timeOf(event.at)}  ${lanesOf(row, pitch)}${sentenceOf(event, texts)}${place}`,
+      ];
+    }),
+  ];
+}
+
+export function printLogs(story: Story): string {
+  const { outcomes, unknown, unknownCount, lineCount } = story;
+  const places = unknown.slice(0, MOST_PLACES).map(placeOf).join(', ');
+  const paragraphs = [
+    ...outcomes.map((one) => [`${titleOf(one, texts)}.`, textOf(one, texts)]),
+    remarksOn(story, texts),
+    eventLines(story),
+    unknownCount > 0 ? [`${texts.unknown(unknownCount, lineCount)}, such as ${places}.`] : [],
+  ];
+  const printed = paragraphs.map((lines) => lines.filter(Boolean).join('\n')).filter(Boolean);
+  return `${printed.join('\n\n')}\n`;
+}

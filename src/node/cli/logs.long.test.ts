@@ -1,0 +1,31 @@
+// `hashslot audit` and `hashslot figure` on real logs, alone and beside the output of servers.
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { hashslot, tempFolder } from './testdata/program';
+
+const CASES = 'src/engine/log/testdata';
+const LOOP = `${CASES}/cluster-frozen-then-copy-loop`;
+const logs = readdirSync(LOOP).flatMap((name) => (name.endsWith('.log') ? `${LOOP}/${name}` : []));
+const folder = tempFolder();
+
+test('logs alone give 1 if they end in trouble, and else 3', async () => {
+  const { code, out } = await hashslot(['audit', ...logs, '--json']);
+  expect([code, JSON.parse(out)]).toMatchObject([
+    1,
+    { verdict: { title: '22101 cannot finish a copy from 22106' } },
+  ]);
+  expect((await hashslot(['audit', `${LOOP}/server-22102.log`])).code).toBe(3);
+});
+
+test('a reason from a log replaces the usual causes', async () => {
+  const { out } = await hashslot(['audit', `${LOOP}/state.txt`, ...logs, '--runs', '0']);
+  expect(out).toMatch(/The logs say why\.[^]{1,60}over the output buffer limit/);
+  expect(out).not.toContain('often masterauth');
+});
+
+test('logs become a picture', async () => {
+  const file = join(folder, 'logs.svg');
+  expect((await hashslot(['figure', ...logs, '--out', file])).code).toBe(0);
+  expect(readFileSync(file, 'utf8')).toContain('<title>22101 cannot finish a copy from 22106</title>');
+});

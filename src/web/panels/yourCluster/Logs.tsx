@@ -1,0 +1,182 @@
+// The story of a person's own logs: how it ended, then a lane for each process and a row for each event.
+// Boundary: it covers the stage, since no simulation belongs to it.
+import { useEffect, useMemo } from 'react';
+import {
+  dayOf,
+  diagramOf,
+  logTexts,
+  remarksOn,
+  sentenceOf,
+  textOf,
+  timeOf,
+  titleOf,
+} from '../../../audit/logs';
+import type { LogTexts, Quoted, Row, Story } from '../../../audit/logs';
+import { pictureOf, withoutNames } from '../../../audit/logs/picture';
+import { useStore } from '../../store';
+import { useWide } from '../../store/drawer';
+import { pause } from '../../store/time';
+import { saveBlob } from '../../ui/saveFile';
+import { useWords } from '../../ui/words';
+import { paste } from './controls';
+import { removeLogs } from './logControls';
+import { useYours } from './state';
+
+const MOST_ROWS = 300;
+const MOST_OUTCOMES = 20;
+
+interface Props {
+  readonly story: Story;
+  readonly texts: LogTexts;
+}
+
+const Lines = ({ lines }: { readonly lines: readonly Quoted[] }) => (
+  <pre>{lines.map(({ source, number, text }) => `${source}:${number}  ${text}`).join('\n')}</pre>
+);
+
+function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: Row }) {
+  const x = (lane: number): string => `${(100 * (lane + 0.5)) / states.length}%`;
+  return (
+    <svg className="logs-lanes" aria-hidden="true">
+      <g className="hs-lane hs-hue-none">
+        {[...states.keys()].map((lane) => (
+          <line key={lane} x1={x(lane)} x2={x(lane)} y2="100%" data-state={states[lane]} />
+        ))}
+      </g>
+      <g className={`hs-row hs-tone-${tone}`} data-state="arrived">
+        {span && <line className="hs-row-line" x1={x(span[0])} x2={x(span[1])} y1="50%" y2="50%" />}
+        {tips.map(({ lane, way }) => (
+          <svg key={`${lane} ${way}`} x={x(lane)} y="50%" overflow="visible">
+            <path className="hs-row-tip" d={`M${-2 * way},0l${-8 * way},-4v8Z`} />
+          </svg>
+        ))}
+        {dots.map((lane) => (
+          <circle key={lane} className="hs-row-dot" cx={x(lane)} cy="50%" r={5.5} />
+        ))}
+      </g>
+    </svg>
+  );
+}
+
+function Events({ story, texts }: Props) {
+  const { language } = useWords();
+  const { lanes, rows, omitted } = useMemo(() => diagramOf(story, MOST_ROWS), [story]);
+  return (
+    <section aria-label={texts.page.events}>
+      <p className="muted yours-small">
+        {texts.page.legend} {omitted > 0 && texts.omitted(omitted)}
+      </p>
+      <div className="logs-heads" aria-hidden="true">
+        {lanes.map(({ name, hasLog }) => (
+          <span key={name} data-log={hasLog}>
+            {name}
+          </span>
+        ))}
+      </div>
+      {[...rows.entries()].map(([place, row]) => {
+        const { at, until, count, lines, scenario } = row.event;
+        const isNewDay = place === 0 || dayOf(at) !== dayOf(rows[place - 1]?.event.at ?? 0);
+        return (
+          <details key={place} className="logs-event">
+            <summary>
+              <time className="muted yours-small">{`${isNewDay ? dayOf(at) : ''} ${timeOf(at)}`}</time>
+              <Lanes row={row} />
+              <span>{sentenceOf(row.event, texts)}</span>
+            </summary>
+            <Lines lines={lines} />
+            <p className="yours-small">
+              {count > 1 && `${texts.page.until(`${dayOf(until)} ${timeOf(until)}`)} `}
+              {scenario && (
+                <a href={`?scenario=${scenario}&lang=${language}`} target="_blank" rel="noreferrer">
+                  {texts.page.scenario}
+                </a>
+              )}
+            </p>
+          </details>
+        );
+      })}
+    </section>
+  );
+}
+
+function Buttons({ story, texts }: Props) {
+  const { language, share } = useWords();
+  const hasNames = useYours((state) => state.hasNames);
+  const save = () => {
+    const svg = pictureOf(hasNames ? story : withoutNames(story), { language });
+    saveBlob('logs.svg', new Blob([svg], { type: 'image/svg+xml' }));
+  };
+  return (
+    <div className="yours-buttons">
+      <button type="button" onClick={() => paste('more')}>
+        {texts.page.add}
+      </button>
+      <button type="button" onClick={removeLogs}>
+        {texts.page.remove}
+      </button>
+      <button type="button" onClick={save}>
+        {texts.page.save}
+      </button>
+      <label className="check yours-small">
+        <input
+          type="checkbox"
+          checked={hasNames}
+          onChange={({ target }) => useYours.setState({ hasNames: target.checked })}
+        />
+        {share.names}
+      </label>
+    </div>
+  );
+}
+
+function Told({ story, texts }: Props) {
+  const words = useWords();
+  const hasState = useYours(({ audit }) => audit !== null);
+  const said = useStore(({ verdict }) => verdict)?.(words);
+  const [first, ...others] = story.outcomes;
+  return (
+    <>
+      <h3 className="logs-headline">{titleOf(first, texts)}</h3>
+      <p>{textOf(first, texts)}</p>
+      {others.slice(0, MOST_OUTCOMES).map((one) => (
+        <p key={titleOf(one, texts)}>
+          <strong>{titleOf(one, texts)}.</strong> {textOf(one, texts)}
+        </p>
+      ))}
+      <p className="muted">
+        {remarksOn(story, texts).join(' ')}{' '}
+        {hasState ? said && texts.page.state(said.headline) : texts.page.onlyLogs}
+      </p>
+      <Buttons story={story} texts={texts} />
+      {story.events.length > 0 && <Events story={story} texts={texts} />}
+      {story.unknownCount > 0 && (
+        <details>
+          <summary className="muted">{texts.unknown(story.unknownCount, story.lineCount)}</summary>
+          <Lines lines={story.unknown} />
+        </details>
+      )}
+    </>
+  );
+}
+
+export function Logs() {
+  const texts = logTexts[useWords().language];
+  const story = useYours(({ logs }) => logs?.story);
+  const progress = useYours((state) => state.progress);
+  useEffect(() => {
+    pause();
+    useWide.setState(true, true);
+    return () => useWide.setState(false, true);
+  }, []);
+  return (
+    <div className="logs">
+      {progress === null ? (
+        story && <Told story={story} texts={texts} />
+      ) : (
+        <label>
+          {texts.page.reading} <progress value={progress} />
+        </label>
+      )}
+    </div>
+  );
+}
