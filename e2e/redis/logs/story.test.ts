@@ -9,7 +9,7 @@ import { readRecording } from './recordings';
 import type { Account } from './recordings';
 
 const TAKEN_OVER = 'n4 took over from n1';
-const SILENT = 'The log of n1 is silent about why.';
+const SILENT = 'The log of n1 gives no reason for its silence.';
 
 /** The headline, whether the trouble lasts, and what else must be said. */
 const endings: Readonly<Record<string, readonly [string, boolean, ...string[]]>> = {

@@ -26,8 +26,8 @@ describe('the cases', () => {
       '22106 took over from 22101',
       'The cluster was down, and is up again',
     ]);
-    expect(saidOf(story)).toMatch(/22106 disconnected 22101 \d times: over the output buffer limit/);
-    expect(saidOf(story)).toContain('The log of 22101 is silent about why.');
+    expect(saidOf(story)).toMatch(/22106 disconnected 22101 \(\d times\): over the output buffer limit/);
+    expect(saidOf(story)).toContain('The log of 22101 gives no reason for its silence.');
     expect(story.events.filter(({ kind }) => kind === 'copyBroke')).toHaveLength(1);
   });
 
@@ -44,12 +44,12 @@ describe('the cases', () => {
       'The master 22201 is down at the end',
       '22213, 22214 and 22215 fell silent',
     ]);
-    expect(saidOf(story)).toContain('could not fail over 3 times: not elected.');
+    expect(saidOf(story)).toContain('could not fail over (3 times): not elected.');
   });
 
   test('protected mode, below the output of INFO', () => {
     const text = read('protected-mode.txt');
-    expect(saidOf(pasted(text))).toContain('192.0.2.11:6379 refused pid 28822 2 times: protected mode.');
+    expect(saidOf(pasted(text))).toContain('192.0.2.11:6379 refused pid 28822 (2 times): protected mode.');
     const [state] = separate([scanned('', text)]).state;
     expect(state?.text).toContain('master_link_status:down');
     expect(state?.text).not.toContain('DENIED');
@@ -57,8 +57,8 @@ describe('the cases', () => {
 
   test('a name that cannot be resolved', () => {
     const said = saidOf(pasted(read('dns-tilt.log')));
-    expect(said).toContain('entered TILT mode 3 times. It started no failover meanwhile.');
-    expect(said).toContain('could not resolve a host name 3 times: cache-0.cache.example.');
+    expect(said).toContain('entered TILT mode (3 times). It started no failover meanwhile.');
+    expect(said).toContain('could not resolve a host name (3 times): cache-0.cache.example.');
   });
 });
 

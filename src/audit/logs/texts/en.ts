@@ -71,7 +71,7 @@ export const english: LogTexts = {
     command: 'by a command',
   },
   sentence: (event, [first, second], times) =>
-    `${event}${times > 1 ? ` ${number(times)} times` : ''}${first ? `: ${first}` : ''}${second ? ` (${second})` : ''}.`,
+    `${event}${times > 1 ? ` (${number(times)} times)` : ''}${first ? `: ${first}` : ''}${second ? ` (${second})` : ''}.`,
   titles: {
     clusterDown: () => 'The cluster is down at the end',
     masterDown: (all) => `The master ${names(all)} is down at the end`,
@@ -96,7 +96,7 @@ export const english: LogTexts = {
     calm: () => 'These logs show no failure',
   },
   gaps: {
-    noReason: (name) => `The log of ${name} is silent about why.`,
+    noReason: (name) => `The log of ${name} gives no reason for its silence.`,
     noLog: (name) => `No log of ${name} was found, so its side is unknown.`,
     noSuccessor: () => 'No log names a successor.',
     notBack: (name) => `No log shows that ${name} came back.`,

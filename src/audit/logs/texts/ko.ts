@@ -101,7 +101,7 @@ export const korean: LogTexts = {
     calm: () => '이 로그에는 장애 기록이 없습니다',
   },
   gaps: {
-    noReason: (name) => `${name}의 로그에는 원인이 없습니다.`,
+    noReason: (name) => `${name}의 로그에는 응답이 끊긴 원인이 없습니다.`,
     noLog: (name) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
     noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
     notBack: (name) => `${who(name)} 복귀했다는 기록은 없습니다.`,
