@@ -19,7 +19,7 @@ const processes = [
   'engine/terminal',
   'engine/machine',
 ];
-const inWorld = [...processes, 'engine/world', 'engine/checkers'];
+const inWorld = [...processes, 'engine/world', 'engine/checkers', 'engine/logging'];
 /** Files of the engine that others may import without the rest of it. */
 const publicFiles = [
   'engine',
@@ -91,6 +91,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/operator': onServer,
   'engine/machine': onServer,
   'engine/terminal': [...onServer, 'engine/operator', 'engine/machine'],
+  'engine/logging': processes,
   'engine/record': [...processes, 'type:engine/actions/fields', 'type:engine/checkers'],
   'engine/checkers': [...processes, 'type:engine/record'],
   'engine/survey/facts': [],

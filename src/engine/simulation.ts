@@ -17,6 +17,7 @@ import type { NoteBody, NoteNumber } from './kernel/process';
 import { combine } from './kernel/random';
 import type { RunState } from './kernel/state';
 import type { Instant } from './kernel/time';
+import { createLogWriter } from './logging/writer';
 import {
   createObservers,
   ledgerRows,
@@ -226,8 +227,9 @@ const contextOf = (run: RunState, loop: Loop, config: Config, actor: Actor | nul
 const earliest = (event: Instant | null, chaos: RunState['chaos']): Instant | null =>
   chaos === null || (event !== null && event <= chaos.dueAt) ? event : (chaos.dueAt as Instant);
 
-/** Connects the loop's watch with the observers and the listener. Notes and flights are built only if they are listened to. */
+/** Connects the loop's watch with the observers, the logs and the listener. Notes and flights are built only if they are listened to. */
 function listening(held: Held, watch: Watch, observers: Observers, lab: Lab | null): Simulation['listen'] {
+  const logs = createLogWriter(held);
   watch.handled = observers.onHandled;
   return (listener) => {
     let previous: Note | null = null;
@@ -238,10 +240,14 @@ function listening(held: Held, watch: Watch, observers: Observers, lab: Lab | nu
         previous = note;
       }
       observers.onNote(n, process, body);
+      logs.onNote(process, body);
       lab?.onNote(process, body);
     };
     watch.delivered = listener?.delivered;
-    watch.handling = listener?.handling;
+    watch.handling = (process, input) => {
+      logs.onHandling(process, input);
+      listener?.handling?.(process, input);
+    };
     watch.sent = listener?.flight
       ? (from, to, message, arrivesAt) =>
           listener.flight?.({ from, to, message, sentAt: held.run.now, arrivesAt } as Flight)

@@ -16,6 +16,7 @@ export type DetailsSection =
   | 'facts'
   | 'offers'
   | 'watched'
+  | 'log'
   | 'conf';
 
 /** The kind of a message, and the node that it is about, if it names one. */
@@ -83,6 +84,7 @@ export interface DetailsTexts {
   readonly was: (before: string) => string;
   readonly changed: string;
   readonly notRunning: (node: string) => string;
+  readonly log: { readonly empty: string; readonly newest: (lines: number) => string };
   readonly keys: {
     readonly match: string;
     readonly database: string;

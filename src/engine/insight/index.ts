@@ -16,6 +16,8 @@ import { readLedger } from './ledger';
 import type { LedgerPage, LedgerQuestion } from './ledger';
 import { readLinks } from './links';
 import type { Links, LinksQuestion } from './links';
+import { readLog } from './log';
+import type { LogQuestion, SeenLog } from './log';
 import type { Looked } from './looked';
 import { readLosses } from './losses';
 import type { Losses, LossesQuestion } from './losses';
@@ -57,6 +59,7 @@ export type Question =
   | KeysQuestion
   | LedgerQuestion
   | LinksQuestion
+  | LogQuestion
   | LossesQuestion
   | NotesQuestion
   | ObjectionQuestion
@@ -82,6 +85,7 @@ export type Answer =
   | KeysPage
   | LedgerPage
   | Links
+  | SeenLog
   | Losses
   | AllNotes
   | SeenObjection
@@ -139,6 +143,8 @@ export function answer(question: Question, looked: Looked): Answer | null {
       return readLedger(question, looked);
     case 'links':
       return readLinks(question, looked);
+    case 'log':
+      return readLog(question, looked);
     case 'losses':
       return readLosses(looked);
     case 'notes':

@@ -90,6 +90,8 @@ export interface RunState {
   observed: unknown;
   /** Plain data of the lab's machine (machine/state.ts), or null. */
   machine: unknown;
+  /** Process index -> plain data of its log (logging/logs.ts). */
+  readonly logs: Map<number, unknown>;
 }
 
 export const createRunState = (seed: number, usual: Path): RunState => ({
@@ -114,6 +116,7 @@ export const createRunState = (seed: number, usual: Path): RunState => ({
   chance: createStream(seed, 0xfffe, 'chaos'),
   observed: null,
   machine: null,
+  logs: new Map(),
 });
 
 export const addressText = (address: Address): string => `${address.ip}:${address.port}`;

@@ -20,7 +20,8 @@ export interface Instance {
   /** The process that hears of its log and its end, or null. */
   readonly parent: number | null;
   readonly startedAt: number;
-  isReady: boolean;
+  /** How many entries of its process's log have been printed. */
+  logged: number;
   hasAof: boolean;
   /** How it is about to end by itself, or the signal that ends it. */
   ending: 'shutdown' | 'failure' | Signal;

@@ -9,9 +9,6 @@ import type { Turn } from './turn';
 
 const LONGEST = 1023; // LOG_MAX_LEN
 
-/** L5. Events that are logged as notices. A change of role is logged only with `loglevel verbose`. */
-const notices = /^.(?:slave|sentinel|reboot|convert|fix|failover-state-(?:send|wait))/;
-
 export const addressText = ({ ip, port }: { readonly ip: string; readonly port: number }): string =>
   `${ip} ${port}`;
 
@@ -25,6 +22,7 @@ export function describe(sentinel: SentinelState, instance: AnyInstance): string
 
 /** Q12. An event that is not about an instance, or has its own text. */
 export function tell(turn: Turn, note: SentinelNote, payload: string): NoteNumber {
+  turn.sentinel.eventText = payload.slice(0, LONGEST);
   const cause = turn.out.note(note);
   publishEvent(turn, note.type, payload, cause);
   return cause;
@@ -37,8 +35,6 @@ export function publishEvent(
   cause: NoteNumber,
 ): void {
   const message = payload.slice(0, LONGEST);
-  if (!type.endsWith('role-change'))
-    process.server.launched?.log.push(`${notices.test(type) ? '*' : '#'} ${type} ${message}`);
   deliver(process.server, { channel: type, message, sharded: false, cause }, out);
 }
 

@@ -204,6 +204,8 @@ export interface SentinelState {
   announceHostnames: boolean;
   crashAfter: { readonly election: boolean; readonly promotion: boolean };
   periods: Periods;
+  /** L9. The text of the latest event, for the log. */
+  eventText: string;
   file: ConfFile;
   /** The file as a person wrote it. */
   readonly firstFile: ConfFile;
@@ -235,6 +237,7 @@ export const createSentinel = (file: ConfFile, firstFile: ConfFile = file): Sent
   announceHostnames: false,
   crashAfter: { election: false, promotion: false },
   periods: usualPeriods,
+  eventText: '',
   file,
   firstFile,
 });

@@ -244,12 +244,11 @@ export interface ServerProcess {
   readonly server: ServerState;
 }
 
-/** L2. What a server of the lab knows of its start, and the entries of its log that the machine has not taken yet. */
+/** L2. What a server of the lab knows of its start. */
 interface Launched {
   readonly pid: number;
   readonly program: string;
   readonly confPath: string | null;
-  readonly log: string[];
 }
 
 export interface ServerState {

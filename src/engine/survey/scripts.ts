@@ -10,8 +10,8 @@ const intervenes =
 const restOf = ({ node, at }: Frame): unknown =>
   node.type === 'list' ? node.items.slice(at) : node.type === 'for' ? node : null;
 
-/** What follows a server or an editor waits for a person. */
-const goesOn = ({ waits }: ShellJob): boolean => waits?.for !== 'server' && waits?.for !== 'editor';
+/** What follows a server, an editor or `tail -f` waits for a person. */
+const goesOn = ({ waits }: ShellJob): boolean => !['server', 'editor', 'tail'].includes(waits?.for ?? '');
 
 function restIn({ jobs, typed }: TerminalState): unknown[] {
   return jobs.filter(goesOn).map(({ frames, background }) => [frames.map(restOf), background ? [] : typed]);

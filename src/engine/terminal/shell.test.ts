@@ -39,7 +39,7 @@ describe('[T12] one line, and nothing else runs', () => {
     ['echo ran | sed /a/d', 'only this form'],
     ["echo ran | awk '{print $1 + 1}'", 'only this form'],
     ['set -e; echo ran', 'join commands with &&'],
-    ['tail -f log', '-f is not supported'],
+    ['tail -f log | wc', '-f is not supported'],
     ['cat > f', 'from the keyboard'],
     ['redis-cli monitor | grep a', 'does not end'],
     ['echo ran; done', 'syntax error'],

@@ -10,6 +10,7 @@ import { foreground, onLine } from './lines';
 import { note } from './notes';
 import type { TerminalNote } from './notes';
 import { SLEEP, wake } from './programs/processes';
+import { TAIL, followFiles } from './programs/tail';
 import { interrupt } from './session';
 import { abandon, filesFor, guarded, resume, say, textOf, write } from './sh/context';
 import type { Context } from './sh/context';
@@ -35,8 +36,9 @@ function handle(state: TerminalState, input: Input, out: Outbox): void {
     const job = state.jobs.find(({ id }) => id === owner);
     if (job === undefined) return;
     const context = { terminal: state, job, out };
-    const wakes = input.type === 'timer' && input.timer === SLEEP;
-    if (!guarded(context, () => (wakes ? wake(context) : toCli(context, input)))) stopJob(context, 2);
+    const timer = input.type === 'timer' ? input.timer : null;
+    const wakes = timer === SLEEP ? wake : timer === TAIL ? followFiles : null;
+    if (!guarded(context, () => (wakes ? wakes(context) : toCli(context, input)))) stopJob(context, 2);
   }
   if (state.open) settle(state, out);
 }

@@ -42,9 +42,10 @@ export const cliTraits = {
   logsRoutineAsNotice: row(false, true, true),
   /** L8. The letter of the log's lines before the server has begun. */
   firstLogRole: row('C', 'C', 'M'),
-  /** L8. What stands before the release in an error of the configuration, and in the report of a crash. */
+  /** L8. What stands before the release in an error of the configuration. */
   nameInConfError: row('Redis', 'Redis', 'Version'),
-  nameInCrash: row('Redis', 'Redis', 'valkey'),
+  /** L9. A log line has a node's address after its id. */
+  logsNodeAddress: row(false, false, true),
   /** L8. An unknown directive may be a module's, so the server gives up only when no module has taken it. */
   defersUnknownDirectives: row(false, true, false),
   /** L8. Later versions replace nodes.conf when they save it, and their lock stays on the old file. */

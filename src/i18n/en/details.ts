@@ -80,11 +80,16 @@ export const details: DetailsTexts = {
     disk: 'Disk',
     watched: 'Watched servers',
     facts: 'More facts',
+    log: 'Log',
     conf: 'sentinel.conf',
   },
   was: (before) => `was ${before}`,
   changed: 'changed since the previous note',
   notRunning: (node) => `${node} does not run, so it cannot answer.`,
+  log: {
+    empty: 'Nothing has been logged since the run began.',
+    newest: (lines) => `Only the last ${lines} lines are kept.`,
+  },
   keys: {
     match: 'Keys that match',
     database: 'Database',

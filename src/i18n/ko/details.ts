@@ -81,11 +81,13 @@ export const details: DetailsTexts = {
     disk: '디스크',
     watched: '감시 대상',
     facts: '기타 정보',
+    log: '로그',
     conf: 'sentinel.conf',
   },
   was: (before) => `이전 값 ${before}`,
   changed: '직전 이벤트 뒤 변경됨',
   notRunning: (node) => `${josa(node, '이/가')} 실행 중이 아니어서 응답하지 않습니다.`,
+  log: { empty: '아직 기록된 로그가 없습니다.', newest: (lines) => `마지막 ${lines}줄만 보관합니다.` },
   keys: {
     match: '키 패턴',
     database: '데이터베이스',

@@ -143,8 +143,8 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   ],
   ['. is not supported. Use DIRECTORY/*.', '. 경로는 지원하지 않습니다. DIRECTORY/* 형식으로 쓰세요.'],
   [
-    '-f is not supported. Run tail again to see new lines.',
-    '-f 옵션은 지원하지 않습니다. 새 줄을 보려면 tail을 다시 실행하세요.',
+    '-f is not supported in a pipe or $(...). Use grep on the file.',
+    '파이프나 $(...) 안에서는 -f 옵션을 지원하지 않습니다. 파일에 grep을 실행하세요.',
   ],
   [
     '%1 is not supported. Use \\n, \\t or \\xHH.',

@@ -11,6 +11,8 @@ import { addProcess, intern, processAtIndex, streamOf } from '../../kernel/state
 import type { RunState } from '../../kernel/state';
 import { milliseconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
+import { totalLogged } from '../../logging/logs';
+import { greeting } from '../../logging/server';
 import { readSettings, valueIn } from '../../machine/conf';
 import type { Settings } from '../../machine/conf';
 import { fatal, confLinesOf, readConfFile } from '../../machine/confLines';
@@ -33,17 +35,7 @@ import type { Context } from '../context';
 import { beginDeployment, followServers } from './deployment';
 import { pathOf, readSaved, writeSaved } from './disks';
 import type { Saved } from './disks';
-import {
-  greeting,
-  isDaemon,
-  log,
-  takeEntries,
-  roleOf,
-  startEntries,
-  unixMs,
-  usageOf,
-  versionLine,
-} from './output';
+import { entriesOf, isDaemon, log, printLog, unixMs, usageOf, versionLine } from './output';
 import { canShareCluster, traitsOf } from '../../versions';
 import type { Version } from '../../versions';
 
@@ -85,12 +77,13 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   if (wrong) return failWith(wrong, 'X');
   const refusal = whyNotInLab(run, machine, settings);
   if (refusal) return failed([`${launch.program}: ${refusal}`]);
-  const lines = log(run, machine, { pid, settings, role: firstLogRole }, greeting(pid, settings));
   const status = isDaemon(settings) ? 0 : 1;
   const obstacle = whyNotListening(run, machine, settings);
   const saved = obstacle ?? readSaved(machine.files, settings);
   if (!(typeof saved === 'object' && 'disk' in saved)) {
     const entries = [saved].flat();
+    const first = entriesOf(greeting(pid, settings), settings);
+    const lines = log(run, machine, { pid, settings, role: firstLogRole }, first);
     lines.push(...log(run, machine, { pid, settings, role: 'M' }, entries));
     const why = entries[0]?.slice(2) ?? '';
     const isUntold = isDaemon(settings) && valueIn(settings, 'logfile') === '';
@@ -98,8 +91,7 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   }
   const parent = typeof by === 'number' && !isDaemon(settings) ? by : null;
   const instance = boot(context, machine, { pid, launch, settings, parent }, saved, by);
-  const entries = [...startEntries(run, instance, saved.nodes !== null), ...takeEntries(run, instance)];
-  lines.push(...log(run, machine, { pid, settings, role: roleOf(run, instance) }, entries));
+  const lines = printLog(run, machine, instance);
   return status === 0 ? { type: 'exited', status, lines } : { type: 'running', pid, lines };
 }
 
@@ -161,10 +153,14 @@ function whyNotListening(run: RunState, machine: Machine, settings: Settings): s
         ? 'Permission denied'
         : isTaken && 'Address already in use';
     if (!why) return null;
-    return [
-      `# Warning: Could not create server TCP listening socket ${foreign ?? addresses[0]}:${wanted}: bind: ${why}`,
-      `# Failed listening on port ${wanted} (${name}), aborting.`,
-    ];
+    const address = `${foreign ?? addresses[0]}:${wanted}`;
+    return entriesOf(
+      [
+        { type: 'bindFailed', address, reason: `bind: ${why}` },
+        { type: 'listenFailed', port: wanted, detail: name },
+      ],
+      settings,
+    );
   };
   const refused = refusedAt(port, logsRoutineAsNotice ? 'tcp' : 'TCP');
   if (refused || kind !== 'node') return refused;
@@ -279,7 +275,7 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
   const before = process.state as ServerProcess | null;
   const state = stateFor(run, machine, index, settings, saved);
   const { server } = state;
-  server.launched = { pid, program: launch.program, confPath, log: [] };
+  server.launched = { pid, program: launch.program, confPath };
   if (before) server.serviceTime = before.server.serviceTime;
   Object.assign(process, { state, status: 'up' });
   const written = {
@@ -288,7 +284,7 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
     nodes: null,
     conf: kind === 'sentinel' ? null : server.configFile,
   };
-  const flags = { isReady: false, hasAof: false, hasEnded: false, ending: 'KILL' } as const;
+  const flags = { logged: totalLogged(run, index), hasAof: false, hasEnded: false, ending: 'KILL' } as const;
   const instance: Instance = { ...life, ...flags, index, written, startedAt: unixMs(run, machine) };
   machine.instances = [...machine.instances.filter((other) => other.index !== index), instance];
   followServers(run, machine);

@@ -17,7 +17,7 @@ import { act } from '../act';
 import type { Context } from '../context';
 import { followServers, markFormed } from './deployment';
 import { writeSaved } from './disks';
-import { entryFor, farewell, isDaemon, log, takeEntries, roleOf, unixMs } from './output';
+import { isDaemon, printLog, roleOf, unixMs } from './output';
 import { mustWait } from './stopping';
 import { pidfileOf, running, start } from './start';
 
@@ -37,8 +37,6 @@ export interface Lab {
 
 /** After these, the deployment or what describes it may be another. */
 const reshapes: ReadonlySet<string> = new Set(['becameReplica', '+monitor', '+set']);
-
-const logged: ReadonlySet<string> = new Set(['clusterUp', 'clusterDown', 'becameMaster']);
 
 export function createLab(held: { readonly run: RunState }, host: LabHost): Lab {
   const machine = (): Machine => machineOf(held.run) as Machine;
@@ -78,13 +76,11 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
 
 function onNote(run: RunState, machine: Machine, name: string, body: NoteBody): void {
   const fails = body.type === 'simulatedFailure' || body.type === 'confRefused';
-  if (!fails && body.type !== 'exited' && !logged.has(body.type)) return;
+  if (!fails && body.type !== 'exited') return;
   const instance = machine.instances.find(({ index }) => processAtIndex(run, index).name === name);
   if (!instance) return;
   const note = body as ServerNote;
-  const entry = entryFor(body.type, instance.settings);
-  if (entry) (processAtIndex(run, instance.index).state as ServerProcess).server.launched?.log.push(entry);
-  else instance.ending = note.type !== 'exited' ? 'failure' : note.how === 'crash' ? 'SEGV' : 'shutdown';
+  instance.ending = note.type !== 'exited' ? 'failure' : note.how === 'crash' ? 'SEGV' : 'shutdown';
 }
 
 /** Returns whether it has just ended. */
@@ -95,9 +91,7 @@ function follow(run: RunState, machine: Machine, instance: Instance): boolean {
   const isDead = processAtIndex(run, instance.index).status === 'dead';
   const tell = (action: ChildNotice): void =>
     parent === null ? undefined : holdInput(run, parent, { type: 'action', action, cause: NO_NOTE });
-  const said = isDead ? farewell(instance) : takeEntries(run, instance);
-  const lines =
-    said.length > 0 ? log(run, machine, { pid, settings, role: roleOf(run, instance) }, said) : [];
+  const lines = printLog(run, machine, instance);
   if (lines.length > 0) tell({ type: 'child', pid, event: 'printed', lines });
   if (!isDead) return false;
   instance.hasEnded = true;

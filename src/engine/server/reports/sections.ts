@@ -15,8 +15,8 @@ type Lines = (reported: Reported) => readonly string[];
  * C10. New at every start, and beyond every number that a process has: Linux gives none from 2²² on, and other systems stay far
  * below. A program that sends a signal to this process meets no other one.
  */
-const processId = ({ runId, launched }: ServerState): number =>
-  launched?.pid ?? 0x40_0000 + Number.parseInt(runId.slice(0, 5), 16);
+export const processId = ({ runId, launched }: ServerState): number =>
+  launched?.pid ?? 0x40_0000 + Number.parseInt(runId.slice(0, 5) || '0', 16);
 
 export const serverLines: Lines = ({ process: { server }, out }) => {
   const uptime = secondsAgo(server.bootedAt, out.now);

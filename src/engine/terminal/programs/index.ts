@@ -18,7 +18,8 @@ import type { ProgramName } from './names';
 import { byName, kill, ps, server, sleep } from './processes';
 import { exit, runFile, set, sh, source } from './scripts';
 import { sed } from './sed';
-import { cat, echo, headOrTail, seq, wc } from './text';
+import { headOrTail } from './tail';
+import { cat, echo, seq, wc } from './text';
 import { xargs } from './xargs';
 
 /** Only scripts read the environment. */

@@ -1,8 +1,8 @@
-// Programs that print, cut and count text: echo, seq, cat, head, tail, wc. Source: bash and GNU coreutils.
+// Programs that print, cut and count text: echo, seq, cat, wc. Source: bash and GNU coreutils.
 import { countFrom, padded } from '../sh/braces';
 import { linesOf, textOf } from '../sh/context';
 import { STEPS_PER_NUMBER, refuse, spend } from '../sh/limits';
-import { countOf, eachText, print, readOptions } from './call';
+import { eachText, print, readOptions } from './call';
 import type { Call } from './call';
 
 const ESCAPED = 'abefnrtv\\';
@@ -44,25 +44,6 @@ export function seq(call: Call): number {
 
 export const cat = (call: Call): number =>
   eachText(call, readOptions(call, '').operands, (text) => print(call, text));
-
-export function headOrTail(call: Call): number {
-  const isHead = call.name === 'head';
-  if (!isHead && call.args.some((word) => /^-\d*[fF]$/.test(word)))
-    refuse('tail: -f is not supported. Run tail again to see new lines.');
-  const args = call.args.map((word, i) => (i === 0 && /^-\d+$/.test(word) ? `-n${word.slice(1)}` : word));
-  const { given, operands } = readOptions({ ...call, args }, 'n:');
-  const wanted = given.get('n')?.at(-1) ?? '10';
-  const isFromOtherEnd = wanted.startsWith(isHead ? '-' : '+');
-  const count = countOf(call, wanted.slice(Number(isFromOtherEnd)));
-  let gap = '';
-  return eachText(call, operands, (text, name) => {
-    if (operands.length > 1) print(call, `${gap}==> ${name} <==\n`);
-    gap = '\n';
-    const lines = text.split(/(?<=\n)/);
-    const cut = Math.max(0, isHead === isFromOtherEnd ? lines.length - count : count - Number(!isHead));
-    print(call, (isHead ? lines.slice(0, cut) : lines.slice(cut)).join(''));
-  });
-}
 
 export function wc(call: Call): number {
   const { given, operands } = readOptions(call, 'lwc');

@@ -78,6 +78,13 @@ export interface Expansion {
   readonly substitutions: readonly Node[];
 }
 
+/** A file of `tail -f`, and how much of it has been printed. */
+export interface Followed {
+  readonly name: string;
+  readonly path: string;
+  length: number;
+}
+
 export type Wait =
   | { readonly for: 'redis-cli' }
   /** `status` is $? afterwards. */
@@ -85,6 +92,8 @@ export type Wait =
   /** This start is tried again when its timer fires. */
   | { readonly for: 'shutdown'; readonly name: string; readonly args: readonly string[] }
   | { readonly for: 'server'; readonly program: string; readonly pid: number }
+  /** `shown` is the name in the latest heading. */
+  | { readonly for: 'tail'; readonly files: readonly Followed[]; shown: string }
   | { readonly for: 'editor'; readonly path: string; readonly text: string };
 
 export interface ShellJob {

@@ -8,6 +8,7 @@ import { noMetrics, statusOf, watchOf } from '../../../scene/diagram/status';
 import { BeliefsPart } from './Beliefs';
 import { Disk } from './DiskSection';
 import { Keys } from './KeysSection';
+import { Log } from './LogSection';
 import { MoreFacts, NodeFacts } from './NodeFacts';
 import { LinksPart } from './OneLink';
 import { ReportLines } from './ReportSection';
@@ -68,6 +69,7 @@ export function OneNode({ node }: { readonly node: NodeView }) {
       </div>
       <div>
         <Section name="facts">{() => <MoreFacts node={node} />}</Section>
+        <Section name="log">{() => <Log name={name} />}</Section>
         {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
         <Section name="links">{() => <LinksPart name={name} />}</Section>
         {believes && <Section name="beliefs">{() => <BeliefsPart />}</Section>}

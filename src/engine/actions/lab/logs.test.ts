@@ -1,0 +1,66 @@
+// The logs of the lab's servers, as a person reads them in the shell.
+import { expect, test } from 'vitest';
+import type { Instant } from '../../kernel/time';
+import { openShell } from '../../testdata/openShell';
+
+const SECOND = 1_000_000;
+
+test("[L9] [L10] a replica's log has its sync and its election, and tail -f follows it", () => {
+  const shell = openShell({ lab: true }, 7);
+  const flags = '--cluster-enabled yes --cluster-node-timeout 500 --repl-diskless-sync-delay 0';
+  shell.paste(
+    `for p in {7200..7205}; do mkdir $p; redis-server --port $p --dir $p ${flags} --logfile log --daemonize yes; done`,
+  );
+  shell.paste(
+    'redis-cli --cluster create 127.0.0.1:{7200..7205} --cluster-replicas 1 --cluster-yes; sleep 3',
+  );
+  expect(shell.paste('cat 7200/log')).toMatch(
+    /asks for synchronization[^]*Synchronization with replica \S+ succeeded/,
+  );
+  const synced = shell.paste('grep "Connecting to MASTER 127.0.0.1:7200" */log').slice(0, '7203/log'.length);
+  expect(shell.paste(`cat ${synced}`)).toMatch(
+    /Ready to accept[^]*Full resync from master[^]*Finished with success/,
+  );
+  const followed = shell.paste(`redis-cli -p 7200 shutdown; tail -n 0 -f ${synced}`, 4 * SECOND);
+  expect(followed).toMatch(
+    /:S .* Failover election won: I'm the new master.\n[^]*:M .* Cluster state changed: ok/,
+  );
+  expect(followed).not.toContain('Ready to accept');
+  expect(shell.prompt()).toBeNull();
+  shell.act([{ type: 'interrupt', id: 't1' }]);
+  expect(shell.paste('tail -1 7200/log')).toContain('# Redis is now ready to exit, bye bye...');
+});
+
+test('[L9] a server in the foreground, and a redirected one, print their logs', () => {
+  const shell = openShell();
+  shell.paste('redis-server --port 7000 --repl-diskless-sync-delay 0 > master.log &');
+  shell.paste('redis-server --port 7001 --replicaof 127.0.0.1 7000');
+  shell.run.runUntil((shell.run.now + SECOND) as Instant);
+  expect(shell.files().get('/home/user/master.log')).toContain(
+    'Synchronization with replica 127.0.0.1:7001 succeeded',
+  );
+  expect(shell.act([{ type: 'interrupt', id: 't1' }])).toMatch(
+    /^1002:S .* User requested shutdown...\n.*bye bye...$/,
+  );
+});
+
+test('[L10] tail -f names the file that has grown, and begins again with one that was emptied', () => {
+  const shell = openShell();
+  shell.paste('echo one > a; echo two > b; (sleep 1; echo three >> a; sleep 1; echo 4 > a) &');
+  expect(shell.paste('tail -f a b', 3 * SECOND).split(/\n+/)).toEqual([
+    '==> a <==',
+    'one',
+    '==> b <==',
+    'two',
+    '==> a <==',
+    'three',
+    'tail: a: file truncated',
+    '4',
+  ]);
+});
+
+test('[L10] tail -f ends without a file, and is refused in a pipe', () => {
+  const shell = openShell();
+  expect(shell.paste('tail -f nope; echo $?')).toBe('tail: nope: No such file or directory\n1');
+  expect(shell.paste('tail -f redis.conf | grep port')).toContain('-f is not supported in a pipe');
+});

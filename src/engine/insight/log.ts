@@ -1,0 +1,28 @@
+// The newest lines in the log of a server or a sentinel. Source: SPEC L9. Boundary: reads only.
+import { indexNamed } from '../logging/lines';
+import { entriesAfter, lineOf, totalLogged } from '../logging/logs';
+import type { Looked } from './looked';
+
+export interface LogQuestion {
+  readonly kind: 'log';
+  readonly name: string;
+}
+
+export interface SeenLog {
+  readonly kind: 'log';
+  readonly at: number;
+  readonly lines: readonly string[];
+  /** How many it has written in all. */
+  readonly total: number;
+}
+
+export function readLog({ name }: LogQuestion, { run }: Looked): SeenLog | null {
+  const index = indexNamed(run, name);
+  if (index === -1) return null;
+  return {
+    kind: 'log',
+    at: run.now,
+    lines: entriesAfter(run, index, 0).map(lineOf),
+    total: totalLogged(run, index),
+  };
+}

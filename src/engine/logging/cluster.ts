@@ -1,0 +1,166 @@
+// The log lines of a cluster node's notes. Source: SPEC L9; the serverLog calls of cluster.c.
+import { clock, myMaster } from '../cluster/cluster';
+import type { NodeState } from '../cluster/cluster';
+import { peerAddress } from '../cluster/links';
+import type { Header } from '../cluster/messages';
+import type { ClusterNote } from '../cluster/notes';
+import { shardIdOf } from '../cluster/shardIds';
+import { FAILING, hasFlag, isMaster, knows, masterOf } from '../cluster/table';
+import { votePause } from '../cluster/voting';
+import { addressText } from '../kernel/state';
+import type { Instant } from '../kernel/time';
+import { traitsOf } from '../versions';
+import { indexNamed, leavesMaster, requester, turnsTo } from './lines';
+import type { Moment, Said } from './lines';
+
+type NodeMoment = Moment & NodeState;
+
+/** A note names a process. One that has started anew is in the table under its old id, and perhaps under both. */
+function idOf({ run, cluster: { table } }: NodeMoment, name: string, isMeant = (_: number) => true): number {
+  const index = indexNamed(run, name);
+  const present = (run.processes[index]?.state as Partial<NodeState> | undefined)?.cluster?.id ?? 0;
+  if (present !== 0 && knows(table, present) && isMeant(present)) return present;
+  const isNamed = (id: number) =>
+    index === -1 ? run.texts[id]?.startsWith(name) : run.claims.get(id) === index;
+  return [...table.members.ids].find((id) => isNamed(id) && isMeant(id)) ?? present;
+}
+
+const addressIn = ({ run, cluster: { table } }: NodeMoment, id: number): string =>
+  knows(table, id) ? addressText(peerAddress(table, id, { textOf: (text) => run.texts[text] ?? '' })) : '';
+
+const named = (moment: NodeMoment, id: number) => ({
+  node: moment.run.texts[id] ?? '',
+  nodeName: traitsOf(moment.server).logsNodeAddress ? addressIn(moment, id) : '',
+});
+
+/** The node whose packet is being handled. */
+const senderOf = ({ input }: NodeMoment): number =>
+  (input?.type === 'message' ? (input.message as { header?: Header }).header?.sender : 0) ?? 0;
+
+export function clusterLines(note: ClusterNote, moment: NodeMoment): Said[] {
+  const { table } = moment.cluster;
+  const failing = (name: string) =>
+    named(
+      moment,
+      idOf(moment, name, (id) => hasFlag(table, id, FAILING)),
+    );
+  switch (note.type) {
+    case 'pfail':
+      return [{ type: 'pfail', ...failing(note.about) }];
+    case 'fail': {
+      if (note.by !== 'message') return [{ type: 'failMarked', ...failing(note.about) }];
+      const { node: by, nodeName: byName } = named(moment, senderOf(moment));
+      return [{ type: 'failReceived', ...failing(note.about), by, byName }];
+    }
+    case 'failCleared': {
+      const id = idOf(moment, note.about);
+      const ofMaster = table.slots[id] === 0 ? 'failClearedEmptyMaster' : 'failClearedMaster';
+      return [{ type: isMaster(table, id) ? ofMaster : 'failClearedReplica', ...named(moment, id) }];
+    }
+    case 'clusterUp':
+      return [{ type: 'clusterOk' }];
+    case 'clusterDown':
+      return [{ type: 'clusterDown' }, { type: note.why === 'minority' ? 'downInMinority' : 'downForSlots' }];
+    case 'demoted':
+    case 'replicates':
+    case 'replicaMigrated': {
+      const id = idOf(moment, note.master);
+      const turns = turnsTo(moment.server, addressIn(moment, id));
+      if (note.type === 'replicates' && note.why === 'told') return turns;
+      const type = note.type === 'replicaMigrated' ? 'migratesToOrphan' : 'followsNewMaster';
+      return [{ type, ...named(moment, id), shard: shardIdOf(table, id) }, ...turns];
+    }
+    case 'configEpochSet':
+      return [{ type: 'epochSet', configEpoch: note.epoch }];
+    case 'addressUpdated':
+      return [
+        {
+          type: 'nodeMoved',
+          ...named(moment, idOf(moment, note.about)),
+          address: note.address.replace(/@.*/, ''),
+        },
+      ];
+    case 'voted':
+      return [{ type: 'voteGranted', ...named(moment, idOf(moment, note.for)), epoch: note.epoch }];
+    case 'voteRefused':
+      return refusalLines(note, moment);
+    default:
+      return electionLines(note, moment);
+  }
+}
+
+function electionLines(note: ClusterNote, moment: NodeMoment): Said[] {
+  const { cluster, server } = moment;
+  switch (note.type) {
+    case 'electionScheduled': {
+      const { delay, rank, offset, shardRank: masterRank = 0 } = note;
+      const delayed: Said = {
+        type: 'electionDelayed',
+        delayMs: Math.round(delay / 1000),
+        rank,
+        masterRank,
+        offset,
+      };
+      return note.first ? [{ type: 'electionAtOnce' }, delayed] : [delayed];
+    }
+    case 'electionPostponed':
+      if (note.shardRank !== undefined) return [];
+      return [{ type: 'rankUpdated', rank: note.rank, delayMs: Math.round(note.delay / 1000) }];
+    case 'electionRefused':
+      return note.why === 'dataTooOld' ? [{ type: 'dataTooOld' }] : [];
+    case 'electionStarted':
+      return [
+        {
+          type: 'electionStarted',
+          epoch: note.epoch,
+          configEpoch: cluster.table.configEpoch[myMaster(cluster)] ?? 0,
+        },
+      ];
+    case 'electionExpired':
+      return [{ type: 'electionExpired' }];
+    case 'promoted': {
+      const isElected = cluster.election.votes.some((vote) => note.causes?.includes(vote.note));
+      const won: Said[] = [{ type: 'electionWon' }, { type: 'epochWon', configEpoch: note.epoch }];
+      return [...(isElected ? won : []), 'M', ...leavesMaster(server)];
+    }
+    case 'manualFailoverStarted': {
+      const types = { FAILOVER: 'manualFailover', FORCE: 'forcedFailover', TAKEOVER: 'takeover' } as const;
+      return [{ type: types[note.how], client: requester(moment) }];
+    }
+    case 'writesPaused':
+      return [{ type: 'manualFailoverAsked', ...named(moment, idOf(moment, note.for)) }];
+    case 'manualFailoverReady':
+      return [{ type: 'manualFailoverOffset', offset: note.offset }, { type: 'manualFailoverReady' }];
+    case 'manualFailoverTimedOut':
+      return [{ type: 'manualFailoverTimedOut' }];
+    default:
+      return [];
+  }
+}
+
+function refusalLines(note: Extract<ClusterNote, { type: 'voteRefused' }>, moment: NodeMoment): Said[] {
+  const { cluster, run } = moment;
+  const id = idOf(moment, note.for);
+  const vote = { ...named(moment, id), epoch: note.epoch };
+  switch (note.why) {
+    case 'starting':
+      return [{ type: 'voteDeniedUnsafe', ...vote }];
+    case 'oldEpoch':
+      return [{ type: 'voteDeniedOldEpoch', ...vote, currentEpoch: cluster.currentEpoch }];
+    case 'alreadyVoted':
+      return [{ type: 'voteDeniedVoted', ...vote }];
+    case 'notReplica':
+      return [
+        { type: isMaster(cluster.table, id) ? 'voteDeniedIsMaster' : 'voteDeniedMasterUnknown', ...vote },
+      ];
+    case 'masterUp':
+      return [{ type: 'voteDeniedMasterUp', ...vote }];
+    case 'tooSoon': {
+      const since = clock(run.now as Instant) - (cluster.votedAt.get(masterOf(cluster.table, id)) ?? 0);
+      return [{ type: 'voteDeniedTooSoon', ...vote, delayMs: votePause(moment) - since }];
+    }
+    case 'notMaster': // Redis says nothing
+    case 'slotEpoch': // the note does not name the slot
+      return [];
+  }
+}

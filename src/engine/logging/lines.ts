@@ -1,0 +1,53 @@
+// What the files that turn notes into log lines share. Boundary: the words are in the table of engine/log.
+import type { Input } from '../kernel/process';
+import { addressText } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { FullLogEvent } from '../log/table';
+import { writeMessage } from '../log/write';
+import type { LogMessage } from '../log/write';
+import type { LogRole } from '../machine/log';
+import type { Connected, ServerState } from '../server/state';
+import type { Version } from '../versions';
+
+/** The instant of a note. Most notes come just before the change that they report. */
+export interface Moment {
+  readonly run: RunState;
+  readonly server: ServerState;
+  /** What the process is handling. */
+  readonly input: Input | null;
+}
+
+/** A line, or the role that the following lines show. */
+export type Said = FullLogEvent | LogMessage | LogRole;
+
+/** The mark and the message. Null if that version has no such line. */
+export function textOf(line: FullLogEvent | LogMessage, version: Version): string | null {
+  const written = 'type' in line ? writeMessage(line, version) : line;
+  return written && `${written.mark} ${written.message}`;
+}
+
+/** n7 is usually the seventh process. A partition of a large cluster makes too many notes to search for each. */
+export function indexNamed({ processes }: RunState, name: string): number {
+  const likely = Number(name.slice(1)) - 1;
+  return processes[likely]?.name === name ? likely : processes.findIndex((each) => each.name === name);
+}
+
+/** The first fields of its line in CLIENT LIST. */
+export const clientText = ({ id, from, name, replica }: Connected): string =>
+  `id=${id} addr=${addressText(from)} name=${name} flags=${replica ? 'S' : 'N'}`;
+
+/** The client whose request the server is handling. Empty if there is none. */
+export function requester({ server, input }: Moment): string {
+  const client = input?.type === 'message' ? server.clients.get(input.connection) : undefined;
+  return client ? clientText(client) : '';
+}
+
+/** A replica that leaves its master says so, if the link was up. */
+export const leavesMaster = ({ master }: ServerState): Said[] =>
+  master?.state === 'connected' ? [{ type: 'masterLost' }] : [];
+
+export const turnsTo = (server: ServerState, address: string): Said[] => [
+  'S',
+  ...(server.master === null ? [{ type: 'masterTurnsReplica' } as const] : leavesMaster(server)),
+  { type: 'connecting', address },
+];

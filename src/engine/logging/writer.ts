@@ -1,0 +1,129 @@
+// Writes the logs of servers and sentinels from their notes. Source: SPEC L9 (ours).
+// Boundary: an observer. It reads the processes, and changes only the logs.
+import type { NodeState } from '../cluster/cluster';
+import type { ClusterNote } from '../cluster/notes';
+import type { KernelNote } from '../kernel/notes';
+import type { Input, NoteBody } from '../kernel/process';
+import { listenerAt, processAtIndex } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { Held } from '../kernel/watch';
+import { logLines } from '../log/table';
+import type { LogEventType } from '../log/table';
+import type { LogRole } from '../machine/log';
+import type { SentinelProcess } from '../sentinel';
+import type { ServerNote } from '../server/notes';
+import { processId } from '../server/reports/sections';
+import type { ServerProcess } from '../server/state';
+import { traitsOf } from '../versions';
+import { clusterLines } from './cluster';
+import { indexNamed, textOf } from './lines';
+import type { Said } from './lines';
+import { append, openLog } from './logs';
+import { greeting, linesAtMaster, serverLines } from './server';
+
+export interface LogWriter {
+  onNote(process: string, body: NoteBody): void;
+  /** Before a process handles an input, and with null afterwards. */
+  onHandling(index: number, input: Input | null): void;
+}
+
+export function createLogWriter(held: Held): LogWriter {
+  let handled: Input | null = null;
+  return {
+    onNote(process, body) {
+      if (process.startsWith('w')) return; // workloads make most of all notes
+      const index = indexNamed(held.run, process);
+      const kind = held.run.processes[index]?.kind;
+      if (kind === 'node' || kind === 'server' || kind === 'sentinel') onNote(held.run, index, body, handled);
+    },
+    onHandling(index, input) {
+      if (input === null && handled?.type === 'boot') onBooted(held.run, index);
+      handled = input;
+    },
+  };
+}
+
+const stateAt = (run: RunState, index: number) =>
+  processAtIndex(run, index).state as ServerProcess &
+    Partial<Pick<NodeState, 'cluster'> & Pick<SentinelProcess, 'sentinel'>>;
+
+function onNote(run: RunState, index: number, body: NoteBody, input: Input | null): void {
+  const { server, cluster, sentinel } = stateAt(run, index);
+  const note = body as KernelNote | ServerNote;
+  const log = openLog(run, index);
+  if (note.type === 'restarted' || note.type === 'added') {
+    log.start = cluster?.loading && !('disk' in note) ? 'known' : 'new';
+    return;
+  }
+  if (note.type === 'fullResync' || note.type === 'partialResync') log.isCopying = note.type === 'fullResync';
+  if (note.type === 'replicaLinkUp' && !log.isCopying) return;
+  const moment = { run, server, input };
+  const lines = sentinel
+    ? sentinelLines(body, stateAt(run, index) as SentinelProcess)
+    : cluster
+      ? clusterLines(body as ClusterNote, { kind: 'node', run, server, input, cluster })
+      : [];
+  lines.push(...serverLines(body as ServerNote, moment));
+  if (lines.length === 0) return;
+  if (sentinel && note.type === 'exited' && note.how === 'shutdown')
+    lines.splice(-1, 1, { type: 'sentinelExited' });
+  logStart(run, index);
+  if (note.type === 'loaded' || note.type === 'exited') log.start = 'done';
+  write(run, index, lines);
+  if (note.type !== 'fullResync' && note.type !== 'partialResync' && note.type !== 'replicaLinkUp') return;
+  const master = server.master ? listenerAt(run, server.master.at) : -1;
+  if (run.processes[master]?.status === 'up' && run.processes[master].kind !== 'sentinel')
+    write(run, master, linesAtMaster(note, server, stateAt(run, master).server));
+}
+
+/** Q12. An event is logged with the text that is published. */
+function sentinelLines({ type }: NoteBody, { server, sentinel }: SentinelProcess): Said[] {
+  const isLogged = /^[+-]/.test(type) && Object.hasOwn(logLines, type);
+  const wording = isLogged ? logLines[type as LogEventType].wordings[server.version] : null;
+  return wording ? [{ mark: wording.mark, message: `${type} ${sentinel.eventText}` }] : [];
+}
+
+/** The first lines of a life have its pid and its id, which it gets only while it boots. */
+function logStart(run: RunState, index: number): void {
+  const log = openLog(run, index);
+  if (log.start !== 'new' && log.start !== 'known') return;
+  const { server, cluster, sentinel } = stateAt(run, index);
+  const { firstLogRole, logsRoutineAsNotice } = traitsOf(server);
+  const mode = sentinel ? 'sentinel' : cluster ? 'cluster' : 'standalone';
+  const lines: Said[] = [{ type: 'running', mode, port: server.address.port }];
+  if (sentinel) lines.push({ type: 'sentinelId', id: sentinel.myId });
+  if (cluster) {
+    const type = log.start === 'known' ? 'nodeLoaded' : 'nodeCreated';
+    lines.splice(logsRoutineAsNotice ? 1 : 0, 0, { type, id: run.texts[cluster.id] ?? '' });
+  }
+  log.start = sentinel ? 'done' : 'loading';
+  write(run, index, [firstLogRole, ...greeting(processId(server), server)]);
+  write(run, index, lines);
+}
+
+function onBooted(run: RunState, index: number): void {
+  if (!run.logs.has(index)) return;
+  logStart(run, index);
+  const log = openLog(run, index);
+  if (log.start !== 'loading' || stateAt(run, index).server.persistence.loading !== null) return;
+  log.start = 'done';
+  write(run, index, [{ type: 'ready' }]);
+}
+
+function write(run: RunState, index: number, lines: readonly Said[]): void {
+  const { server, sentinel } = stateAt(run, index);
+  const unixMs = server.startTimeMs + Math.floor(run.now / 1000);
+  let role: LogRole = server.master === null ? 'M' : 'S';
+  for (const line of lines) {
+    if (typeof line === 'string') role = line;
+    const text = typeof line === 'string' ? null : textOf(line, server.version);
+    if (text === null) continue;
+    append(openLog(run, index), {
+      immutable: true,
+      pid: processId(server),
+      role: sentinel ? 'X' : role,
+      unixMs,
+      text,
+    });
+  }
+}

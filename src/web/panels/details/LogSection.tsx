@@ -1,0 +1,25 @@
+// The log of a server or a sentinel, in its own words. It stays scrolled to the newest line.
+import { useLook } from '../../ui/look';
+import { useWords } from '../../ui/words';
+import { Scrolling } from './Scrolling';
+
+export function Log({ name }: { readonly name: string }) {
+  const { log: texts, sections } = useWords().details;
+  const seen = useLook({ kind: 'log', name });
+  if (!seen) return null;
+  const { lines, total } = seen;
+  if (total === 0) return <p className="muted">{texts.empty}</p>;
+  const dropped = total - lines.length;
+  return (
+    <>
+      {dropped > 0 && <p className="muted">{texts.newest(lines.length)}</p>}
+      <Scrolling className="details-report details-log" label={`${name} ${sections.log}`}>
+        <div>
+          {lines.map((line, at) => (
+            <span key={`${dropped + at} ${line}`}>{line}</span>
+          ))}
+        </div>
+      </Scrolling>
+    </>
+  );
+}
