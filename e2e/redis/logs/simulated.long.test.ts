@@ -34,6 +34,16 @@ const threads = {
 const leader = `+odown +try-failover +elected-leader +failover-state-select-slave +selected-slave +promoted-slave +slave-reconf-sent
   +slave-reconf-done +failover-end +switch-master -failover-abort-no-good-slave`;
 
+/** The threads that differ from their recordings. */
+const differences: Readonly<Record<string, readonly string[]>> = {
+  // A race: the real old master wrote no vote before it heard of the winner. The simulated one votes.
+  'redis-7.0 cluster-manual-failover': ['n1 cluster'],
+  // The real master drops its replica at one write that is larger than the limit. The simulated replica has room for it (R33).
+  'redis-8.8 copy-loop': ['n1 replication', 'n2 replication'],
+  // The real sentinel had a short SDOWN before the lasting one.
+  'valkey-9.1 sentinel-failover': ['s2 sentinel'],
+};
+
 const LINE = /^\d+:[CMSX] (\d\d \w+ \d+ [\d:.]+) [*#] (.*)$/gm;
 
 function kindsIn(log: string, since = 0): string[] {
@@ -79,6 +89,10 @@ describe.each(versions)('%s', (version) => {
     };
     const real = new Map([...logs].map(([name, log]) => [name, kindsIn(log, since)]));
     const simulated = new Map([...logs.keys()].map((name) => [name, kindsIn(logOf(name))]));
-    expect(storyOf(simulated)).toEqual(storyOf(real));
+    const [told, recorded] = [storyOf(simulated), storyOf(real)];
+    const known = differences[`${version} ${incident.name}`] ?? [];
+    const isKnown = (line: string): boolean => known.some((thread) => line.startsWith(`${thread}:`));
+    expect(told.filter((line) => !isKnown(line))).toEqual(recorded.filter((line) => !isKnown(line)));
+    expect(told.filter((line) => !recorded.includes(line))).toHaveLength(known.length);
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { answer, create, versions } from '..';
 import type { Instant, Simulation } from '..';
 import type { NodeState } from '../cluster/cluster';
+import { processAtIndex } from '../kernel/state';
 import { readMessage } from '../log/read';
 import type { SentinelProcess } from '../sentinel';
 import type { ServerState } from '../server';
@@ -13,7 +14,7 @@ type State = { server?: ServerState } & Partial<
 
 /** What holds for a process now. After `#` comes what tells an instance from an earlier one at its address. */
 function factsOf({ state }: Simulation, index: number): string[] {
-  const { server, cluster, sentinel } = state.processes[index]?.state as State;
+  const { server, cluster, sentinel } = processAtIndex(state, index).state as State;
   if (!sentinel) {
     const failed = [...(cluster?.table.failedAt.keys() ?? [])].map((id) => `fail ${state.texts[id]}`);
     return server?.master === null ? ['master', ...failed] : failed;
