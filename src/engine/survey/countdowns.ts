@@ -67,13 +67,9 @@ function downAfter(run: RunState, index: number, watcher: Watcher): Countdown[] 
     ({ address }) => listenerAt(run, address) === index,
   );
   if (!instance) return [];
-  const { waitingSince, disconnected, availableAt } = linkOf(sentinel, instance);
-  if (waitingSince === 0 && !disconnected) return [];
-  return silence(
-    run,
-    bySentinelClock(watcher, waitingSince || availableAt),
-    Number(instance.downAfter) * 1000,
-  );
+  const { waitingSince } = linkOf(sentinel, instance);
+  if (waitingSince === 0) return []; // after a closed link, the ping of the next attempt starts the count
+  return silence(run, bySentinelClock(watcher, waitingSince), Number(instance.downAfter) * 1000);
 }
 
 /** Q10. A sentinel acts at the first INFO after the server has called itself a master for four hello periods. */
