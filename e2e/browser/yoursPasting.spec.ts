@@ -1,4 +1,5 @@
 // An engineer pastes one output after the other, and nothing of it is lost.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { nodes, otherNodes, pods, replicaInfo, sentinels, zones } from '../../src/audit/testdata/later';
 import { expect, node, openPage, test } from './fixtures';
@@ -94,4 +95,18 @@ test('on a phone the zone is named in full, the way back is in sight, and a new 
   await expect(back).toBeInViewport({ ratio: 1 });
   await paste(page, sentinels);
   await expect(notice(page)).toBeInViewport({ ratio: 1 });
+});
+
+test('a pasted log becomes a story, and an event opens its lines', async ({ page }) => {
+  const log = new URL(
+    '../../src/engine/log/testdata/sentinel-not-elected/sentinel-22212.log',
+    import.meta.url,
+  );
+  await openPage(page, '?autoplay=no');
+  await paste(page, readFileSync(log, 'utf8'));
+  await expect(page.locator('.logs-headline')).toContainText('22201 is down at the end');
+  await expect(page.locator('.header > .world-door')).toBeHidden();
+  const event = page.locator('.logs-event', { hasText: 'could not fail over' }).first();
+  await event.locator('summary').click();
+  await expect(event.locator('pre')).toContainText('-failover-abort-not-elected');
 });

@@ -119,7 +119,8 @@ export const english: LogTexts = {
     reading: 'Reading the logs …',
     events: 'Events',
     legend:
-      'A thick line is a master, a dotted one is down or marked as failed. Click an event for its lines.',
+      'A thick line is a master, a dotted one is down or marked as failed. A dashed name has no log. Click an event for its lines.',
+    sentinels: (all) => `Sentinels: ${few(all, 9)}.`,
     until: (time) => `Repeated until ${time}.`,
     scenario: 'See this in the simulation',
     state: (headline) => `The output of your servers says: ${headline}.`,

@@ -22,9 +22,18 @@ export function sentenceOf({ kind, by, about, cause, detail, count }: Told, text
 export const titleOf = ({ kind, names, other }: Outcome, texts: LogTexts): string =>
   texts.titles[kind](inOrder(names), other ?? undefined);
 
+/** The silence of several processes, as the same observers saw it, is one sentence. */
+function joined(evidence: readonly Told[], texts: LogTexts): readonly Told[] {
+  const [first] = evidence;
+  const isAlike = ({ kind, by, count }: Told): boolean =>
+    kind === 'suspects' && count === 1 && inOrder(by).join() === inOrder(first?.by ?? []).join();
+  if (!first || evidence.length < 2 || !evidence.every(isAlike)) return evidence;
+  return [{ ...first, about: texts.names(inOrder(evidence.flatMap(({ about }) => about ?? []))) }];
+}
+
 export const textOf = ({ kind, names, evidence, gaps, lengthMs }: Outcome, texts: LogTexts): string =>
   sentences(
-    ...evidence.map((told) => sentenceOf(told, texts)),
+    ...joined(evidence, texts).map((told) => sentenceOf(told, texts)),
     ...gaps.map((gap) => texts.gaps[gap.kind](gap.name)),
     lengthMs !== undefined && texts.outage(names[0] ?? '', lengthMs),
     kind === 'calm' && texts.calm,

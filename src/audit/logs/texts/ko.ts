@@ -125,10 +125,11 @@ export const korean: LogTexts = {
     reading: '로그를 읽는 중…',
     events: '이벤트',
     legend:
-      '굵은 선은 마스터, 점선은 종료됐거나 장애로 판정된 프로세스입니다. 이벤트를 클릭하면 로그 원문이 나옵니다.',
+      '굵은 선은 마스터, 점선은 종료됐거나 장애로 판정된 프로세스입니다. 로그가 없는 프로세스는 이름 테두리가 점선입니다. 이벤트를 클릭하면 로그 원문이 나옵니다.',
+    sentinels: (all) => `센티널은 ${all.join(', ')}입니다.`,
     until: (time) => `${time}까지 반복됐습니다.`,
     scenario: '시뮬레이션으로 보기',
-    state: (headline) => `서버 출력의 판정: ${headline}`,
+    state: (headline) => `서버 출력의 판정: ${headline}.`,
     onlyLogs: '로그는 지난 일만 보여 줍니다. 현재 상태를 보려면 CLUSTER NODES 또는 INFO의 출력을 추가하세요.',
     add: '더 붙여 넣기',
     remove: '로그 지우기',

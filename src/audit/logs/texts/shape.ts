@@ -30,6 +30,7 @@ export interface LogTexts {
     readonly reading: string;
     readonly events: string;
     readonly legend: string;
+    readonly sentinels: (names: readonly string[]) => string;
     readonly until: (time: string) => string;
     readonly scenario: string;
     readonly state: (headline: string) => string;

@@ -31,7 +31,9 @@ interface Props {
 }
 
 const Lines = ({ lines }: { readonly lines: readonly Quoted[] }) => (
-  <pre>{lines.map(({ source, number, text }) => `${source}:${number}  ${text}`).join('\n')}</pre>
+  <pre>
+    {lines.map(({ source, number, text }) => `${source && `${source}:`}${number}  ${text}`).join('\n')}
+  </pre>
 );
 
 function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: Row }) {
@@ -134,6 +136,7 @@ function Told({ story, texts }: Props) {
   const hasState = useYours(({ audit }) => audit !== null);
   const said = useStore(({ verdict }) => verdict)?.(words);
   const [first, ...others] = story.outcomes;
+  const sentinels = story.processes.flatMap(({ name, role }) => (role === 'sentinel' ? name : []));
   return (
     <>
       <h3 className="logs-headline">{titleOf(first, texts)}</h3>
@@ -144,6 +147,7 @@ function Told({ story, texts }: Props) {
         </p>
       ))}
       <p className="muted">
+        {sentinels.length > 0 && `${texts.page.sentinels(sentinels)} `}
         {remarksOn(story, texts).join(' ')}{' '}
         {hasState ? said && texts.page.state(said.headline) : texts.page.onlyLogs}
       </p>
