@@ -63,6 +63,7 @@ describe('[S1] slot sets', () => {
         const set = slotsIn(ranges);
         expect(set).toEqual(ranges.reduce((all, each) => union(all, slotRange(...each)), NO_SLOTS));
         expect(contains(set, slot)).toBe(ranges.some(([first, last]) => first <= slot && slot <= last));
+        expect(contains(set, Infinity)).toBe(false); // the slot of a command without a key
       }),
     );
   });

@@ -83,7 +83,7 @@ export function contains({ bounds }: SlotSet, slot: number): boolean {
     if ((bounds[2 * middle + 1] as number) < slot) low = middle + 1;
     else high = middle;
   }
-  return slot >= (bounds[2 * low] ?? SLOTS);
+  return 2 * low < bounds.length && slot >= (bounds[2 * low] as number);
 }
 
 /** The slot at which a set begins (even `i`) or has ended (odd `i`) with that bound. */
