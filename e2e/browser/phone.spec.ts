@@ -152,7 +152,8 @@ test('the list of lessons raises the drawer, and a task starts at the server of 
   await openPage(page, '?autoplay=no');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
-  await page.locator('.lessons a').nth(1).click();
+  await page.locator('.lessons a[href*="puzzle-stop"]').click(); // a question may raise it again
+  await expect(page.locator('.puzzle')).toBeVisible();
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
   await openPage(page, '?lesson=lock&step=task');
   await expect(page.getByLabel('Send to')).toHaveValue('n4');
