@@ -1,0 +1,97 @@
+// The geometry of one screen as plain data, in px of the viewport. collect.ts measures it, and rules.ts judges it.
+
+/** What the parts of the page are, as CSS selectors. */
+export interface Landmarks {
+  readonly picture: string;
+  readonly control: string;
+  /** Answers and the main button. */
+  readonly needed: string;
+  /** Menus and dialogs, which are meant to cover the page. */
+  readonly overlay: string;
+  /** Panes that may scroll, or elements around them. For the whole page, name `html`. */
+  readonly scrolls: string;
+  readonly scrollsVertically: string;
+  /** Text for screen readers. */
+  readonly ignored: string;
+}
+
+export interface Box {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}
+
+/** Two opposite edges of a pane or of the screen, beyond which nothing is shown. */
+export interface Clip {
+  readonly axis: 'x' | 'y';
+  readonly from: number;
+  readonly to: number;
+  readonly mayScroll: boolean;
+  readonly isScreen: boolean;
+  readonly isInPicture: boolean;
+}
+
+/** A control or an opaque element that is painted over something. */
+export interface Cover {
+  readonly name: string;
+  readonly box: Box;
+  readonly isInPicture: boolean;
+  /** A menu, a dialog, or the sticky head or foot of a pane that may scroll. */
+  readonly isIntended: boolean;
+  /** It stays in place while the content scrolls under it. */
+  readonly isSticky: boolean;
+}
+
+export interface Item {
+  readonly name: string;
+  /** A text has one for each line, around its letters. */
+  readonly boxes: readonly Box[];
+  /** From the innermost pane to the screen. */
+  readonly clips: readonly Clip[];
+  readonly covers: readonly Cover[];
+}
+
+export interface TextItem extends Item {
+  /** Pieces of one paragraph or label have the same number and name. */
+  readonly block: number;
+  /** After transforms. */
+  readonly fontPx: number;
+  readonly isInPicture: boolean;
+}
+
+export interface Geometry {
+  readonly texts: readonly TextItem[];
+  readonly needed: readonly Item[];
+  /** Around both pictures, if there are two. */
+  readonly picture: Box | null;
+}
+
+export const widthOf = ({ left, right }: Box): number => right - left;
+export const heightOf = ({ top, bottom }: Box): number => bottom - top;
+
+/** Its width or height is negative if the boxes are apart. */
+export const intersection = (a: Box, b: Box): Box => ({
+  left: Math.max(a.left, b.left),
+  top: Math.max(a.top, b.top),
+  right: Math.min(a.right, b.right),
+  bottom: Math.min(a.bottom, b.bottom),
+});
+
+export const union = (boxes: readonly Box[]): Box => ({
+  left: Math.min(...boxes.map(({ left }) => left)),
+  top: Math.min(...boxes.map(({ top }) => top)),
+  right: Math.max(...boxes.map(({ right }) => right)),
+  bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
+});
+
+export const clipped = (box: Box, { axis, from, to }: Clip): Box =>
+  intersection(box, axis === 'x' ? { ...box, left: from, right: to } : { ...box, top: from, bottom: to });
+
+/** Layout rounds to pixels, so this much is no finding. */
+export const TOLERANCE_PX = 1.5;
+
+export const hasArea = (box: Box): boolean => Math.min(widthOf(box), heightOf(box)) > TOLERANCE_PX;
+
+export const isSameBox = (a: Box, b: Box): boolean =>
+  (['left', 'top', 'right', 'bottom'] as const).every((side) => Math.abs(a[side] - b[side]) <= TOLERANCE_PX);

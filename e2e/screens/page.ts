@@ -1,0 +1,67 @@
+// The page object: every selector and address of the page, and how a person works it. No other file here knows the layout.
+// Boundary: a function only presses or reads. walks.ts lets time pass, and says when to measure.
+import type { Puzzle } from '../../src/lessons/lesson';
+import type { Landmarks } from './geometry';
+import type { Tab } from './tab';
+
+const STEP_BUTTON = '.tour-acts > button, .lesson .primary';
+
+/** There while a step, a solution or a move plays. */
+export const PLAYING =
+  '.tour[data-press="forward"], .puzzle[data-phase="playing"], .lesson .primary[aria-disabled="true"]';
+/** There when the solution of a task has been played, or a puzzle is won. */
+export const SOLVED = '.lesson .over, .lesson .won';
+/** The next suggested action of a scenario. The first match counts. */
+export const SUGGESTION = '.prompt button, .sequence-prompt button, .next-acts .primary';
+
+export const landmarks: Landmarks = {
+  picture: '.hs-stage, .sequence',
+  control: 'button, a[href], input, select, textarea',
+  needed: `label:has([type="radio"]:enabled), ${STEP_BUTTON}, ${SUGGESTION}`,
+  overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
+  scrolls: '.terminal-window, pre, [role="log"]',
+  scrollsVertically: '.sequence, .panels[data-panel="story"], .panels[data-panel="learn"]',
+  ignored: '.unseen, .skip',
+};
+
+function open(tab: Tab, query: string): Promise<void> {
+  const parameters = [query, `lang=${tab.language}`, tab.device.name === 'present' && 'present'];
+  return tab.open(`?${parameters.filter(Boolean).join('&')}`);
+}
+
+export const openFirstScreen = (tab: Tab) => open(tab, '');
+export const openLesson = (tab: Tab, name: string) => open(tab, `lesson=${name}`);
+export const openScenario = (tab: Tab, name: string) => open(tab, `scenario=${name}`);
+export const openCompare = (tab: Tab) => open(tab, 'scenario=sentinel&compare=three-masters');
+export const openSequence = (tab: Tab) => open(tab, 'scenario=three-masters&view=sequence');
+
+export async function openLessonList(tab: Tab): Promise<void> {
+  await tab.open(`?lang=${tab.language}`);
+  await tab.press('.header-end > [aria-current]');
+  if (tab.device.name === 'present') await tab.key('p');
+}
+
+/** The step that is shown, from 1. */
+export const stepNumber = async (tab: Tab): Promise<number> => Number((await tab.query()).get('step') ?? 1);
+
+/** `position` is the answer's place on the screen, from 0. */
+export const chooseAnswer = (tab: Tab, position: number) => tab.press('[type="radio"]', position);
+/** Plays the step's event, or checks the answer. */
+export const playStep = (tab: Tab) => tab.press(STEP_BUTTON);
+export const nextStep = (tab: Tab) => tab.press(STEP_BUTTON);
+
+const HELP = '.lesson > .soft, .puzzle > .lesson-acts > .soft:last-child';
+export const showHint = (tab: Tab) => tab.press(HELP);
+export const showSolution = (tab: Tab) => tab.press(HELP);
+export const playSolution = (tab: Tab) => tab.press(HELP);
+
+/** `move` is a position in the puzzle's moves. Returns false if the page does not offer that move now. */
+export async function makeMove(tab: Tab, _puzzle: Puzzle, move: number): Promise<boolean> {
+  const button = `.puzzle-score + * button:nth-child(${move + 1})[aria-disabled="false"]`;
+  if (!(await tab.has(button))) return false;
+  await tab.press(button);
+  return true;
+}
+
+export const undoMove = (tab: Tab) => tab.press('.puzzle > .lesson-acts > .soft:first-child');
+export const takeSuggestion = (tab: Tab) => tab.press(SUGGESTION);

@@ -1,0 +1,178 @@
+// Which screens there are, and the way to each. The lists come from the product. Boundary: page.ts knows what to press.
+import { builtInLessons } from '../../src/lessons/known';
+import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson';
+import { lessonGroups } from '../../src/lessons/order';
+import { answerOrder } from '../../src/lessons/shuffle';
+import { scenarioNames } from '../../src/runs/share/presets';
+import type { Condition } from './inPage/main';
+import * as page from './page';
+import type { Circumstances } from './rules';
+import type { Tab } from './tab';
+
+/** Judges the screen as it is now. */
+export type Look = (moment: string, circumstances?: Circumstances) => Promise<void>;
+
+export interface Walk {
+  readonly group: string;
+  readonly name: string;
+  readonly go: (tab: Tab, look: Look) => Promise<void>;
+}
+
+// All times are virtual: what a person at the page would wait.
+const WHILE_MS = 700;
+const AFTER_MS = 500;
+const STUCK_MS = 300_000;
+/** By then a failover has come to its suspicions or its vote. */
+const MIDWAY_MS = 5000;
+/** A scenario that suggests nothing for so long is over. */
+const SUGGESTS_WITHIN_MS = 30_000;
+const SUGGESTIONS = 3;
+
+const STOPPED = { lacks: page.PLAYING };
+
+const within =
+  (look: Look, prefix: string, usual?: Circumstances): Look =>
+  (moment, circumstances) =>
+    look(`${prefix} ${moment}`, { ...usual, ...circumstances });
+
+/** Looks while it plays and afterwards. Returns false if `start` does. */
+async function watch(
+  tab: Tab,
+  look: Look,
+  start: () => Promise<boolean | void>,
+  end: Condition = STOPPED,
+): Promise<boolean> {
+  await tab.takeTrail();
+  if ((await start()) === false) return false;
+  if (!(await tab.pass(WHILE_MS, end))) await look('playing');
+  if (!(await tab.pass(STUCK_MS, end))) throw new Error('it plays without end');
+  await tab.pass(AFTER_MS);
+  await look('after', { trail: await tab.takeTrail() });
+  return true;
+}
+
+async function showHints(tab: Tab, look: Look, { hints }: Challenge): Promise<void> {
+  for (const index of hints.keys()) {
+    await page.showHint(tab);
+    await look(`hint ${index + 1}`);
+  }
+}
+
+async function walkTask(tab: Tab, look: Look, challenge: Challenge): Promise<void> {
+  await showHints(tab, look, challenge);
+  await page.showSolution(tab);
+  await look('solution');
+  await watch(tab, within(look, 'solution'), () => page.playSolution(tab), { has: page.SOLVED });
+}
+
+/** A move that the solution lacks, if one can be made, or else one that is out of turn. */
+async function makeWrongMove(tab: Tab, look: Look, puzzle: Puzzle): Promise<void> {
+  const unused = [...puzzle.moves.keys()].filter((move) => !puzzle.best.includes(move));
+  for (const move of [...unused, ...puzzle.best.slice(1)])
+    if (await watch(tab, within(look, 'wrong move'), () => page.makeMove(tab, puzzle, move))) return;
+  throw new Error('no wrong move is offered');
+}
+
+async function walkPuzzle(tab: Tab, look: Look, challenge: Challenge, puzzle: Puzzle): Promise<void> {
+  await makeWrongMove(tab, look, puzzle);
+  await showHints(tab, look, challenge);
+  await page.undoMove(tab);
+  for (const [index, move] of puzzle.best.entries())
+    if (!(await watch(tab, within(look, `move ${index + 1}`), () => page.makeMove(tab, puzzle, move))))
+      throw new Error(`the move is not offered: ${puzzle.moves[move]?.text}`);
+  if (!(await tab.has(page.SOLVED))) throw new Error('the solution does not win');
+}
+
+/** The wrong answer with the longest explanation needs most room. */
+function worstAnswer({ answers }: Question): number {
+  const lengths = answers.map(({ isRight, why = '' }) => (isRight ? -1 : why.length));
+  return lengths.indexOf(Math.max(...lengths));
+}
+
+async function walkStep(
+  tab: Tab,
+  look: Look,
+  step: Step,
+  place: { id: string; step: number },
+): Promise<void> {
+  const { challenge, question, does } = step;
+  await look('before');
+  if (challenge?.puzzle) return walkPuzzle(tab, look, challenge, challenge.puzzle);
+  if (challenge) return walkTask(tab, look, challenge);
+  if (question) {
+    const order = answerOrder(question.answers.length, { ...place, seed: null });
+    await page.chooseAnswer(tab, order.indexOf(worstAnswer(question)));
+    await look('chosen');
+  }
+  if (question || does) await watch(tab, look, () => page.playStep(tab));
+}
+
+async function walkLesson(tab: Tab, look: Look, id: string): Promise<void> {
+  const steps =
+    builtInLessons(tab.language)
+      .get(id)
+      ?.parts.flatMap((part) => part.steps) ?? [];
+  await page.openLesson(tab, id);
+  for (const [index, step] of steps.entries()) {
+    const number = index + 1;
+    // An event without an explanation may have led on by itself.
+    if ((await page.stepNumber(tab)) < number) {
+      await page.nextStep(tab);
+      await tab.pass(AFTER_MS);
+    }
+    const shown = await page.stepNumber(tab);
+    if (shown !== number) throw new Error(`expected step ${number}, but the page is at ${shown}`);
+    await walkStep(tab, within(look, `step ${number}`, { isTextOnly: step.isCard }), step, {
+      id,
+      step: number,
+    });
+  }
+}
+
+/** A scenario with a script of its own suggests nothing until that has played. */
+async function followSuggestions(tab: Tab, look: Look, count: number): Promise<void> {
+  const playOut = async (name: string): Promise<void> => {
+    await tab.pass(MIDWAY_MS);
+    if (!(await tab.has(page.SUGGESTION))) await look(`${name} playing`);
+    await tab.pass(SUGGESTS_WITHIN_MS, { has: page.SUGGESTION });
+    await look(`${name} after`);
+  };
+  await look('start');
+  if (!(await tab.has(page.SUGGESTION))) await playOut('script');
+  for (let number = 1; number <= count && (await tab.has(page.SUGGESTION)); number++) {
+    await page.takeSuggestion(tab);
+    await look(`action ${number} begun`);
+    await playOut(`action ${number}`);
+  }
+}
+
+const failoverIn =
+  (open: (tab: Tab) => Promise<void>): Walk['go'] =>
+  async (tab, look) => {
+    await open(tab);
+    if (!(await tab.has(page.SUGGESTION))) throw new Error('no action is suggested');
+    await followSuggestions(tab, look, 1);
+  };
+
+const views: Readonly<Record<string, Walk['go']>> = {
+  first: (tab, look) => page.openFirstScreen(tab).then(() => look('start')),
+  list: (tab, look) => page.openLessonList(tab).then(() => look('start', { isTextOnly: true })),
+  compare: failoverIn(page.openCompare),
+  sequence: failoverIn(page.openSequence),
+};
+
+export const walks: readonly Walk[] = [
+  ...lessonGroups.flatMap(({ group, names }) =>
+    names.map((name): Walk => ({
+      group: group === 'puzzles' || group === 'cases' ? group : 'lessons',
+      name,
+      go: (tab, look) => walkLesson(tab, look, name),
+    })),
+  ),
+  ...scenarioNames.map((name): Walk => ({
+    group: 'scenarios',
+    name,
+    go: (tab, look) => page.openScenario(tab, name).then(() => followSuggestions(tab, look, SUGGESTIONS)),
+  })),
+  ...Object.entries(views).map(([name, go]) => ({ group: 'views', name, go })),
+];
