@@ -109,6 +109,16 @@ export const oracle =
       node(output, ['scripts/run-ts.mjs', 'e2e/redis/main.ts', ...args, '--quiet', '--report', file]),
     );
 
+/** @type {(...names: string[]) => Step} */
+export const screens =
+  (...names) =>
+  async (output) => {
+    const CHROMIUM = await findOrInstallChromium();
+    if (!CHROMIUM) return skip(howToInstall)(output);
+    const run = ['scripts/run-ts.mjs', 'e2e/screens/main.ts', ...names, '--no-sheets'];
+    return reporting((file) => node(output, [...run, '--report', file], { CHROMIUM }));
+  };
+
 /** @type {(...args: string[]) => Step} */
 export const playwright =
   (...args) =>

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './install.mjs';
 import { NEEDS_LINUX, findServer, isLinux, needsServer, newerVersions } from './redis.mjs';
-import { build, format, inTurn, lint, oracle, playwright, skip, types, vitest } from './runners.mjs';
+import { build, format, inTurn, lint, oracle, playwright, screens, skip, types, vitest } from './runners.mjs';
 
 /** @typedef {Record<string, import('./runners.mjs').Step>[]} Suite */
 
@@ -23,6 +23,7 @@ export const long = [
   { build: build(), ...Object.fromEntries(newerVersions.map((version) => [version, recordings(version)])) },
   { unit: vitest('--project=long') },
   { browser: playwright('--grep-invert=@quick|@nightly') },
+  { screens: screens('sample') },
 ];
 
 /** Every file with tests, from the root. */
@@ -86,6 +87,7 @@ export function nightly(paths) {
       bridge: isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX),
     },
     journeys.length > 0 && { browser: playwright('--grep=@nightly', ...journeys) },
+    paths.length === 0 && { screens: screens() },
   ];
   return stages.filter((stage) => stage !== false);
 }

@@ -38,7 +38,7 @@ function chosenStages() {
   if (paths.length > 0 && known.length === 1) refuse(`${paths.join(' ')} has no nightly tests`);
   const unknown = names.filter((name) => !known.includes(name));
   if (unknown.length > 0) refuse(`no step named ${unknown.join(', ')}; there are ${known.join(', ')}`);
-  const wanted = names.includes('browser') ? [...names, 'build'] : names;
+  const wanted = names.includes('browser') || names.includes('screens') ? [...names, 'build'] : names;
   return stages.map((stage) =>
     Object.entries(stage).filter(([name]) => names.length === 0 || wanted.includes(name)),
   );

@@ -11,7 +11,7 @@ export interface Landmarks {
   /** Panes that may scroll, or elements around them. For the whole page, name `html`. */
   readonly scrolls: string;
   readonly scrollsVertically: string;
-  /** Text for screen readers. */
+  /** What waits outside the screen until it has the focus. */
   readonly ignored: string;
 }
 

@@ -14,6 +14,8 @@ export const SOLVED = '.lesson .over, .lesson .won';
 /** The next suggested action of a scenario. The first match counts. */
 export const SUGGESTION = '.prompt button, .sequence-prompt button, .next-acts .primary';
 
+export const LESSON_LIST = '.lessons';
+
 export const landmarks: Landmarks = {
   picture: '.hs-stage, .sequence',
   control: 'button, a[href], input, select, textarea',
@@ -21,7 +23,7 @@ export const landmarks: Landmarks = {
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically: '.sequence, .panels[data-panel="story"], .panels[data-panel="learn"]',
-  ignored: '.unseen, .skip',
+  ignored: '.skip',
 };
 
 function open(tab: Tab, query: string): Promise<void> {

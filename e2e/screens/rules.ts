@@ -39,6 +39,9 @@ export const fails = ({ isInPicture }: Finding): boolean => PICTURES_MUST_BE_CLE
 /** A scale factor is rarely exact. */
 const FONT_TOLERANCE_PX = 0.1;
 
+/** SVG has no text-overflow, so a picture shortens its labels itself. */
+const SHORTENED = /\S…$/;
+
 const quoted = ({ name }: { readonly name: string }): string =>
   `"${name.length > 48 ? `${name.slice(0, 47)}…` : name}"`;
 
@@ -65,6 +68,7 @@ function* judgeText(text: TextItem, { smallestFontPx }: Device): Generator<Findi
   const [clip, cover, shown] = [cuttingClip(text), coverOf(text), withinClips(text)];
   const about = { what: quoted(text), box: union(text.boxes), isInPicture: text.isInPicture };
   if (clip) yield { ...about, kind: clip.isScreen ? 'off-screen' : 'cut', isInPicture: clip.isInPicture };
+  if (text.isInPicture && shown.length > 0 && SHORTENED.test(text.name)) yield { ...about, kind: 'cut' };
   if (cover)
     yield {
       ...about,

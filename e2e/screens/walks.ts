@@ -26,6 +26,8 @@ const STUCK_MS = 300_000;
 const MIDWAY_MS = 5000;
 /** A scenario that suggests nothing for so long is over. */
 const SUGGESTS_WITHIN_MS = 30_000;
+/** The next suggestion may appear before the outcome is told. */
+const OUTCOME_MS = 3000;
 const SUGGESTIONS = 3;
 
 const STOPPED = { lacks: page.PLAYING };
@@ -134,7 +136,7 @@ async function followSuggestions(tab: Tab, look: Look, count: number): Promise<v
   const playOut = async (name: string): Promise<void> => {
     await tab.pass(MIDWAY_MS);
     if (!(await tab.has(page.SUGGESTION))) await look(`${name} playing`);
-    await tab.pass(SUGGESTS_WITHIN_MS, { has: page.SUGGESTION });
+    if (await tab.pass(SUGGESTS_WITHIN_MS, { has: page.SUGGESTION })) await tab.pass(OUTCOME_MS);
     await look(`${name} after`);
   };
   await look('start');
@@ -156,7 +158,11 @@ const failoverIn =
 
 const views: Readonly<Record<string, Walk['go']>> = {
   first: (tab, look) => page.openFirstScreen(tab).then(() => look('start')),
-  list: (tab, look) => page.openLessonList(tab).then(() => look('start', { isTextOnly: true })),
+  async list(tab, look) {
+    await page.openLessonList(tab);
+    if (!(await tab.has(page.LESSON_LIST))) throw new Error('the list of lessons is not shown');
+    await look('start', { isTextOnly: true });
+  },
   compare: failoverIn(page.openCompare),
   sequence: failoverIn(page.openSequence),
 };

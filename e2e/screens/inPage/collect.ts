@@ -16,8 +16,16 @@ export function pictureBox({ picture }: Landmarks): Box | null {
   return boxes.length > 0 ? union(boxes) : null;
 }
 
+/** Text for screen readers is kept in a box of one pixel, or clipped away. */
+function isForScreenReaders(element: Element | null): boolean {
+  if (!element) return false;
+  const { position, overflow, clipPath } = getComputedStyle(element);
+  const isTiny = position === 'absolute' && overflow !== 'visible' && !hasArea(boxOf(element));
+  return isTiny || clipPath === 'inset(50%)' || isForScreenReaders(element.parentElement);
+}
+
 function isSeen(element: Element, marks: Landmarks): boolean {
-  if (element.closest(marks.ignored)) return false;
+  if (element.closest(marks.ignored) || isForScreenReaders(element)) return false;
   if (element.parentElement && getComputedStyle(element).display === 'contents')
     return isSeen(element.parentElement, marks);
   return element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
@@ -84,16 +92,23 @@ const alphaOf = (color: string): number => Number(/(?:^rgba\(.*,|\/) ([\d.]+)\)$
 interface Surface {
   readonly element: Element;
   readonly box: Box;
+  /** A button that is only its words covers only the text of a picture. */
+  readonly isClear: boolean;
 }
 
-/** All that can hide a text. A button that is only its words can overlap a text, but does not cover it. */
+/** All that can hide a text. */
 function surfacesOf(marks: Landmarks): Surface[] {
   return [...document.body.querySelectorAll(':not(svg *)')].flatMap((element) => {
     const alpha = alphaOf(getComputedStyle(element).backgroundColor);
-    const hides = alpha > 0.8 || (element.matches(marks.control) && (alpha > 0 || !element.textContent));
+    const hides =
+      alpha > 0.8 || (element.matches(marks.control) && (alpha > 0 || element.textContent !== ''));
     if (!hides || !isSeen(element, marks)) return [];
     const clips = clipsOf(containerOf(element), marks);
-    return [...element.getClientRects()].map((box) => ({ element, box: clips.reduce(clipped, plain(box)) }));
+    return [...element.getClientRects()].map((box) => ({
+      element,
+      isClear: alpha === 0,
+      box: clips.reduce(clipped, plain(box)),
+    }));
   });
 }
 
@@ -143,7 +158,9 @@ function linesOf(node: Text, parent: Element): DOMRect[] {
 }
 
 function blockOf(element: Element): Element {
-  const isInline = getComputedStyle(element).display === 'inline' && !(element instanceof SVGTextElement);
+  const { display } = getComputedStyle(element);
+  const isInSentence = display === 'inline-block' && element.previousSibling instanceof Text;
+  const isInline = isInSentence || (display === 'inline' && !(element instanceof SVGTextElement));
   return isInline && element.parentElement ? blockOf(element.parentElement) : element;
 }
 
@@ -201,7 +218,9 @@ export function collect(marks: Landmarks): Geometry {
   const itemOf = (element: Element, name: string, boxes: readonly Box[]): Item => {
     const clips = clipsOf(element, marks);
     const shown = boxes.map((box) => clips.reduce(clipped, box));
-    const above = surfaces.filter((surface) => shown.some((box) => isAbove(surface, element, box)));
+    const above = surfaces
+      .filter(({ isClear }) => !isClear || element.closest(marks.picture))
+      .filter((surface) => shown.some((box) => isAbove(surface, element, box)));
     return { name, boxes, clips, covers: above.map((surface) => coverOf(surface, element, marks)) };
   };
   const textOf = ({ element, name, lines }: Piece): TextItem => {

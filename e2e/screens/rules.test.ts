@@ -1,0 +1,94 @@
+// Each rule on a small screen that breaks it, and on one that nearly does.
+import { expect, test } from 'vitest';
+import { devices } from './devices';
+import type { Device } from './devices';
+import type { Box, Clip, Cover, Geometry, TextItem } from './geometry';
+import { judge } from './rules';
+import type { Circumstances } from './rules';
+
+const [phone, , present] = devices;
+const box = (left: number, top: number, width = 100, height = 12): Box => ({
+  left,
+  top,
+  right: left + width,
+  bottom: top + height,
+});
+const text = (more?: Partial<TextItem>): TextItem => ({
+  name: 'n1',
+  block: 0,
+  boxes: [box(0, 100)],
+  clips: [],
+  covers: [],
+  fontPx: 12,
+  isInPicture: false,
+  ...more,
+});
+const edge = (to: number, more?: Partial<Clip>): Clip => ({
+  axis: 'y',
+  from: 0,
+  to,
+  mayScroll: false,
+  isScreen: false,
+  isInPicture: false,
+  ...more,
+});
+const cover = (more?: Partial<Cover>): Cover => ({
+  name: 'Heal',
+  box: box(50, 100),
+  isInPicture: false,
+  isIntended: false,
+  isSticky: false,
+  ...more,
+});
+
+const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device: Device = phone): string =>
+  judge({ texts: [], needed: [], picture: box(0, 0, 640, 300), ...screen }, device, circumstances)
+    .map(({ kind, isInPicture }) => (isInPicture ? `${kind} inside` : kind))
+    .join();
+
+const [inside, log] = [{ isInPicture: true }, { mayScroll: true }];
+
+test.each<[string, Partial<TextItem>[], string]>([
+  ['texts that touch', [{}, { boxes: [box(99, 100)] }], ''],
+  ['texts that meet', [{}, { boxes: [box(90, 105)] }], 'overlap'],
+  ['labels that meet', [inside, inside], 'overlap inside'],
+  ['a title that meets a label', [{}, inside], 'overlap'],
+  ['a text that ends at the edge', [{ clips: [edge(112)] }], ''],
+  ['a sliced text', [{ clips: [edge(106)] }], 'cut'],
+  ['a text that is scrolled away', [{ clips: [edge(50)] }, {}], 'cut'],
+  ['a line that is scrolled out of a log', [{ clips: [edge(50, log), edge(60)] }, {}], ''],
+  ['a log that is cut itself', [{ clips: [edge(200, log), edge(60)] }], 'cut'],
+  ['a text beyond the screen', [{ clips: [edge(90, { axis: 'x', isScreen: true })] }], 'off-screen'],
+  ['a label beyond its picture', [{ ...inside, clips: [edge(106, inside)] }], 'cut inside'],
+  ['a picture beyond its pane', [{ ...inside, clips: [edge(106)] }], 'cut'],
+  ['a shortened label', [{ ...inside, name: 'n1 fail…' }], 'cut inside'],
+  ['a button on a label', [{ ...inside, covers: [cover()] }, {}], 'covered'],
+  ['a menu on a label', [{ ...inside, covers: [cover({ isIntended: true })] }, {}], ''],
+  ['a small label', [{ ...inside, fontPx: 11.5 }], 'small inside'],
+  ['two small pieces of a paragraph', [{ fontPx: 9 }, { fontPx: 9, block: 0, boxes: [box(0, 0)] }], 'small'],
+])('%s', (_, texts, expected) => {
+  expect(found({ texts: texts.map((more, block) => text({ block, ...more })) })).toBe(expected);
+});
+
+test('Present needs 22 px', () => {
+  expect(found({ texts: [text({ fontPx: 21 })] }, {}, present)).toBe('small');
+  expect(found({ texts: [text({ fontPx: 21.99 })] }, {}, present)).toBe('');
+});
+
+test('a picture needs half of the width, unless the screen is only text', () => {
+  expect(found({ picture: box(0, 0, 195) })).toBe('');
+  for (const picture of [box(0, 0, 190), box(300, 0, 390), box(0, 0, 390, 0), null])
+    expect(found({ picture })).toBe('narrow-picture');
+  expect(found({ picture: null }, { isTextOnly: true })).toBe('');
+});
+
+test('a picture must not move, even if it comes back', () => {
+  expect(found({}, { trail: [box(0, 0), box(0, 0.5)] })).toBe('');
+  expect(found({}, { trail: [box(0, 0), box(0, 20), box(0, 0)] })).toBe('moving-picture');
+});
+
+test('the main button must be in sight, also in a pane that may scroll', () => {
+  expect(found({ needed: [text({ clips: [edge(112)] })] })).toBe('');
+  expect(found({ needed: [text({ clips: [edge(106, log)] })] })).toBe('needs-scrolling');
+  expect(found({ needed: [text({ covers: [cover({ isSticky: true })] })] })).toBe('needs-scrolling');
+});
