@@ -19,7 +19,7 @@ export const LESSON_LIST = '.lessons';
 export const landmarks: Landmarks = {
   picture: '.hs-stage, .sequence',
   control: 'button, a[href], input, select, textarea',
-  needed: `label:has([type="radio"]:enabled), ${STEP_BUTTON}, ${SUGGESTION}`,
+  needed: `.question label:has([type="radio"]:enabled), ${STEP_BUTTON}, ${SUGGESTION}`,
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically: '.sequence, .panels[data-panel="story"], .panels[data-panel="learn"]',

@@ -98,8 +98,9 @@ interface Surface {
 
 /** All that can hide a text. */
 function surfacesOf(marks: Landmarks): Surface[] {
-  return [...document.body.querySelectorAll(':not(svg *)')].flatMap((element) => {
-    const alpha = alphaOf(getComputedStyle(element).backgroundColor);
+  const icon = `:is(${marks.control}) svg > *`;
+  return [...document.body.querySelectorAll(`:not(svg *), ${icon}`)].flatMap((element) => {
+    const alpha = element.matches(icon) ? 1 : alphaOf(getComputedStyle(element).backgroundColor);
     const hides =
       alpha > 0.8 || (element.matches(marks.control) && (alpha > 0 || element.textContent !== ''));
     if (!hides || !isSeen(element, marks)) return [];
@@ -132,7 +133,7 @@ function coverOf({ element, box }: Surface, covered: Element, marks: Landmarks):
   const isSticky = stickyAround(element)?.contains(covered) === false;
   const isOverlay = element.closest(marks.overlay)?.contains(covered) === false;
   return {
-    name: nameOf(element),
+    name: nameOf(element.closest(marks.control) ?? element),
     box,
     isInPicture: element.closest(marks.picture) !== null && !element.closest(marks.control),
     isSticky,
