@@ -24,16 +24,20 @@ function gridOf({ width, height }: Device) {
   return { columns, cellPx, perSheet: columns * rows };
 }
 
-function outline(finding: Finding): string {
+/** What lies beyond the screen is marked at its edge. */
+function outline(finding: Finding, { width, height }: Device): string {
   const { box, kind } = finding;
-  return `<rect x="${box.left - 3}" y="${box.top - 3}" width="${widthOf(box) + 6}" height="${heightOf(box) + 6}"
+  const left = Math.max(-widthOf(box), Math.min(box.left, width));
+  const top = Math.max(-heightOf(box), Math.min(box.top, height));
+  return `<rect x="${left - 3}" y="${top - 3}" width="${widthOf(box) + 6}" height="${heightOf(box) + 6}"
     stroke="${fails(finding) ? '#f00' : '#08f'}" stroke-width="${kind === 'small' ? 0.6 : 2}"/>`;
 }
 
-function cell({ moment, findings, png }: Shot, { width, height }: Device): string {
+function cell({ moment, findings, png }: Shot, device: Device): string {
+  const { width, height } = device;
   const failing = new Set(findings.filter(fails).map(({ kind }) => kind));
   return `<div><p><b>${moment}</b> <span>${[...failing].join(', ')}</span></p><svg viewBox="0 0 ${width} ${height}">
-    <image href="data:image/png;base64,${png.toString('base64')}"/>${findings.map(outline).join('')}</svg></div>`;
+    <image href="data:image/png;base64,${png.toString('base64')}"/>${findings.map((finding) => outline(finding, device)).join('')}</svg></div>`;
 }
 
 function sheet(job: Job, shots: readonly Shot[]): string {
