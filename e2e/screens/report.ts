@@ -25,7 +25,7 @@ export function describeWalk(result: Result, showsInside: boolean): string {
     ...[...moments].map(
       ([text, [first, ...more]]) => `    ${first}${more.length > 0 ? ` (+${more.length})` : ''}: ${text}`,
     ),
-    ...errors.map((error) => `    ERROR ${error}`),
+    ...[...new Set(errors)].map((error) => `    ERROR ${error}`),
   ].join('\n');
 }
 
