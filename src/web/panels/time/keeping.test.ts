@@ -105,30 +105,18 @@ test("a world without a person's action is not offered again", () => {
   expect(offer.getState()).toBeNull();
 });
 
-test('the first run is offered until a person has worked in the next one for a while', () => {
+test('the first action in the next run ends the offer, also in a run that was opened again', () => {
   act('n1');
+  act('n2');
   controls.openPreset('smallest');
   settle();
-  vi.advanceTimersByTime(600_000);
-  expect(offer.getState()).not.toBeNull(); // there was no action in it yet
-  act('n2');
-  vi.advanceTimersByTime(30_000);
-  expect(offer.getState()).not.toBeNull();
-  vi.advanceTimersByTime(31_000);
+  const first = offer.getState() ?? expect.fail();
+  act('n1');
   expect(offer.getState()).toBeNull();
-});
-
-test('a second action in the next run ends the offer, also in a run that was opened again', () => {
-  act('n1');
-  act('n2');
-  controls.openPreset('smallest');
+  goOn(first);
   settle();
-  act('n1');
-  goOn(offer.getState() ?? expect.fail());
-  settle();
-  act('n3');
   expect(offer.getState()).toMatchObject({ preset: 'smallest' });
-  act('n4');
+  act('n3');
   expect(offer.getState()).toBeNull();
   controls.openPreset('smallest');
   settle();

@@ -1,5 +1,5 @@
 // Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. The page offers it
-// again after a reload, or when another run has taken its place. A new tab is offered the latest run of all tabs.
+// again after a reload, or when another run has taken its place, until the next action. A new tab is offered the latest run of all tabs.
 // Boundary: a run is saved from a person's first action on; storage.ts knows where.
 import { printKept, readKept } from '../../../runs/share/kept';
 import type { KeptRun } from '../../../runs/share/kept';
@@ -15,10 +15,6 @@ import { createStore } from 'zustand';
 import { discardText, keepText, keptTexts } from './storage';
 
 const EVERY_MS = 1000;
-/** After so long in another run with actions, the first run is offered no more. */
-const OFFERED_FOR_MS = 60_000;
-/** Nor after so many acts in it. A single one may be a slip. */
-const OFFERED_FOR_ACTS = 2;
 const MOST_LEFT = 8;
 
 /** The run that can be opened again. */
@@ -112,7 +108,7 @@ function isAct({ branches, opened }: State, before: State): boolean {
 
 /** Returns a function that stops saving. */
 export function keepRuns(): () => void {
-  const kept = { text: '', actedMs: 0, acts: 0 };
+  const kept = { text: '' };
 
   function keep(run: KeptRun | null): void {
     const text = run && printKept(run);
@@ -126,27 +122,19 @@ export function keepRuns(): () => void {
     return run && !hasArrived() && run.at < (state.opened?.world.from ?? 0) ? null : run;
   }
 
-  function pass(): void {
-    const run = present();
-    keep(run);
-    if (run) kept.actedMs += EVERY_MS;
-    if (kept.actedMs > OFFERED_FOR_MS && offer.getState()) offer.setState(null, true);
-  }
-
   const found = start.isWithSavedRun ? null : findKept();
   left.runs = found ? [found] : [];
   offer.setState(found, true);
-  const timer = setInterval(pass, EVERY_MS);
-  const onLeave = (): void => keep(present());
-  addEventListener('pagehide', onLeave);
+  const save = (): void => keep(present());
+  const timer = setInterval(save, EVERY_MS);
+  addEventListener('pagehide', save);
   const unsubscribe = useStore.subscribe((state, before) => {
     if (state.opened !== before.opened) offerServed(state, before);
     if (state.run?.number === before.run?.number) {
       const isNews = state.branches !== before.branches && isAct(state, before);
-      if (isNews && ++kept.acts >= OFFERED_FOR_ACTS) offer.setState(null, true);
+      if (isNews) offer.setState(null, true);
       return;
     }
-    kept.actedMs = kept.acts = 0;
     const run = leftRunOf(before);
     keep(run);
     if (run) remember(run);
@@ -154,7 +142,7 @@ export function keepRuns(): () => void {
   });
   return () => {
     clearInterval(timer);
-    removeEventListener('pagehide', onLeave);
+    removeEventListener('pagehide', save);
     unsubscribe();
   };
 }
