@@ -30,3 +30,12 @@ test('earlier steps are folded, except one that the reader has opened', async ({
   await page.getByRole('button', { name: /^Show \d+ more steps$/ }).click();
   await expect(agreed).toBeVisible();
 });
+
+test('the story is back after a reload, although the details were open', async ({ page }) => {
+  await openPage(page, '?autoplay=no');
+  await page.locator('[data-node="n2"]').first().click();
+  await page.getByRole('toolbar').getByRole('button', { name: 'More' }).click();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Details');
+  await page.reload();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');
+});

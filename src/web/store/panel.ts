@@ -24,6 +24,10 @@ export function withPanel({ panels }: Pick<Settings, 'panels'>, panel: Panel): S
   return { ...Object.fromEntries(others), [panel]: true };
 }
 
+/** The settings for after a reload. The selection does not outlive the page, so neither do its details. */
+export const withoutDetails = (settings: Settings): Settings =>
+  panelOf(settings) === 'details' ? { ...settings, panels: withPanel(settings, 'story') } : settings;
+
 /** What is shown when a tool is closed. */
 export const homeOf = (opening: Pick<Opening, 'lesson'> | null | undefined): 'story' | 'lesson' =>
   opening?.lesson && !opening.lesson.isFree ? 'lesson' : 'story';

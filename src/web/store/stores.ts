@@ -5,6 +5,7 @@ import { createFrames } from './frames';
 import type { Frames } from './frames';
 import type { Live, Settings, State } from './state';
 import { defaultSettings, noTotals } from './state';
+import { withoutDetails } from './panel';
 import { loadSettings } from './settings';
 
 export const emptyRun = {
@@ -60,7 +61,7 @@ export const createRunStores = (settings: Settings): RunStores => {
 };
 
 /** The page's main run. */
-export const front: RunStores = createRunStores({ ...defaultSettings, ...loadSettings() });
+export const front: RunStores = createRunStores(withoutDetails({ ...defaultSettings, ...loadSettings() }));
 /** The run that is compared with it; empty while there is none. */
 export const beside: RunStores = createRunStores(front.state.getState().settings);
 export const { state: useStore, live: useLive, frames } = front;

@@ -10,6 +10,7 @@ import { LIVE } from '../../../runs/timeline/feed';
 import type { Remote } from '../../../worker/remote';
 import { startEngine } from '../../../worker/start';
 import { controls, later, whenMissing, useStore } from '../../store';
+import { withoutDetails } from '../../store/panel';
 import type { LessonPlace, Opening, State } from '../../store';
 import { dress, isLink, isOtherAddress, startOf } from '../../ui/address';
 import { lessons } from '../../ui/lessons';
@@ -103,7 +104,7 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
   const front = { ...first, timeline: [...first.timeline, ...done].toSorted((a, b) => a.at - b.at) };
   const query = queryOf(front, second);
   if (query) return [printQuery(query), ''];
-  const panels = Object.keys(settings.panels).filter((name) => settings.panels[name]);
+  const panels = Object.keys(settings.panels).filter((name) => withoutDetails(settings).panels[name]);
   const view = { playing, speed, director, selection: null, panels };
   const run = runOf(front, view);
   const beside = second && runOf(second, view);
