@@ -4,7 +4,8 @@ import { pathThrough, rounded } from '../diagram/geometry';
 import { pointAt } from '../diagram/paths';
 import type { LinkShape, WallShape } from '../diagram/shapes';
 import type { FlowRequest } from './clients';
-import { route } from './routes';
+import { placeSigns } from './cutSigns';
+import { cutRoute } from './routes';
 import { isPartition } from './rows';
 
 /** More lines would hide the picture. The labels name every cut. */
@@ -25,7 +26,8 @@ function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] 
   });
 }
 
-function cutLinks({ input, layout }: FlowRequest, arrows: readonly LinkShape[]): WallShape[] {
+function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape[] {
+  const { input, layout } = request;
   const { links, borders } = divisionOf(input.cuts, input.nodes);
   const isCut = cutTest(input.cuts);
   const seated = [...layout.seats.keys()];
@@ -37,31 +39,26 @@ function cutLinks({ input, layout }: FlowRequest, arrows: readonly LinkShape[]):
     arrows.some(
       ({ key, master, state }) => state === 'parted' && names.includes(key) && names.includes(master),
     );
-  return [...links, ...partial]
+  const lines = [...links, ...partial]
     .filter((names) => !isBroken(names))
-    .flatMap(([a, b]): WallShape[] => {
+    .flatMap(([a, b]) => {
       const [from, to] = (isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b]).map((name) =>
         layout.seats.get(name),
       );
-      if (!from || !to) return [];
-      const path = route(from, to);
-      const [at, before] = [pointAt(path, 0.5), pointAt(path, 0.48)];
-      const turn = (Math.atan2(at.y - before.y, at.x - before.x) * 180) / Math.PI;
-      const sign =
-        isCut(a, b) && isCut(b, a)
-          ? ({ kind: 'cut', turn: 0 } as const)
-          : ({ kind: 'passes', turn } as const);
-      return [
-        {
-          ...plain,
-          kind: 'link',
-          names: [a, b],
-          path: pathThrough(path.points),
-          signs: [{ ...at, ...sign }],
-        },
-      ];
+      return from && to ? { a, b, path: cutRoute(from, to, layout.sizes.node) } : [];
     })
     .slice(0, MOST_LINKS);
+  const paths = lines.map(({ path }) => path);
+  const shares = placeSigns(paths, arrows, request);
+  return lines.map(({ a, b, path }) => {
+    const share = shares.get(path) ?? 0.5;
+    const [before, after] = [pointAt(path, share - 0.01), pointAt(path, share + 0.01)];
+    const turn = (Math.atan2(after.y - before.y, after.x - before.x) * 180) / Math.PI;
+    const sign =
+      isCut(a, b) && isCut(b, a) ? ({ kind: 'cut', turn: 0 } as const) : ({ kind: 'passes', turn } as const);
+    const signs = [{ ...pointAt(path, share), ...sign }];
+    return { ...plain, kind: 'link', names: [a, b], path: pathThrough(path.points), signs };
+  });
 }
 
 export const wallsOf = (request: FlowRequest, arrows: readonly LinkShape[]): WallShape[] =>

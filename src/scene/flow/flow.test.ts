@@ -6,7 +6,7 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { boxesOf } from '../diagram/gaps';
-import { boxAround, overlaps } from '../diagram/geometry';
+import { between, boxAround, distance, overlaps } from '../diagram/geometry';
 import { createStaging, updateStaging } from '../diagram/staging';
 import { inputOf } from '../diagram/testdata/played';
 import { roughly, typeScale } from '../diagram/type';
@@ -133,3 +133,26 @@ test.for([
     ).toEqual([]);
   }
 });
+
+test.for(['n1 | n2, n1 | s1, n1 | s2', 'n1 | s2, n1 | s3, n2 | s1, n2 | s3'])(
+  'the crosses of %s are clear of each other and of the clients’ arrow',
+  (links) => {
+    const cuts = links.split(', ').map((link) => `cut ${link}`);
+    const run = after(
+      'sentinel replicas=1 down-after-milliseconds=2000 seed=7',
+      'run for=3s',
+      ...cuts,
+      'run for=6s',
+    );
+    for (const size of [{ width: 380, height: 300 }, { width: 390, height: 200 }, undefined]) {
+      const { walls, rays } = flowOf(run, size);
+      const signs = walls.flatMap((wall) => wall.signs);
+      const arrows = rays.flatMap(({ from, to }) => [0, 0.3, 0.5, 0.7, 1].map((at) => between(from, to, at)));
+      expect(signs.length).toBeGreaterThan(1);
+      for (const [at, sign] of signs.entries()) {
+        for (const other of signs.slice(at + 1)) expect(distance(sign, other)).toBeGreaterThan(17);
+        for (const point of arrows) expect(distance(sign, point)).toBeGreaterThan(11);
+      }
+    }
+  },
+);

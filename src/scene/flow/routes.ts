@@ -36,3 +36,23 @@ export function route(from: Seat, to: Seat): Path {
   ];
   return pathBetween({ ...from, r: from.r + 3 }, points, { ...to, r: to.r + 3 });
 }
+
+/** A cut link enters a shared row from above or below, so that it passes through no other node there, and has a part of its own. */
+export function cutRoute(from: Seat, to: Seat, column: number): Path {
+  if (from.y === to.y || from.x === to.x) return route(from, to);
+  const isOutward = to.x > from.x;
+  const [near, far] = isOutward ? [from, to] : [to, from];
+  const level = far.y - Math.sign(far.y - near.y) * far.r * 1.6;
+  const corner = { x: column - Math.max(near.r, far.r) * 1.35 - 8, y: level };
+  const side = { x: corner.x, y: (near.y + level) / 2 };
+  const bend = Math.min(near.r * 1.6, Math.abs(side.y - near.y)) * Math.sign(level - near.y);
+  const around = [
+    ...curve(near, { ...side, y: near.y + bend * 0.6 }, { ...side, y: near.y + bend }),
+    ...curve({ ...side, y: level - bend / 2 }, corner, { x: column, y: level }),
+  ];
+  const points = [
+    ...(near.beside.includes(far.name) ? [] : around),
+    ...curve({ x: far.x - far.r, y: level }, { x: far.x, y: level }, { x: far.x, y: (level + far.y) / 2 }),
+  ];
+  return pathBetween({ ...from, r: from.r + 3 }, isOutward ? points : points.toReversed(), to);
+}

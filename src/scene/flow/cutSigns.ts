@@ -1,0 +1,62 @@
+// Where on a cut link its sign stands: clear of other signs, the clients' arrows and the nodes, and if possible where no other link runs. Pure.
+import { between, distance, gapTo } from '../diagram/geometry';
+import type { Circle, Point } from '../diagram/geometry';
+import { lengthOf, pointAt } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
+import type { LinkShape } from '../diagram/shapes';
+import { lineTo } from './clients';
+import type { FlowRequest } from './clients';
+
+const SHARES = Array.from({ length: 49 }, (_, step) => step / 48);
+
+/** What each px of overlap costs. */
+const costs = { sign: 40, arrow: 40, node: 6, row: 2, link: 1 };
+
+/** Only the steady arrows, so that a sign does not move with each request. */
+const clientArrows = ({ layout }: FlowRequest): Circle[] =>
+  layout.clients.flatMap(({ box, masters }) =>
+    masters
+      .flatMap((name) => layout.seats.get(name) ?? [])
+      .flatMap((seat) => SHARES.map((share) => ({ ...between(...lineTo(box, seat), share), r: 5 }))),
+  );
+
+/** For each path, a share of its length. A short one has the least choice, so it chooses first. */
+export function placeSigns(
+  paths: readonly Path[],
+  links: readonly LinkShape[],
+  request: FlowRequest,
+): Map<Path, number> {
+  const { layout, type } = request;
+  const r = type.facts * 0.8;
+  const overlap = (at: Point, circles: readonly Circle[]): number =>
+    circles.reduce((most, circle) => Math.max(most, r + circle.r - distance(at, circle)), 0);
+  const [arrows, seats] = [clientArrows(request), [...layout.seats.values()]];
+  const bars = links
+    .filter(({ state }) => state === 'parted')
+    .map(({ middle }) => ({ ...middle, r: r * 0.7 }));
+  const nodes = [...seats, ...bars];
+  const rows = layout.islands
+    .flatMap((island) => island.rows)
+    .flatMap(({ label, strip }) => [label, strip ?? label]);
+  const lines = paths.map((path) => ({
+    path,
+    points: SHARES.map((share) => ({ ...pointAt(path, share), r: 3 * r })),
+  }));
+  const [signs, shares] = [[] as Circle[], new Map<Path, number>()];
+  for (const { path, points } of lines.toSorted((a, b) => lengthOf(a.path) - lengthOf(b.path))) {
+    const others = lines.flatMap((line) => (line.path === path ? [] : line.points));
+    const all = points.map(
+      (at, i) =>
+        costs.sign * overlap(at, signs) +
+        costs.arrow * overlap(at, arrows) +
+        costs.node * overlap(at, nodes) +
+        costs.row * Math.max(0, ...rows.map((box) => -gapTo(box, { ...at, r }))) +
+        costs.link * overlap(at, others) +
+        Math.abs((SHARES[i] ?? 0) - 0.5),
+    );
+    const share = SHARES[all.indexOf(Math.min(...all))] ?? 0.5;
+    shares.set(path, share);
+    signs.push({ ...pointAt(path, share), r });
+  }
+  return shares;
+}
