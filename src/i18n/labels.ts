@@ -16,6 +16,7 @@ export interface Labels {
     readonly fullScreen: string;
     readonly manual: string;
     readonly present: string;
+    readonly presentBar: Readonly<Record<'scenarios' | 'lessons' | 'key' | 'skip', string>>;
     readonly close: string;
     readonly keys: string;
     readonly glossary: string;

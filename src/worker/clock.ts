@@ -45,8 +45,10 @@ export const LOOK_EVERY_US = 500_000;
 /** On the way to another instant, to the next turning point, note, message or cron tick, or to a terminal's answer. */
 interface Rush {
   readonly until: number;
-  /** While a turning point is coming, `until` moves on, up to here. */
-  readonly last?: number;
+  /** Asked on arrival: whether `until` moves on. */
+  readonly goesOn?: (at: number) => boolean;
+  /** The run plays on, unless a note has stopped it. */
+  readonly playsOn?: boolean;
   readonly to: 'instant' | 'answer' | StepBy;
   /** How many replies to a client are still to come. */
   readonly replies?: number;
@@ -314,7 +316,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   if (!rush) return true;
   const arrived = (rush.to === 'instant' ? rushTo : advance)(clock, rush.until, elapsedMs);
   if (!arrived && !moving.stop) return false;
-  if (arrived && rush.last !== undefined && rush.until < rush.last && isComing(clock)) {
+  if (arrived && rush.goesOn?.(rush.until)) {
     moving.rush = { ...rush, until: rush.until + LOOK_EVERY_US };
     return false;
   }
@@ -322,7 +324,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   moving.owed = 0;
   if (rush.lingers && !arrived) moving.rush = { until: nowOf(clock) + LINGER_US, to: 'answer' };
   if (rush.to === 'answer') return moving.rush === null;
-  if (rush.to !== 'instant') moving.playing = false;
+  if (rush.to !== 'instant') moving.playing = rush.playsOn === true && !moving.stop;
   if (rush.to === 'instant') clock.answering.clear(); // what was typed on the way has been answered long ago
   if (rush.hold) [moving.steppedTo, moving.holder] = [rush.hold.n, rush.hold.side];
   reset(director, nowOf(clock));
@@ -330,6 +332,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
 }
 
 export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
+export const isWaiting = ({ sides }: Clock): boolean => mostUrgent(sides.map(waitOf)).waiting !== 'nothing';
 
 /** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
 export function answerSoon(clock: Clock, replies = 0, lingers = false): void {

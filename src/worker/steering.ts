@@ -1,16 +1,28 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
 import { messageBefore, noteBefore, turnBeside } from './backward';
 import type { Found } from './backward';
-import { LOOK_EVERY_US, isComing, nowOf, settle } from './clock';
+import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
 import type { Clock } from './clock';
-import { reset } from './director';
+import { LONGEST_RETURN_MS, reset } from './director';
 import type { StepBy, ToWorker } from './protocol';
 import { leave, turn } from './side';
 import type { Side, Turn } from './side';
 
 type Steering = Extract<
   ToWorker,
-  { type: 'play' | 'pause' | 'pauseAt' | 'speed' | 'director' | 'step' | 'seek' | 'watchAgain' | 'goLive' }
+  {
+    type:
+      | 'play'
+      | 'pause'
+      | 'pauseAt'
+      | 'speed'
+      | 'director'
+      | 'step'
+      | 'skip'
+      | 'seek'
+      | 'watchAgain'
+      | 'goLive';
+  }
 >;
 
 /** A step that finds no note to stop at ends after this much virtual time. */
@@ -20,7 +32,13 @@ const CRON_EVERY_US = 100_000;
 /** "Just before": long enough to see the calm. */
 const LEAD_US = 300_000;
 
-const looksBack: ReadonlySet<Steering['type']> = new Set(['pause', 'step', 'seek', 'watchAgain'] as const);
+const looksBack: ReadonlySet<Steering['type']> = new Set([
+  'pause',
+  'step',
+  'skip',
+  'seek',
+  'watchAgain',
+] as const);
 
 export function steer(clock: Clock, message: Steering): void {
   const { moving } = clock;
@@ -49,6 +67,8 @@ export function steer(clock: Clock, message: Steering): void {
       return;
     case 'step':
       return message.back ? stepBack(clock, message.by) : step(clock, message.by);
+    case 'skip':
+      return skip(clock);
     case 'seek':
       return goTo(clock, message.at);
     case 'watchAgain': {
@@ -109,8 +129,26 @@ function stepToEvent(clock: Clock): void {
     moving.playing = false;
     goToFound(clock, known);
   } else if (isComing(clock)) {
-    moving.rush = { until: now + LOOK_EVERY_US, to: 'event', last: now + STEP_AT_MOST_US };
+    const goesOn = (at: number): boolean => at < now + STEP_AT_MOST_US && isComing(clock);
+    moving.rush = { until: now + LOOK_EVERY_US, to: 'event', goesOn };
   }
+}
+
+/** Unlike a step, it always moves time. */
+function skip(clock: Clock): void {
+  settle(clock);
+  const { moving, sides } = clock;
+  const now = nowOf(clock);
+  const due = Math.min(
+    ...sides.map(({ player }) => player.actions.find(({ at }) => at > now)?.at ?? Infinity),
+  );
+  const known = turnBeside(sides, now, false);
+  if (known?.n && known.at <= due) return step(clock, 'event');
+  const goesOn = (at: number): boolean => at < now + LONGEST_RETURN_MS * 1000 && isWaiting(clock);
+  const way = due === Infinity ? { until: now + LOOK_EVERY_US, goesOn } : { until: due };
+  moving.steppedTo = 0;
+  moving.stepWeight = -1;
+  moving.rush = { ...way, to: 'event', playsOn: true };
 }
 
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */

@@ -15,6 +15,7 @@ export const labels: Labels = {
     language: 'Language',
     fullScreen: 'Full screen',
     present: 'Present',
+    presentBar: { scenarios: 'Scenarios', lessons: 'Lessons', key: 'Key', skip: 'Continue' },
     close: 'Close',
     keys: 'Shortcut keys',
     manual: 'Manual',

@@ -36,7 +36,7 @@ export const reading: Reading = {
     ['f', 'full screen'],
     [
       'p',
-      'present: only the headline and the picture; Page Down and Page Up go from event to event, or from step to step in a lesson; b blanks the screen',
+      'present: Page Down goes to the next event or lesson step, or takes the suggested action; Page Up goes back; b blanks the screen',
     ],
     ['Tab, arrows', 'from node to node; Enter selects'],
     ['Esc', 'close, or clear the selection'],

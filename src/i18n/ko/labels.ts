@@ -16,6 +16,7 @@ export const labels: Labels = {
     language: '언어',
     fullScreen: '전체 화면',
     present: '발표',
+    presentBar: { scenarios: '시나리오', lessons: '레슨', key: '키 입력', skip: '계속' },
     close: '닫기',
     keys: '단축키',
     manual: '매뉴얼',

@@ -23,14 +23,14 @@ const narrow: TypeScale = { title: 12.5, facts: 12, mono: 11, line: 15 };
 const middle: TypeScale = { title: 14, facts: 13, mono: 12, line: 17 };
 const wide: TypeScale = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
 
-/** 22 px on a projector of 1280 px. */
+/** 22 px on a projector of 1280 px, also where two worlds share it. */
 function onSlide(width: number): TypeScale {
-  const least = Math.min(33, (22 * width) / 1280);
+  const least = Math.min(33, 22 * Math.max(1, width / 1280));
   return { title: least * 1.07, facts: least, mono: least, line: least * 1.25, least };
 }
 
 export function typeScale(width: number, theme: StageTheme): TypeScale {
-  if (theme === 'slide' && width >= 900) return onSlide(width);
+  if (theme === 'slide' && width >= 560) return onSlide(width);
   const size = width < 560 ? narrow : width < 900 ? middle : wide;
   const grown = Math.min(1.35, Math.max(1, width / 1280)); // people sit further away from a large screen
   const scale = Math.max(grown, theme !== 'projector' ? 1 : width < 560 ? 1.1 : 1.3);

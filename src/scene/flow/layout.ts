@@ -156,7 +156,7 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
   const columns = Math.max(3, Math.floor(length / (Math.max(sizes.tile, type.facts * 1.6) + sizes.gap)));
   const keyWidth = input.isBare ? 0 : type.mono * (sizes.isWide ? 5.6 : 4);
   const named = Math.min(columns, Math.floor(length / (keyWidth + sizes.gap)));
-  const share = input.isBare && sizes.lines === 1 ? 0.82 : 1; // on one line, a state is bold
+  const share = (input.isBare || type.least) && sizes.lines === 1 ? 0.82 : 1; // on one line, a state is bold
   const middle = { x: (sizes.strip + sizes.right) / 2, y: size.height / 2 };
   const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
   return {

@@ -10,7 +10,6 @@ import { useIsOver } from '../../ui/served';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
 import { offerText } from '../../../scene/offers/offerText';
-import { offersForAll } from '../../../scene/offers/offers';
 import { placeOf, promptIn } from '../../../scene/offers/prompt';
 import { useOfferContext } from './useOfferContext';
 import { isUndoing, nextSteps } from '../../../scene/offers/scaling';
@@ -27,24 +26,19 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
   const isJudged = useStore(({ verdict }) => verdict !== null); // somebody's own servers, before they choose to play
   const view = useStore((state) => state.keyView);
-  const isPresenting = useStore((state) => state.presenting); // a slide has no story to offer Heal
+  const isPresenting = useStore((state) => state.presenting); // a slide has a button of its own
   const isOver = useIsOver();
   const isFirstRun = useIsFirstRun();
   const isUntouched = useStore(({ strip }) => strip.actions.length === 0);
   const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
-  const heal = isPresenting ? offersForAll(context).find(({ kind }) => kind === 'healAll') : undefined;
-  const offer = heal ?? step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
-  if (!offer || isAsked || isJudged || isOver) return null;
+  const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
+  if (!offer || isAsked || isJudged || isOver || isPresenting) return null;
   const button = (
-    <button
-      type="button"
-      className={(heal ?? step) ? 'primary' : 'primary danger'}
-      onClick={() => carryOut(offer)}
-    >
+    <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
       {offerText(offer, context, texts)}
     </button>
   );
-  if (!layout || heal) return <div className="sequence-prompt">{button}</div>;
+  if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
     <Beside
       layout={layout}

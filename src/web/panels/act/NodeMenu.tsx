@@ -78,6 +78,7 @@ export function NodeMenu({ layout, node, close }: Props) {
   const context = useOfferContext();
   const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
   const line = lineAbout(node, useStatusContext(), stageTexts);
+  const hasDetails = useStore((state) => !state.presenting);
   const isBroad = layout.width < narrow;
   const [isChoosing, choose] = useState(false);
   const masters = newMastersOf(node, context);
@@ -122,7 +123,7 @@ export function NodeMenu({ layout, node, close }: Props) {
             {gestures.chooseMaster(node.name)}
           </button>
         )}
-        {!isChoosing && (
+        {!isChoosing && hasDetails && (
           <button type="button" className="quiet" onClick={showAll}>
             {texts.more}
           </button>

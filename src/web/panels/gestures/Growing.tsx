@@ -1,4 +1,4 @@
-// The "+" and the drags of the stage, where they are allowed. A slide has neither.
+// The "+" and the drags of the stage, where they are allowed. A slide has no drags, and a "+" of its own.
 import { addButtonOn } from '../../../scene/diagram/layout';
 import type { Layout } from '../../../scene/diagram/layout';
 import { homeOf, useStore } from '../../store';

@@ -40,7 +40,7 @@ function Reply({
   readonly onHeight: Props['onReply'];
 }) {
   const box = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => onHeight(box.current?.offsetHeight ?? 0));
+  useLayoutEffect(() => onHeight?.(box.current?.offsetHeight ?? 0));
   return (
     <p
       ref={box}
@@ -56,7 +56,7 @@ function Reply({
 
 interface Props {
   readonly layout: Layout | null;
-  readonly onReply: (height: number) => void;
+  readonly onReply?: (height: number) => void;
 }
 
 export function KeyField({ layout, onReply }: Props) {

@@ -1,30 +1,26 @@
-// The page as a slide: sentence, scene, counters and a thin track. It listens to the keys of a presenter's remote control.
+// The page as a slide: sentence, scene, and a bar around a thin track. It has the keys that blank the screen and leave.
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
-import { useStepScene } from '../../store/stepScene';
 import { isFree } from '../../ui/keys';
-import { RunVersion } from '../../ui/RunVersion';
 import { useWords } from '../../ui/words';
-import { Counters } from '../story/Counters';
-import { toEvent } from '../time/moves';
+import { Bar } from './Bar';
 
 export function Present() {
   const { labels } = useWords();
   const on = useStore((state) => state.presenting);
-  const isStoryHidden = useStepScene((step) => step.isStoryHidden || step.isAsking);
   const [blank, setBlank] = useState(false);
   if (!on && blank) setBlank(false);
   useEffect(() => {
     if (!on) return;
     const presses: Readonly<Record<string, () => void>> = {
-      PageDown: () => toEvent(false),
-      PageUp: () => toEvent(true),
       b: () => setBlank((before) => !before),
       p: () => controls.present(false),
       Escape: () => controls.present(false),
     };
     const onKey = (event: KeyboardEvent) => {
       if (!isFree(event)) return;
+      // Escape closes these first.
+      if (event.key === 'Escape' && document.activeElement?.closest('.node-menu, .present-key')) return;
       const press = presses[event.key];
       if (!press) return;
       event.preventDefault(); // no other handler should react
@@ -36,6 +32,7 @@ export function Present() {
   if (!on) return null;
   return (
     <>
+      <Bar />
       <button
         type="button"
         className="quiet present-end"
@@ -44,8 +41,6 @@ export function Present() {
       >
         ✕
       </button>
-      <RunVersion />
-      {!isStoryHidden && <Counters />}
       {blank && <div className="blank" />}
     </>
   );

@@ -13,6 +13,7 @@ import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
 import { useRunState, useRunStores } from '../../ui/runStores';
+import { isSlide, onSlideChange } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { lookAt } from '../../store/lookAt';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
@@ -37,9 +38,7 @@ function inputFrom(
     generation,
     reducedMotion: isReduced(now.settings.motion),
   });
-  const input: StageInput = now.presenting
-    ? { ...usual, settings: { ...usual.settings, theme: 'slide' } }
-    : usual;
+  const input: StageInput = isSlide() ? { ...usual, settings: { ...usual.settings, theme: 'slide' } } : usual;
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
   const largestRing = ringBeside(stores, input.deployment);
@@ -48,16 +47,7 @@ function inputFrom(
 }
 
 /** What changes the picture without a new frame. */
-const choices = [
-  'selection',
-  'highlight',
-  'belief',
-  'disputed',
-  'verdict',
-  'foundSlot',
-  'settings',
-  'presenting',
-] as const;
+const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'foundSlot', 'settings'] as const;
 
 interface Props {
   readonly looks: boolean;
@@ -126,11 +116,9 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
     const stopDirection = useDirection.subscribe((now, before) => {
       if (now.only !== before.only || now.isBare !== before.isBare) drawAgain();
     });
+    const stopSlide = onSlideChange(drawAgain);
     return () => {
-      stopDirection();
-      stop();
-      stopChoices();
-      stopRings();
+      for (const each of [stopDirection, stop, stopChoices, stopRings, stopSlide]) each();
       setRing(stores, null);
       diagram.destroy();
     };

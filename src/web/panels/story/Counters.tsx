@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
 import { toWholeMs } from '../../../scene/story/facts';
-import { controls } from '../../store';
+import { controls, useStore } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
 import { markCut } from '../../ui/markCut';
@@ -76,11 +76,16 @@ function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['o
 /** Opens the list of all acknowledged writes, with what became of each. */
 function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
+  const hasTools = useStore((state) => !state.presenting);
   return (
     <Counter of={fate} isBad={hasLost && fate === 'lost'}>
-      <button type="button" onClick={() => controls.show('writes')}>
+      {hasTools ? (
+        <button type="button" onClick={() => controls.show('writes')}>
+          <Counted of={fate} />
+        </button>
+      ) : (
         <Counted of={fate} />
-      </button>
+      )}
     </Counter>
   );
 }
@@ -103,7 +108,11 @@ function useShowsErrors(): boolean {
   return useRunLive(({ at, totals }) => totals.errors > 0 || at >= workloadFrom);
 }
 
-export function Counters() {
+/** The last of these is the first to be left out. */
+const byImportance = ['keysLost', 'atRisk', 'errors', 'unreadable'] as const;
+
+/** `most` is the number of counters that have room. The outage and the fate of writes are always shown. */
+export function Counters({ most = Infinity }: { readonly most?: number }) {
   const { counters } = useWords().labels;
   const hasPrograms = useHasPrograms();
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
@@ -111,7 +120,9 @@ export function Counters() {
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
   const fate = useRunLive(({ totals }) => fateIn(totals));
   const hasBothFates = useRunLive(({ totals }) => totals.writesLost > 0 && totals.writesAtRisk > 0);
-  const showsErrors = useShowsErrors();
+  const errors = useShowsErrors() || hasPrograms;
+  const wanted = { keysLost: hasLostKeys, atRisk: hasBothFates, errors, unreadable: readsDiffer };
+  const shown = new Set(byImportance.filter((of) => wanted[of]).slice(0, most - 2));
   return (
     <dl
       className="counters"
@@ -120,15 +131,15 @@ export function Counters() {
       aria-label={counters.name}
     >
       <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
-      {readsDiffer && <Counter of="unreadable">{counters.unreadable}</Counter>}
-      {(showsErrors || hasPrograms) && (
+      {shown.has('unreadable') && <Counter of="unreadable">{counters.unreadable}</Counter>}
+      {shown.has('errors') && (
         <Counter of="errors">
           <Counted of="errors" />
         </Counter>
       )}
       <Writes fate={fate} />
-      {hasBothFates && <Writes fate="atRisk" />}
-      {hasLostKeys && (
+      {shown.has('atRisk') && <Writes fate="atRisk" />}
+      {shown.has('keysLost') && (
         <Counter of="keysLost" isBad>
           <Counted of="keysLost" />
         </Counter>

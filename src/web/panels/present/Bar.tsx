@@ -1,0 +1,109 @@
+// The two rows below a slide's picture: counters or the key field, then the buttons on both sides of the track.
+import { useRef, useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import { beside, controls, homeOf, useStore } from '../../store';
+import { useStepScene } from '../../store/stepScene';
+import { useDialogs } from '../../ui/dialogs';
+import { part } from '../../ui/part';
+import { RunStoresContext } from '../../ui/runStores';
+import { RunVersion } from '../../ui/RunVersion';
+import { useIsOver } from '../../ui/served';
+import { useWords } from '../../ui/words';
+import { takeStep } from '../act/carryOut';
+import { KeyField } from '../key/KeyField';
+import { Counters } from '../story/Counters';
+import { NextButton } from './NextButton';
+
+const Task = part(() => import('../learn').then((parts) => parts.Task), null);
+
+function Totals() {
+  const comparing = useStore((state) => state.comparing);
+  const isHidden = useStepScene((step) => step.isStoryHidden || step.isAsking);
+  if (isHidden) return null;
+  return (
+    <div className="present-totals" data-comparing={comparing}>
+      <Counters most={comparing ? 2 : 4} />
+      {comparing ? (
+        <RunStoresContext value={beside}>
+          <Counters most={2} />
+        </RunStoresContext>
+      ) : (
+        <RunVersion />
+      )}
+    </div>
+  );
+}
+
+function OtherRuns() {
+  const { presentBar } = useWords().labels.page;
+  const { open } = useDialogs();
+  const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  if (isOfLesson) return <Task />;
+  return (
+    <>
+      <button type="button" className="quiet" aria-haspopup="dialog" onClick={() => open('worlds')}>
+        {presentBar.scenarios}
+      </button>
+      <button type="button" className="quiet" onClick={() => controls.show('learn')}>
+        {presentBar.lessons}
+      </button>
+    </>
+  );
+}
+
+function addServer(): void {
+  takeStep([{ type: 'add' }]);
+  controls.play();
+}
+
+const focusField = (row: HTMLElement | null): void => row?.querySelector('input')?.focus();
+
+export function Bar() {
+  const { labels, gestures } = useWords();
+  const isOver = useIsOver();
+  const mayAct = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict && !isOver);
+  const [isTyping, setTyping] = useState(false);
+  const keyButton = useRef<HTMLButtonElement>(null);
+  const closeField = ({ key }: KeyboardEvent): void => {
+    if (key !== 'Escape') return;
+    setTyping(false);
+    keyButton.current?.focus();
+  };
+  return (
+    <>
+      <div className="present-tools">
+        <OtherRuns />
+        {mayAct && (
+          <>
+            <button
+              ref={keyButton}
+              type="button"
+              className="quiet"
+              aria-expanded={isTyping}
+              onClick={() => setTyping(!isTyping)}
+            >
+              {labels.page.presentBar.key}
+            </button>
+            <button
+              type="button"
+              className="quiet"
+              aria-label={gestures.add}
+              title={gestures.add}
+              onClick={addServer}
+            >
+              +
+            </button>
+          </>
+        )}
+      </div>
+      {isTyping && mayAct ? (
+        <div ref={focusField} className="present-key" role="presentation" onKeyDown={closeField}>
+          <KeyField layout={null} />
+        </div>
+      ) : (
+        <Totals />
+      )}
+      <NextButton mayAct={mayAct} />
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+// The large button of a slide, which a clicker presses with Page Down. It takes the suggested action, or skips to what comes first.
+import { useLayoutEffect, useRef } from 'react';
+import { isGrave } from '../../../scene/offers/offer';
+import { offerText } from '../../../scene/offers/offerText';
+import { controls, useStore } from '../../store';
+import type { State } from '../../store';
+import { useWords } from '../../ui/words';
+import { takeStep } from '../act/carryOut';
+import { useOfferContext } from '../act/useOfferContext';
+import { toEvent } from '../time/moves';
+import { useNextOffer } from './useNextOffer';
+
+/** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
+function useClicker(forward: () => void): void {
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      const { key, ctrlKey, metaKey, altKey, defaultPrevented, repeat } = event;
+      if ((key !== 'PageDown' && key !== 'PageUp') || ctrlKey || metaKey || altKey) return;
+      if (defaultPrevented || document.querySelector('dialog[open]')) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (key === 'PageUp') toEvent(true);
+      else if (!repeat) forward();
+    };
+    document.addEventListener('keydown', onKey, { capture: true });
+    return () => document.removeEventListener('keydown', onKey, { capture: true });
+  });
+}
+
+export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
+  const { labels, offers } = useWords();
+  const context = useOfferContext();
+  const suggested = useNextOffer();
+  const offer = mayAct ? suggested : null;
+  // A second press may come before the run has reported the first.
+  const pressedAt = useRef<State['branches'] | null>(null);
+  function press(): void {
+    const { branches } = useStore.getState();
+    const isDue = offer !== null && branches !== pressedAt.current;
+    pressedAt.current = isDue ? branches : null;
+    controls.select(null);
+    takeStep(isDue ? offer.actions : []);
+    if (isDue) controls.play();
+    else controls.skip();
+  }
+  useClicker(press);
+  return (
+    <button
+      type="button"
+      className={offer ? `present-next primary${isGrave(offer) ? ' danger' : ''}` : 'present-skip quiet'}
+      aria-keyshortcuts="PageDown"
+      onClick={press}
+    >
+      {offer ? (
+        offerText(offer, context, offers)
+      ) : (
+        <>
+          {labels.page.presentBar.skip} <span aria-hidden="true">›</span>
+        </>
+      )}
+    </button>
+  );
+}
