@@ -13,6 +13,7 @@ import { runOf } from '../claims/judged';
 
 /** The stage of a window of 1366×768. */
 const laptop = { width: 980, height: 488, fontSize: 13, measure: roughly };
+const phone = { width: 365, height: 280, fontSize: 12, measure: roughly };
 
 function drawn(lines: string, { key = null as string | null, tracer = createTracer(), room = laptop } = {}) {
   const run = runOf(lines.replaceAll('; ', '\n'));
@@ -29,6 +30,7 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
   const sequence = sequenceOf(trace, chapters, english);
   const layout = layOut(sequence, room, english);
   return {
+    sequence,
     layout,
     mermaid: mermaidOf(sequence, { headline: '', line: '' }, catalogue),
     text: layout.rows.map(({ sentence }) => sentence).join('\n'),
@@ -56,12 +58,25 @@ const stories = {
 };
 
 describe.each(Object.entries(stories))('%s', (name, lines) => {
-  test('is told on one screen', async () => {
-    const { layout, text } = drawn(lines, { key: name === 'ask' ? 'foo' : null });
+  test('is told on one screen, and whole in the width of a phone', async () => {
+    const { sequence, layout, text } = drawn(lines, { key: name === 'ask' ? 'foo' : null });
     await expect(`${text}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
     expect(layout.height).toBeLessThanOrEqual(laptop.height);
     expect(layout.width).toBe(laptop.width);
+    const narrow = layOut(sequence, phone, english);
+    const labels = ({ rows }: typeof layout) => rows.map((row) => row.lines.join(' '));
+    expect([narrow.width, labels(narrow)]).toEqual([phone.width, labels(layout)]);
   });
+});
+
+test('long names take turns in two rows before the diagram gets too wide', () => {
+  const { sequence } = drawn(failover);
+  const named = sequence.lanes.map((lane) => ({ ...lane, label: `cache-${lane.id}` }));
+  const { width, lanes } = layOut({ ...sequence, lanes: named }, phone, english);
+  expect(width).toBe(phone.width);
+  for (const [i, a] of lanes.entries())
+    for (const b of lanes.slice(i + 1).filter(({ head }) => head.top === a.head.top))
+      expect(b.x - a.x).toBeGreaterThan((a.head.width + b.head.width) / 2);
 });
 
 test('on a phone, the clients share a lane so that the servers fit', () => {

@@ -1,6 +1,6 @@
 // The story as an SVG that stands alone, in the style of the simulation's sequence diagram.
 // Boundary: it has names and sentences, and no line of a log.
-import { wrap } from '../../export/figure/wrap';
+import { wrap } from '../../scene/diagram/wrap';
 import type { Language } from '../../i18n';
 import { numbering } from '../../runs/share/aliases';
 import { roughly } from '../../scene/diagram/type';

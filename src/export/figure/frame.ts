@@ -7,7 +7,7 @@ import { roughly } from '../../scene/diagram/type';
 import type { Printer } from '../../scene/draw/print';
 import { SheetElement } from '../../scene/draw/sheet';
 import type { FigureOptions } from './figure';
-import { wrap } from './wrap';
+import { wrap } from '../../scene/diagram/wrap';
 
 /** px. As wide as the text of a README, and as that of a phone. */
 const WIDTH = 760;

@@ -3,6 +3,7 @@ import type { Selection } from 'd3';
 import { hueClass } from '../diagram/hues';
 import type { Layer } from '../draw/brush';
 import type { NodeView } from '../run';
+import { LINE } from './layout';
 import type { LaneShape, RowShape, SequenceLayout } from './layout';
 
 type Group<D> = Selection<SVGGElement, D, SVGGElement, unknown>;
@@ -23,18 +24,18 @@ const lanesIn = (layer: Layer, { lanes }: SequenceLayout, shards: Shards, name: 
     .attr('transform', ({ x }) => `translate(${x},0)`);
 
 export function drawHeads(layer: Layer, layout: SequenceLayout, shards: Shards): Group<LaneShape> {
-  const { headHeight, fontSize } = layout;
+  const { fontSize } = layout;
   const heads = lanesIn(layer, layout, shards, 'hs-lane-head').attr('data-state', ({ state }) => state);
   heads
     .append('rect')
-    .attr('x', ({ headWidth }) => -headWidth / 2)
-    .attr('y', 4)
-    .attr('width', ({ headWidth }) => headWidth)
-    .attr('height', headHeight - 6)
-    .attr('rx', ({ lane }) => (lane.kind === 'sentinel' ? 6 : (headHeight - 6) / 2));
+    .attr('x', ({ head }) => -head.width / 2)
+    .attr('y', ({ head }) => head.top)
+    .attr('width', ({ head }) => head.width)
+    .attr('height', ({ head }) => head.height)
+    .attr('rx', ({ lane, head }) => (lane.kind === 'sentinel' ? 6 : head.height / 2));
   heads
     .append('text')
-    .attr('y', headHeight / 2 + 1 + 0.35 * fontSize)
+    .attr('y', ({ head }) => head.top + head.height / 2 + 0.35 * fontSize)
     .attr('font-size', fontSize)
     .text(({ label }) => label);
   return heads;
@@ -52,31 +53,40 @@ function tipOf({ row, x, y, endX, endY }: RowShape): string {
 const ofType = (rows: Group<RowShape>, ...types: readonly string[]): Group<RowShape> =>
   rows.filter(({ row }) => types.includes(row.type));
 
-const middleOf = ({ row, y }: RowShape, fontSize: number): number =>
-  row.type === 'arrow' ? y - 0.62 * fontSize : y;
+/** The height that a label has beyond its first line. */
+export const extraOf = ({ lines }: RowShape, fontSize: number): number =>
+  Math.max(0, lines.length - 1) * LINE * fontSize;
+
+/** The middle of a label's first line. */
+function middleOf(shape: RowShape, fontSize: number): number {
+  const extra = extraOf(shape, fontSize);
+  return shape.y - (shape.row.type === 'arrow' ? 0.62 * fontSize + extra : extra / 2);
+}
 
 /** Labels hide the lanes behind them, but no arrow. */
 function drawGrounds(layer: Layer, { rows, fontSize }: SequenceLayout): void {
   layer
     .append('g')
     .selectAll('rect')
-    .data(rows.filter(({ label }) => label !== ''))
+    .data(rows.filter(({ lines }) => lines.length > 0))
     .join('rect')
     .attr('class', 'hs-row-ground')
     .attr('x', ({ labelX, labelWidth }) => labelX - labelWidth / 2 - 2)
     .attr('y', (shape) => middleOf(shape, fontSize) - 0.55 * fontSize)
     .attr('width', ({ labelWidth }) => labelWidth + 4)
-    .attr('height', 1.05 * fontSize);
+    .attr('height', (shape) => 1.05 * fontSize + extraOf(shape, fontSize));
 }
 
 function drawLabels(rows: Group<RowShape>, { fontSize }: SequenceLayout): void {
   const sideOf = ({ row, x, labelX }: RowShape): number => (row.type === 'event' ? Math.sign(labelX - x) : 0);
   rows
-    .append('text')
+    .selectAll('text')
+    .data((shape) => shape.lines.map((label) => ({ ...shape, label })))
+    .join('text')
     .attr('class', 'hs-row-label')
     .attr('text-anchor', (shape) => ['end', 'middle', 'start'][sideOf(shape) + 1] ?? 'middle')
     .attr('x', (shape) => shape.labelX - (sideOf(shape) * shape.labelWidth) / 2)
-    .attr('y', (shape) => middleOf(shape, fontSize) + 0.35 * fontSize)
+    .attr('y', (shape, i) => middleOf(shape, fontSize) + (0.35 + i * LINE) * fontSize)
     .attr('font-size', fontSize)
     .text(({ label }) => label);
 }
@@ -103,9 +113,9 @@ export function drawRows(layer: Layer, layout: SequenceLayout, shards: Shards): 
     .append('rect')
     .attr('class', 'hs-row-band')
     .attr('x', ({ x }) => x)
-    .attr('y', ({ y }) => y - bandHeight / 2)
+    .attr('y', (shape) => middleOf(shape, fontSize) - bandHeight / 2)
     .attr('width', ({ x, endX }) => endX - x)
-    .attr('height', bandHeight)
+    .attr('height', (shape) => bandHeight + extraOf(shape, fontSize))
     .attr('rx', bandHeight / 2);
   drawLabels(rows, layout);
   const arrows = ofType(rows, 'arrow');

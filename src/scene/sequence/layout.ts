@@ -5,6 +5,8 @@ import type { Catalogue } from '../../i18n';
 import type { Change } from '../../worker/trace/types';
 import { shortened } from '../diagram/type';
 import type { Face, Measure } from '../diagram/type';
+import { wrap } from '../diagram/wrap';
+import { MOST_PITCH, columnsOf } from './columns';
 import type { Lane } from './lanes';
 import type { Arrow, Row } from './rows';
 import { delayOf, labelOf, sentenceOf, timeOf } from './sequence';
@@ -16,15 +18,13 @@ export interface SequenceRoom {
   readonly height: number;
   readonly fontSize: number;
   readonly measure: Measure;
-  /** The width that stays free in the top left corner. */
-  readonly corner?: number;
 }
 
 export interface LaneShape {
   readonly lane: Lane;
   readonly x: number;
   readonly label: string;
-  readonly headWidth: number;
+  readonly head: { readonly top: number; readonly width: number; readonly height: number };
   /** What it was at the top of the diagram. */
   readonly state: ProcessState;
   readonly parts: readonly { readonly from: number; readonly to: number; readonly state: ProcessState }[];
@@ -37,8 +37,8 @@ export interface RowShape {
   /** The tip of an arrow, or the right end of a band. */
   readonly endX: number;
   readonly endY: number;
-  /** Empty if the arrow above has the same. */
-  readonly label: string;
+  /** The lines of the label. None if the arrow above has the same. */
+  readonly lines: readonly string[];
   /** The middle of the label. */
   readonly labelX: number;
   readonly labelWidth: number;
@@ -57,8 +57,10 @@ export interface SequenceLayout {
   readonly rows: readonly RowShape[];
 }
 
-const LEAST_PITCH = 36;
-const MOST_PITCH = 190;
+/** From one line of a label to the next, in sizes of the letters. */
+export const LINE = 1.2;
+/** Only a long key or value needs more. */
+const MOST_LINES = 4;
 const SLOPE = 3;
 const GAP = 5;
 const LEAST_GAP = 1;
@@ -83,33 +85,11 @@ function unitsOf(row: Row, above: Row | undefined, lanes: readonly Lane[]): numb
   return repeats(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
 }
 
-function columnsOf(
-  lanes: readonly Lane[],
-  { width, fontSize, measure, corner = 0 }: SequenceRoom,
-  gutter: number,
-) {
-  const heads = lanes.map(({ label }) => Math.max(2.5 * fontSize, measure(label, 'strong', fontSize) + 14));
-  const margin = Math.min(0.14 * width, 9 * fontSize);
-  const [left, right] = [
-    Math.max(gutter, corner) + (heads[0] ?? 0) / 2,
-    Math.max(width < 560 ? 0 : margin, (heads.at(-1) ?? 0) / 2 + 6),
-  ];
-  const least = heads.slice(1).map((head, i) => Math.max(LEAST_PITCH, (head + (heads[i] ?? 0)) / 2 + 4));
-  const needed = least.reduce((sum, pitch) => sum + pitch, 0);
-  const spare = Math.max(0, width - left - right - needed) / Math.max(1, least.length);
-  const pitches = least.map((pitch) => Math.max(pitch, Math.min(MOST_PITCH, pitch + spare)));
-  const span = pitches.reduce((sum, pitch) => sum + pitch, 0);
-  let x = left + Math.max(0, width - left - right - span) / 2;
-  const xs = heads.map((_, i) => (x += pitches[i - 1] ?? 0));
-  return { xs, heads, width: Math.max(width, Math.ceil(left + span + right)) };
-}
-
 /** On a narrow stage the clients share the first one's lane, before servers are pushed out of sight. */
 function lanesIn(room: SequenceRoom, { lanes }: Sequence, gutter: number, words: Catalogue): readonly Lane[] {
   const clients = lanes.filter(({ kind }) => kind === 'client');
   const [first, second] = clients;
-  if (!first || !second || room.width >= 560 || columnsOf(lanes, room, gutter).width <= room.width)
-    return lanes;
+  if (!first || !second || room.width >= 560 || columnsOf(lanes, room, gutter).fit === 'roomy') return lanes;
   const members = clients.flatMap((lane) => lane.members);
   return [{ ...first, label: words.sequence.lanes.allClients, members }, ...lanes.slice(clients.length)];
 }
@@ -183,20 +163,43 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
   const whole = row.type === 'arrow' ? labelOf(row, words) : row.text;
   const x = row.type === 'arrow' ? xOf(row.from) : row.type === 'event' ? xOf(row.lane) : gutter;
   const most = row.type === 'event' ? Math.max(width - x, x - gutter) - 14 : width - gutter - 12;
-  const label = isRepeat ? '' : shortened(whole, most, face, fontSize, measure);
-  const labelWidth = measure(label, face, fontSize);
+  const widthOf = (text: string): number => measure(text, face, fontSize);
+  const lines = isRepeat
+    ? []
+    : wrap(shortened(whole, MOST_LINES * most, face, fontSize, measure), most, widthOf);
+  const labelWidth = Math.max(0, ...lines.map(widthOf));
   const half = labelWidth / 2;
   if (row.type === 'event') {
     const side = x + 11 + labelWidth <= width ? 1 : -1;
-    return { x, endX: x, label, labelWidth, labelX: x + side * (11 + half) };
+    return { x, endX: x, lines, labelWidth, labelX: x + side * (11 + half) };
   }
   if (row.type !== 'arrow')
-    return { x, endX: width - 6, label, labelWidth, labelX: (gutter + width - 6) / 2 };
+    return { x, endX: width - 6, lines, labelWidth, labelX: (gutter + width - 6) / 2 };
   const way = xOf(row.to) - x;
   const endX = row.fate === 'arrived' ? x + way - Math.sign(way) * 4 : x + way * SHORT;
   // Near its sender, so that a label does not seem to belong to a lane that the arrow passes.
   const middle = x + Math.sign(way) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MOST_PITCH / 2));
-  return { x, endX, label, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
+  return { x, endX, lines, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
+}
+
+/** The level of each row. More lines of a label stand above an arrow, and on both sides of any other row. */
+function levelsOf(
+  { rows, lanes }: Sequence,
+  lineCounts: readonly number[],
+  { height, fontSize }: SequenceRoom,
+) {
+  const units = rows.map((row, i) => unitsOf(row, rows[i - 1], lanes));
+  const extras = lineCounts.map((count) => Math.max(0, count - 1) * LINE * fontSize);
+  const total = units.reduce((sum, each) => sum + each, 0.6);
+  const extra = extras.reduce((sum, each) => sum + each, 0);
+  const rowHeight = Math.max(1.38 * fontSize, Math.min(2.3 * fontSize, (height - extra - 1) / total));
+  let top = 0;
+  const ys = rows.map((row, i) => {
+    const own = (units[i] ?? 0) * rowHeight + (extras[i] ?? 0);
+    top += own;
+    return top - (row.type === 'arrow' ? SLOPE - 2 : own / 2 - SLOPE);
+  });
+  return { ys, rowHeight, bottom: Math.floor(total * rowHeight + extra) };
 }
 
 export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue): SequenceLayout {
@@ -205,22 +208,22 @@ export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue
   const gutter =
     measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (given.width < 560 ? 10 : 32);
   const lanes = lanesIn(given, sequence, gutter, words);
-  const { xs, heads, width } = columnsOf(lanes, given, gutter);
-  const headHeight = Math.round(2.5 * fontSize + 6);
-  const units = rows.map((row, i) => unitsOf(row, rows[i - 1], sequence.lanes));
-  const total = units.reduce((sum, each) => sum + each, 0.6);
-  const rowHeight = Math.max(
-    1.38 * fontSize,
-    Math.min(2.3 * fontSize, (given.height - headHeight - 1) / total),
-  );
-  let top = 0;
-  const ys = rows.map((row, i) => {
-    top += (units[i] ?? 0) * rowHeight;
-    return top - (row.type === 'arrow' ? SLOPE - 2 : ((units[i] ?? 0) * rowHeight) / 2 - SLOPE);
-  });
-  const [ends, bottom] = [endsOf(rows, ys, rowHeight), Math.floor(total * rowHeight)];
+  const { fit, xs, heads, width } = columnsOf(lanes, given, gutter);
+  const [tiers, tier] = [
+    fit === 'staggered' ? 2 : 1,
+    Math.round((fit === 'roomy' ? 2.5 : 1.7) * fontSize) + 4,
+  ];
+  const headHeight = tiers * tier + 2;
   const xOf = (lane: string): number => xs[lanes.findIndex(({ id }) => id === lane)] ?? xs[0] ?? 0;
   const placing = { room: { ...given, width }, gutter, xOf, words };
+  const labelled = rows.map((row, i) => ({
+    row,
+    ...across(row, repeats(row, rows[i - 1], sequence.lanes), placing),
+  }));
+  const lineCounts = labelled.map(({ lines }) => lines.length);
+  const below = { ...given, height: given.height - headHeight };
+  const { ys, rowHeight, bottom } = levelsOf(sequence, lineCounts, below);
+  const ends = endsOf(rows, ys, rowHeight);
   let shownTime = '';
   return {
     width,
@@ -234,25 +237,18 @@ export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue
         lane,
         x: xs[i] ?? 0,
         label: lane.label,
-        headWidth: heads[i] ?? 0,
+        head: { top: 4 + (i % tiers) * tier, width: heads[i] ?? 0, height: tier - 4 },
         state: parts[0]?.state ?? 'up',
         parts,
       };
     }),
-    rows: rows.map((row, i) => {
+    rows: labelled.map(({ row, ...label }, i) => {
       const [y, now] = [ys[i] ?? 0, row.type === 'wait' ? shownTime : timeOf(row.at, words)];
       const time = now === shownTime ? '' : now;
       shownTime = now;
       const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);
       const sentence = sentenceOf(row, sequence, words);
-      return {
-        row,
-        y,
-        endY,
-        time,
-        sentence,
-        ...across(row, repeats(row, rows[i - 1], sequence.lanes), placing),
-      };
+      return { row, y, endY, time, sentence, ...label };
     }),
   };
 }

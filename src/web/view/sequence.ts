@@ -3,7 +3,9 @@
 import { select } from 'd3';
 import type { Selection } from 'd3';
 import type { Catalogue } from '../../i18n';
-import { drawHeads, drawRows } from '../../scene/sequence/drawSequence';
+import type { StageTheme } from '../../scene/diagram/stage';
+import { typeScale } from '../../scene/diagram/type';
+import { drawHeads, drawRows, extraOf } from '../../scene/sequence/drawSequence';
 import type { Shards } from '../../scene/sequence/drawSequence';
 import { layOut } from '../../scene/sequence/layout';
 import type { LaneShape, RowShape, SequenceLayout } from '../../scene/sequence/layout';
@@ -17,7 +19,7 @@ export interface SequenceInput {
   readonly words: Catalogue;
   /** The arrow that was pressed. What came after it is faint. */
   readonly picked: number | null;
-  readonly isProjected: boolean;
+  readonly theme: StageTheme;
 }
 
 interface SequenceDiagram {
@@ -27,8 +29,6 @@ interface SequenceDiagram {
 
 type Rows = ReturnType<typeof drawRows>;
 
-/** On a wide page, the names of both views stand in the corner. */
-const SWITCH_PX = 150;
 const BUTTON = '[role="button"]';
 
 /** One stop for Tab; the keys up and down go from arrow to arrow. */
@@ -50,14 +50,15 @@ function onKey(event: KeyboardEvent, press: () => void): void {
 
 function addButtons(
   rows: Rows,
-  { rowHeight }: SequenceLayout,
+  { rowHeight, fontSize }: SequenceLayout,
   stop: number | null,
   onPress: (arrow: Arrow) => void,
 ) {
   const press = ({ row }: RowShape): void => (row.type === 'arrow' ? onPress(row) : undefined);
   const arrows = rows.filter(({ row }) => row.type === 'arrow');
   const first = arrows.data().find(({ row }) => row.order === stop) ?? arrows.data()[0];
-  const top = ({ y, label }: RowShape): number => y - (label === '' ? 0.2 : 0.75) * rowHeight;
+  const top = (shape: RowShape): number =>
+    shape.y - extraOf(shape, fontSize) - (shape.lines.length === 0 ? 0.2 : 0.75) * rowHeight;
   const left = ({ x, endX, labelX, labelWidth }: RowShape): number =>
     Math.min(x, endX, labelX - labelWidth / 2) - 4;
   rows
@@ -107,6 +108,14 @@ function addHeadButtons(
     ?.focus({ preventScroll: true });
 }
 
+function markRows(rows: Rows, picked: number | null): Rows {
+  rows.selectAll('text').attr('aria-hidden', 'true');
+  return rows
+    .attr('role', 'listitem')
+    .attr('data-picked', ({ row }) => row.order === picked)
+    .attr('data-later', ({ row }) => picked !== null && row.order > picked);
+}
+
 /** The heads stay in sight, so they show the roles at the top of what is seen. */
 function showRoles(heads: Selection<SVGSVGElement, unknown, null, undefined>, scrollTop: number): void {
   heads
@@ -115,10 +124,9 @@ function showRoles(heads: Selection<SVGSVGElement, unknown, null, undefined>, sc
     .attr('data-state', ({ parts, state }) => parts.find(({ to }) => to > scrollTop)?.state ?? state);
 }
 
-const sizesAt = (width: number, isProjected: boolean) => ({
-  fontSize: (width < 560 ? 12 : width < 1100 ? 13 : 15) * (isProjected ? 1.25 : 1),
-  corner: width < 860 ? 0 : SWITCH_PX,
-});
+const fontSizeAt = (width: number, theme: StageTheme): number =>
+  typeScale(width, theme).least ??
+  (width < 560 ? 12 : width < 1100 ? 13 : 15) * (theme === 'projector' ? 1.25 : 1);
 
 export function createSequenceDiagram(
   place: HTMLElement,
@@ -129,31 +137,31 @@ export function createSequenceDiagram(
   const body = select(place).append('svg').attr('role', 'list');
   const measure = canvasMeasure(place);
   let shown: SequenceInput | null = null;
+  let lastHeight = 0;
   function draw(): void {
     if (!shown) return;
-    const { sequence, shards, words, picked, isProjected } = shown;
+    const { sequence, shards, words, picked, theme } = shown;
     const { clientWidth: width, clientHeight: height, scrollTop, scrollHeight } = place;
+    if (width === 0) return;
     const focused = body.select<SVGElement>(':focus');
     const focus = focused.empty() ? null : (focused.datum() as RowShape).row.order;
     const focusedHead = heads.select<SVGElement>(':focus').node()?.textContent;
-    const layout = layOut(sequence, { width, height, measure, ...sizesAt(width, isProjected) }, words);
+    const layout = layOut(sequence, { width, height, measure, fontSize: fontSizeAt(width, theme) }, words);
     for (const svg of [heads, body]) svg.attr('width', layout.width).selectChildren().remove();
     const names = drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
     if (onSelect) addHeadButtons(names, onSelect, focusedHead);
     else heads.attr('aria-hidden', 'true');
     body.attr('height', layout.height - layout.headHeight).attr('aria-label', words.sequence.name);
-    const rows = drawRows(body.append('g'), layout, shards)
-      .attr('role', 'listitem')
-      .attr('data-picked', ({ row }) => row.order === picked)
-      .attr('data-later', ({ row }) => picked !== null && row.order > picked);
-    rows.selectAll('text').attr('aria-hidden', 'true');
+    const rows = markRows(drawRows(body.append('g'), layout, shards), picked);
     const buttons = addButtons(rows, layout, focus ?? picked, onPress);
     buttons
       .filter(({ row }) => row.order === focus)
       .node()
       ?.focus({ preventScroll: true });
     // It follows the newest row, unless the reader has gone elsewhere.
-    const follows = picked === null && focus === null && scrollTop + height >= scrollHeight - 30;
+    const follows =
+      picked === null && focus === null && scrollTop + Math.max(height, lastHeight) >= scrollHeight - 30;
+    lastHeight = height;
     place.scrollTop = follows ? place.scrollHeight : scrollTop;
     followScroll();
   }

@@ -3,10 +3,11 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { linkName, messageName } from '../../../scene/diagram/picked';
 import { shardsOf } from '../../../scene/sequence/drawSequence';
 import type { Arrow } from '../../../scene/sequence/rows';
-import { controls } from '../../store';
+import { controls, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { setDrawer } from '../../store/drawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
+import { useIsSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createSequenceDiagram } from '../../view/sequence';
 import { useSequence } from './useSequence';
@@ -36,8 +37,9 @@ function onLeaving({ frames, state }: RunStores, at: number, leave: () => void):
   };
 }
 
-/** Its details have its actions. */
+/** Its details have its actions. A slide has no details. */
 function showNode(name: string): void {
+  if (useStore.getState().presenting) return;
   controls.select(name);
   controls.show('details');
   setDrawer(true);
@@ -50,7 +52,8 @@ export function SequenceView({ looks }: { readonly looks: boolean }) {
   const sequence = useSequence(picked !== null);
   const hues = useRunState(({ nodes }) => JSON.stringify(shardsOf(nodes)));
   const shards = useMemo(() => new Map(JSON.parse(hues) as [string, number][]), [hues]);
-  const isProjected = useRunState(({ settings }) => settings.theme === 'projector');
+  const chosenTheme = useRunState(({ settings }) => settings.theme);
+  const theme = useIsSlide() ? 'slide' : chosenTheme;
   const place = useRef<HTMLDivElement>(null);
   const diagram = useRef<ReturnType<typeof createSequenceDiagram> | null>(null);
   useEffect(() => {
@@ -70,12 +73,12 @@ export function SequenceView({ looks }: { readonly looks: boolean }) {
   const content = JSON.stringify([sequence?.lanes ?? [], sequence?.rows ?? []]);
   const drawn = useRef('');
   useEffect(() => {
-    const stamp = `${content} ${hues} ${words.language} ${picked?.order} ${isProjected}`;
+    const stamp = `${content} ${hues} ${words.language} ${picked?.order} ${theme}`;
     if (stamp === drawn.current) return;
     drawn.current = stamp;
-    const input = { shards, words, isProjected, picked: picked?.order ?? null };
+    const input = { shards, words, theme, picked: picked?.order ?? null } as const;
     diagram.current?.update({ ...input, sequence: sequence ?? { lanes: [], rows: [] } });
-  }, [content, hues, sequence, shards, words, picked, isProjected]);
+  }, [content, hues, sequence, shards, words, picked, theme]);
   return (
     <div className="sequence" aria-busy={sequence === null}>
       <div ref={place} className="sequence-diagram" />

@@ -1,4 +1,4 @@
-// Breaks a text into lines, since SVG does not. Korean is broken at spaces, too. Boundary: no font is known, so widths are estimates.
+// Breaks a text into lines, since SVG does not. Korean is broken at spaces, too. Boundary: the caller measures.
 
 const lastFitting = (letters: readonly string[], fits: (text: string) => boolean): number =>
   Math.max(1, letters.findLastIndex((_, i) => fits(letters.slice(0, i + 1).join(''))) + 1);

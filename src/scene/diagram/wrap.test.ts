@@ -1,7 +1,7 @@
 // Lines fit, and lose nothing.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { roughly } from '../../scene/diagram/type';
+import { roughly } from './type';
 import { wrap } from './wrap';
 
 const widthOf = (text: string): number => roughly(text, 'plain', 10);

@@ -1,0 +1,50 @@
+// The places of a sequence diagram's lanes from left to right. Where the width is short, their heads get narrow, then take turns in
+// two rows. Boundary: numbers only.
+import type { Measure } from '../diagram/type';
+import type { Lane } from './lanes';
+
+interface Room {
+  readonly width: number;
+  readonly fontSize: number;
+  readonly measure: Measure;
+}
+
+interface Columns {
+  readonly fit: 'roomy' | 'tight' | 'staggered';
+  readonly xs: readonly number[];
+  /** The width of each head. */
+  readonly heads: readonly number[];
+  readonly width: number;
+}
+
+const LEAST_PITCH = 36;
+export const MOST_PITCH = 190;
+
+function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gutter: number): Columns {
+  const { width, fontSize, measure } = room;
+  const isRoomy = fit === 'roomy';
+  const names = lanes.map(({ label }) => measure(label, 'strong', fontSize));
+  const heads = names.map((name) => (isRoomy ? Math.max(2.5 * fontSize, name + 14) : name + 8));
+  const [first, last] = [(heads[0] ?? 0) / 2, (heads.at(-1) ?? 0) / 2];
+  const margin = isRoomy && width >= 560 ? Math.min(0.14 * width, 9 * fontSize) : 0;
+  const left = isRoomy ? gutter + first : Math.max(gutter + 6, first + 2);
+  const right = Math.max(margin, last + (isRoomy ? 6 : 2));
+  const least = heads.slice(1).map((head, i) => {
+    const before = heads[i] ?? 0;
+    if (fit === 'staggered') return Math.max(head, before) / 2 + 2;
+    return Math.max(isRoomy ? LEAST_PITCH : 0, (head + before) / 2 + 4);
+  });
+  const needed = least.reduce((sum, pitch) => sum + pitch, 0);
+  const spare = Math.max(0, width - left - right - needed) / Math.max(1, least.length);
+  const pitches = least.map((pitch) => Math.max(pitch, Math.min(MOST_PITCH, pitch + spare)));
+  const span = pitches.reduce((sum, pitch) => sum + pitch, 0);
+  let x = left + Math.max(0, width - left - right - span) / 2;
+  const xs = heads.map((_, i) => (x += pitches[i - 1] ?? 0));
+  return { fit, xs, heads, width: Math.max(width, Math.ceil(left + needed + right)) };
+}
+
+/** `gutter` is the width of the times on the left. If nothing fits, the result is wider than the room. */
+export const columnsOf = (lanes: readonly Lane[], room: Room, gutter: number): Columns =>
+  (['roomy', 'tight'] as const)
+    .map((fit) => columnsWith(fit, lanes, room, gutter))
+    .find(({ width }) => width <= room.width) ?? columnsWith('staggered', lanes, room, gutter);
