@@ -15,6 +15,7 @@ export interface Drawn {
   readonly measure: Measure;
   /** The values of the followed key, which the pill leaves in sight. */
   readonly chips?: readonly { readonly box: Box }[];
+  readonly covered?: Box | null;
 }
 
 /** The wordings of an answer, the longest first: a redirect on one line, on two, or without the address, which its ray shows. */
@@ -60,12 +61,12 @@ interface Spot {
   readonly outside: number;
 }
 
-/** Never over the client, a node or a chip; if possible inside the ring, on the ray, and clear of the ring's numbers. */
+/** Never over the client, a node, a chip or a button; if possible inside the ring, on the ray, and clear of the ring's numbers. */
 function spotFor(
   ray: RayShape,
   width: number,
   height: number,
-  { layout, type, chips = [] }: Drawn,
+  { layout, type, chips = [], covered }: Drawn,
 ): Spot | null {
   const { geometry, seats } = layout;
   const { ringInner, client } = geometry;
@@ -90,7 +91,7 @@ function spotFor(
       numbers.filter((number) => overlaps(box, number)).length * 30 +
       Math.abs(distance(at, geometry) - (client + ringInner) / 2) * 0.4;
     if (cost >= least || [...seats.values()].some((seat) => touchesCircle(box, seat))) continue;
-    if (chips.some((chip) => overlaps(box, chip.box))) continue;
+    if (chips.some((chip) => overlaps(box, chip.box)) || (covered && overlaps(box, covered))) continue;
     [best, least] = [{ at, outside }, cost];
   }
   return best;

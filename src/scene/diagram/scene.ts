@@ -111,7 +111,7 @@ export function scene(request: SceneRequest): Scene {
   return {
     ...shapes,
     ...key,
-    ...clientShapes(exchange, quiet, { ...drawn, chips: key.chips }, input.cuts),
+    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: key.chips }, input.cuts),
     ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
   };
 }

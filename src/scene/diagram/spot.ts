@@ -14,7 +14,7 @@ export interface Places {
   readonly geometry: Point & { readonly road: number; readonly client: number };
   readonly seats: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' }>;
-  /** Data that must stay in sight: the chip of a node, piles, memory and disk, cuts, and labels that have left their place. */
+  /** Data that must stay in sight: the chip of a node, piles, memory and disk, cuts, tags, and labels that have left their place. */
   readonly shown?: readonly { readonly node: string | null; readonly box: Box }[];
 }
 
@@ -23,7 +23,7 @@ const isWithin = (box: Box, outer: Box): boolean =>
 
 /** What a scene shows outside the places of its layout. */
 export function shownIn(
-  { layout, nodes, chips, data, walls }: Scene,
+  { layout, nodes, chips, data, walls, tags }: Scene,
   letters: Pick<Drawn, 'type' | 'measure'>,
 ): NonNullable<Places['shown']> {
   const strays = nodes.flatMap(({ name, label }) => {
@@ -33,6 +33,7 @@ export function shownIn(
   const others = [
     ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
     ...strays,
+    ...tags.map((tag) => boxAt({ left: tag.x - tag.width / 2, top: tag.y - tag.height / 2 }, tag)),
     ...(layout.taken ?? []),
     ...wallBoxes(walls, letters),
   ];

@@ -66,6 +66,8 @@ export interface StageInput {
   readonly hidesConditions?: boolean;
   /** The ring's radius is at most this, px: that of a compared world. */
   readonly largestRing?: number;
+  /** A button of the page lies here. */
+  readonly covered?: Box | null;
   /** A figure is about these processes. Flow draws no others, and the ring dims them. */
   readonly only?: readonly string[] | null;
   /** A small figure between paragraphs. */

@@ -92,6 +92,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.selection !== drawn.selection ||
     now.highlight.join() !== drawn.highlight.join() ||
     now.disputed !== drawn.disputed ||
+    now.covered !== drawn.covered ||
     now.only !== drawn.only ||
     JSON.stringify(now.whatIf) !== JSON.stringify(drawn.whatIf) ||
     JSON.stringify(now.key) !== JSON.stringify(drawn.key) ||
@@ -151,7 +152,7 @@ export function updateStaging(staging: Staging, input: StageInput, wall: number)
     const client = clientShapes(
       exchange,
       quiet,
-      { layout, texts: input.texts, type, measure, chips: before.chips },
+      { layout, texts: input.texts, type, measure, chips: before.chips, covered: input.covered },
       input.cuts,
     );
     staged = { changed: 'client', scene: { ...before, ...client } };

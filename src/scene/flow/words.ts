@@ -188,7 +188,7 @@ function diskPath(x: number, y: number, r: number): string {
 export function labelAt(row: PlacedRow, request: FlowRequest): Words {
   const { layout, type, measure } = request;
   const { left, right, top, bottom } = row.label;
-  const all = linesOf(row, request);
+  const all = right - left < 3 * type.title ? [] : linesOf(row, request); // no word would fit
   const lines = layout.sizes.lines > 1 ? all : [all.findLast(({ tone }) => tone !== 'quiet') ?? []].flat();
   const texts = lines.map(({ text, tone }, at): TextShape => {
     const [isStrong, size] = [at === 0, at === 0 ? type.title : type.facts];

@@ -1,7 +1,11 @@
 // Actions right at their node: its menu after a click on it, else the page's suggestion.
+import { useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { promptSpot } from '../../../scene/diagram/promptSpot';
+import { boxAt } from '../../../scene/diagram/spot';
+import { setPromptBox } from '../../store/promptBox';
 import { firstSpot } from '../../firstScreen/take';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useWords } from '../../ui/words';
@@ -15,7 +19,23 @@ import { useOfferContext } from './useOfferContext';
 import { isUndoing, nextSteps } from '../../../scene/offers/scaling';
 import { keyPrompt } from '../../../scene/key/offers';
 
-const asAtFirst: typeof promptSpot = (layout, ...rest) => firstSpot(layout) ?? promptSpot(layout, ...rest);
+interface AtNodeProps {
+  readonly layout: Layout;
+  readonly node: string;
+  readonly children: ReactNode;
+}
+
+function AtNode(props: AtNodeProps) {
+  const isFirstRun = useIsFirstRun();
+  const isUntouched = useStore(({ strip }) => strip.actions.length === 0);
+  useEffect(() => () => setPromptBox(null), []);
+  const place: typeof promptSpot = (layout, node, size) => {
+    const at = (isFirstRun && isUntouched ? firstSpot(layout) : null) ?? promptSpot(layout, node, size);
+    setPromptBox(at && boxAt(at, size));
+    return at;
+  };
+  return <Beside {...props} place={place} className="prompt" />;
+}
 
 /** Without a layout there is no ring, and it stands in a corner. */
 export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
@@ -28,8 +48,6 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const view = useStore((state) => state.keyView);
   const isPresenting = useStore((state) => state.presenting); // a slide has a button of its own
   const isOver = useIsOver();
-  const isFirstRun = useIsFirstRun();
-  const isUntouched = useStore(({ strip }) => strip.actions.length === 0);
   const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   if (!offer || isAsked || isJudged || isOver || isPresenting) return null;
@@ -40,14 +58,9 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   );
   if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
-    <Beside
-      layout={layout}
-      node={placeOf(offer, context)}
-      place={isFirstRun && isUntouched ? asAtFirst : promptSpot}
-      className="prompt"
-    >
+    <AtNode layout={layout} node={placeOf(offer, context)}>
       {button}
-    </Beside>
+    </AtNode>
   );
 }
 

@@ -1,9 +1,10 @@
 // The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
-import { controls } from '../../store';
+import { controls, front } from '../../store';
 import type { Latest, RunStores, State } from '../../store';
 import { useDirection } from '../../store/direction';
+import { promptBox } from '../../store/promptBox';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
 import { wantTiles } from '../../store/tiles';
@@ -43,7 +44,9 @@ function inputFrom(
   const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
   const largestRing = ringBeside(stores, input.deployment);
   const { only, isBare } = useDirection.getState();
-  return { ...input, key, only, isBare, largestRing, hidesConditions: useStepScene.getState().isStoryHidden };
+  const covered = stores === front ? promptBox.getState() : null;
+  const hidesConditions = useStepScene.getState().isStoryHidden;
+  return { ...input, key, only, isBare, largestRing, covered, hidesConditions };
 }
 
 /** What changes the picture without a new frame. */
@@ -116,9 +119,9 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
     const stopDirection = useDirection.subscribe((now, before) => {
       if (now.only !== before.only || now.isBare !== before.isBare) drawAgain();
     });
-    const stopSlide = onSlideChange(drawAgain);
+    const stopOthers = [onSlideChange(drawAgain), promptBox.subscribe(drawAgain)];
     return () => {
-      for (const each of [stopDirection, stop, stopChoices, stopRings, stopSlide]) each();
+      for (const each of [stopDirection, stop, stopChoices, stopRings, ...stopOthers]) each();
       setRing(stores, null);
       diagram.destroy();
     };
