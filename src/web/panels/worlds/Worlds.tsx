@@ -85,6 +85,7 @@ export function WorldsDialog() {
   const { open } = useDialogs();
   const [showsAll, showAll] = useState(false);
   const chosen = useStore((state) => state.run?.preset);
+  const hasTerminal = useStore((state) => !state.presenting);
   const isListed = (name: PresetName): boolean => showsAll || name === chosen || featured.includes(name);
   return (
     <DialogFrame title={slotless.labels.worlds} wide>
@@ -101,7 +102,7 @@ export function WorldsDialog() {
         <button type="button" onClick={() => open('form')}>
           {slotless.labels.own} …
         </button>
-        {isListed('lab') && (
+        {hasTerminal && isListed('lab') && (
           <ul className="presets">
             <PresetChoice name="lab" />
           </ul>
