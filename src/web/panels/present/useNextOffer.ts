@@ -20,8 +20,9 @@ function usePhase(): 'ahead' | 'waiting' | 'over' {
   const isWaiting = useStore((state) => state.isWaiting || (state.comparing && isOtherWaiting));
   const actedAt = actions.at(-1)?.at ?? -Infinity;
   const last = marks.at(-1);
-  const hasArrived = last && last.at >= actedAt && (last.says === 'died' || last.says === 'promoted');
-  const knownUntil = Math.max(hasArrived ? 0 : actedAt + ARRIVES_US, last?.at ?? 0);
+  const hasArrived =
+    actions.at(-1)?.action.type === 'kill' || (last?.says === 'promoted' && last.at > actedAt);
+  const knownUntil = Math.max(actedAt + (hasArrived ? 0 : ARRIVES_US), last?.at ?? 0);
   return useLive(({ at }) =>
     at < knownUntil ? 'ahead' : isWaiting && at < actedAt + PATIENCE_US ? 'waiting' : 'over',
   );
