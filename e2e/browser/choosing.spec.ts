@@ -1,6 +1,6 @@
 // Choosing a version on the page: what becomes of the run, of a link's actions and of a lesson, and what the page says about it.
 import type { Page } from '@playwright/test';
-import { chooseScenario, expect, node, openPage, openTool, test } from './fixtures';
+import { chooseScenario, chooseInMenu, expect, node, openPage, openTool, test } from './fixtures';
 
 const phone = { width: 390, height: 720 };
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
@@ -22,7 +22,7 @@ async function killN1(page: Page): Promise<void> {
 /** The link to a run on Redis 7.0 in which n4 came back as Valkey 9.1. */
 async function upgradedLink(page: Page): Promise<string> {
   await openPage(page, '?lesson=upgrade&step=2');
-  await page.locator('.header-end > .share-door').click();
+  await chooseInMenu(page, 'Share');
   await page.getByRole('radio', { name: 'This run, without the lesson' }).check();
   const field = page.locator('.share-link input').first();
   await expect(field).toHaveValue(/#/);
@@ -56,7 +56,7 @@ test('a server that a link brings back as another version comes back on the chos
 test('a lesson keeps its version, and the menu and the page say so', async ({ page }) => {
   await openPage(page, '?lesson=upgrade&step=5&version=redis-8.8');
   await expect(page.getByText('The version in the address (Redis 8.8) is ignored')).toBeVisible();
-  await page.locator('.header > .world-door').click();
+  await chooseInMenu(page, 'Scenarios');
   await expect(version(page, 'Redis 8.8')).toBeDisabled();
   await expect(page.getByText('A lesson keeps its version. Choose a scenario first')).toBeVisible();
 });
@@ -114,7 +114,7 @@ test("on a phone, the offer stays in the closed drawer, and the header's version
 
 test('the link to a lesson is not called the same run', async ({ page }) => {
   await openPage(page, '?lesson=upgrade&step=2');
-  await page.locator('.header-end > .share-door').click();
+  await chooseInMenu(page, 'Share');
   await expect(page.getByText('It does not contain this run.')).toBeVisible();
   await expect(page.getByText('to the bit')).toHaveCount(0);
   await page.getByRole('radio', { name: 'This run, without the lesson' }).check();

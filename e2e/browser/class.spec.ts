@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../../scripts/install.mjs';
 import type { Page } from '@playwright/test';
 import { printLessonLink } from '../../src/runs/share/codec';
-import { expect, node, openPage, seriousViolations, test } from './fixtures';
+import { chooseInMenu, expect, node, openPage, seriousViolations, test } from './fixtures';
 
 const data = (name: string): string => readFileSync(join(root, 'src/lessons/testdata', name), 'utf8');
 const LESSON = data('own-lesson.txt');
@@ -74,12 +74,13 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   page,
 }) => {
   await openPage(page, `#${await printLessonLink(LESSON)}`);
-  await press(page, 'Share');
+  await chooseInMenu(page, 'Share');
   await page.getByLabel('Students must enter their number first').check();
   const given = await page.getByLabel('Link to this lesson').inputValue();
   await openPage(page, given.replace('?', `?${FAST}&`));
   await expect(page.getByText('Enter the number that your teacher')).toBeVisible();
   await expect(page.getByRole('radio')).toHaveCount(0);
+  await expect(page.getByLabel('Your number')).toBeFocused();
   await enterNumber(page, '2');
   await page.getByRole('radio', { name: 'its replica' }).check(); // only touched
   await answer(page, 'nobody');
@@ -94,7 +95,7 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await page.getByRole('dialog').getByRole('button', { name: 'It is mine' }).click();
   await page.keyboard.press('Escape');
   await expect(page.getByText('You did it.')).toBeVisible();
-  await page.locator('.lesson-foot').getByRole('button', { name: 'Back' }).click();
+  await page.locator('.lesson-head').getByRole('button', { name: 'Back' }).click();
   await expect(page.getByRole('radio')).toHaveCount(2);
   const late = await handIn(page, 'You reached the goal of the task earlier.');
 
@@ -117,7 +118,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, `?${FAST}&step=2&seed=3#${lesson}`);
   await solve(page);
-  await expect(page.locator('.onward').getByRole('button', { name: 'Hand in' })).toBeInViewport();
+  await expect(page.locator('.lesson-actions').getByRole('button', { name: 'Hand in' })).toBeInViewport();
   await press(page, 'Hand in');
   await expect(page.getByRole('dialog')).toContainText('This device keeps the link');
   await page.getByLabel('Your number').fill('33');
@@ -125,7 +126,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await page.getByLabel('Your number').fill('3');
   await press(page, 'Begin as a new student');
   await press(page, 'Erase and begin');
-  await press(page, 'In a class');
+  await press(page, 'Menu');
   await enterNumber(page, '4');
   await expect(page.getByText('Your number is 4')).toBeVisible();
   await press(page, 'Hand in');
@@ -160,7 +161,7 @@ test('a solution stays noted, and a new student inherits nothing', async ({ page
   await openPage(page, `?${FAST}&step=2&seed=4#${await printLessonLink(LESSON)}`);
   await press(page, /hint/i);
   await press(page, 'Show one way');
-  await page.locator('.hints + button').filter({ hasNotText: 'Show one way' }).click(); // plays it
+  await press(page, 'Do it for me');
   await expect(page.locator('.over')).toBeVisible({
     timeout: 30_000,
   });
@@ -172,7 +173,7 @@ test('a solution stays noted, and a new student inherits nothing', async ({ page
   await press(page, 'Begin as a new student');
   expect(await seriousViolations(page)).toEqual([]);
   await press(page, 'Erase and begin');
-  await press(page, 'In a class');
+  await press(page, 'Menu');
   await expect(page.getByLabel('In a class?')).toBeVisible();
   expect(await handIn(page, 'The task is not solved yet.')).toMatch(/&said=-&of=\w+&left=1&anew=1&by=/);
 

@@ -2,7 +2,7 @@
 // Before a merge, each way does one lesson.
 import type { Page } from '@playwright/test';
 import { lessonNames } from '../../src/lessons/order';
-import { expect, openPage, seriousViolations, test } from './fixtures';
+import { chooseInMenu, expect, openPage, seriousViolations, test } from './fixtures';
 import { byKeyboard, byTouch, takeLesson } from './student';
 
 const phone = { viewport: { width: 390, height: 720 }, hasTouch: true };
@@ -20,7 +20,7 @@ for (const [way, device, press, query, praise, sample] of [
     for (const name of lessonNames.filter((each) => each !== 'tour' && !each.startsWith('puzzle-')))
       test(name === sample ? name : `${name} @nightly`, async ({ page }) => {
         await openPage(page, `?lesson=${name}&speed=${speedOf(name)}&${query}`);
-        await takeLesson(page, press, () => expect(page.locator('.sentence .quiet')).toHaveText(''));
+        await takeLesson(page, press);
         await expect(page.getByText(praise)).toBeInViewport();
       });
   });
@@ -43,7 +43,7 @@ test.describe('on a phone', () => {
     await expect(failure).toContainText('cannot succeed any more.Some writes were not on the disk');
     await expect(failure).toBeInViewport();
     expect(await seriousViolations(page)).toEqual([]);
-    await failure.getByRole('button', { name: 'Start again' }).tap();
+    await page.getByRole('button', { name: 'Start again' }).tap();
     await expect(failure).toHaveCount(0);
     await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
   });
@@ -54,17 +54,6 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('log')).toContainText('everysec');
     await page.getByRole('button', { name: 'CONFIG SET appendfsync …' }).tap();
     await expect(page.getByLabel('Line for Terminal')).toHaveValue('CONFIG SET appendfsync ');
-  });
-
-  test('an explanation is in sight from its beginning, and Next comes after its end', async ({ page }) => {
-    await openPage(page, '?lesson=alone&speed=100&lang=ko');
-    await page.getByRole('radio').first().tap();
-    await page.locator('.lesson .primary').tap();
-    await expect(page.locator('.answer')).toBeInViewport({ ratio: 0.99 });
-    const [answer, next] = await Promise.all(
-      ['.answer', '.onward'].map((css) => page.locator(css).boundingBox()),
-    );
-    expect(next?.y).toBeGreaterThanOrEqual((answer?.y ?? NaN) + (answer?.height ?? NaN));
   });
 
   test('the reason for a failed try stays in sight while the terminal fills', async ({ page }) => {
@@ -89,7 +78,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('[data-node="n1"]')).toHaveAccessibleName(/^n1, replica/);
     await expect(page.getByLabel('Send to')).toHaveValue('n1');
     await send(page, 'n2', 'PING');
-    await page.getByRole('alert').getByRole('button', { name: 'Start again' }).tap();
+    await page.getByRole('button', { name: 'Start again' }).tap();
     await expect(page.getByLabel('Send to')).toHaveValue('n1');
   });
 });
@@ -103,7 +92,7 @@ test('a server that comes back does not take the commands from the one that had 
 
 test('a case explains nothing until it is repaired, and the number chooses the server', async ({ page }) => {
   await openPage(page, '?lesson=case-night&step=task&seed=8');
-  await expect(page.locator('.headline')).toHaveText('Repair the cluster');
+  await expect(page.getByRole('heading')).toHaveText('Repair the cluster');
   expect(await page.locator('body').ariaSnapshot()).not.toMatch(/memory/i);
   await send(page, 'n2', 'CONFIG GET maxmemory');
   await expect(page.getByRole('log')).toContainText('$ redis-cli -p 7001 CONFIG GET maxmemory');
@@ -113,7 +102,7 @@ test('a case explains nothing until it is repaired, and the number chooses the s
   await send(page, 'n3', 'config set maxmemory 0');
   await expect(page.getByText('You did it.')).toBeVisible();
   await expect(page.getByLabel('Line for Terminal')).toBeFocused();
-  await expect(page.locator('.headline')).not.toHaveText('Repair the cluster');
+  await expect(page.getByRole('heading')).not.toHaveText('Repair the cluster');
 });
 
 test('the task of the replica is solved only when the clients are pointed at it', async ({ page }) => {
@@ -126,9 +115,9 @@ test('the task of the replica is solved only when the clients are pointed at it'
 });
 
 test('a key that the lesson has written is not said to be the student’s', async ({ page }) => {
-  await openPage(page, '?lesson=lost&numbered');
+  await openPage(page, '?lesson=lost');
+  await page.getByRole('button', { name: 'Playground' }).click();
   await expect(page.locator('.headline')).toHaveText('owner is "Ada" on n1');
-  await expect(page.getByLabel('Your number')).toBeFocused();
 });
 
 test('the step about reading from a replica ends on the old value', async ({ page }) => {
@@ -151,11 +140,12 @@ test('the time before the fault does not solve a case, and acting there does not
   await openPage(page, '?lesson=case-outage&step=task');
   await send(page, 'n2', 'PING');
   await expect(page.getByRole('log')).toContainText('PONG');
+  await page.getByRole('button', { name: 'Playground' }).click();
   await page.locator('.strip').press('Home');
+  await page.getByRole('button', { name: 'Back to the lesson' }).click();
   await expect(page.locator('.goal [data-holds="false"]')).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Hand in' })).toHaveCount(0);
-  await page.getByRole('button', { name: 'In a class' }).click();
-  await page.getByRole('button', { name: 'Hand in' }).click();
+  await chooseInMenu(page, 'Hand in');
   await expect(page.getByRole('dialog')).toContainText('not solved yet');
   await page.keyboard.press('Escape');
   await send(page, 'n2', 'PING');

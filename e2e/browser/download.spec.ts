@@ -110,7 +110,7 @@ test('an early press on Kill is carried out once, when the engine is ready', asy
 
 test('an address of another scene gets a placeholder', async ({ page }) => {
   await holdScripts(page);
-  for (const address of ['?scenario=sentinel', '?seed=8', '?lesson=lost', '?t=9s', 'embed.html#d1:5.abcde']) {
+  for (const address of ['?scenario=sentinel', '?seed=8', '?t=9s', 'embed.html#d1:5.abcde']) {
     await page.goto(address, { waitUntil: 'commit' });
     await expect(page.locator('.headline')).toHaveText('Starting …');
     await expect(page.locator('.hs-node')).toHaveCount(0);

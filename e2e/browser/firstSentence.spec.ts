@@ -16,7 +16,7 @@ test('the first sentence and the story stay while the workload is redirected, an
 
 test('a step of a lesson has its own headline while nothing happens', async ({ page }) => {
   await openPage(page, '?lesson=slots&step=mget');
-  await expect(page.locator('.sentence')).toHaveText('One command asks for two keys');
-  await page.getByRole('button', { name: /^Try/ }).click();
+  await expect(page.getByRole('heading')).toHaveText('One command asks for two keys');
+  await page.getByRole('button', { name: 'Playground' }).click();
   await expect(page.locator('.headline')).toHaveText('user:81 is "Ada" on n1');
 });

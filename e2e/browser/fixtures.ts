@@ -139,6 +139,15 @@ export async function chooseScenario(page: Page, name: string): Promise<void> {
     .click();
 }
 
+/** Chooses an entry of the ••• menu. */
+export async function chooseInMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  await page.locator('.popover').getByRole('button', { name, exact: true }).click();
+}
+
+/** The main button of a lesson's step. */
+export const mainButton = (page: Page) => page.locator('[data-press]');
+
 /** Opens a tool in the place of the story. On a phone, the tools are in the menu. */
 export async function openTool(page: Page, name: string): Promise<void> {
   const isPhone = (page.viewportSize()?.width ?? 0) <= 560;

@@ -1,7 +1,7 @@
 // Lessons as students take them: by mouse, by keyboard alone, on a phone, in Korean, on a slide; and a lesson of their own.
 import type { Page } from '@playwright/test';
 import { printLessonLink } from '../../src/runs/share/codec';
-import { expect, node, openPage, openTool, seriousViolations, test } from './fixtures';
+import { expect, mainButton, node, openPage, openTool, seriousViolations, test } from './fixtures';
 
 /** Of its own, since the lessons of the page change. The scene answers fast here, not at a pace that people can follow. */
 const lesson = `# Who takes over (3 minutes)
@@ -53,13 +53,13 @@ async function openLesson(page: Page, step: number, more = ''): Promise<void> {
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const atStep = (page: Page, step: number) =>
-  expect(page.getByRole('status').filter({ hasText: `Step ${step} of` })).toHaveCount(1);
+  expect(page.getByRole('img', { name: `Step ${step} of` })).toHaveCount(1);
 const clock = (page: Page) => page.locator('.clock');
 async function secondsOn(page: Page): Promise<number> {
   const [minutes, seconds] = (await clock(page).innerText()).split(':').map(Number);
   return (minutes ?? NaN) * 60 + (seconds ?? NaN);
 }
-const marked = (page: Page) => page.locator('label').filter({ hasText: 'This is what happened' });
+const marked = (page: Page) => page.locator('.answer [data-right="true"]');
 
 test('the list leads to a lesson and shows how far one got; Back leads to each step', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&speed=100');
@@ -76,7 +76,7 @@ test('the list leads to a lesson and shows how far one got; Back leads to each s
   await page.goBack();
   await atStep(page, 1);
   await button(page, 'All lessons').click();
-  await expect(entry).toContainText(/1 of \d steps done/);
+  await expect(entry).toContainText(/1 of \d done/);
 });
 
 test('by keyboard alone a student predicts, sees what happens, and reads on where the step changes @quick', async ({
@@ -91,7 +91,7 @@ test('by keyboard alone a student predicts, sees what happens, and reads on wher
   await page.keyboard.press('Enter');
   await expect(page.locator('.answer')).toBeFocused();
   await expect(page.locator('.answer')).toContainText('The masters have elected it.');
-  await expect(page.locator('.answer')).toContainText(/another way.*does not decide alone/);
+  await expect(page.locator('.answer')).toContainText(/You chose: nobody.*does not decide alone/);
   await expect(marked(page)).toContainText('n4, its replica');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await page.keyboard.press('Tab');
@@ -132,60 +132,87 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   };
   await choose('Make n4 the master');
   await expect(fact('n4 is a master')).toContainText('done');
+  await button(page, 'Playground').click();
   await openTool(page, 'Writes');
   await choose('Kill n1');
   await expect(page.getByText('You did it.')).toBeVisible(); // also beside a tool
-  await button(page, 'Back to the task').click();
-  await expect(page.getByText('That was the lesson.')).toBeVisible();
+  await button(page, 'Back to the lesson').click();
+  await expect(mainButton(page)).toHaveText('Lessons');
   await choose('Bring n1 back');
   await expect(page.getByText('You reached the goal earlier')).toBeVisible();
   await expect(page.getByText('You did it.')).toHaveCount(0);
 });
 
 test('a student tries something else and comes back to the very same task', async ({ page }) => {
-  await openLesson(page, 2);
-  await page.getByLabel('Speed').selectOption('1');
+  await openPage(page, `?step=2&speed=1/50#${await printLessonLink(lesson)}`);
   await page.getByRole('radio').first().check();
   await button(page, 'Kill n1 and see').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
-  await button(page, 'Try it freely').click();
+  await button(page, 'Pause').click();
+  await expect(button(page, 'Play')).toBeVisible();
+  await button(page, 'Playground').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
   await page.getByLabel('Speed').selectOption('100');
   await expect.poll(() => secondsOn(page)).toBeGreaterThan(20); // where the step would have ended, nothing stops
   await node(page, 'n2').click();
   await page.getByRole('main').getByRole('button', { name: 'Kill n2' }).click();
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'dead');
-  await button(page, 'Back to the task').click();
+  await button(page, 'Back to the lesson').click();
   await atStep(page, 2);
-  await expect(clock(page)).toHaveText('0:03.0');
-  await expect(node(page, 'n2')).toHaveAttribute('data-process', 'up');
-  await expect(page.getByRole('slider', { name: 'Timeline' })).not.toHaveAttribute('aria-valuetext', /n2/);
+  for (const name of ['n1', 'n2']) await expect(node(page, name)).toHaveAttribute('data-process', 'up');
+  await expect(page.getByRole('radio').first()).toBeChecked();
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('the step stands in the drawer, in Korean, with the seed of the student', async ({ page }) => {
+  test('the next step keeps the language and the seed of the student', async ({ page }) => {
     await openPage(page, '?lesson=lost&seed=17&lang=ko&speed=100');
     await page.locator('.lesson .primary').click();
     await button(page, '다음').click();
     await expect(page).toHaveURL(/lesson=lost&step=2&seed=17/);
     await expect(page.getByRole('radio').first()).toBeInViewport();
-    await expect(page.getByRole('status').filter({ hasText: /^\d단계 중 2단계$/ })).toHaveCount(1);
+    await expect(page.getByRole('img', { name: /^\d단계 중 2단계$/ })).toHaveCount(1);
   });
 });
 
-test('on a slide, a clicker runs the step, and then goes on', async ({ page }) => {
-  await openLesson(page, 2, '&present');
-  await expect(page.locator('.header')).toBeHidden();
-  await expect(page.getByRole('radio')).toHaveCount(2);
-  await expect(marked(page)).toHaveCount(0);
-  await page.keyboard.press('PageDown');
-  await expect(marked(page)).toBeVisible();
-  await page.keyboard.press('PageDown');
-  await expect(page.getByRole('heading', { name: /^Your turn/ })).toBeVisible();
-  await page.keyboard.press('PageUp');
-  await expect(page.getByRole('radio')).toHaveCount(2);
+test('with only Page Down, a teacher goes through a whole lesson in Present @quick', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, '?lesson=failover&speed=100');
+  await page.keyboard.press('p');
+  const click = async (...labels: string[]) => {
+    for (const label of labels) {
+      await expect(mainButton(page)).toHaveText(label);
+      await page.keyboard.press('PageDown');
+    }
+  };
+  await click('Kill n1', 'Next', 'Wait for the verdict', 'Next', 'Watch the election');
+  await expect(marked(page)).toContainText('The masters n2 and n3');
+  await click('Next');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  await click('Start n1 again', 'Next', 'Give me a hint');
+  await page.getByLabel('Line for Terminal').focus(); // the clicker works from there, too
+  await click('Give me a hint', 'Show one way', 'Do it for me');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
+  await click('Next lesson');
+  await expect(page).toHaveURL(/lesson=lost.*present/);
+});
+
+test('a teacher’s long text scrolls, while the picture, the answers and the button stay', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  const long = lesson.replace('? n1 dies.', `${'A long story. '.repeat(200)}\n\nThe end.\n\n? n1 dies.`);
+  await openPage(page, `?step=2#${await printLessonLink(long)}`);
+  await page.locator('.lesson-pane').press('End');
+  for (const part of [
+    page.getByText('The end.'),
+    node(page, 'n2'),
+    page.locator('.question'),
+    mainButton(page),
+  ])
+    await expect(part).toBeInViewport({ ratio: 0.95 });
 });
 
 const own = `# My own lesson (2 minutes)
@@ -240,11 +267,12 @@ test('a reload starts a task again, and says so', async ({ page }) => {
   await page.reload();
   await expect(notice).toBeVisible();
   await page.reload();
-  await expect(page.getByText('Time stands still until you act.')).toBeVisible();
+  await expect(page.locator('.goal')).toBeVisible();
+  await expect(notice).toHaveCount(0);
 });
 
 test('an unknown lesson or step is answered in its place', async ({ page }) => {
-  await openPage(page, '?lesson=lots');
+  await page.goto('?lesson=lots');
   await expect(page.getByRole('alert')).toHaveText('There is no lesson “lots”. Choose one of these.');
   await page.getByRole('link', { name: 'Lost writes: what does OK promise?' }).click();
   await atStep(page, 1);

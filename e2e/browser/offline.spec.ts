@@ -73,7 +73,7 @@ test('after one visit, the page, its parts and the articles work without the ser
   await expect(field).toHaveValue(/#d1:/);
   const link = await field.inputValue();
   await openPage(page, 'index.html?lesson=lost&step=2&lang=ko');
-  await expect(page.locator('.page')).toHaveAttribute('data-lesson', 'true');
+  await expect(page.locator('.lesson')).toHaveAttribute('data-step', '2');
   await expect(page.getByText('오프라인 사용 준비 완료')).toBeAttached();
   expect(page.workers()).not.toEqual([]);
   await openPage(page, link);

@@ -24,14 +24,6 @@ for (const lang of ['en', 'ko']) {
     for (const button of [buttons.nth(0), buttons.nth(1)]) await expect(button).toBeInViewport({ ratio: 1 });
   });
 
-  test(`the answers to a question and the goal of a task begin in sight: ${lang}`, async ({ page }) => {
-    await openPage(page, `?lesson=lost&step=3&lang=${lang}`);
-    await expect(page.locator('.question label').first()).toBeInViewport({ ratio: 1 });
-    await openPage(page, `?lesson=lost&step=5&lang=${lang}`);
-    await expect(page.locator('.goal li').first()).toBeInViewport({ ratio: 1 });
-    await expect(node(page, 'n4')).toContainText('n4'); // the ring is still large enough for names
-  });
-
   test(`the label of a sentinel stands near it: ${lang}`, async ({ page }) => {
     await openPage(page, `?scenario=sentinel&view=ring&autoplay=no&lang=${lang}`);
     await expect(page.locator('.hs-label')).toHaveCount(6);
@@ -56,16 +48,15 @@ for (const lang of ['en', 'ko']) {
   });
 }
 
-for (const address of ['?autoplay=no', '?lesson=failover'])
-  test(`the open drawer is higher, and leaves Play and the nodes in reach: ${address}`, async ({ page }) => {
-    await openPage(page, address);
-    const height = async () => (await page.locator('.panels').boundingBox())?.height ?? 0;
-    const closed = await height();
-    await page.locator('.grip').click();
-    await expect.poll(height).toBeGreaterThan(closed + 80);
-    await page.locator('.play').click({ trial: true });
-    await page.locator('[data-node="n2"]').click({ trial: true });
-  });
+test('the open drawer is higher, and leaves Play and the nodes in reach', async ({ page }) => {
+  await openPage(page, '?autoplay=no');
+  const height = async () => (await page.locator('.panels').boundingBox())?.height ?? 0;
+  const closed = await height();
+  await page.locator('.grip').click();
+  await expect.poll(height).toBeGreaterThan(closed + 80);
+  await page.locator('.play').click({ trial: true });
+  await page.locator('[data-node="n2"]').click({ trial: true });
+});
 
 /** The chapters that are whole between the tabs and the lower edge. */
 const chaptersInSight = (page: Page): Promise<number> =>
@@ -110,20 +101,6 @@ test('"More" in the menu of a node raises the drawer', async ({ page }) => {
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
 });
 
-test('a step with a terminal shows its ring, also after the drawer was pulled up', async ({ page }) => {
-  await openPage(page, '?lesson=upgrade&step=3');
-  await page.locator('.grip').click();
-  await page.locator('.lesson-foot button').first().click();
-  await expect(page.locator('.lesson')).toContainText('swap roles');
-  await expect(node(page, 'n1')).toBeVisible();
-  await page.locator('.grip').click();
-  await expect(node(page, 'n1')).toBeHidden();
-  await expect(page.locator('.view-switch')).toBeHidden(); // it would stand on the clock
-  await page.locator('.question label').first().click();
-  await page.getByRole('button', { name: 'Let n4 take over' }).click();
-  await expect(node(page, 'n1')).toBeVisible();
-});
-
 test('the loss of a followed key is told in full, also above an open drawer', async ({ page }) => {
   await openPage(page, '?scenario=alone&t=1s&speed=1');
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
@@ -144,19 +121,6 @@ test('the loss of a followed key is told in full, also above an open drawer', as
     '- text: /Your write to waiting:jobs:log is lost.*n1 acknowledged/',
   );
   expect(await cutOff('.sentence')).toBe(0);
-});
-
-test('the list of lessons raises the drawer, and a task starts at the server of its goal', async ({
-  page,
-}) => {
-  await openPage(page, '?autoplay=no');
-  await page.getByRole('button', { name: 'Learn', exact: true }).click();
-  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
-  await page.locator('.lessons a[href*="puzzle-stop"]').click(); // a question may raise it again
-  await expect(page.locator('.puzzle')).toBeVisible();
-  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
-  await openPage(page, '?lesson=lock&step=task');
-  await expect(page.getByLabel('Send to')).toHaveValue('n4');
 });
 
 /** The buttons of the drawer that show only in part, under its tabs, its counters or its lower edge. */
@@ -249,48 +213,14 @@ test('a link that is chosen shows its button', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });
 });
 
-test('a step shows its first answer, and after a wrong one what happened and the way on', async ({
-  page,
-}) => {
-  await openPage(page, '?lesson=lock&speed=100');
-  await expectUncovered(page.locator('.question label').first());
-  await expectUncovered(page.locator('.lesson h2'));
-  await page.getByText('She gets an error').click();
-  await page.getByRole('button', { name: 'Let Grace try' }).click();
-  await expect(page.locator('.answer')).toBeVisible();
-  await expectUncovered(page.getByRole('button', { name: 'Next', exact: true }));
-  await expectUncovered(page.locator('.answer').getByText('Ada keeps the lock'));
-  await expectUncovered(page.getByText('You chose:'));
-  await expectUncovered(page.locator('.answer .prose').last());
-});
-
-test.describe('with touch', () => {
-  test.use({ hasTouch: true });
-
-  test('a long explanation of a wrong answer gets room', async ({ page }) => {
-    await openPage(page, '?lesson=lock&step=3&speed=100');
-    await page.getByText('nil, because Ada has it').click();
-    await page.locator('.lesson-acts button').first().click();
-    await expectUncovered(page.getByText('You chose:'));
-    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
-    await expectUncovered(page.locator('.answer .prose').first());
-  });
-
-  test("above an open drawer, the master's value stays at its server", async ({ page }) => {
-    await openPage(page, '?lesson=lock');
-    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
-    await expect(page.locator('svg').getByText('"Ada"')).toHaveText(['"Ada"', '"Ada"']); // a distant one names its server
-  });
-});
-
 test('a command in a hint goes into the terminal with one tap, and is not sent', async ({ page }) => {
   await openPage(page, '?lesson=lock&step=task');
   for (const _ of [1, 2]) await page.getByRole('button', { name: 'Give me a hint' }).click();
-  await expect(page.locator('.hints code')).toHaveCount(4);
+  await expect(page.getByLabel('Send to')).toHaveValue('n4'); // the server of the goal
   await page
-    .locator('.hints')
+    .locator('.brief')
     .getByRole('button', { name: /^Put into the terminal/ })
-    .click(); // not GET or DEL alone
+    .click(); // not a key alone
   const line = page.getByLabel('Line for Terminal');
   await expect(line).toHaveValue(/^EVAL "if .* 1 lock:job Ada$/);
   await expectUncovered(line);

@@ -1,6 +1,6 @@
 // A student who knows only what the screen says, and has only fingers or only a keyboard. Boundary: never reads a lesson's source.
 import type { Locator, Page } from '@playwright/test';
-import { expect } from './fixtures';
+import { expect, mainButton } from './fixtures';
 
 export type Press = (target: Locator) => Promise<void>;
 
@@ -42,41 +42,39 @@ async function typeLines(page: Page, lines: readonly string[], press: Press): Pr
 
 /** Asks for all hints and the solution, and does what that says. */
 async function solve(page: Page, press: Press): Promise<void> {
-  const [help, solution, hints] = ['.lesson > .soft', '.solution', '.hints > *'].map((css) =>
-    page.locator(css),
-  );
-  if (!help || !solution || !hints) return;
-  while (!(await solution.isVisible())) {
-    const before = await hints.count();
-    await press(help);
-    await expect(hints).toHaveCount(before + 1);
+  const [tabs, solution] = [page.locator('.brief-tabs button'), page.locator('.solution')];
+  for (let count = 2; (await mainButton(page).getAttribute('data-press')) !== 'playSolution'; count++) {
+    await press(mainButton(page));
+    await expect(tabs).toHaveCount(count);
   }
+  await expect(solution).toBeVisible();
   const masters = page.locator('[data-node][data-role="master"]'); // a replaced one is among them
   const count = await masters.count();
-  for (const move of await solution.locator('li').all()) {
-    const [code] = await move.locator('pre').allInnerTexts();
-    const name = /“(.+)”/.exec(await move.innerText())?.[1];
+  const moves = await solution
+    .locator('li')
+    .evaluateAll((all) =>
+      all.map((li) => ({ text: li.textContent, code: li.querySelector('pre')?.innerText })),
+    );
+  for (const { text, code } of moves) {
+    const name = /“(.+)”/.exec(text)?.[1];
     if (code !== undefined) await typeLines(page, code.trim().split('\n'), press);
     else if (name === undefined) await expect(masters.nth(count)).toBeVisible();
     else {
-      const button = page.locator('#panel').getByRole('button', { name, exact: true });
+      const button = page.locator('.lesson-buttons').getByRole('button', { name, exact: true });
       await expect(button).toHaveAttribute('aria-disabled', 'false');
       await press(button);
     }
   }
 }
 
-/** From the first step to the task, and through it. `onQuestion` looks at the page while a question is open. */
-export async function takeLesson(page: Page, press: Press, onQuestion: () => Promise<void>): Promise<void> {
-  const onward = page.locator('.lesson-acts .primary');
-  const done = page.locator('.bars [data-done="true"]');
+/** From the first step to the task, and through it. */
+export async function takeLesson(page: Page, press: Press): Promise<void> {
+  const onward = mainButton(page);
   for (let step = 1; ; step++) {
-    await expect(done).toHaveCount(step);
+    await expect(page.locator('.lesson')).toHaveAttribute('data-step', `${step}`);
     if (await page.locator('.goal').isVisible()) return solve(page, press);
-    if (await page.locator('.question').isVisible()) {
-      await onQuestion();
-      await press(page.getByRole('radio').first());
-    }
+    if ((await onward.getAttribute('data-press')) === 'diagnose') await press(onward);
+    if (await page.locator('.question').isVisible()) await press(page.getByRole('radio').first());
     await press(onward);
     await expect(page.locator('.answer')).toBeVisible();
     await expect(page.locator('.lesson .refused')).toHaveCount(0);

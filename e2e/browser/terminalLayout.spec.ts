@@ -10,6 +10,7 @@ const line = (page: Page) => page.locator('.terminal-entry input');
 /** Opens the terminal and fills its window. */
 async function openTerminal(page: Page, address: string): Promise<void> {
   await openPage(page, address);
+  if (address === TASK) await page.getByRole('button', { name: 'Playground' }).click();
   await openTool(page, 'Terminal');
   await line(page).fill('CLUSTER NODES');
   await line(page).press('Enter');

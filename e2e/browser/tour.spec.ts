@@ -1,7 +1,7 @@
 // The tour on a phone and by keyboard, its addresses, and a teacher's own. src/lessons/tour.long.test.ts checks what it says.
 import type { Page } from '@playwright/test';
 import { printLessonLink } from '../../src/runs/share/codec';
-import { expect, node, openPage, seriousViolations, test } from './fixtures';
+import { expect, mainButton, node, openPage, seriousViolations, test } from './fixtures';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const expectStep = (page: Page, step: number) =>
@@ -16,10 +16,9 @@ test.describe('on a phone', () => {
     test.slow(); // it has 22 steps
     await openPage(page, '?lang=ko&speed=100');
     await page.getByRole('link', { name: '처음이라면 3분 투어부터' }).tap();
-    const main = page.locator('.tour-acts > button');
-    const [place, first] = [await main.boundingBox(), await node(page, 'n1').locator('text').boundingBox()];
+    const main = mainButton(page);
+    const first = await node(page, 'n1').locator('text').boundingBox();
     for (let step = 2; step <= 22; step++) {
-      expect(await main.boundingBox(), `step ${step - 1}`).toEqual(place);
       await main.tap();
       await expectStep(page, step);
       if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('likes');
@@ -30,6 +29,7 @@ test.describe('on a phone', () => {
     expect(await seriousViolations(page)).toEqual([]);
     await button(page, '레슨').tap();
     await expect(page.locator('.lessons li').first()).toContainText('✓');
+    await expect(page.getByRole('link').first()).toHaveAttribute('href', '?lesson=alone');
     await page.locator('.lessons a').first().tap();
     await expect(page).toHaveURL(/\?tour&lang=ko/);
   });
@@ -56,6 +56,9 @@ test('a clicker, the keyboard, Back and the browser move through the steps', asy
   await button(page, 'Kill the master').press('Space');
   await expectStep(page, 6);
   await expect(button(page, 'Next')).toBeFocused();
+  await button(page, 'Watch again').click();
+  await expectStep(page, 5);
+  await expectStep(page, 6);
 });
 
 test('before its scripts have arrived, the tour shows no ring', async ({ page }) => {
@@ -71,6 +74,6 @@ test('a file with the same markers is a tour, too', async ({ page }) => {
   );
   await openPage(page, `#${link}`);
   await button(page, 'Go').click();
-  await expect(page.locator('.tour-text')).toHaveText('After.');
+  await expect(page.locator('.lesson-body')).toHaveText('After.');
   await expect(page.locator('.hs-strip')).toHaveCount(4);
 });

@@ -157,9 +157,9 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
 
   test('a lesson asks a question and answers it, in Korean', async () => {
     await open('?lesson=lost&step=2&speed=100&lang=ko');
-    await page.click('.question:enabled label');
+    await page.click('.question label');
     await page.click('.lesson .primary');
-    await page.find('.question [data-right=true]');
+    await page.find('.answer [data-right=true]');
     expect(await page.text('.answer')).toMatch(/[가-힣]/);
   });
 

@@ -17,6 +17,7 @@ export interface Labels {
     readonly manual: string;
     readonly present: string;
     readonly presentBar: Readonly<Record<'scenarios' | 'lessons' | 'key' | 'skip', string>>;
+    readonly endPresent: string;
     readonly close: string;
     readonly keys: string;
     readonly glossary: string;

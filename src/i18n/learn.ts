@@ -5,16 +5,14 @@ import type { LessonGroup } from '../lessons/order';
 export interface PuzzleTexts {
   /** In the list: the fewest moves. */
   readonly length: (moves: number) => string;
-  readonly made: (moves: number) => string;
-  readonly fewest: (moves: number) => string;
-  /** Before the first move. */
-  readonly wait: (seconds: number) => string;
-  readonly notYet: (fact: string) => string;
+  readonly score: (made: number, fewest: number) => string;
+  /** What a tap does. The names are null if every server has a move. */
+  readonly tap: Readonly<Record<'kill' | 'toggle' | 'menu', (names: readonly string[] | null) => string>>;
+  readonly noneAt: (server: string) => string;
+  readonly next: string;
   readonly noMoves: string;
   readonly undo: string;
   readonly solved: (moves: number) => string;
-  /** After it, one of the two. */
-  readonly perfect: string;
   readonly shorter: (fewest: number) => string;
   readonly tryFewer: string;
   /** The button that copies the link, and the name of its field. */
@@ -35,12 +33,8 @@ export interface PuzzleTexts {
 export interface LearnTexts {
   readonly groups: Readonly<Record<LessonGroup, string>>;
   readonly puzzle: PuzzleTexts;
-  /** The name of the button behind which are the student's number and Hand in. */
-  readonly forClass: string;
   /** The name of a step's chips. */
   readonly commands: string;
-  /** Above the list of lessons. */
-  readonly lead: string;
   /** Below the list: opens the table of a class. */
   readonly forTeachers: string;
   readonly minutes: (minutes: number) => string;
@@ -49,27 +43,35 @@ export interface LearnTexts {
   readonly noLesson: (name: string) => string;
   readonly noStep: (step: number | string, all: number) => string;
   readonly stepGone: string;
+  readonly lessons: string;
+  readonly scenarios: string;
+  /** The first entry of the list. */
+  readonly upNext: (title: string) => string;
+  readonly nextLesson: string;
+  /** Opens the step's run there; and the way back. */
+  readonly playground: string;
+  readonly backTo: Readonly<Record<'tour' | 'lesson' | 'puzzle', string>>;
   readonly allLessons: string;
   readonly step: (step: number, all: number) => string;
   readonly back: string;
   readonly next: string;
-  readonly tryFreely: string;
-  readonly backToTask: string;
   /** The button of a step that does not name it. */
   readonly run: string;
-  readonly watch: string;
+  /** That button before an answer is chosen, and for a question of knowledge. */
+  readonly choose: string;
+  readonly check: string;
+  /** In a case: from the terminal to the question, and back. */
+  readonly diagnose: string;
+  readonly investigate: string;
   readonly toEnd: string;
   readonly again: string;
-  /** What a step says of the prediction. */
-  readonly right: string;
-  readonly wrong: string;
-  /** The same for a question of knowledge, with its button. */
-  readonly knowledge: Readonly<Record<'check' | 'right' | 'wrong' | 'mark', string>>;
   /** In this run, no answer came true. */
   readonly other: string;
   /** Before the answer that the student has chosen. */
   readonly chosen: string;
-  readonly marks: Readonly<Record<'right' | 'yours', string>>;
+  /** Before the right answer, if she has chosen it and if not. */
+  readonly right: string;
+  readonly answer: string;
   /** A note until which time passed did not come. `within` is a length of time. */
   readonly missed: (note: string, within: string) => string;
   readonly cannotPlay: (line: number, column: number, expected: string) => string;
@@ -78,17 +80,15 @@ export interface LearnTexts {
   readonly notYet: string;
   /** After a fact about writes that does not hold: how many there are. */
   readonly now: (count: number) => string;
-  /** Said below a goal while time stands still. */
-  readonly still: string;
-  /** In its place, if a reload has dropped what was done in the task. */
+  /** Below a goal, if a reload has dropped what was done in the task. */
   readonly reloaded: string;
   readonly hint: string;
+  readonly tabs: { readonly task: string; readonly hint: (n: number) => string; readonly solution: string };
   /** The name of a command's button in a hint. */
   readonly insert: string;
   readonly showOneWay: string;
   /** The same when the student would lose a try. */
   readonly restartAndShow: string;
-  readonly oneWay: string;
   /** The steps in a solution, and the button that plays it. */
   readonly type: string;
   readonly typeAndWait: string;
@@ -102,6 +102,7 @@ export interface LearnTexts {
   readonly astray: string;
   /** In the place of praise, after the solution was played. */
   readonly played: string;
+  readonly repeat: string;
   /** The terminal in a step: to whom a command goes. */
   readonly sendTo: string;
   readonly anyServer: string;
@@ -115,7 +116,7 @@ export interface LearnTexts {
   /** In its place, while the goal no longer holds. */
   readonly reachedEarlier: string;
   readonly startAgain: string;
-  readonly over: string;
-  readonly nextLesson: (title: string) => string;
   readonly fact: (fact: Fact) => string;
+  /** A fact that holds now, as a sentence. */
+  readonly standing: (fact: Fact, isCluster: boolean) => string;
 }

@@ -4,12 +4,8 @@ export interface TourTexts {
   /** The link on the first screen. */
   readonly door: string;
   readonly skip: string;
-  /** The button while the picture moves. */
-  readonly forward: string;
-  /** The ways on from the last step. */
+  /** The way on from the last step. */
   readonly playground: string;
-  readonly lessons: string;
-  readonly puzzles: string;
   /** In the picture: the client, and a server that is alone. */
   readonly app: string;
   readonly server: string;

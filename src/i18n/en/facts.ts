@@ -111,3 +111,12 @@ export function fact(one: Fact): string {
     ? 'every key was served all the time'
     : `${amounts[than.comparison]} ${length(than.number)} without service`;
 }
+
+export function standing(one: Fact, isCluster: boolean): string {
+  const unserved = one.kind === 'count' && one.count === 'unserved' ? one.than?.number : undefined;
+  if (unserved === 0) return isCluster ? 'The cluster still works.' : 'Clients can still write.';
+  if (unserved === 16384) return 'Clients cannot write.';
+  if (one.kind === 'state' && one.state === 'up') return `${one.name} is running.`;
+  const said = fact(one).replace(`${bounds['=']} `, '');
+  return `${one.name === null ? said.charAt(0).toUpperCase() + said.slice(1) : said}.`;
+}

@@ -16,6 +16,7 @@ export const labels: Labels = {
     fullScreen: 'Full screen',
     present: 'Present',
     presentBar: { scenarios: 'Scenarios', lessons: 'Lessons', key: 'Key', skip: 'Continue' },
+    endPresent: 'Stop presenting',
     close: 'Close',
     keys: 'Shortcut keys',
     manual: 'Manual',

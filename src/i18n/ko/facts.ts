@@ -109,3 +109,26 @@ export function fact(one: Fact): string {
   if (count !== 'outage') return counted([`${count} 이벤트`, '회'], than);
   return isNone(than) ? '서비스 중단 없음' : `서비스 중단 ${bounds[than.comparison](length(than.number))}`;
 }
+
+const stateEndings: Readonly<Partial<Record<State, string>>> = {
+  dead: '종료된 상태',
+  frozen: '정지된 상태',
+  up: '실행 중',
+  master: '마스터',
+  replica: '레플리카',
+};
+
+export function standing(one: Fact, isCluster: boolean): string {
+  if (one.kind === 'state') {
+    const ending = stateEndings[one.state];
+    return ending ? `${josa(one.name, '은/는')} ${one.of ? `${one.of}의 ` : ''}${ending}입니다.` : fact(one);
+  }
+  const unserved = one.count === 'unserved' ? one.than?.number : undefined;
+  if (unserved === 0)
+    return isCluster ? '클러스터는 여전히 동작합니다.' : '클라이언트는 여전히 쓸 수 있습니다.';
+  if (unserved === 16384) return '클라이언트는 쓸 수 없습니다.';
+  // A count ends with its amount: "유실된 쓰기 없음", "n1의 키 30개".
+  const [, what, amount] = /^(.*) (없음|\d\S*)$/.exec(fact(one)) ?? [];
+  if (what === undefined) return `${fact(one)}.`;
+  return `${josa(what, '은/는')} ${amount === '없음' ? '없습니다' : `${amount}입니다`}.`;
+}

@@ -4,10 +4,7 @@ import type { TourTexts } from '../tour';
 export const tour: TourTexts = {
   door: '처음이라면 3분 투어부터',
   skip: '건너뛰기',
-  forward: '빨리 감기',
   playground: '시뮬레이터에서 직접 해 보기',
-  lessons: '레슨',
-  puzzles: '퍼즐',
   app: '내 앱',
   server: 'Redis 서버',
   yes: '있음',

@@ -1,5 +1,6 @@
 // The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
 import type { Action } from '../../engine/record';
+import { cutTest } from '../diagram/cuts';
 import type { NodeView } from '../run';
 import { withMasters } from '../../runs/transcript/masterOf';
 import type { Servers } from '../../runs/transcript/masterOf';
@@ -48,9 +49,21 @@ export function possible(allowed: readonly Allowed[], context: OfferContext): re
       ({ actions: [first, ...more] }) =>
         more.length === 0 && first && isSame(plainly(first), plainly(action)),
     );
-  return allowed.filter(({ action }) =>
-    action.type === 'heal' ? wouldHeal(action, context) : !ofState.has(action.type) || isOffered(action),
-  );
+  return allowed.filter(({ action }) => {
+    if (action.type === 'cut') return wouldCut(action, context);
+    return action.type === 'heal'
+      ? wouldHeal(action, context)
+      : !ofState.has(action.type) || isOffered(action);
+  });
+}
+
+function wouldCut(
+  { from, to, oneWay }: Extract<Action, { type: 'cut' }>,
+  { cuts, nodes }: OfferContext,
+): boolean {
+  const isCut = cutTest(cuts);
+  const named = (side: readonly string[]) => (side.includes('*') ? nodes.map(({ name }) => name) : side);
+  return named(from).some((a) => named(to).some((b) => a !== b && !(isCut(a, b) && (oneWay || isCut(b, a)))));
 }
 
 function wouldHeal(

@@ -2,13 +2,11 @@
 import { useRef } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { controls, panelOf, useStore } from '../store';
-import { useStepScene } from '../store/stepScene';
 import { useWords } from '../ui/words';
 
 /** Width of the panel, px. page.css makes sure that the scene keeps the room that it needs. */
 const USUAL = 380;
 const TERMINAL = 720; // 80 columns, the insets and a scroll bar
-const TASK = 560;
 const LEAST = 320;
 const MOST = 900;
 const STEP = 20;
@@ -20,13 +18,9 @@ const resize = (edge: HTMLElement | null, width: number): void =>
 
 /** The width that a person has chosen, else the one that suits the panel. Two scenes have no room to spare. */
 export function usePanelWidth(): number {
-  const hasTerminal = useStepScene((step) => step.hasTerminal);
   return useStore(({ settings, comparing }) => {
     const panel = comparing ? null : panelOf(settings);
-    return (
-      settings.panelWidth ??
-      (panel === 'terminal' ? TERMINAL : panel === 'lesson' && hasTerminal ? TASK : USUAL)
-    );
+    return settings.panelWidth ?? (panel === 'terminal' ? TERMINAL : USUAL);
   });
 }
 

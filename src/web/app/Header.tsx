@@ -1,5 +1,5 @@
 // The head of the page: the present world and its version, the tools, sharing, and a menu for everything else.
-import { controls, panelOf, useStore } from '../store';
+import { controls } from '../store';
 import { PopoverButton } from '../ui/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
 import { Share, VersionButton, WorldButton, Yours } from './headButtons';
@@ -8,7 +8,6 @@ import { useWords } from '../ui/words';
 
 export function Header() {
   const { labels } = useWords();
-  const panel = useStore(({ settings }) => panelOf(settings));
   return (
     <header className="header">
       <h1 className="logo">
@@ -18,12 +17,7 @@ export function Header() {
       <RunVersion />
       <VersionButton />
       <div className="header-end">
-        <button
-          type="button"
-          className="plain"
-          aria-current={panel === 'learn' || panel === 'lesson'}
-          onClick={() => controls.show('learn')}
-        >
+        <button type="button" className="plain" onClick={() => controls.show('learn')}>
           {labels.page.learn}
         </button>
         <Yours />

@@ -1,13 +1,12 @@
-// The tool in the place of the story, or a lesson. Each is loaded on demand.
+// The tool in the place of the story. Each is loaded on demand.
 import type { ComponentType } from 'react';
 import type { Panel, Piece } from '../store';
 import { Missing } from '../ui/Missing';
 import { useOpenDrawer } from '../ui/openDrawer';
 import { part } from '../ui/part';
 
-export type InPlace = Exclude<Panel, 'story' | 'details'>;
+export type InPlace = Exclude<Panel, 'story' | 'details' | 'learn' | 'lesson'>;
 
-const learn = () => import('../panels/learn');
 const named = (piece: Piece, load: () => Promise<ComponentType>) => part(load, <Missing piece={piece} />);
 
 const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
@@ -20,8 +19,6 @@ const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
   figures: named('figures', () => import('../panels/charts/ChartsTool').then((parts) => parts.ChartsTool)),
   compare: named('compare', () => import('../panels/compare/CompareTool').then((parts) => parts.CompareTool)),
   yours: named('yours', () => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTool)),
-  learn: named('lessons', () => learn().then((parts) => parts.Contents)),
-  lesson: named('lessons', () => learn().then((parts) => parts.Lesson)),
 };
 
 export function OpenTool({ tool }: { readonly tool: InPlace }) {
@@ -30,4 +27,4 @@ export function OpenTool({ tool }: { readonly tool: InPlace }) {
   return <Part />;
 }
 
-export const Task = part(() => learn().then((parts) => parts.Task), null);
+export const Task = part(() => import('../panels/learn').then((parts) => parts.Task), null);

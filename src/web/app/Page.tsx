@@ -1,13 +1,12 @@
-// The page: head, scene, one panel beside it, time, and the open dialog.
-import { useMemo } from 'react';
+// The page: the playground with its head, scene, panel and time, or a lesson; and the open dialog.
+import { useEffect, useMemo } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
-import { TOUR } from '../../runs/share/query';
 import type { QueryProblem } from '../../runs/share/query';
-import { controls, homeOf, useStore } from '../store';
+import { controls, homeOf, panelOf, useStore } from '../store';
+import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useDrawer, useWide } from '../store/drawer';
-import { useStepScene } from '../store/stepScene';
 import { usePanelWidth } from './Edge';
 import { Header } from './Header';
 import { useBehind, useComputing, useHasPrograms, useIsServed } from '../ui/served';
@@ -24,10 +23,15 @@ import { DropTarget } from '../panels/share/DropTarget';
 import { OpenDialog } from './OpenDialog';
 import { Present } from '../panels/present/Present';
 import { RefusedPage } from '../panels/share/RefusedPage';
+import { ShareNotices } from '../panels/share/ShareNotices';
+import { keepRuns } from '../panels/time/keeping';
+import { Missing } from '../ui/Missing';
+import { Notices, Problem } from '../ui/Trouble';
+import { CommonMenu } from './menus';
 import { LanguageProvider, useWords } from '../ui/words';
 
 const ServedNotices = part(() => import('../panels/served').then((parts) => parts.ServedNotices), null);
-const Tour = part(() => import('../panels/tour/Tour').then((parts) => parts.Tour));
+const Course = part(() => import('../panels/learn').then((parts) => parts.Course), <NoCourse />);
 const comparison = () => import('../panels/compare/Comparison');
 const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
 const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
@@ -50,22 +54,19 @@ function ServedRow() {
   );
 }
 
-function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
+function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { labels } = useWords();
-  const { current, open } = useDialogs();
+  const { open } = useDialogs();
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
   const panel = useShownPanel();
-  const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
   const isWide = useWide();
   const isBehind = useBehind(() => '') !== null;
   const isComputing = useComputing() !== null;
   const hasPrograms = useHasPrograms();
-  const hasTerminal = useStepScene((step) => step.hasTerminal);
-  const isPuzzle = useStepScene((step) => step.isPuzzle);
   useKeys(
     useMemo(
       () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
@@ -76,9 +77,7 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
     <div
       className="page"
       data-beside={panel}
-      data-lesson={panel === 'lesson' || (isInStep && !comparing && panel !== 'yours')}
-      data-typing={panel === 'terminal' || (panel === 'lesson' && hasTerminal)}
-      data-puzzle={isPuzzle}
+      data-typing={panel === 'terminal'}
       data-behind={isBehind}
       data-computing={isComputing}
       data-programs={hasPrograms}
@@ -100,31 +99,68 @@ function Layout({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       <Transport />
       {/* Last, so that the keyboard reaches the scene and its button first. */}
       <Header />
-      <AddressSync />
       <Announcer />
-      <DropTarget />
       <Present />
-      {current && <OpenDialog />}
     </div>
   );
 }
 
-const TourPage = () => (
-  <>
-    <Tour />
-    <PageNotices />
-    <AddressSync />
-    <DropTarget />
-  </>
-);
+/** The run is still there, so there is a way back to it. */
+function NoCourse() {
+  const { labels } = useWords();
+  const hasRun = useStore(({ opened }) => opened !== null);
+  return (
+    <div className="course-waiting">
+      <Missing piece="lessons" />
+      {hasRun && (
+        <button type="button" onClick={controls.goHome}>
+          {labels.page.close}
+        </button>
+      )}
+    </div>
+  );
+}
 
-export function Page({ first, fallen, refusal, query }: Opened) {
-  const isTour = useStore(({ opened }) => (opened ? opened.world.lesson?.isTour : query.lesson === TOUR));
+function CoursePage({ fallen }: Pick<Opened, 'fallen'>) {
+  const presenting = useStore((state) => state.presenting);
+  return (
+    <div className="course" data-presenting={presenting}>
+      <PageNotices />
+      <Course menu={<CommonMenu />} />
+      <div className="trouble" role="status">
+        <Notices fallen={fallen} />
+        <Problem />
+        <ShareNotices />
+      </div>
+      <Announcer />
+    </div>
+  );
+}
+
+/** Present has no tools, so there a task is always shown as its lesson. */
+function isTeaching({ settings, opened, presenting }: State): boolean {
+  const panel = panelOf(settings);
+  return panel === 'learn' || (homeOf(opened?.world) === 'lesson' && (panel === 'lesson' || presenting));
+}
+
+function Shown({ fallen, query }: Opened) {
+  const teaches = useStore((state) => (state.opened ? isTeaching(state) : query.lesson !== null));
+  useEffect(keepRuns, []);
+  return (
+    <>
+      {teaches ? <CoursePage fallen={fallen} /> : <Playground fallen={fallen} />}
+      <AddressSync />
+      <DropTarget />
+      <OpenDialog />
+    </>
+  );
+}
+
+export function Page(opened: Opened) {
+  const { first, refusal } = opened;
   return (
     <LanguageProvider first={first}>
-      <DialogProvider>
-        {refusal ? <RefusedPage refusal={refusal} /> : isTour ? <TourPage /> : <Layout fallen={fallen} />}
-      </DialogProvider>
+      <DialogProvider>{refusal ? <RefusedPage refusal={refusal} /> : <Shown {...opened} />}</DialogProvider>
     </LanguageProvider>
   );
 }

@@ -1,12 +1,13 @@
 // The one panel beside the scene: the story, the details of the selection, or a tool.
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
-import { controls, front, homeOf, panelOf, useStore } from '../store';
+import { controls, front, panelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
 import { readPicked } from '../../scene/diagram/picked';
 import { Counters } from '../panels/story/Counters';
 import { Grip } from './Grip';
 import { setDrawer, useDrawer } from '../store/drawer';
+import { useStepScene } from '../store/stepScene';
 import { useChosenRun } from '../store/chosenRun';
 import { ErrorBoundary, part } from '../ui/part';
 import { RunStoresContext } from '../ui/runStores';
@@ -27,7 +28,7 @@ const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), nu
 
 interface TabsProps {
   readonly shown: PanelName;
-  /** The story, or the step of a lesson in its place. */
+  /** In a case, the story would give the cause away, so its tab leads back to the lesson. */
   readonly home: 'story' | 'lesson';
 }
 
@@ -60,28 +61,32 @@ function Tabs({ shown, home }: TabsProps) {
   );
 }
 
-function ToolHead({ tool }: { readonly tool: Tool | 'learn' | 'yours' }) {
+function ToolHead({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsProps, 'home'>) {
   const { labels } = useWords();
   return (
     <header className="tool-head">
       {tool === 'yours' && <YoursTabs />}
-      <h2 id="tool-name">{tool === 'learn' || tool === 'yours' ? labels.page[tool] : labels.tools[tool]}</h2>
-      <button type="button" className="quiet" aria-label={labels.page.close} onClick={controls.goHome}>
+      <h2 id="tool-name">{tool === 'yours' ? labels.page[tool] : labels.tools[tool]}</h2>
+      <button
+        type="button"
+        className="quiet"
+        aria-label={labels.page.close}
+        onClick={() => controls.show(home)}
+      >
         ✕
       </button>
     </header>
   );
 }
 
-export function useShownPanel(): PanelName {
-  return useStore(({ settings, opened }) => {
-    const chosen = panelOf(settings);
-    return chosen === 'lesson' && opened ? homeOf(opened.world) : chosen; // until a run is open, the address knows better
-  });
+/** A lesson and the list of lessons are pages of their own. */
+export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
+  const chosen = useStore(({ settings }) => panelOf(settings));
+  return chosen === 'learn' || chosen === 'lesson' ? 'story' : chosen;
 }
 
 export function Panel() {
-  const home = useStore(({ opened }) => homeOf(opened?.world));
+  const home = useStepScene((step) => (step.isStoryHidden ? 'lesson' : 'story'));
   const shown = useShownPanel();
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const comparing = useStore((state) => state.comparing);
@@ -93,7 +98,7 @@ export function Panel() {
   }, [picked]);
   const aside = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (shown === 'story' || shown === 'lesson') return; // they choose their own place
+    if (shown === 'story') return; // it chooses its own place
     // On a phone the whole drawer scrolls.
     for (const part of [aside.current, aside.current?.querySelector('.panel')]) part?.scrollTo(0, 0);
   }, [shown]);
@@ -103,7 +108,7 @@ export function Panel() {
       <Edge />
       <Grip open={open} onMove={setDrawer} />
       {!isTool && <Tabs shown={shown} home={home} />}
-      {isTool && shown !== 'lesson' && <ToolHead tool={shown} />}
+      {isTool && <ToolHead tool={shown} home={home} />}
       <div
         className="panel"
         id="panel"
@@ -131,7 +136,7 @@ export function Panel() {
           </>
         )}
       </div>
-      {inLesson && shown !== 'lesson' && shown !== 'learn' && <Task />}
+      {inLesson && <Task />}
       <KeptRun />
       {comparing ? shown !== 'compare' && <MetricsOfBoth /> : shown !== 'yours' && <Counters />}
     </aside>

@@ -12,6 +12,7 @@ import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
 import { useOffline } from '../store/offline';
 import { useDialogs } from '../ui/dialogs';
+import { MenuItem } from '../ui/MenuItem';
 import { closePopover } from '../ui/popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Share, WorldButton, Yours } from './headButtons';
@@ -22,27 +23,6 @@ import { useWords } from '../ui/words';
 import { typedNumber } from '../ui/typedNumber';
 import type { Language } from '../../i18n';
 
-interface ItemProps {
-  readonly onChoose: () => void;
-  readonly children: ReactNode;
-}
-
-function Item({ onChoose, children }: ItemProps) {
-  return (
-    <li>
-      <button
-        type="button"
-        onClick={(event) => {
-          closePopover(event.currentTarget);
-          onChoose();
-        }}
-      >
-        {children}
-      </button>
-    </li>
-  );
-}
-
 export function ToolsMenu() {
   const { labels, slotless } = useWords();
   const slotted = useStore(({ run }) => run?.config.deployment === 'cluster');
@@ -51,9 +31,9 @@ export function ToolsMenu() {
       {tools
         .filter((tool) => tool !== 'slots' || slotted)
         .map((tool) => (
-          <Item key={tool} onChoose={() => controls.show(tool)}>
+          <MenuItem key={tool} onChoose={() => controls.show(tool)}>
             {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
-          </Item>
+          </MenuItem>
         ))}
     </ul>
   );
@@ -200,8 +180,6 @@ function Manual() {
 const explanations = ['glossary', 'about', 'keys'] as const;
 
 export function PageMenu() {
-  const { labels } = useWords();
-  const { open } = useDialogs();
   return (
     <>
       {/* For phones, whose head has no room for these buttons. */}
@@ -211,16 +189,34 @@ export function PageMenu() {
         <ToolsMenu />
         <Share />
       </div>
+      <CommonMenu>
+        <Seed />
+      </CommonMenu>
+    </>
+  );
+}
+
+/** What a lesson's menu has, too. */
+export function CommonMenu({ children }: { readonly children?: ReactNode }) {
+  const { labels } = useWords();
+  const { open } = useDialogs();
+  const presenting = useStore((state) => state.presenting);
+  return (
+    <>
       <View />
-      <Seed />
+      {children}
       <ul className="menu">
-        <Item onChoose={() => controls.present(true)}>{labels.page.present}</Item>
-        {document.fullscreenEnabled && <Item onChoose={toggleFullScreen}>{labels.page.fullScreen}</Item>}
+        <MenuItem onChoose={() => controls.present(!presenting)}>
+          {presenting ? labels.page.endPresent : labels.page.present}
+        </MenuItem>
+        {document.fullscreenEnabled && (
+          <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
+        )}
         <Manual />
         {explanations.map((name) => (
-          <Item key={name} onChoose={() => open(name)}>
+          <MenuItem key={name} onChoose={() => open(name)}>
             {labels.page[name]}
-          </Item>
+          </MenuItem>
         ))}
       </ul>
       <OfflineMenu />

@@ -38,6 +38,7 @@ export function boot({ scene, languages }: BootOptions, fitting: typeof fit): vo
   Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
   const isOther = Object.entries(scene).some(([name, usual]) => query.has(name) && query.get(name) !== usual);
   const hasPicture = !isOther && !/:|%|.{40}/.test(location.hash) && !history.state?.handedOver;
+  const isLesson = query.has('tour') || query.has('lesson') || location.hash.startsWith('#l1');
 
   const templates = (name: string) => [
     ...document.querySelectorAll<HTMLTemplateElement>(`template.${name}[lang=${lang}]`),
@@ -45,7 +46,7 @@ export function boot({ scene, languages }: BootOptions, fitting: typeof fit): vo
   function show(): void {
     const [root, [screen]] = [
       document.getElementById('root'),
-      templates(hasPicture ? 'first-screen' : query.has('tour') ? 'first-tour' : 'first-placeholder'),
+      templates(hasPicture ? 'first-screen' : isLesson ? 'first-lesson' : 'first-placeholder'),
     ];
     if (root && screen && !root.firstChild) root.append(screen.content.cloneNode(true));
     const width = Number(saved['panelWidth']) || 380;

@@ -96,12 +96,12 @@ function templatesIn(words: Catalogue, page: Page): readonly string[] {
   const button = `<div class="prompt"><button type="button" class="primary danger" value="${TARGET}">${escapeHtml(kill)}</button></div>`;
   const stage = `<div class="first-stage"><div class="hs-stage" data-deployment="cluster"></div>${button}</div>`;
   const door = `<a class="tour-door" href="?${TOUR}">${escapeHtml(words.tour.door)}</a>`;
-  const waiting = `<p class="tour-waiting">${escapeHtml(words.labels.page.loading)}</p>`;
+  const waiting = `<p class="course-waiting">${escapeHtml(words.labels.page.loading)}</p>`;
   const template = (name: string, html: string): string =>
     `<template class="${name}" lang="${words.language}">${html}</template>`;
   return [
     template('first-screen', screen(page, saidAt(moment, words), stage, door)),
-    template('first-tour', `<main class="tour">${waiting}</main>`),
+    template('first-lesson', `<main class="course">${waiting}</main>`),
     template('first-placeholder', screen(page, { headline: words.labels.page.loading, line: '' }, '')),
     ...sizes.map((size) => picture(inputFrom(moment, words), size, kill, words.language)),
   ];

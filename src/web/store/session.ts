@@ -64,8 +64,6 @@ export interface LessonPlace {
   readonly seed: number | null;
   /** The person has left the step to try something, and may come back. */
   readonly isFree: boolean;
-  /** The lesson takes the whole page. */
-  readonly isTour?: true;
 }
 
 type Kept = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;

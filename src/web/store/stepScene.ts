@@ -1,4 +1,4 @@
-// What the step of a lesson wants of the page around it. The lesson sets it; the sentence, the stage and the layout read it.
+// What the step of a lesson wants of the page around it. The lesson sets it; the sentence and the stage read it.
 import { create } from 'zustand';
 
 export interface StepScene {
@@ -9,10 +9,6 @@ export interface StepScene {
   readonly isAsking: boolean;
   /** The student is to find the cause, so nothing explains it. */
   readonly isStoryHidden: boolean;
-  /** The step has a terminal, which needs room. */
-  readonly hasTerminal: boolean;
-  /** Only the moves of the step count, so the scene offers no actions. */
-  readonly isPuzzle: boolean;
 }
 
 export const noStep: StepScene = {
@@ -20,8 +16,6 @@ export const noStep: StepScene = {
   isFixed: false,
   isAsking: false,
   isStoryHidden: false,
-  hasTerminal: false,
-  isPuzzle: false,
 };
 
 export const useStepScene = create<StepScene>()(() => noStep);

@@ -1,4 +1,4 @@
-// On a phone, a panel that needs the open drawer raises it. A lesson or the story gets it back as it was.
+// On a phone, a panel that needs the open drawer raises it. The story gets it back as it was.
 import { useEffect } from 'react';
 import { panelOf, useStore } from '../store';
 import { setDrawer, useDrawer } from '../store/drawer';
@@ -9,7 +9,7 @@ export function useOpenDrawer(isNeeded = true): void {
     const wasOpen = useDrawer.getState();
     setDrawer(true);
     return () => {
-      if (['lesson', 'story'].includes(panelOf(useStore.getState().settings))) setDrawer(wasOpen);
+      if (panelOf(useStore.getState().settings) === 'story') setDrawer(wasOpen);
     };
   }, [isNeeded]);
 }

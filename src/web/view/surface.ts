@@ -28,9 +28,10 @@ export function createSurface(container: HTMLElement): Surface {
   return { root, bands, picture: lower, dots, words: upper, layers };
 }
 
-/** Sharp on dense screens, up to a factor that slow machines can handle. */
+/** Sharp on dense screens and in a scaled stage, up to a factor that slow machines can handle. */
 export function fitCanvas(canvas: HTMLCanvasElement, width: number, height: number): void {
-  const pixels = Math.min(2, window.devicePixelRatio || 1);
+  const zoom = canvas.getBoundingClientRect().width / canvas.offsetWidth || 1;
+  const pixels = Math.min(2, window.devicePixelRatio || 1) * (zoom > 1.05 ? zoom : 1);
   canvas.width = Math.round(width * pixels);
   canvas.height = Math.round(height * pixels);
   canvas.getContext('2d')?.setTransform(pixels, 0, 0, pixels, 0, 0);

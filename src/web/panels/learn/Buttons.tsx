@@ -7,29 +7,21 @@ import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { buttonText } from './moveText';
 
-interface Props {
-  readonly actions: readonly Action[];
-  readonly labels?: readonly string[];
-  readonly isOff?: boolean;
-  /** Gets the position of the action, which is then not carried out here. */
-  readonly onPress?: (index: number) => void;
-}
-
-export function Buttons({ actions, labels, isOff = false, onPress }: Props) {
+export function Buttons({ actions }: { readonly actions: readonly Action[] }) {
   const words = useWords();
   const context = useOfferContext();
   const allowed = useMemo(() => actions.map((action) => ({ action, node: null })), [actions]);
-  const now = isOff ? [] : possible(allowed, context);
+  const now = possible(allowed, context);
   return (
-    <div className="lesson-acts">
-      {allowed.map((one, i) => (
+    <div className="lesson-buttons">
+      {allowed.map((one) => (
         <button
           key={JSON.stringify(one.action)}
           type="button"
           aria-disabled={!now.includes(one)}
-          onClick={() => now.includes(one) && (onPress ? onPress(i) : controls.perform(one.action))}
+          onClick={() => now.includes(one) && controls.perform(one.action)}
         >
-          {labels?.[i] ?? buttonText(words, one.action, context.nodes)}
+          {buttonText(words, one.action, context.nodes)}
         </button>
       ))}
     </div>

@@ -1,5 +1,4 @@
 // The commands that a step offers. A press sends one; one that ends with … goes into the input, to be completed.
-import type { MouseEvent } from 'react';
 import { useWords } from '../../ui/words';
 import { withWholeOptions } from './Prose';
 
@@ -14,15 +13,11 @@ const shortened = (chip: string): string => chip.replaceAll(/"[^"]{24,}"/g, '"�
 
 export function Chips({ chips, send, fill }: Props) {
   const texts = useWords().learn;
-  const press = ({ currentTarget }: MouseEvent<HTMLElement>, chip: string): void => {
-    if (chip.endsWith('…')) return fill(chip.slice(0, -1));
-    currentTarget.focus(); // Safari does not, and the reply is scrolled into sight only for the focus
-    send(chip);
-  };
+  const press = (chip: string): void => (chip.endsWith('…') ? fill(chip.slice(0, -1)) : send(chip));
   return (
     <div className="command-chips" role="group" aria-label={texts.commands}>
       {chips.map((chip) => (
-        <button key={chip} type="button" onClick={(event) => press(event, chip)}>
+        <button key={chip} type="button" onClick={() => press(chip)}>
           <code>{withWholeOptions(shortened(chip))}</code>
         </button>
       ))}

@@ -1,88 +1,133 @@
-// The table of contents: the lessons in their groups, how long each takes, and how far one has got.
-import type { MouseEvent } from 'react';
-import type { Lesson } from '../../../lessons/lesson';
-import { parseBlocks, plainText } from '../../../lessons/markdown';
-import { stepsDone, storedStep } from '../../../lessons/places';
-import { grouped } from '../../../lessons/order';
-import { puzzleOf } from '../../../lessons/puzzle';
-import type { Done } from '../../../lessons/places';
-import { parseQuery } from '../../../runs/share/query';
-import { useDialogs } from '../../ui/dialogs';
-import { useOpenDrawer } from '../../ui/openDrawer';
-import { goTo, placeNow } from './moves';
-import { firstOf } from './Next';
-import { render } from './Prose';
-import { useProgress } from './progress';
-import { useWords } from '../../ui/words';
+// The list of lessons as a page: the next one first, then all in their groups, with their minutes and how far one has got.
+import type { MouseEvent, ReactNode } from 'react';
 import { builtInLessons, versionsOf } from '../../../lessons/known';
+import type { Lesson } from '../../../lessons/lesson';
+import { plainText } from '../../../lessons/markdown';
+import { grouped } from '../../../lessons/order';
+import { stepsDone, storedStep } from '../../../lessons/places';
+import { puzzleOf } from '../../../lessons/puzzle';
+import { parseQuery } from '../../../runs/share/query';
+import { controls, homeOf, useStore } from '../../store';
+import { useDialogs } from '../../ui/dialogs';
+import { useWords } from '../../ui/words';
+import { firstOf, goTo, leave, placeNow } from './moves';
+import { useProgress } from './progress';
+import { useClicker } from './useClicker';
 
-interface EntryProps {
-  readonly id: string;
+interface Entry {
+  readonly name: string;
   readonly lesson: Lesson;
-  readonly progress: Done;
-  /** The first lesson that is not done. Only that one has its summary. */
-  readonly isNext: boolean;
+  /** For each step, whether it is done. */
+  readonly steps: readonly boolean[];
 }
 
-function Entry({ id, lesson, progress, isNext }: EntryProps) {
-  const texts = useWords().learn;
-  const versions = versionsOf(id);
-  const steps = stepsDone(versions, progress);
-  const [done, all] = [steps.filter(Boolean).length, steps.length];
-  const step = steps.indexOf(false) + 1 || 1;
-  const puzzle = puzzleOf(lesson);
-  const length = puzzle ? texts.puzzle.length(puzzle.best.length) : texts.minutes(lesson.minutes);
-  const open = (event: MouseEvent) => {
+/** A lecture begins at the beginning, whatever the teacher has tried before. */
+const stepOf = ({ steps }: Entry): number =>
+  useStore.getState().presenting ? 1 : steps.indexOf(false) + 1 || 1;
+
+const open = (entry: Entry): void =>
+  void goTo({ ...firstOf(entry.name, placeNow()?.seed ?? null), step: stepOf(entry) });
+
+function Link({ entry, children }: { readonly entry: Entry; readonly children: ReactNode }) {
+  const [{ name }, step] = [entry, stepOf(entry)];
+  const onClick = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
     event.preventDefault();
-    void goTo({ ...firstOf(id, placeNow()?.seed ?? null), step });
+    open(entry);
   };
   return (
-    <li data-done={done >= all}>
-      <a href={`?lesson=${id}${step > 1 ? `&step=${storedStep(versions, step)}` : ''}`} onClick={open}>
-        {plainText(lesson.title)}
-      </a>
-      <span className="muted">{done >= all ? `✓ ${texts.finished}` : length}</span>
-      {isNext && <div className="prose">{render(parseBlocks([lesson.summary], lesson))}</div>}
-      {done > 0 && done < all && <p className="muted">{texts.halfway(done, all)}</p>}
-    </li>
+    <a
+      href={`?lesson=${name}${step > 1 ? `&step=${storedStep(versionsOf(name), step)}` : ''}`}
+      onClick={onClick}
+    >
+      {children}
+    </a>
+  );
+}
+
+function Length({ lesson, steps }: Entry) {
+  const texts = useWords().learn;
+  const [done, puzzle] = [steps.filter(Boolean).length, puzzleOf(lesson)];
+  const length = puzzle ? texts.puzzle.length(puzzle.best.length) : texts.minutes(lesson.minutes);
+  const progress = done < steps.length ? texts.halfway(done, steps.length) : `✓ ${texts.finished}`;
+  return <span className="muted">{done > 0 ? progress : length}</span>;
+}
+
+const focus = (element: HTMLElement | null): void => element?.focus();
+
+function Head() {
+  const { learn, labels } = useWords();
+  const dialogs = useDialogs();
+  const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
+  return (
+    <header className="lesson-head">
+      {isInStep && (
+        <button
+          type="button"
+          className="quiet lesson-back"
+          aria-label={learn.backTo.lesson}
+          onClick={controls.goHome}
+        />
+      )}
+      <h1 ref={focus} tabIndex={-1}>
+        {learn.lessons}
+      </h1>
+      <button type="button" className="quiet" onClick={() => dialogs.open('class')}>
+        {learn.forTeachers}
+      </button>
+      <button
+        type="button"
+        className="quiet"
+        aria-label={labels.page.close}
+        onClick={() => (isInStep ? void leave() : controls.goHome())}
+      >
+        ✕
+      </button>
+    </header>
   );
 }
 
 export function Contents() {
-  useOpenDrawer();
-  const texts = useWords().learn;
-  const lessons = builtInLessons(useWords().language);
-  const progress = useProgress();
-  const dialogs = useDialogs();
+  const { learn: texts, language } = useWords();
+  const [lessons, progress] = [builtInLessons(language), useProgress()];
+  const isPresenting = useStore(({ presenting }) => presenting);
   const { lesson: asked } = parseQuery(location.search);
-  const isUnknown = asked !== null && asked !== '' && !lessons.has(asked);
-  const all = [...lessons].map(([name, lesson]) => ({ name, lesson, done: progress[name] ?? 0 }));
-  const next = all.find(({ name, done }) => stepsDone(versionsOf(name), done).includes(false));
+  const all = [...lessons].map(([name, lesson]) => ({
+    name,
+    lesson,
+    steps: stepsDone(versionsOf(name), progress[name] ?? 0),
+  }));
+  // The first open one, from the lesson that was left or the last one that was begun.
+  const from = all.findLastIndex(({ name, steps }) => (asked ? name === asked : steps.includes(true)));
+  const next = [...all.slice(Math.max(0, from)), ...all].find(({ steps }) => steps.includes(false));
+  useClicker(isPresenting ? { on: () => next && open(next), back: controls.goHome } : null);
   return (
-    <>
-      {isUnknown ? (
+    <main className="lesson-list">
+      <Head />
+      {asked && !lessons.has(asked) && (
         <p className="refused" role="alert">
           {texts.noLesson(asked)}
         </p>
-      ) : (
-        <p className="muted">{texts.lead}</p>
+      )}
+      {next && (
+        <Link entry={next}>
+          <b>{texts.upNext(plainText(next.lesson.title))}</b> <span>{plainText(next.lesson.summary)}</span>
+        </Link>
       )}
       <div className="lessons">
         {grouped(all).map(({ group, entries }) => (
           <section key={group}>
-            <h3>{texts.groups[group]}</h3>
+            <h2>{texts.groups[group]}</h2>
             <ol>
-              {entries.map(({ name, lesson, done }) => (
-                <Entry key={name} id={name} lesson={lesson} progress={done} isNext={name === next?.name} />
+              {entries.map((entry) => (
+                <li key={entry.name}>
+                  <Link entry={entry}>{plainText(entry.lesson.title)}</Link> <Length {...entry} />
+                </li>
               ))}
             </ol>
           </section>
         ))}
       </div>
-      <button type="button" className="quiet" onClick={() => dialogs.open('class')}>
-        {texts.forTeachers}
-      </button>
-    </>
+    </main>
   );
 }

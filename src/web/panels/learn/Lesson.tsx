@@ -1,138 +1,110 @@
-// A lesson in the place of the story: one step at a time, beside the scene that answers.
-import { useEffect, useMemo, useRef } from 'react';
+// The one layout of tours, lessons, cases and puzzles: progress, a title, a picture that keeps its place, a few sentences, and one
+// thing to do.
+import { useEffect, useMemo } from 'react';
+import type { ReactNode } from 'react';
+import { useStore as useValue } from 'zustand';
 import type { Lesson as Read } from '../../../lessons/lesson';
-import { parseLines, plainText } from '../../../lessons/markdown';
+import { plainText } from '../../../lessons/markdown';
 import { findStep, nearestStep } from '../../../lessons/places';
 import { parseQuery } from '../../../runs/share/query';
-import { isRefusal } from '../../../runs/share/refusal';
-import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { setDrawer } from '../../store/drawer';
-import { useStepScene } from '../../store/stepScene';
 import { useWords } from '../../ui/words';
-import { useStore as useValue } from 'zustand';
-import { Contents } from './Contents';
-import { Foot } from './Foot';
-import { hidesStory, stepsOf, versionsFor } from './lessons';
-import type { LocatedStep } from './lessons';
-import { isWanted, playbackError } from './moves';
-import type { After } from './Next';
-import { Definitions, render } from './Prose';
-import { useStepState } from './stepState';
+import { Actions } from './Actions';
+import { Card } from './Card';
+import { Challenge } from './Challenge';
+import { Head } from './Head';
+import { hidesStory, stepsOf, usesTerminal, versionsFor } from './lessons';
+import type { LocatedStep, StepProps } from './lessons';
+import { done, playbackError } from './moves';
+import { Picture } from './Picture';
+import { rangeOf } from './playing';
+import { Definitions } from './Prose';
+import { Puzzle } from './Puzzle';
 import { Step } from './Step';
-import { useLesson } from './useLesson';
+import { useStepState } from './stepState';
+import { Student, useIsAdmitted } from './Student';
+import { Title } from './Title';
 import { useSceneSetup } from './useSceneSetup';
-import { useClicker } from './useClicker';
-import { builtInLessons } from '../../../lessons/known';
-import { keepSolvedRuns } from './solvedRun';
-import { FirstCounts, Student } from './Student';
 
-keepSolvedRuns(); // also while a tool has the place of the lesson
-
-function afterOf(
-  { id, step }: LessonPlace,
-  steps: readonly LocatedStep[],
-  lessons: ReadonlyMap<string, Read>,
-): After {
-  if (step < steps.length) return { type: 'step' };
-  const all = [...lessons];
-  const [next, lesson] = all[all.findIndex(([name]) => name === id) + 1] ?? [];
-  return next !== undefined && lesson && lessons.has(id)
-    ? { type: 'lesson', id: next, title: plainText(lesson.title) }
-    : null;
+interface Props {
+  readonly lesson: Read;
+  readonly place: LessonPlace;
 }
 
-const Bars = ({ step, of }: { readonly step: number; readonly of: number }) => (
-  <div className="bars" aria-hidden="true">
-    {Array.from({ length: of }, (_, i) => (
-      <i key={i} data-done={i < step} />
-    ))}
-  </div>
-);
-
-/** The step has changed, and the button that was pressed is gone: reading goes on at the title. */
-function useTitleFocus(place: LessonPlace) {
-  const title = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    const { activeElement } = document;
-    const isFree = activeElement === document.body || activeElement?.closest('#panel');
-    if (isWanted(place) && isFree) title.current?.focus();
-  }, [place]);
-  return title;
+/** It decides how a phone divides its height between picture and text. */
+function kindOf(located: LocatedStep): string {
+  const { challenge, isCard } = located.step;
+  if (located.isTour) return isCard ? 'card' : 'tour';
+  if (challenge?.puzzle) return 'puzzle';
+  return challenge || hidesStory(located) || usesTerminal(located) ? 'terminal' : 'question';
 }
 
-/** So that the browser's history names the lesson. */
-function useTitle(title: string): void {
+/** The browser's history names the lesson, and the next part is computed ahead. */
+function useSurroundings({ lesson, place: { seed } }: Props, located: LocatedStep | undefined): void {
   const { labels } = useWords();
   useEffect(() => {
-    document.title = `${title} · Hashslot`;
+    document.title = `${plainText(lesson.title)} · Hashslot`;
     return () => {
       document.title = labels.page.title;
     };
-  }, [title, labels]);
-}
-
-/** Beside a terminal, a phone's open drawer hides the ring. So it goes down when such a step begins, and when its scene plays. */
-function useRingInSight(step: number, isPlaying: boolean): void {
-  const hasTerminal = useStepScene((scene) => scene.hasTerminal);
+  }, [lesson, labels]);
+  const part = located && lesson.parts[lesson.parts.indexOf(located.part) + 1];
   useEffect(() => {
-    if (hasTerminal) setDrawer(false);
-  }, [hasTerminal, step, isPlaying]);
+    if (part) void rangeOf({ part, index: 0 }, { seed });
+  }, [part, seed]);
 }
 
-function Shown({ lesson, place }: { readonly lesson: Read; readonly place: LessonPlace }) {
-  const { learn: texts, language } = useWords();
-  const lessons = builtInLessons(language);
+/** The address names a step that is not there, or a line of the lesson cannot be carried out. */
+function Mistakes({ lesson, place }: Props) {
+  const texts = useWords().learn;
   const wrong = useValue(playbackError);
-  const steps = useMemo(() => stepsOf(lesson), [lesson]);
-  const located = steps[place.step - 1];
-  const title = useTitleFocus(place);
-  const after = afterOf(place, steps, lessons);
-  const { phase } = useStepState(place);
-  useClicker(place, located ?? null, after);
-  useTitle(plainText(lesson.title));
-  useSceneSetup(located, place);
-  useRingInSight(place.step, phase === 'playing');
-  if (!located) return null;
-  const isPuzzle = located.step.challenge?.puzzle !== undefined; // it has a status of its own
-  const asked = parseQuery(location.search).step;
-  const versions = versionsFor(place.id, lesson);
-  return (
-    <article className="lesson">
-      {steps.length > 1 && <Bars step={place.step} of={steps.length} />}
-      <h2 id="tool-name" ref={title} tabIndex={-1}>
-        {render(parseLines([located.part.title ?? lesson.title], lesson).flat())}
-      </h2>
-      <p className="unseen" role="status">
-        {phase === 'playing' && !isPuzzle ? texts.watch : texts.step(place.step, steps.length)}
-      </p>
-      {asked !== null &&
-        findStep(versions, asked) === null &&
-        place.step === (nearestStep(versions, asked) ?? 1) && (
-          <p className="refused">
-            {nearestStep(versions, asked) ? texts.stepGone : texts.noStep(asked, steps.length)}
-          </p>
-        )}
-      {wrong && <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>}
-      <Student place={place}>
-        <Definitions value={lesson.definitions}>
-          <Step key={`${place.id} ${place.step}`} located={located} place={place} after={after} />
-        </Definitions>
-        <FirstCounts place={place} />
-        <Foot
-          place={place}
-          of={steps.length}
-          isTask={located.step.challenge !== null || hidesStory(located)}
-        />
-      </Student>
-    </article>
-  );
+  if (wrong) return <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>;
+  const [asked, versions] = [parseQuery(location.search).step, versionsFor(place.id, lesson)];
+  if (asked === null || findStep(versions, asked) !== null) return null;
+  const nearest = nearestStep(versions, asked);
+  if (place.step !== (nearest ?? 1)) return null;
+  return <p className="refused">{nearest ? texts.stepGone : texts.noStep(asked, stepsOf(lesson).length)}</p>;
 }
 
-export function Lesson() {
-  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const found = useLesson(place);
-  if (!place || !found) return null;
-  const { lesson } = found;
-  return lesson && !isRefusal(lesson) ? <Shown lesson={lesson} place={place} /> : <Contents />;
+function Body(props: StepProps) {
+  const { challenge, isCard } = props.located.step;
+  if (challenge?.puzzle) return <Puzzle {...props} puzzle={challenge.puzzle} />;
+  return challenge ? <Challenge {...props} challenge={challenge} /> : !isCard && <Step {...props} />;
+}
+
+export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNode }) {
+  const steps = useMemo(() => stepsOf(lesson), [lesson]);
+  const [located, isLast] = [steps[place.step - 1], place.step === steps.length];
+  const state = useStepState(place);
+  const isAdmitted = useIsAdmitted(place) || lesson.isTour === true;
+  useSceneSetup(located, place);
+  useSurroundings({ lesson, place }, located);
+  useEffect(() => {
+    if (isLast && lesson.isTour) done(place);
+  }, [isLast, lesson, place]);
+  if (!located) return null;
+  const step = { located, place, state };
+  const { text, because, isCard } = located.step;
+  return (
+    <main className="lesson" data-kind={kindOf(located)} data-step={place.step} data-phase={state.phase}>
+      <Definitions value={lesson.definitions}>
+        <Title {...step} />
+        {isCard ? (
+          <Card text={state.phase === 'answered' && because.length > 0 ? because : text} lesson={lesson} />
+        ) : (
+          <Picture {...step} isAdmitted={isAdmitted} />
+        )}
+        <div className="lesson-side">
+          <div className="lesson-body" aria-live={lesson.isTour && 'polite'}>
+            <Mistakes lesson={lesson} place={place} />
+            {!lesson.isTour && <Student place={place} />}
+            {isAdmitted && <Body key={`${place.id} ${place.step}`} {...step} />}
+          </div>
+          {isAdmitted && <Actions {...step} isLast={isLast} />}
+        </div>
+        {/* Last, so that the keyboard reaches the step first. */}
+        <Head {...step} lesson={lesson} menu={menu} />
+      </Definitions>
+    </main>
+  );
 }

@@ -2,7 +2,7 @@
 import { Fragment, createContext, createElement, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n';
-import { parseBlocks } from '../../../lessons/markdown';
+import { parseBlocks, parseLines } from '../../../lessons/markdown';
 import type { Markup } from '../../../lessons/markdown';
 import { Words } from '../../ui/Term';
 import { useWords } from '../../ui/words';
@@ -28,7 +28,7 @@ export const withWholeOptions = (code: string): ReactNode =>
   );
 
 /** Puts something around a piece of code. */
-type WrapCode = (text: string, code: ReactNode) => ReactNode;
+export type WrapCode = (text: string, code: ReactNode) => ReactNode;
 
 export function render(nodes: readonly Markup[], mark?: (text: string) => Text, wrap?: WrapCode): ReactNode {
   return nodes.map((node, key) => {
@@ -47,7 +47,20 @@ export function render(nodes: readonly Markup[], mark?: (text: string) => Text, 
   });
 }
 
-export function Prose({ text, wrap }: { readonly text: readonly string[]; readonly wrap?: WrapCode }) {
+/** One line, such as an answer. */
+export function Line({ text }: { readonly text: string }) {
+  const definitions = use(Definitions);
+  return useMemo(() => render(parseLines([text], { definitions }).flat()), [text, definitions]);
+}
+
+interface Props {
+  readonly text: readonly string[];
+  readonly wrap?: WrapCode | undefined;
+  /** A tour explains its words itself. */
+  readonly hasTerms?: boolean;
+}
+
+export function Prose({ text, wrap, hasTerms = true }: Props) {
   const glossary = useWords().reading.glossary;
   const definitions = use(Definitions);
   const terms = useMemo(() => termsOf(glossary), [glossary]);
@@ -55,7 +68,9 @@ export function Prose({ text, wrap }: { readonly text: readonly string[]; readon
   const known = new Set<TermId>();
   return (
     blocks.length > 0 && (
-      <div className="prose">{render(blocks, (each) => markTerms(each, terms, known), wrap)}</div>
+      <div className="prose">
+        {render(blocks, hasTerms ? (each) => markTerms(each, terms, known) : undefined, wrap)}
+      </div>
     )
   );
 }

@@ -1,61 +1,40 @@
-// The prediction: answers to choose from, and afterwards which of them happened.
-import { use, useMemo, useRef } from 'react';
-import { parseLines } from '../../../lessons/markdown';
+// The prediction: answers to choose from.
 import type { Question as Asked } from '../../../lessons/lesson';
 import { answerOrder } from '../../../lessons/shuffle';
-import type { LessonPlace } from '../../store';
-import { useRoomFor } from './inSight';
-import { Definitions, render } from './Prose';
+import type { StepProps } from './lessons';
+import { Line } from './Prose';
 import { updateStepState } from './stepState';
-import type { StepState } from './stepState';
-import { useWords } from '../../ui/words';
 
-interface Props {
+interface Props extends StepProps {
   readonly question: Asked;
-  readonly place: LessonPlace;
-  readonly stepState: StepState;
-  /** No event answers it. */
-  readonly isKnowledge: boolean;
   /** Enter was pressed on the chosen answer. */
   readonly onSubmit: () => void;
 }
 
-const firstAnswerOf = (box: HTMLElement): Element | null => box.querySelector('label');
-
-export function Question({ question, place, isKnowledge, onSubmit, stepState }: Props) {
-  const { chosen, phase, isOther } = stepState;
-  const texts = useWords().learn;
-  const isAnswered = phase === 'answered' && !isOther;
-  const right = question.answers.findIndex(({ isRight }) => isRight);
-  const definitions = use(Definitions);
-  const [legend, ...labels] = useMemo(() => {
-    const lines = [question, ...question.answers].map(({ text }) => text);
-    return parseLines(lines, { definitions }).map((nodes) => render(nodes));
-  }, [question, definitions]);
-  const box = useRef<HTMLFieldSetElement>(null);
-  useRoomFor(box, firstAnswerOf, isKnowledge || phase === 'asked');
+/** While the step plays, the answers are not `disabled`: with the focus on one, Firefox would pass on no key. */
+export function Question({ question, place, onSubmit, state: { chosen, phase } }: Props) {
+  const isOpen = phase === 'asked';
+  const choose = (i: number) => isOpen && updateStepState(place, { chosen: i });
   return (
-    <fieldset ref={box} className="question" disabled={phase !== 'asked'}>
-      <legend>{legend}</legend>
+    <fieldset className="question" aria-disabled={!isOpen}>
+      <legend>
+        <Line text={question.text} />
+      </legend>
       {answerOrder(question.answers.length, place).map((i) => (
-        <label key={i} data-right={isAnswered && i === right} data-chosen={chosen === i}>
+        <label key={i} data-chosen={chosen === i}>
           <input
             type="radio"
             name="prediction"
             checked={chosen === i}
-            onChange={() => updateStepState(place, { chosen: i })}
+            onChange={() => choose(i)}
             onKeyDown={({ key, repeat }) => {
-              if (key !== 'Enter' || repeat) return;
+              if (key !== 'Enter' || repeat || !isOpen) return;
               if (chosen === i) onSubmit();
-              else updateStepState(place, { chosen: i });
+              else choose(i);
             }}
           />
           <span>
-            {labels[i]}
-            {isAnswered && i === right && (
-              <small>✓ {isKnowledge ? texts.knowledge.mark : texts.marks.right}</small>
-            )}
-            {isAnswered && i !== right && chosen === i && <small>{texts.marks.yours}</small>}
+            <Line text={question.answers[i]?.text ?? ''} />
           </span>
         </label>
       ))}

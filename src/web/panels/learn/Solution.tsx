@@ -11,7 +11,6 @@ import { moveText } from './moveText';
 import type { LocatedStep } from './lessons';
 import { solutionOf } from './playing';
 import { withWholeOptions } from './Prose';
-import { inSight } from './inSight';
 
 interface Props {
   readonly located: LocatedStep;
@@ -25,8 +24,7 @@ export function Solution({ located, challenge, place: { seed } }: Props) {
   const solved = useLater(useCallback(() => solutionOf(located, { seed }), [located, seed])).value;
   if (!solved || isMistake(solved)) return null;
   return (
-    <section className="solution" ref={inSight}>
-      <h3>{words.learn.oneWay}</h3>
+    <section className="solution" aria-label={words.learn.tabs.solution}>
       <ol>
         {movesOf(located.part, challenge, solved.lengths, nodes).map((move, i) => (
           <li key={i}>

@@ -1,16 +1,15 @@
 // The end of a puzzle: the win, why the solution works, and a link that challenges a friend.
 import { useEffect, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
 import { lessonAddress } from '../../../lessons/handedIn';
+import type { Puzzle } from '../../../lessons/lesson';
 import { printQuery } from '../../../runs/share/query';
 import type { LessonPlace } from '../../store';
 import { copy } from '../../ui/clipboard';
 import { useWords } from '../../ui/words';
 import { Badge } from './Badge';
-import { inSight } from './inSight';
-import { goTo } from './moves';
-import { goOn } from './Next';
-import type { After } from './Next';
+import type { StepProps } from './lessons';
+import { Pane } from './Pane';
+import { Prose } from './Prose';
 
 function addressOf({ id, step }: LessonPlace, moves: readonly number[]): string {
   const url = new URL(lessonAddress(location.href, id, false));
@@ -19,73 +18,49 @@ function addressOf({ id, step }: LessonPlace, moves: readonly number[]): string 
   return url.href;
 }
 
+const select = (field: HTMLInputElement | null): void => field?.select();
+
 /** The field is for a browser that refuses to copy. */
-function Link({ address, isCopied }: { readonly address: string; readonly isCopied: boolean | null }) {
+function Link({ address }: { readonly address: string }) {
   const texts = useWords().learn.puzzle;
+  const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
-    <div className="puzzle-link">
-      <p role="status">{isCopied !== null && (isCopied ? texts.copied : texts.notCopied)}</p>
-      {isCopied !== null && (
-        <input
-          readOnly
-          ref={inSight}
-          aria-label={texts.link}
-          value={address}
-          onFocus={(event) => event.target.select()}
-        />
+    <div className="puzzle-link" role="status">
+      {isCopied === null ? (
+        <button type="button" className="soft" onClick={() => void copy(address).then(setCopied)}>
+          {texts.challenge}
+        </button>
+      ) : (
+        <>
+          {isCopied ? texts.copied : texts.notCopied}
+          <input readOnly ref={select} aria-label={texts.link} value={address} />
+        </>
       )}
     </div>
   );
 }
 
-interface Props {
-  readonly place: LessonPlace;
-  readonly after: After;
-  readonly moves: readonly number[];
-  readonly fewest: number;
-  /** The moves and the explanation. */
-  readonly children: ReactNode;
-}
-
-export function Solved({ place, after, moves, fewest, children }: Props) {
-  const { learn } = useWords();
-  const texts = learn.puzzle;
-  const [isCopied, setCopied] = useState<boolean | null>(null);
+/** The explanation names the shortest solution, so only that earns it. */
+export function Solved({
+  located,
+  place,
+  state: { moves },
+  puzzle,
+}: StepProps & { readonly puzzle: Puzzle }) {
+  const texts = useWords().learn.puzzle;
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    // The button of the last move is gone.
-    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
-  }, []);
-  const isPerfect = moves.length <= fewest;
-  const address = addressOf(place, moves);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
+  const isPerfect = moves.length <= puzzle.best.length;
   return (
     <>
-      <div className="won" ref={inSight}>
+      <h2 className="won" ref={heading} tabIndex={-1}>
         <Badge isPerfect={isPerfect} />
-        <div>
-          <h3 ref={heading} tabIndex={-1}>
-            {texts.solved(moves.length)}
-          </h3>
-          <p>{isPerfect ? texts.perfect : texts.shorter(fewest)}</p>
-        </div>
-      </div>
-      {children}
-      <div className="lesson-acts">
-        {!isPerfect && (
-          <button type="button" className="primary" onClick={() => void goTo(place)}>
-            {texts.tryFewer}
-          </button>
-        )}
-        {after && (
-          <button type="button" className={isPerfect ? 'primary' : 'soft'} onClick={() => goOn(place, after)}>
-            {after.type === 'step' ? learn.next : learn.nextLesson(after.title)}
-          </button>
-        )}
-        <button type="button" className="soft" onClick={() => void copy(address).then(setCopied)}>
-          {texts.challenge}
-        </button>
-      </div>
-      <Link address={address} isCopied={isCopied} />
+        {texts.solved(moves.length)}
+      </h2>
+      <Pane>
+        {isPerfect ? <Prose text={located.step.because} /> : <p>{texts.shorter(puzzle.best.length)}</p>}
+      </Pane>
+      <Link address={addressOf(place, moves)} />
     </>
   );
 }

@@ -1,152 +1,105 @@
-// One step of a lesson: what there is to see, a prediction, the button that has the scene answer, and then why.
+// The words of a step that is no task. Each stage replaces the one before: the question, the wait for the picture, and why.
 import { useEffect, useRef } from 'react';
-import { useStore as useValue } from 'zustand';
-import { plainText } from '../../../lessons/markdown';
-import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
-import { Challenge } from './Challenge';
-import { useAnswerInSight, useInSight } from './inSight';
-import { hidesStory, usesTerminal } from './lessons';
-import type { LocatedStep } from './lessons';
-import { check, run, toEnd } from './moves';
-import { Next, goOn } from './Next';
-import type { After } from './Next';
-import { Prose } from './Prose';
-import { Puzzle } from './Puzzle';
+import { isInvestigation, usesTerminal } from './lessons';
+import type { StepProps } from './lessons';
+import { check, run } from './moves';
+import { Pane } from './Pane';
+import { Line, Prose } from './Prose';
 import { Question } from './Question';
-import { useStepState } from './stepState';
-import type { StepState } from './stepState';
 import { StepTerminal } from './StepTerminal';
 import { useFirstAct, useRange } from './useLesson';
-import { firstAnswer, work } from './work';
 
-interface Props {
-  readonly located: LocatedStep;
-  readonly place: LessonPlace;
-  readonly after: After;
-}
-
-const submit = ({ step }: LocatedStep, place: LessonPlace): void =>
-  step.does ? void run(place) : check(place);
-
-/** It appears with a prediction, and stays while the scene answers. */
-function Do({ located, place, after, stepState: { phase, chosen } }: Props & { stepState: StepState }) {
+/** The chosen answer and the right one. */
+function Verdict({ located: { step }, state }: StepProps) {
   const texts = useWords().learn;
-  const { step } = located;
-  const wasAnswered = useValue(work, (all) => firstAnswer(all, place) !== undefined);
-  const isPlaying = phase === 'playing';
-  const canSubmit = step.question ? chosen !== null : step.does !== null;
-  const canSkip = step.question && wasAnswered && !isPlaying && after?.type === 'step';
-  const box = useRef<HTMLDivElement>(null);
-  useInSight(box, step.question !== null && canSubmit);
-  if (!canSubmit && !canSkip) return null;
+  if (!step.question) return null;
+  if (state.isOther) return <p className="refused">{texts.other}</p>;
+  const { text, answers } = step.question;
+  const [chosen, right] = [answers[state.chosen ?? -1], answers.find(({ isRight }) => isRight)];
   return (
-    <div className="lesson-acts" ref={box}>
-      {canSubmit && (
-        <button
-          type="button"
-          className="primary"
-          aria-disabled={isPlaying}
-          onClick={() => isPlaying || submit(located, place)}
-        >
-          {step.does ? plainText(step.does.label ?? texts.run) : texts.knowledge.check}
-        </button>
+    <>
+      <p className="asked muted">
+        <Line text={text} />
+      </p>
+      {chosen && chosen !== right && (
+        <div className="answer-row" data-right="false">
+          <p>
+            <b>{texts.chosen}</b> <Line text={chosen.text} />
+          </p>
+          {chosen.why && <Prose text={[chosen.why]} />}
+        </div>
       )}
-      {canSkip && (
-        <button type="button" className="soft" onClick={() => goOn(place, after)}>
-          {texts.next}
-        </button>
-      )}
-      {isPlaying && (
-        <button type="button" className="quiet" onClick={() => toEnd(place)}>
-          {texts.toEnd}
-        </button>
-      )}
-    </div>
+      <div className="answer-row" data-right="true">
+        <p>
+          <b>{chosen === right ? texts.right : texts.answer}</b> <Line text={right?.text ?? ''} />
+        </p>
+        {chosen === right && right?.why && <Prose text={[right.why]} />}
+      </div>
+    </>
   );
 }
 
-const quoted = (text: string): string =>
-  `“${text
-    .replace(/^“([^”]*)”$/, '$1')
-    .replaceAll('“', '‘')
-    .replaceAll('”', '’')}”`;
-
-/** What the scene has answered. A person who reads with the keyboard reads on here. */
-function Answer({ located, place, stepState }: Omit<Props, 'after'> & { stepState: StepState }) {
+/** What the picture has answered. A screen reader reads on here. */
+function Answer(props: StepProps) {
+  const { located, place, state } = props;
+  const { question, text, because } = located.step;
   const { length, learn: texts } = useWords();
   const missed = useRange(located, place)?.missed ?? [];
-  const showsMissed = !located.step.question || stepState.isOther; // else the lesson means it: nobody is promoted
+  const showsMissed = !question || state.isOther; // else the lesson means it: nobody is promoted
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const { activeElement } = document;
-    if (activeElement === document.body || activeElement?.closest('#panel'))
+    if (!located.isTour && !document.activeElement?.closest('.lesson-head'))
       answer.current?.focus({ preventScroll: true });
-  }, []);
-  useAnswerInSight(answer);
-  const chosen = stepState.chosen === null ? undefined : located.step.question?.answers[stepState.chosen];
-  const right = located.step.question?.answers.find(({ isRight }) => isRight);
+  }, [located.isTour]);
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
-      {stepState.isOther && <p className="refused">{texts.other}</p>}
-      {chosen && !stepState.isOther && (
-        <p className="muted">
-          {texts.chosen} {quoted(plainText(chosen.text))}{' '}
-          <b>{(located.step.does ? texts : texts.knowledge)[chosen.isRight ? 'right' : 'wrong']}</b>
-        </p>
-      )}
-      {chosen && right && chosen !== right && !stepState.isOther && (
-        <p className="happened">
-          ✓ {located.step.does ? texts.marks.right : texts.knowledge.mark}: {quoted(plainText(right.text))}
-        </p>
-      )}
-      {chosen?.why && !stepState.isOther && <Prose text={[chosen.why]} />}
+      <Verdict {...props} />
       {showsMissed &&
         missed.map(({ line, note, within }) => (
           <p key={line} className="muted">
             {texts.missed(note, length(within))}
           </p>
         ))}
-      <Prose text={located.step.because} />
+      <Prose text={because.length > 0 || question ? because : text} hasTerms={!located.isTour} />
     </div>
   );
 }
 
-/** The student looks for the cause. */
-function Search({ located }: Pick<Props, 'located'>) {
+/** The student looks for the cause. The terminal keeps its server while the question has its place. */
+function Investigation({ located, state }: StepProps) {
   useFirstAct();
-  return <StepTerminal chips={located.step.chips} />;
+  return <StepTerminal chips={located.step.chips} isHidden={state.isDiagnosing} />;
 }
 
-export function Step({ located, place, after }: Props) {
-  const stepState = useStepState(place);
-  const { text, question, does, because, challenge } = located.step;
-  if (challenge?.puzzle) return <Puzzle {...{ located, place, after }} puzzle={challenge.puzzle} />;
-  const isAnswered = stepState.phase === 'answered';
-  const isOver = challenge ? stepState.isReached : (!does && !question) || isAnswered;
-  const isTyped = !challenge && stepState.phase !== 'asked' && usesTerminal(located);
+export function Step(props: StepProps) {
+  const { located, place, state } = props;
+  const { text, question, does } = located.step;
+  const terminal = !located.isTour && state.phase !== 'asked' && usesTerminal(located) && (
+    <StepTerminal isReadOnly />
+  );
+  const isSearch = isInvestigation(located);
+  if (state.phase === 'answered')
+    return (
+      <>
+        <Pane key="answer">
+          <Answer {...props} />
+        </Pane>
+        {terminal}
+      </>
+    );
   return (
     <>
-      <Prose text={challenge ? [...text, ...because] : text} />
-      {!challenge && !does && hidesStory(located) && <Search located={located} />}
-      {question && (
-        <Question
-          question={question}
-          place={place}
-          stepState={stepState}
-          isKnowledge={!does}
-          onSubmit={() => submit(located, place)}
-        />
+      {text.length > 0 && !state.isDiagnosing && !(question && terminal) && (
+        <Pane>
+          <Prose text={text} hasTerms={!located.isTour} />
+        </Pane>
       )}
-      {isTyped && <StepTerminal isReadOnly />}
-      {challenge && <Challenge located={located} challenge={challenge} place={place} stepState={stepState} />}
-      {!challenge && !isAnswered && (
-        <Do located={located} place={place} after={after} stepState={stepState} />
+      {isSearch && <Investigation {...props} />}
+      {question && (!isSearch || state.isDiagnosing) && (
+        <Question {...props} question={question} onSubmit={() => (does ? void run(place) : check(place))} />
       )}
-      {!challenge && isAnswered && <Answer located={located} place={place} stepState={stepState} />}
-      {isOver && (
-        <Next place={place} after={after} stepState={stepState} hasEvent={does !== null && !challenge} />
-      )}
+      {terminal}
     </>
   );
 }

@@ -1,5 +1,5 @@
 // The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/solution';
@@ -14,7 +14,6 @@ import type { Input } from '../terminal/TerminalScreen';
 import { nextWindow, usualTarget } from '../terminal/windows';
 import { hasActed } from '../time/acted';
 import { Chips } from './Chips';
-import { inSight } from './inSight';
 
 /** In the place of a server's name: redis-cli follows redirects. */
 const ANY = '';
@@ -79,23 +78,6 @@ function Skip() {
   );
 }
 
-/** The answer to a line, and any remark on it, come into sight; but not over the news that the task is solved or has failed. */
-function useEndInSight(lines: number, isSolved: boolean) {
-  const box = useRef<HTMLDivElement>(null);
-  const wasSolvedBefore = useRef(false);
-  const follow = useEffectEvent(() => {
-    if (isSolved && !wasSolvedBefore.current) return;
-    if (!box.current?.contains(document.activeElement)) return;
-    inSight(box.current);
-    inSight(box.current.parentElement?.querySelector<HTMLElement>('.failure') ?? null);
-  });
-  useEffect(() => follow(), [lines]);
-  const onLine = (): void => {
-    wasSolvedBefore.current = isSolved;
-  };
-  return { box, onLine };
-}
-
 interface Props {
   /** Commands go to the server of their key, until the student chooses one. */
   readonly follows?: boolean;
@@ -103,7 +85,7 @@ interface Props {
   readonly subject?: string | undefined;
   /** It only shows what the lesson types. */
   readonly isReadOnly?: boolean;
-  readonly isSolved?: boolean;
+  readonly isHidden?: boolean;
   readonly chips?: readonly string[] | undefined;
   readonly input?: RefObject<Input | null>;
 }
@@ -112,7 +94,7 @@ export function StepTerminal({
   follows = false,
   subject,
   isReadOnly = false,
-  isSolved = false,
+  isHidden = false,
   chips,
   input: given,
 }: Props) {
@@ -128,7 +110,6 @@ export function StepTerminal({
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
     screens.find(({ name, closed }) => !closed && !isClientName(name)) ?? nextWindow(screens, null, false);
-  const { box, onLine } = useEndInSight(screen.keys, isSolved);
   const isShell = screen.prompt === '$ ' || screen.prompt === null;
   const interrupt = (): void => controls.interrupt(screen.name);
   const type = (text: string): void => {
@@ -138,12 +119,11 @@ export function StepTerminal({
     if (screen.prompt === null && isInVain) interrupt(); // a machine without power never refuses the connection
     asked.current = to?.name;
     target.choose(chosen);
-    onLine();
     const line = to ? `${openingLine(to, chosen === ANY)} ${text.trim()}` : text;
     controls.type(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };
   return (
-    <div className="step-terminal" ref={box}>
+    <div className="step-terminal" hidden={isHidden}>
       {!isReadOnly && (
         <div className="terminal-head">
           {isShell && !isLab && <SendTo {...target} />}

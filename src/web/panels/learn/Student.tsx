@@ -1,6 +1,6 @@
 // Who does the lesson: the student's number, and a new student at a shared browser. A number changes nothing that was done.
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { FormEvent, MouseEvent, ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import type { FormEvent, MouseEvent } from 'react';
 import { useStore as useValue } from 'zustand';
 import { MAX_SEED } from '../../../engine/config';
 import { NUMBERED } from '../../../lessons/handedIn';
@@ -10,8 +10,7 @@ import { typedNumber } from '../../ui/typedNumber';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
 import { hasHandedIn } from './class/keptLinks';
-import { goTo } from './moves';
-import { firstOf } from './Next';
+import { firstOf, goTo } from './moves';
 import { eraseProgress } from './progress';
 import { stepStateAt, useStepState } from './stepState';
 import { useLesson } from './useLesson';
@@ -158,66 +157,41 @@ function useRefocus(shown: string): void {
   const before = useRef(shown);
   useEffect(() => {
     if (before.current !== shown && document.activeElement === document.body)
-      document.querySelector<HTMLElement>('#tool-name')?.focus();
+      document.querySelector<HTMLElement>('.lesson-title h1')?.focus();
     before.current = shown;
   }, [shown]);
 }
 
-/** It goes below the step where it would push the first answer or the goal out of sight. */
-function FirstLine({ children }: { readonly children: ReactNode }) {
-  const line = useRef<HTMLDivElement>(null);
-  const [isBelow, setBelow] = useState(false);
-  useLayoutEffect(() => {
-    const panel = line.current?.closest('.panel');
-    const first = panel?.querySelector('.question input, .goal li');
-    if (!panel || !first) return;
-    setBelow(first.getBoundingClientRect().bottom + panel.scrollTop > panel.getBoundingClientRect().bottom);
-  }, []);
-  return (
-    <div ref={line} className="student-line" data-below={isBelow}>
-      {children}
-    </div>
-  );
+/** Where the teacher's link insists on a number, the step waits for it, as it does until it is clear whose work this is. */
+export function useIsAdmitted(place: LessonPlace): boolean {
+  const [other, isPresenting] = [useOtherNumber(place), useStore(({ presenting }) => presenting)];
+  const lacksNumber = place.seed === null && new URLSearchParams(location.search).has(NUMBERED);
+  return isPresenting || (other === null && !lacksNumber);
 }
 
-/** Names the number on the first step. Where the teacher's link insists on one, the step waits for it, as it does until it is clear whose work this is. */
-export function Student({ place, children }: Props & { readonly children: ReactNode }) {
+/** Asks for the number. It is named on the first step, and a student who chooses again hears that her first answer counts. */
+export function Student({ place }: Props) {
   const texts = useWords().classTexts.student;
-  const other = useOtherNumber(place);
+  const [other, isAdmitted] = [useOtherNumber(place), useIsAdmitted(place)];
   const isPresenting = useStore(({ presenting }) => presenting);
+  const { chosen, phase, moves } = useStepState(place);
+  const first = firstAnswer(useValue(work), place);
   useRefocus(`${place.seed} ${other}`);
-  if (isPresenting) return children;
-  if (place.seed === null && new URLSearchParams(location.search).has(NUMBERED))
+  if (isPresenting) return null;
+  if (other !== null) return <WhoseWork place={place} number={other} />;
+  if (!isAdmitted)
     return (
       <>
         <p>{texts.required}</p>
         <NumberForm place={place} label={texts.number} hasFocus />
       </>
     );
-  if (other !== null) return <WhoseWork place={place} number={other} />;
+  const isChanged = chosen !== null && first !== undefined && first !== chosen;
+  if (place.seed === null || phase !== 'asked' || moves.length > 0 || (place.step > 1 && !isChanged))
+    return null;
   return (
-    <>
-      {place.step === 1 && place.seed !== null && (
-        <FirstLine key={place.id}>
-          <p>{`${texts.is(place.seed)} ${texts.firstCounts}`}</p>
-        </FirstLine>
-      )}
-      {children}
-    </>
-  );
-}
-
-/** For a student with a number who chooses again. */
-export function FirstCounts({ place }: Props) {
-  const texts = useWords().classTexts.student;
-  const { chosen } = useStepState(place);
-  const first = firstAnswer(useValue(work), place);
-  const isChanged = place.seed !== null && chosen !== null && first !== undefined && first !== chosen;
-  return (
-    isChanged && (
-      <p className="muted" role="status">
-        {texts.firstCounts}
-      </p>
-    )
+    <p className="student-line" role="status">
+      {place.step === 1 && texts.is(place.seed)} {texts.firstCounts}
+    </p>
   );
 }

@@ -1,42 +1,47 @@
-// The way back to a task, below a tool or the story: with its goal, while a student works on it.
+// In the playground: the way back to the lesson, and the goal of a task that the student works on there.
 import { useMemo } from 'react';
+import type { Challenge } from '../../../lessons/lesson';
 import { isRefusal } from '../../../runs/share/refusal';
-import { controls, useStore } from '../../store';
+import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { Goal } from './Goal';
+import { useWords } from '../../ui/words';
+import { Goal, Result } from './Goal';
 import { stepsOf } from './lessons';
-import { backToTask } from './moves';
+import type { StepProps } from './lessons';
+import { backToLesson } from './moves';
 import { useStepState } from './stepState';
+import { useGoal } from './useGoal';
 import { useLesson } from './useLesson';
 import { useSceneSetup } from './useSceneSetup';
-import { useWords } from '../../ui/words';
+
+function Status({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
+  const status = useGoal(props, challenge);
+  return (
+    <>
+      <Goal {...props} status={status} />
+      <Result {...props} status={status} />
+    </>
+  );
+}
 
 function Shown({ place }: { readonly place: LessonPlace }) {
   const texts = useWords().learn;
-  const stepState = useStepState(place);
+  const state = useStepState(place);
   const lesson = useLesson(place)?.lesson;
   const located = useMemo(
     () => (lesson && !isRefusal(lesson) ? stepsOf(lesson)[place.step - 1] : undefined),
     [lesson, place.step],
   );
-  const { isFree } = place;
   useSceneSetup(located, place);
+  const challenge = located?.step.challenge;
   return (
     <aside className="task">
-      {!isFree && located?.step.challenge && !located.step.challenge.puzzle && (
-        <Goal located={located} challenge={located.step.challenge} place={place} stepState={stepState} />
+      {!place.isFree && challenge && !challenge.puzzle && (
+        <Status {...{ located, place, state, challenge }} />
       )}
-      {!isFree && stepState.isReached && stepState.phase === 'asked' && (
-        <p className="over" role="status">
-          {stepState.isOpen ? texts.reachedEarlier : texts.reached}
-        </p>
-      )}
-      <button
-        type="button"
-        className="soft"
-        onClick={() => (isFree ? void backToTask(place) : controls.goHome())}
-      >
-        {texts.backToTask}
+      <button type="button" className="soft" onClick={() => void backToLesson(place)}>
+        <span aria-hidden="true">‹ </span>
+        {texts.backTo[located?.isTour ? 'tour' : challenge?.puzzle ? 'puzzle' : 'lesson']}
       </button>
     </aside>
   );

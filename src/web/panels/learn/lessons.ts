@@ -14,6 +14,8 @@ import { isRefusal } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
+import type { LessonPlace } from '../../store';
+import type { StepState } from './stepState';
 
 /** Lessons that came with a link, by that link. */
 const ownLessons = new Map<string, Lesson>();
@@ -57,7 +59,16 @@ export interface LocatedStep {
   readonly part: Part;
   readonly index: number;
   readonly step: Step;
+  /** That of its part, or else of the lesson. */
+  readonly title: string;
   readonly isTour?: true;
+}
+
+/** What the parts of a step's screen get. */
+export interface StepProps {
+  readonly located: LocatedStep;
+  readonly place: LessonPlace;
+  readonly state: StepState;
 }
 
 const upTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice(0, index + 1);
@@ -67,12 +78,22 @@ export const followedKey = (located: LocatedStep): string | undefined =>
 
 export const hidesStory = (located: LocatedStep): boolean => upTo(located).some((step) => step.hidesStory);
 
+/** The step of a case in which the student looks for the cause. */
+export const isInvestigation = (located: LocatedStep): boolean =>
+  !located.step.challenge && !located.step.does && hidesStory(located);
+
 /** Whether the step's own event is typed in a terminal. */
 export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
 
 /** All steps of a lesson, one after the other. */
-export const stepsOf = ({ parts, isTour }: Lesson): readonly LocatedStep[] =>
+export const stepsOf = ({ parts, title, isTour }: Lesson): readonly LocatedStep[] =>
   parts.flatMap((part) =>
-    part.steps.map((step, index) => ({ part, index, step, ...(isTour && { isTour }) })),
+    part.steps.map((step, index) => ({
+      part,
+      index,
+      step,
+      title: part.title ?? title,
+      ...(isTour && { isTour }),
+    })),
   );

@@ -3,30 +3,42 @@
 import { languageFor } from '../../../i18n';
 import { versionsOf } from '../../../lessons/known';
 import { storedStep } from '../../../lessons/places';
-import { isLessonLink } from '../../../runs/share/query';
+import { isLessonLink, parseQuery } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
 import { controls, front, frames, useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import { createStore } from 'zustand';
+import { startOf as firstRunOf } from '../../ui/address';
 import { standAt } from '../time/moves';
-import { findLesson, stepsOf } from './lessons';
+import { findLesson, hidesStory, stepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
-import { solutionOf, rangeOf } from './playing';
+import { lastMoveOf, solutionOf, rangeOf } from './playing';
 import type { Moment, TimeRange } from './playing';
 import { markDone } from './progress';
 import { updateStepState, stepStateAt } from './stepState';
 
-/** Long enough to see the calm before something happens. */
-const LEAD_US = 300_000;
-/** A tour has shown that calm already. It goes back only far enough for the director to hear the first action. */
-const leadOf = ({ isTour }: LessonPlace): number => (isTour ? 1 : LEAD_US);
+/** A replay shows the calm before the event. The first play goes back only far enough for the director to hear the first action. */
+const LEAD_US = { again: 300_000, first: 1 };
 
 /** A line of a lesson that cannot be carried out. */
 export const playbackError = createStore<Mistake | null>(() => null);
 
 export const placeNow = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
+
+/** The first step of a lesson. The seed is that of the student. */
+export const firstOf = (id: string, seed: number | null): LessonPlace => ({
+  id,
+  step: 1,
+  seed,
+  isFree: false,
+});
+
+const withStored = (place: LessonPlace): LessonPlace => ({
+  ...place,
+  stored: storedStep(versionsOf(place.id), place.step),
+});
 
 export async function stepAt({ id, step, seed }: LessonPlace): Promise<LocatedStep | null> {
   const language = languageFor(useStore.getState().settings.lang, navigator.languages);
@@ -42,12 +54,7 @@ export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
   playbackError.setState(range && isMistake(range) ? range : null, true);
-  const lesson = {
-    ...place,
-    stored: storedStep(versionsOf(place.id), place.step),
-    ...(located?.isTour && { isTour: located.isTour }),
-  };
-  return !range || isMistake(range) ? null : { ...startOf(located, range), lesson };
+  return !range || isMistake(range) ? null : { ...startOf(located, range), lesson: withStored(place) };
 }
 
 /** The latest place that was asked for: an earlier one may arrive later. */
@@ -62,10 +69,22 @@ export async function goTo(place: LessonPlace): Promise<void> {
   if (wanted.place !== place || !opening) return;
   stopWaiting();
   const hasMoves = stepStateAt(place).moves.length > 0;
-  updateStepState(place, { phase: 'asked', ...(hasMoves && { moves: [], missing: null, isReached: false }) });
+  updateStepState(place, {
+    phase: 'asked',
+    isDiagnosing: false,
+    isReplay: false,
+    ...(hasMoves && { moves: [], isReached: false }),
+  });
+  controls.select(null);
   controls.replaceTimeline(opening);
-  const next = await stepAt({ ...place, step: place.step + 1 });
-  if (next) void rangeOf(next, place); // it will be needed soon
+}
+
+/** To the beginning of this step, or from there to the step before. */
+export function goBack(place: LessonPlace): void {
+  const { phase, moves, isDiagnosing } = stepStateAt(place);
+  if (phase === 'asked' && isDiagnosing) updateStepState(place, { isDiagnosing: false });
+  else if (phase !== 'asked' || moves.length > 0) void goTo(place);
+  else if (place.step > 1) void goTo({ ...place, step: place.step - 1 });
 }
 
 /** Has the scene answer: plays to the instant where the step ends. */
@@ -73,7 +92,7 @@ export async function run(place: LessonPlace): Promise<void> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
   if (!range || isMistake(range)) return;
-  watch(place, range, () => void answer(place, located));
+  watch(withStored(place), range, () => void answer(place, located), stepStateAt(place).phase === 'answered');
   updateStepState(place, { phase: 'playing' });
 }
 
@@ -89,9 +108,14 @@ async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> 
 }
 
 /** Plays a range, and calls back at its end. */
-export function watch(place: LessonPlace, { begin, end }: TimeRange, over: () => void): void {
+export function watch(
+  place: LessonPlace,
+  { begin, end }: TimeRange,
+  over: () => void,
+  isAgain = false,
+): void {
   controls.replaceTimeline(
-    { ...end, from: Math.max(0, begin.from - leadOf(place)), lesson: place },
+    { ...end, from: Math.max(0, begin.from - LEAD_US[isAgain ? 'again' : 'first']), lesson: place },
     end.from,
   );
   whenOver(end, place, over);
@@ -145,7 +169,7 @@ export function check(place: LessonPlace): void {
 
 /** The solution is one for the state in which the task begins, so the task begins again. */
 export async function showSolution(place: LessonPlace): Promise<void> {
-  updateStepState(place, { isShown: true });
+  updateStepState(place, { isShown: true, tab: 'solution' });
   await goTo(place);
 }
 
@@ -161,7 +185,7 @@ export async function playSolution(place: LessonPlace): Promise<void> {
 }
 
 /** Leaves the step at this very instant. What it had in store does not happen. */
-export function tryFreely(place: LessonPlace): void {
+function tryFreely(place: LessonPlace): void {
   const { opened } = useStore.getState();
   const at = frames.current()?.at;
   const lesson = { ...place, isFree: true };
@@ -173,13 +197,37 @@ export function tryFreely(place: LessonPlace): void {
   controls.play(); // else nothing would follow from what the student does
 }
 
-/** To the state in which the task was left. */
-export async function backToTask(place: LessonPlace): Promise<void> {
+/** Opens the same run in the playground. A task goes on there, and a case stays unexplained. */
+export function toPlayground(located: LocatedStep, place: LessonPlace): void {
+  const { challenge } = located.step;
+  const goesOn =
+    (challenge ? !challenge.puzzle : hidesStory(located)) && stepStateAt(place).phase === 'asked';
+  wanted.place = place;
+  if (goesOn && !useStore.getState().presenting) controls.show(hidesStory(located) ? 'terminal' : 'story');
+  else tryFreely(place);
+}
+
+/** To the state in which the step was left. What was playing then begins again. */
+export async function backToLesson(place: LessonPlace): Promise<void> {
+  controls.showView(null);
+  controls.seeAs(null);
+  controls.select(null);
+  if (!place.isFree) return controls.goHome();
   const here = { ...place, isFree: false };
-  const located = await stepAt(here);
-  const range = located && (await rangeOf(located, here));
-  if (!range || isMistake(range)) return;
-  const isAnswered = stepStateAt(here).phase === 'answered';
-  if (!isAnswered) updateStepState(here, { phase: 'asked' });
-  controls.replaceTimeline({ ...(isAnswered ? range.end : startOf(located, range)), lesson: here });
+  const [located, state] = [await stepAt(here), stepStateAt(here)];
+  const isPlaying = state.phase === 'playing';
+  const moves = isPlaying ? state.moves.slice(0, state.isReplay ? 0 : -1) : state.moves;
+  if (!located || (moves.length === 0 && state.phase !== 'answered')) return goTo(here);
+  const range = await (moves.length > 0
+    ? lastMoveOf(located, moves)
+    : (located.step.challenge ? solutionOf : rangeOf)(located, here));
+  if (isMistake(range)) return;
+  if (isPlaying) updateStepState(here, { phase: 'asked', moves, isReached: false });
+  controls.replaceTimeline({ ...range.end, lesson: here });
+}
+
+/** Leaves the lessons for the first screen's own world, whatever version the lesson's world has. */
+export async function leave(): Promise<void> {
+  const { opening } = await firstRunOf(parseQuery(''), 'one');
+  controls.openAt({ playing: true, speed: 1, director: true }, opening);
 }

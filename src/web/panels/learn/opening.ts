@@ -12,8 +12,7 @@ import { useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import { findLesson, readLesson, remember, stepsOf, versionsFor, wrongLineOf } from './lessons';
 import type { Lesson } from '../../../lessons/lesson';
-import { beginningOf, goTo, playbackError } from './moves';
-import { firstOf } from './Next';
+import { beginningOf, firstOf, goTo, playbackError } from './moves';
 import { rangeOf } from './playing';
 import { updateStepState } from './stepState';
 

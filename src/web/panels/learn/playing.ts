@@ -84,7 +84,7 @@ const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<Upto, 'seed'> => (see
 
 /** What the button of a step does. */
 export async function rangeOf(
-  { part, index }: LocatedStep,
+  { part, index }: Pick<LocatedStep, 'part' | 'index'>,
   place: Pick<LessonPlace, 'seed'>,
 ): Promise<TimeRange | Mistake> {
   const played = await play(part, { steps: part.steps.length, ...seedOf(place) });

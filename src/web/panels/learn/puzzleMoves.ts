@@ -1,11 +1,13 @@
 // What a player does in a puzzle. The run is always made anew from the list of moves, so no other action can count.
+import { MOST_MOVES } from '../../../lessons/puzzle';
 import { isMistake } from '../../../runs/transcript';
 import { controls, front } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { LocatedStep } from './lessons';
-import { done, goTo, isOnPage, watch } from './moves';
+import { done, goTo, isOnPage, toEnd, watch } from './moves';
 import { lastMoveOf } from './playing';
 import { stepStateAt, updateStepState } from './stepState';
+import type { StepState } from './stepState';
 
 /** Plays the last of these moves. Calls back with whether they solve the puzzle; moves that the engine refuses do not. */
 async function playLast(
@@ -15,7 +17,8 @@ async function playLast(
   over: (isSolved: boolean) => void,
 ): Promise<void> {
   const isWanted = (): boolean => isOnPage(place) && stepStateAt(place).moves === moves;
-  updateStepState(place, { phase: 'playing', moves, missing: null });
+  const isAgain = stepStateAt(place).moves === moves;
+  updateStepState(place, { phase: 'playing', moves, queued: null, tab: 'task' });
   const range = await lastMoveOf(located, moves);
   if (!isWanted()) return;
   if (isMistake(range)) {
@@ -25,36 +28,60 @@ async function playLast(
   const judge = async (): Promise<void> => {
     const goal = located.step.challenge?.goal ?? [];
     const seen = await controls.look(front, { kind: 'facts', facts: goal.map(({ fact }) => fact) });
-    if (!isWanted()) return;
-    const missing = goal.find((_, i) => !seen?.facts[i]?.holds)?.fact ?? null;
-    updateStepState(place, { missing });
-    over(missing === null);
+    if (isWanted()) over(goal.every((_, i) => seen?.facts[i]?.holds));
   };
-  watch(place, range, () => void judge());
+  watch(place, range, () => void judge(), isAgain);
+  if (stepStateAt(place).queued !== null) toEnd(place);
 }
 
-export const makeMove = (located: LocatedStep, place: LessonPlace, move: number): Promise<void> =>
-  playLast(located, place, [...stepStateAt(place).moves, move], (isReached) => {
+export const canMove = ({ moves, isReached, isReplay }: StepState): boolean =>
+  !isReached && !isReplay && moves.length < MOST_MOVES;
+
+const playOwn = (located: LocatedStep, place: LessonPlace, moves: readonly number[]): Promise<void> =>
+  playLast(located, place, moves, (isReached) => {
+    const { queued } = stepStateAt(place);
     updateStepState(place, { phase: 'asked', isReached });
     if (isReached) done(place);
+    else if (queued !== null) void makeMove(located, place, queued);
   });
 
+/** While the move before it still plays, that is skipped to its end: it may be the winning one. */
+export async function makeMove(located: LocatedStep, place: LessonPlace, move: number): Promise<void> {
+  const { phase, moves } = stepStateAt(place);
+  if (phase !== 'playing') return playOwn(located, place, [...moves, move]);
+  if (move === moves.at(-1)) return; // a double tap
+  updateStepState(place, { queued: move });
+  toEnd(place);
+}
+
 /** Plays moves that are not the player's own, one after the other. */
-export const replay = (
+export function replay(
   located: LocatedStep,
   place: LessonPlace,
   moves: readonly number[],
   count = 1,
-): Promise<void> =>
-  playLast(located, place, moves.slice(0, count), (isReached) => {
+): Promise<void> {
+  updateStepState(place, { isReplay: true, isReached: false });
+  return playLast(located, place, moves.slice(0, count), (isReached) => {
     if (!isReached && count < moves.length) void replay(located, place, moves, count + 1);
     else updateStepState(place, { phase: 'answered', isReached });
   });
+}
+
+export function playBest(located: LocatedStep, place: LessonPlace): Promise<void> {
+  updateStepState(place, { isShown: true });
+  return replay(located, place, located.step.challenge?.puzzle?.best ?? []);
+}
+
+export function watchLastMove(located: LocatedStep, place: LessonPlace): Promise<void> {
+  const { moves, isReplay } = stepStateAt(place);
+  return (isReplay ? replay : playOwn)(located, place, moves);
+}
 
 export async function undoMove(located: LocatedStep, place: LessonPlace): Promise<void> {
   const moves = stepStateAt(place).moves.slice(0, -1);
   if (moves.length === 0) return goTo(place);
-  updateStepState(place, { moves, missing: null });
+  updateStepState(place, { moves });
   const range = await lastMoveOf(located, moves);
   if (!isMistake(range) && isOnPage(place)) controls.replaceTimeline({ ...range.end, lesson: place });
 }

@@ -1,7 +1,6 @@
 // What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
 // keeps the chosen answers. Boundary: what is handed in outlives the visit, and goes to work.ts from here.
 import { createStore, useStore } from 'zustand';
-import type { Fact } from '../../../engine';
 import { versionsOf } from '../../../lessons/known';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
@@ -11,31 +10,43 @@ export interface StepState {
   readonly phase: 'asked' | 'playing' | 'answered';
   /** The number of the answer that was chosen. */
   readonly chosen: number | null;
+  /** In a case: the question has the place of the terminal. */
+  readonly isDiagnosing: boolean;
   readonly hints: number;
+  /** Which text of a task is shown. A number is a hint, from 0. */
+  readonly tab: 'task' | 'solution' | number;
   /** A way to the goal has been shown. */
   readonly isShown: boolean;
   readonly isReached: boolean;
+  /** This try cannot reach the goal any more. */
+  readonly hasFailed: boolean;
   /** Some fact of the goal does not hold at the instant that is shown, whether it was reached or not. */
   readonly isOpen: boolean;
   /** In this run, the right answer did not come true: lessons hold under most seeds, not under all. */
   readonly isOther: boolean;
-  /** In a puzzle: the moves so far, a fact of the goal that they miss, and the moves that came with a link. */
+  /** In a puzzle: the moves so far, one that waits for the last to end, and the moves that came with a link. */
   readonly moves: readonly number[];
-  readonly missing: Fact | null;
+  readonly queued: number | null;
   readonly dare: readonly number[] | null;
+  /** The moves are not the player's own. */
+  readonly isReplay: boolean;
 }
 
 const fresh: StepState = {
   phase: 'asked',
   chosen: null,
+  isDiagnosing: false,
   hints: 0,
+  tab: 'task',
   isShown: false,
   isReached: false,
+  hasFailed: false,
   isOpen: false,
   isOther: false,
   moves: [],
-  missing: null,
+  queued: null,
   dare: null,
+  isReplay: false,
 };
 
 const KEY = 'hashslot.predictions';

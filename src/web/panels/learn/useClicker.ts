@@ -1,43 +1,34 @@
-// The keys of a presenter's remote control in a lesson: on to the answer of the scene, then to the next step; and back.
+// The keys that go on and back in a lesson. A presenter's clicker sends them, too.
 import { useEffect } from 'react';
-import { useStore } from '../../store';
-import type { LessonPlace } from '../../store';
 import { isFree } from '../../ui/keys';
-import type { LocatedStep } from './lessons';
-import { check, goTo, run, toEnd } from './moves';
-import { goOn } from './Next';
-import type { After } from './Next';
-import { updateStepState, stepStateAt } from './stepState';
-
-function forward(place: LessonPlace, { step }: LocatedStep, after: After): void {
-  const { phase, hints } = stepStateAt(place);
-  if (step.challenge && hints < step.challenge.hints.length) updateStepState(place, { hints: hints + 1 });
-  else if (!step.challenge && step.does && phase === 'asked') void run(place);
-  else if (!step.challenge && step.question && phase === 'asked') check(place);
-  else if (phase === 'playing') toEnd(place);
-  else goOn(place, after);
-}
 
 const ways: Readonly<Record<string, 'on' | 'back'>> = {
   PageDown: 'on',
   ArrowRight: 'on',
+  ' ': 'on',
+  Enter: 'on',
   PageUp: 'back',
   ArrowLeft: 'back',
 };
 
-export function useClicker(place: LessonPlace, located: LocatedStep | null, after: After): void {
-  const on = useStore((state) => state.presenting);
+/** Page Down also works from the terminal's input. The other keys belong to the control that has the focus, if it uses them. */
+function isMeant(event: KeyboardEvent): boolean {
+  const { key, target } = event;
+  if (!(target instanceof Element)) return false;
+  if (key.startsWith('Page')) return isFree(event) || target.closest('.step-terminal') !== null;
+  return isFree(event) && !target.closest(key.startsWith('Arrow') ? 'input' : 'button, a, input, svg');
+}
+
+export function useClicker(moves: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
   useEffect(() => {
-    if (!on || !located) return;
+    if (!moves) return;
     const onKey = (event: KeyboardEvent) => {
       const way = ways[event.key];
-      const isChoosing = event.target instanceof HTMLInputElement && event.key.startsWith('Arrow');
-      if (!way || isChoosing || !isFree(event)) return;
-      event.preventDefault(); // without a lesson, these keys move time
-      if (way === 'on') forward(place, located, after);
-      else if (place.step > 1) void goTo({ ...place, step: place.step - 1 });
+      if (!way || !isMeant(event)) return;
+      event.preventDefault(); // else the page would scroll
+      if (!event.repeat) moves[way]();
     };
-    addEventListener('keydown', onKey, { capture: true });
-    return () => removeEventListener('keydown', onKey, { capture: true });
-  }, [on, place, located, after]);
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [moves]);
 }

@@ -1,12 +1,13 @@
-// Sets up the scene for the step of a lesson: its headline, its view, the followed key, and what must stay hidden.
+// Sets up the scene for the step of a lesson: its headline, the followed key, and what must stay hidden.
 import { useEffect, useLayoutEffect } from 'react';
+import { plainText } from '../../../lessons/markdown';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { controls, useLive, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { noStep, useStepScene } from '../../store/stepScene';
 import type { StepScene } from '../../store/stepScene';
 import { hasActed } from '../time/acted';
-import { followedKey, hidesStory, usesTerminal } from './lessons';
+import { followedKey, hidesStory } from './lessons';
 import type { LocatedStep } from './lessons';
 import { useStepState } from './stepState';
 import type { StepState } from './stepState';
@@ -15,12 +16,14 @@ import { useRange } from './useLesson';
 /** Whether the run stands where the step begins, or ends once it is answered. Only then are its own headlines sure to be true. */
 function useIsInPlace(located: LocatedStep | undefined, place: LessonPlace, isAnswered: boolean): boolean {
   const range = useRange(located, place);
-  const instant = range?.[isAnswered ? 'end' : 'begin'].from;
+  const instant = range?.[isAnswered || located?.step.challenge ? 'end' : 'begin'].from;
   const acted = useStore(hasActed);
   return (
     useLive(({ at }) => instant === undefined || (isAnswered ? at === instant : at <= instant)) && !acted
   );
 }
+
+const fixed = (headline: string | null): StepScene => ({ ...noStep, headline, isFixed: headline !== null });
 
 function sceneOf(
   located: LocatedStep,
@@ -28,25 +31,17 @@ function sceneOf(
   isInPlace: boolean,
 ): StepScene {
   const { headline, outcome = null, question, does, challenge } = located.step;
-  if (challenge?.puzzle) {
-    const isFixed = moves.length === 0 && isInPlace && headline !== null;
-    return { ...noStep, isPuzzle: true, headline: isFixed ? headline : null, isFixed };
-  }
-  const isCase = hidesStory(located);
-  const hasTerminal = challenge !== null || isCase || usesTerminal(located);
-  if (isCase) return { ...noStep, hasTerminal, ...(!isReached && { headline, isStoryHidden: true }) };
+  const title = plainText(located.title);
+  if (located.isTour) return fixed((phase === 'answered' ? outcome : null) ?? headline ?? title);
+  if (challenge?.puzzle) return fixed(moves.length === 0 ? headline : null);
+  if (isReached) return noStep;
+  if (hidesStory(located)) return { ...fixed(headline ?? title), isStoryHidden: true };
   if (phase === 'asked' || !does || challenge) {
+    const own = headline ?? (located.index === 0 ? title : null);
     const isAsking = phase === 'asked' && question !== null && isInPlace;
-    return {
-      ...noStep,
-      hasTerminal,
-      headline: isReached ? null : headline,
-      isAsking,
-      isFixed: isAsking && headline !== null,
-    };
+    return isInPlace ? { ...fixed(own), isAsking } : { ...noStep, headline: own };
   }
-  const isFixed = phase === 'answered' && !isOther && isInPlace && outcome !== null;
-  return { ...noStep, hasTerminal, headline: isFixed ? outcome : null, isFixed };
+  return fixed(phase === 'answered' && !isOther && isInPlace ? outcome : null);
 }
 
 /** In free play, only the followed key stays. */
@@ -60,12 +55,6 @@ export function useSceneSetup(located: LocatedStep | undefined, place: LessonPla
     useStepScene.setState(sceneOf(shown, stepState, isInPlace));
     return () => useStepScene.setState(noStep);
   }, [shown, stepState, isInPlace]);
-  const isSequence = shown?.step.isSequence === true && phase !== 'asked';
-  useEffect(() => {
-    if (!isSequence) return;
-    controls.showView('sequence');
-    return () => controls.showView(null);
-  }, [isSequence]);
   const key = located && followedKey(located);
   useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);
 }

@@ -95,8 +95,8 @@ function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layou
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const [view, isFlow] = [useView(props), useIsFlow(props)];
-  const { isStoryHidden, isPuzzle } = useStepScene();
-  const acts = view || isStoryHidden || isPuzzle ? false : (props.acts ?? true);
+  const { isStoryHidden } = useStepScene();
+  const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
   const { firstWidth, measure } = useFirstWidth();
   const [reply, setReply] = useState(0);
@@ -105,7 +105,7 @@ export function Scene(props: Props) {
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
-  const hasField = field && !isJudged && !isEmpty && !isPuzzle;
+  const hasField = field && !isJudged && !isEmpty;
   const stage = { looks, isFlow, onPress, onLayout: setLayout, hasField: hasField || isBeside };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (

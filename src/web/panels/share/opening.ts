@@ -189,7 +189,7 @@ function follow(run: SharedRun, from: Shared['from'], stored = run): void {
   const idle = from === 'file' ? idleAction(run) : null;
   // The text of a pasted cluster is in no link, so its panel would be an empty form.
   const isPasted = run.view.panels.includes('yours') && run.config.servers.length > 0;
-  const shown = run.view.panels.filter((name) => name !== 'yours');
+  const shown = run.view.panels.filter((name) => name !== 'yours' && name !== 'learn'); // that list would hide the run
   const shared: Shared = { from, rules: run.rules, verdict: 'pending', idle, ...(isPasted && { isPasted }) };
   const { settings } = useStore.getState();
   const panels = Object.fromEntries(shown.map((name) => [name, true]));

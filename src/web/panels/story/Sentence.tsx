@@ -16,18 +16,18 @@ import { useStore } from '../../store';
 import { useKnown } from './useKnown';
 
 /** Null while there is nothing to say. */
-function useHeadline(isEnd: boolean): Said | null {
+export function useHeadline(isEnd: boolean): Said | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const isCompared = useStore((state) => state.comparing);
   const words = useWords();
   const authored = useDirection((direction) => direction.headline);
   const known = useKnown();
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
-  const { headline: ofStep, isFixed, isAsking, isStoryHidden } = useStepScene();
+  const { headline: ofStep, isFixed, isAsking } = useStepScene();
   const keyView = useRunState((state) => state.keyView);
   if (authored !== null) return { headline: authored, line: '' };
+  if (isFixed) return { headline: ofStep ?? '', line: '' };
   if (!known) return null;
-  if (isStoryHidden || isFixed) return { headline: ofStep ?? '', line: '' };
   const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
   if (isAsking) return { headline: say(known).headline, line: '' };
   return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);

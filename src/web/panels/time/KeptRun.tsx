@@ -1,5 +1,4 @@
 // Offers the run that was left, in this visit or the last one, for as long as a person may want it back.
-import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { versionedIn } from '../../../engine/config';
 import { versionNames } from '../../../engine/versions';
@@ -8,7 +7,7 @@ import { presetNamed } from '../../../runs/share/presets';
 import { useWords } from '../../ui/words';
 import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
-import { discard, goOn, goOnServed, keepRuns, offer, servedOffer } from './keeping';
+import { discard, goOn, goOnServed, offer, servedOffer } from './keeping';
 
 /** The versions with which its servers began, and those that they were given later. */
 function versionsOf({ config, branches, beside }: Kept): string {
@@ -49,7 +48,6 @@ export function KeptRun() {
   const { labels, time: texts } = useWords();
   const kept = useStore(offer);
   const served = useStore(servedOffer);
-  useEffect(keepRuns, []);
   // The run that was left last comes first.
   if (served && (!kept || kept === served.before))
     return (

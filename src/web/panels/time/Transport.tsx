@@ -14,7 +14,7 @@ import { Track } from './Track';
 
 const LiveMark = part(() => import('../served').then((parts) => parts.LiveMark), null);
 
-const signs = {
+export const signs = {
   play: 'M8.5 5l11 7-11 7z',
   pause: 'M7 5h3.6v14H7zM13.4 5H17v14h-3.6z',
   replay: 'M12 5V1.5L7 6l5 4.5V7a5.5 5.5 0 1 1-5.5 5.5h-2A7.5 7.5 0 1 0 12 5z',

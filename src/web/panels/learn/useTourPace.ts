@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Action } from '../../../engine/record';
 import { MAX_SPEED, MIN_SPEED } from '../../../runs/share/query';
 import { controls, frames, useStore } from '../../store';
-import type { TimeRange } from '../learn/playing';
+import type { TimeRange } from './playing';
 
 /** Wall ms. An operator's work passes evenly from the start, since the director would dwell on its first commands. */
 const usual = { directedMs: 4000, restMs: 1000 };
@@ -13,7 +13,7 @@ const isOperation = (action: Action): boolean =>
   action.type === 'operate' || (action.type === 'command' && /^cluster$/i.test(action.argv[0] ?? ''));
 
 /** `range` is the event that is playing. A speed that the address has chosen stays. */
-export function usePace(range: TimeRange | null): void {
+export function useTourPace(range: TimeRange | null): void {
   useEffect(() => {
     if (!range) return;
     const { begin, end } = range;

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, parseLines } from '../../../lessons/markdown';
 import { tableIn } from '../../../lessons/table';
 import { useWords } from '../../ui/words';
-import { render } from '../learn/Prose';
+import { render } from './Prose';
 
 const marks: Readonly<Record<string, 'yes' | 'no'>> = { '✓': 'yes', '–': 'no' };
 
@@ -48,7 +48,7 @@ function Paragraph({ text, lesson }: { readonly text: string; readonly lesson: L
 }
 
 export const Card = ({ text, lesson }: { readonly text: readonly string[]; readonly lesson: Lesson }) => (
-  <div className="tour-card">
+  <div className="lesson-card">
     {text
       .flatMap((passage) => passage.split('\n\n'))
       .map((each, at) => (

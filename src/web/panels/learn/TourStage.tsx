@@ -1,8 +1,7 @@
-// The picture of a tour: Flow or the ring with few words, scaled to its room. Nothing in it can be pressed.
+// The picture of a tour: Flow or the ring with few words. Nothing in it can be pressed.
 import { useEffect, useMemo, useRef } from 'react';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
-import { PLAIN_SIZE } from '../../../scene/plain/layout';
 import { plainWords } from '../../../scene/plain/words';
 import { frames, front, useStore } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
@@ -11,29 +10,16 @@ import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
 
-/** The least stage on which the ring has its labels, px. */
-const RING_SIZE = { width: 380, height: 400 };
-
-function scaleTo(frame: HTMLElement, { width, height }: typeof RING_SIZE): () => void {
-  const observer = new ResizeObserver(() => {
-    const zoom = Math.min(frame.clientWidth / width, frame.clientHeight / height);
-    frame.style.setProperty('--zoom', `${zoom || 1}`);
-  });
-  observer.observe(frame);
-  return () => observer.disconnect();
-}
-
-export function Picture({ deployment }: { readonly deployment: string }) {
+export function TourStage({ deployment }: { readonly deployment: string }) {
   const words = useWords();
   const isRing = deployment === 'cluster';
   const texts = useMemo(
     () => plainWords(isRing ? words.stage : words.slotless.stage, words.tour, deployment === 'standalone'),
     [words, isRing, deployment],
   );
-  const [frame, place] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
+  const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!frame.current || !place.current) return;
-    const stopScaling = scaleTo(frame.current, isRing ? RING_SIZE : PLAIN_SIZE);
+    if (!place.current) return;
     const diagram = createDiagram(place.current, {
       view: isRing ? undefined : plainFlow,
       onSelect: () => undefined,
@@ -55,14 +41,9 @@ export function Picture({ deployment }: { readonly deployment: string }) {
     });
     return () => {
       stop();
-      stopScaling();
       diagram.destroy();
     };
-  }, [frame, place, deployment, isRing, texts, words]);
+  }, [deployment, isRing, texts, words]);
   useEffect(() => () => wantTiles(front, null), []);
-  return (
-    <div ref={frame} className="tour-picture" inert>
-      <div ref={place} className="stage" />
-    </div>
-  );
+  return <div ref={place} className="stage" />;
 }

@@ -1,0 +1,131 @@
+// The row below a step: replay, pause and the main button. That stays the same element from step to step, so it keeps the focus.
+// Boundary: presses.ts decides which buttons there are.
+import { useEffect, useRef } from 'react';
+import { useStore as useValue } from 'zustand';
+import { builtInLessons } from '../../../lessons/known';
+import { plainText } from '../../../lessons/markdown';
+import { lessonNames } from '../../../lessons/order';
+import { puzzleOf } from '../../../lessons/puzzle';
+import { actionsOf } from '../../../lessons/solution';
+import { controls, useStore } from '../../store';
+import { useDialogs } from '../../ui/dialogs';
+import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
+import type { LocatedStep, StepProps } from './lessons';
+import { check, done, firstOf, goBack, goTo, leave, playSolution, run, showSolution, toEnd } from './moves';
+import { Playback } from './Playback';
+import { leadsOn, pressesOf } from './presses';
+import type { Press, PressContext } from './presses';
+import { playBest, undoMove } from './puzzleMoves';
+import { updateStepState } from './stepState';
+import { useClicker } from './useClicker';
+import { firstAnswer, work } from './work';
+
+const lessonAfter = (id: string): string | undefined =>
+  lessonNames.includes(id) ? lessonNames[lessonNames.indexOf(id) + 1] : undefined;
+
+type Buttons = Readonly<Record<Press, readonly [label: string, act: () => unknown]>>;
+
+function useButtons({ located, place, state }: StepProps): Buttons {
+  const { learn, tour, classTexts, language } = useWords();
+  const [dialogs, acted] = [useDialogs(), useStore(hasActed)];
+  const isPuzzle = (name = ''): boolean => {
+    const lesson = builtInLessons(language).get(name);
+    return lesson !== undefined && puzzleOf(lesson) !== null;
+  };
+  const open = (name: string | undefined) => name && goTo(firstOf(name, place.seed));
+  const finishing = (act: () => unknown) => (): void => {
+    if (!located.step.challenge) done(place); // a task is done when it is solved
+    act();
+  };
+  const [next, restart] = [lessonAfter(place.id), () => goTo(place)];
+  return {
+    choose: [learn.choose, () => undefined],
+    run: [plainText(located.step.does?.label ?? learn.run), () => run(place)],
+    check: [learn.check, () => check(place)],
+    skip: [learn.toEnd, () => toEnd(place)],
+    diagnose: [learn.diagnose, () => updateStepState(place, { isDiagnosing: true })],
+    investigate: [learn.investigate, () => updateStepState(place, { isDiagnosing: false })],
+    hint: [learn.hint, () => updateStepState(place, { hints: state.hints + 1, tab: state.hints })],
+    showSolution: [acted ? learn.restartAndShow : learn.showOneWay, () => showSolution(place)],
+    playSolution: [learn.playSolution, () => playSolution(place)],
+    playBest: [learn.showOneWay, () => playBest(located, place)],
+    undo: [learn.puzzle.undo, () => undoMove(located, place)],
+    restart: [learn.startAgain, restart],
+    yourTurn: [learn.puzzle.yourTurn, restart],
+    tryFewer: [learn.puzzle.tryFewer, restart],
+    next: [learn.next, finishing(() => goTo({ ...place, step: place.step + 1 }))],
+    nextLesson: [isPuzzle(next) ? learn.puzzle.next : learn.nextLesson, finishing(() => open(next))],
+    handIn: [classTexts.handIn.open, finishing(() => dialogs.open('handIn'))],
+    playground: [tour.playground, finishing(leave)],
+    lessons: [learn.lessons, finishing(() => controls.show('learn'))],
+    puzzles: [learn.groups.puzzles, finishing(() => open(lessonNames.find((name) => isPuzzle(name))))],
+  };
+}
+
+/** These are not the thing to do, so they do not stand out. */
+const modest: ReadonlySet<Press> = new Set([
+  'choose',
+  'skip',
+  'hint',
+  'showSolution',
+  'playSolution',
+  'playBest',
+]);
+
+const isDeadly = ({ part, step: { does } }: LocatedStep): boolean =>
+  does !== null && actionsOf(part, does).some(({ type }) => type === 'kill' || type === 'unplug');
+
+/** When the control that had the focus is gone, the main button gets it. */
+function useRefocus(shown: string) {
+  const button = useRef<HTMLButtonElement>(null);
+  const before = useRef(shown);
+  useEffect(() => {
+    if (before.current !== shown && document.activeElement === document.body) button.current?.focus();
+    before.current = shown;
+  }, [shown]);
+  return button;
+}
+
+export function Actions({ isLast, ...props }: StepProps & { readonly isLast: boolean }) {
+  const { located, place, state } = props;
+  const isPresenting = useStore(({ presenting }) => presenting);
+  const context: PressContext = {
+    located,
+    state,
+    isPresenting,
+    after: isLast ? (lessonAfter(place.id) ? 'lesson' : null) : 'step',
+    hasNumber: place.seed !== null && !isPresenting,
+    wasAnswered: useValue(work, (all) => firstAnswer(all, place) !== undefined),
+  };
+  const isLeaving = leadsOn(context);
+  useEffect(() => {
+    if (isLeaving) void goTo({ ...place, step: place.step + 1 });
+  }, [isLeaving, place]);
+  const [buttons, [main, ...others]] = [useButtons(props), pressesOf(context)];
+  const [label, act] = buttons[main];
+  // A stray key must not show a student the solution, or drop her try.
+  useClicker(isPresenting || !located.step.challenge ? { on: act, back: () => goBack(place) } : null);
+  const button = useRefocus(`${main} ${others.length}`);
+  return (
+    <div className="lesson-actions" data-many={others.length > 1}>
+      {!located.step.isCard && <Playback {...props} />}
+      {others.map((press) => (
+        <button key={press} type="button" className="soft" onClick={buttons[press][1]}>
+          {buttons[press][0]}
+        </button>
+      ))}
+      {/* The second click of a double click would skip the event. */}
+      <button
+        ref={button}
+        type="button"
+        className={modest.has(main) ? '' : main === 'run' && isDeadly(located) ? 'primary danger' : 'primary'}
+        data-press={main}
+        aria-disabled={main === 'choose'}
+        onClick={({ detail }) => (detail < 2 || main !== 'skip') && act()}
+      >
+        {label}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+// The text of a task, its hints and its solution. They share one place, so that asking for help pushes no tool out of sight.
+import type { ReactNode } from 'react';
+import { useWords } from '../../ui/words';
+import type { StepProps } from './lessons';
+import { Pane } from './Pane';
+import { Prose } from './Prose';
+import type { WrapCode } from './Prose';
+import { updateStepState } from './stepState';
+import type { StepState } from './stepState';
+
+interface Props extends StepProps {
+  readonly text: readonly string[];
+  /** It stands below the text, and below a hint. */
+  readonly goal?: ReactNode;
+  readonly solution?: ReactNode;
+  /** For the code in hints. */
+  readonly wrap?: WrapCode;
+}
+
+export function Brief({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
+  const { tabs: names } = useWords().learn;
+  const given = located.step.challenge?.hints.slice(0, hints) ?? [];
+  const tabs: StepState['tab'][] = ['task', ...given.keys(), ...(solution ? ['solution' as const] : [])];
+  return (
+    <div className="brief" aria-live="polite">
+      {tabs.length > 1 && (
+        <div className="brief-tabs">
+          {tabs.map((each) => (
+            <button
+              key={each}
+              type="button"
+              aria-pressed={each === tab}
+              onClick={() => updateStepState(place, { tab: each })}
+            >
+              {typeof each === 'number' ? names.hint(each + 1) : names[each]}
+            </button>
+          ))}
+        </div>
+      )}
+      <Pane key={tab}>
+        {tab === 'task' && <Prose text={text} />}
+        {typeof tab === 'number' && <Prose text={given.slice(tab, tab + 1)} wrap={wrap} />}
+        {tab === 'solution' ? solution : goal}
+      </Pane>
+    </div>
+  );
+}

@@ -1,0 +1,72 @@
+// The whole page while it teaches: a lesson, or the list of them. Present is the same page, larger.
+import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { isRefusal } from '../../../runs/share/refusal';
+import { controls, panelOf, useStore } from '../../store';
+import { useDialogs } from '../../ui/dialogs';
+import { toggleFullScreen } from '../../ui/fullScreen';
+import { isFree } from '../../ui/keys';
+import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
+import { Contents } from './Contents';
+import { Lesson } from './Lesson';
+import { placeNow } from './moves';
+import { keepSolvedRuns } from './solvedRun';
+import { stepStateAt } from './stepState';
+import { useLesson } from './useLesson';
+
+keepSolvedRuns(); // also while a task is open in the playground
+
+/** Space pauses while something plays, unless a control has the focus. */
+function canPause({ target }: KeyboardEvent): boolean {
+  const place = placeNow();
+  if (!place || (target instanceof Element && target.closest('button, a, input'))) return false;
+  return stepStateAt(place).phase === 'playing' || hasActed(useStore.getState());
+}
+
+/** Returns whether the screen is blanked. */
+function usePageKeys(): boolean {
+  const isPresenting = useStore(({ presenting }) => presenting);
+  const dialogs = useDialogs();
+  const [isBlank, setBlank] = useState(false);
+  if (!isPresenting && isBlank) setBlank(false);
+  useEffect(() => {
+    const presses: Readonly<Record<string, () => void>> = {
+      p: () => controls.present(!isPresenting),
+      Escape: () => controls.present(false),
+      b: () => setBlank((before) => !before),
+      f: toggleFullScreen,
+      '?': () => dialogs.open('keys'),
+    };
+    const onKey = (event: KeyboardEvent) => {
+      const press = event.key === ' ' && canPause(event) ? controls.toggle : presses[event.key];
+      if (!press || !isFree(event)) return;
+      event.preventDefault();
+      press();
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [isPresenting, dialogs]);
+  return isBlank;
+}
+
+/** `menu` has the entries that the playground's menu has, too. */
+export function Course({ menu }: { readonly menu: ReactNode }) {
+  const { labels } = useWords();
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const isList = useStore(({ settings }) => panelOf(settings) === 'learn');
+  const lesson = useLesson(place)?.lesson;
+  const isBlank = usePageKeys();
+  return (
+    <>
+      {isList ? (
+        <Contents />
+      ) : place && lesson && !isRefusal(lesson) ? (
+        <Lesson lesson={lesson} place={place} menu={menu} />
+      ) : (
+        <p className="course-waiting">{labels.page.loading}</p>
+      )}
+      {isBlank && <div className="blank" />}
+    </>
+  );
+}

@@ -1,0 +1,99 @@
+// The row above a step: back, how far one is, the same run in the playground, a menu, and the way out.
+import type { ReactNode } from 'react';
+import type { Lesson } from '../../../lessons/lesson';
+import { plainText } from '../../../lessons/markdown';
+import { controls, useStore } from '../../store';
+import { useDialogs } from '../../ui/dialogs';
+import { MenuItem } from '../../ui/MenuItem';
+import { PopoverButton } from '../../ui/PopoverButton';
+import { useWords } from '../../ui/words';
+import { stepsOf } from './lessons';
+import type { StepProps } from './lessons';
+import { goBack, leave, toPlayground } from './moves';
+import { NumberForm, useIsAdmitted } from './Student';
+
+interface Props extends StepProps {
+  readonly lesson: Lesson;
+  readonly menu: ReactNode;
+}
+
+/** A bar for each step. A tour has many, so it has one for each part. A puzzle counts its moves. */
+function Progress({ lesson, located, place, state }: Props) {
+  const { learn } = useWords();
+  const puzzle = located.step.challenge?.puzzle;
+  if (puzzle)
+    return <p className="lesson-score">{learn.puzzle.score(state.moves.length, puzzle.best.length)}</p>;
+  const [at, all, share] = lesson.isTour
+    ? [
+        lesson.parts.indexOf(located.part),
+        lesson.parts.length,
+        (located.index + 1) / located.part.steps.length,
+      ]
+    : [place.step - 1, stepsOf(lesson).length, 1];
+  return (
+    <div className="lesson-bars" role="img" aria-label={learn.step(at + 1, all)}>
+      {Array.from({ length: all }, (_, i) => (
+        <i key={i} style={{ backgroundSize: `${100 * (i < at ? 1 : i > at ? 0 : share)}%` }} />
+      ))}
+    </div>
+  );
+}
+
+function Menu({ lesson, place, menu }: Props) {
+  const { labels, classTexts, learn } = useWords();
+  const dialogs = useDialogs();
+  const offersClass = useIsAdmitted(place) && place.seed === null && !lesson.isTour;
+  return (
+    <PopoverButton name={labels.page.menu} label="•••" className="quiet">
+      <h2>{plainText(lesson.title)}</h2>
+      <ul className="menu">
+        <MenuItem onChoose={() => dialogs.open('share')}>{labels.page.share}</MenuItem>
+        <MenuItem onChoose={() => dialogs.open('worlds')}>{learn.scenarios}</MenuItem>
+        {offersClass && <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>}
+      </ul>
+      {offersClass && <NumberForm place={place} label={classTexts.student.offer} />}
+      {menu}
+    </PopoverButton>
+  );
+}
+
+export function Head(props: Props) {
+  const { lesson, located, place, state } = props;
+  const { learn, tour, classTexts } = useWords();
+  const [dialogs, isPresenting] = [useDialogs(), useStore(({ presenting }) => presenting)];
+  const isAdmitted = useIsAdmitted(place) || lesson.isTour === true;
+  const out = lesson.isTour ? tour.skip : learn.allLessons;
+  return (
+    <header className="lesson-head">
+      <button
+        type="button"
+        className="quiet lesson-back"
+        aria-label={learn.back}
+        title={learn.back}
+        aria-disabled={place.step === 1 && state.phase === 'asked' && state.moves.length === 0}
+        onClick={() => goBack(place)}
+      />
+      <Progress {...props} />
+      {isAdmitted && place.seed !== null && !isPresenting && !lesson.isTour && (
+        <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
+          {classTexts.handIn.open}
+        </button>
+      )}
+      {isAdmitted && (
+        <button type="button" className="quiet" onClick={() => toPlayground(located, place)}>
+          {learn.playground}
+        </button>
+      )}
+      <Menu {...props} />
+      <button
+        type="button"
+        className="quiet"
+        aria-label={out}
+        title={out}
+        onClick={() => (lesson.isTour ? void leave() : controls.show('learn'))}
+      >
+        ✕
+      </button>
+    </header>
+  );
+}

@@ -1,0 +1,111 @@
+// The picture of a step. It is laid out for a small stage and scaled up as a whole, so that its letters grow with the page's.
+import { useCallback, useLayoutEffect, useRef, useState } from 'react';
+import type { Layout } from '../../../scene/diagram/layout';
+import { PLAIN_SIZE } from '../../../scene/plain/layout';
+import { controls, nodeByName, useStore } from '../../store';
+import { useStepScene } from '../../store/stepScene';
+import { ErrorBoundary } from '../../ui/part';
+import { NodeMenu } from '../act/NodeMenu';
+import { Stage } from '../scene/Stage';
+import { Sequence } from '../sequence';
+import type { StepProps } from './lessons';
+import { MoveMenu, useTap } from './MoveMenu';
+import { TourStage } from './TourStage';
+import { useRange } from './useLesson';
+import { useTourPace } from './useTourPace';
+
+/** The least stages on which a tour's ring, and any picture of a lesson, have all their labels, px. */
+const RING_SIZE = { width: 380, height: 400 };
+const FULL_SIZE = { width: 760, height: 540 };
+/** The letters of a small stage, px. */
+const LETTERS = 12;
+
+/** Only the tour's Flow, whose layout is fixed, may shrink. In Present, its letters are as large as the text beside it. */
+function useZoom(size: typeof FULL_SIZE) {
+  const frame = useRef<HTMLDivElement>(null);
+  const isPresenting = useStore(({ presenting }) => presenting);
+  useLayoutEffect(() => {
+    const box = frame.current;
+    if (!box) return;
+    const scale = (): void => {
+      const fitting = Math.min(box.clientWidth / size.width, box.clientHeight / size.height) || 1;
+      const words = parseFloat(getComputedStyle(box).fontSize);
+      const least = isPresenting && words > 17 ? words / LETTERS : size === PLAIN_SIZE ? 0 : 1;
+      box.style.setProperty('--zoom', `${Math.max(least, fitting)}`);
+    };
+    const observer = new ResizeObserver(scale);
+    observer.observe(box);
+    scale();
+    return () => observer.disconnect();
+  }, [size, isPresenting]);
+  return frame;
+}
+
+interface Props extends StepProps {
+  /** The student has given the number that the lesson asks for. */
+  readonly isAdmitted: boolean;
+}
+
+/** In a task, a server has its usual menu. In a puzzle, it has its moves. */
+function LessonStage({ isFlow, isAdmitted, ...props }: Props & { readonly isFlow: boolean }) {
+  const { challenge } = props.located.step;
+  const [layout, setLayout] = useState<Layout | null>(null);
+  const [pressed, setPressed] = useState<string | null>(null);
+  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  const isTask = challenge !== null && !challenge.puzzle && props.state.phase === 'asked';
+  const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
+  const tap = useTap(props);
+  const close = useCallback(() => setPressed(null), []);
+  // The stage is made anew for another function, so it gets one that stays.
+  const latest = useRef((_name: string | null): void => undefined);
+  useLayoutEffect(() => {
+    latest.current = (name) => {
+      const isNew = name !== null && name !== node?.name && isAdmitted;
+      const opensMenu = isNew && (isTask ? !isStoryHidden : tap(name) === 'menu');
+      setPressed(opensMenu ? name : null);
+      if (challenge?.puzzle && !opensMenu) controls.select(null);
+    };
+  });
+  const onPress = useCallback((name: string | null) => latest.current(name), []);
+  return (
+    <>
+      <Stage looks={false} hasField={false} isFlow={isFlow} onLayout={setLayout} onPress={onPress} />
+      {layout && node && isTask && <NodeMenu key={node.name} {...{ layout, node, close }} />}
+      {layout && node && challenge?.puzzle && (
+        <MoveMenu key={node.name} {...props} layout={layout} server={node.name} />
+      )}
+    </>
+  );
+}
+
+/** A run that is being opened has sent no frame yet, so the opening is asked. */
+const useDeployment = (): string =>
+  useStore(({ opened }) => (opened?.world.config as { deployment?: string } | undefined)?.deployment ?? '');
+
+export function Picture(props: Props) {
+  const { located, place, state } = props;
+  const { isTour = false, step } = located;
+  const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
+  const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
+  const usual = deployment === 'cluster' ? 'ring' : 'flow';
+  // A question or a task needs the servers, and a case must not be explained.
+  const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
+  const frame = useZoom(isTour ? (usual === 'ring' ? RING_SIZE : PLAIN_SIZE) : FULL_SIZE);
+  const range = useRange(located, place);
+  useTourPace(isTour && state.phase === 'playing' ? range : null);
+  return (
+    <div ref={frame} className="lesson-picture" inert={isTour}>
+      <div className="stage-frame" tabIndex={-1}>
+        <ErrorBoundary>
+          {isTour ? (
+            <TourStage deployment={deployment} />
+          ) : isSequence ? (
+            <Sequence looks={false} />
+          ) : (
+            <LessonStage {...props} isFlow={(chosen === 'sequence' ? usual : (chosen ?? usual)) === 'flow'} />
+          )}
+        </ErrorBoundary>
+      </div>
+    </div>
+  );
+}

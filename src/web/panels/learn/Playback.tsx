@@ -1,0 +1,40 @@
+// Replay and pause in a step. Each is there while it has something to do.
+import { useStore } from '../../store';
+import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
+import { PlayButton, signs } from '../time/Transport';
+import type { StepProps } from './lessons';
+import { goTo, run } from './moves';
+import { watchLastMove } from './puzzleMoves';
+
+/** What plays the last event again. In a tour, that may belong to the step before. */
+function replayOf({ located, place, state }: StepProps): (() => Promise<void>) | null {
+  const { step, part, index, isTour } = located;
+  if (state.phase === 'playing') return null;
+  if (state.moves.length > 0) return () => watchLastMove(located, place);
+  if (state.phase === 'answered') return step.does && (() => run(place));
+  const before = part.steps[index - 1];
+  return isTour && before?.does ? () => run({ ...place, step: place.step - 1 }) : null;
+}
+
+export function Playback(props: StepProps) {
+  const { located, place, state } = props;
+  const { learn } = useWords();
+  const acted = useStore(hasActed);
+  const { challenge } = located.step;
+  const isTask = challenge !== null && !challenge.puzzle;
+  const restarts = acted || (isTask && state.phase === 'answered');
+  const [label, act] = restarts ? [learn.startAgain, () => goTo(place)] : [learn.again, replayOf(props)];
+  return (
+    <>
+      {act && !state.hasFailed && (
+        <button type="button" className="replay" aria-label={label} title={label} onClick={() => void act()}>
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path d={signs.replay} />
+          </svg>
+        </button>
+      )}
+      {(state.phase === 'playing' || acted || (isTask && state.phase === 'asked')) && <PlayButton />}
+    </>
+  );
+}

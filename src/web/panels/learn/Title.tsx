@@ -1,0 +1,52 @@
+// The one title of a step: the lesson's own words, or the story's headline while something happens. Its height never changes.
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import type { RefObject } from 'react';
+import { plainText } from '../../../lessons/markdown';
+import { useStore } from '../../store';
+import { useHeadline } from '../story/Sentence';
+import type { StepProps } from './lessons';
+import { isWanted } from './moves';
+import { useSteady } from './useSteady';
+
+/** A long title gets smaller letters, in these steps. */
+const SCALES = [1, 0.9, 0.8, 0.72, 0.64];
+
+function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
+  useLayoutEffect(() => {
+    const [element, box] = [heading.current, heading.current?.parentElement];
+    if (!element || !box) return;
+    const fit = (): void => {
+      for (const scale of SCALES) {
+        element.style.setProperty('--fit', `${scale}`);
+        if (element.offsetHeight <= box.clientHeight) return;
+      }
+    };
+    const observer = new ResizeObserver(fit);
+    observer.observe(box);
+    fit();
+    return () => observer.disconnect();
+  }, [heading, text]);
+}
+
+export function Title({ located, place }: StepProps) {
+  const said = useHeadline(false);
+  const isPlaying = useStore(({ playing }) => playing);
+  const text = useSteady(
+    (!located.step.challenge?.puzzle && said?.headline) || plainText(located.title),
+    isPlaying,
+  );
+  const heading = useRef<HTMLHeadingElement>(null);
+  useFit(heading, text);
+  // In a new step, reading goes on here. A tour has only its button, which keeps the focus.
+  const [step, takesFocus] = [`${place.id} ${place.step}`, isWanted(place) && !located.isTour];
+  useEffect(() => {
+    if (takesFocus && !document.activeElement?.closest('.lesson-head')) heading.current?.focus();
+  }, [step, takesFocus]);
+  return (
+    <div className="lesson-title">
+      <h1 ref={heading} tabIndex={-1} aria-live={located.isTour && 'polite'}>
+        {text}
+      </h1>
+    </div>
+  );
+}

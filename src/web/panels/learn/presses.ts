@@ -1,0 +1,92 @@
+// What the buttons below a step do now. The first is the main button, which a clicker presses. Pure.
+import { MOST_MOVES } from '../../../lessons/puzzle';
+import type { Challenge, Puzzle } from '../../../lessons/lesson';
+import { isInvestigation } from './lessons';
+import type { LocatedStep } from './lessons';
+import type { StepState } from './stepState';
+
+export type Press =
+  | 'choose'
+  | 'run'
+  | 'check'
+  | 'skip'
+  | 'diagnose'
+  | 'investigate'
+  | 'hint'
+  | 'showSolution'
+  | 'playSolution'
+  | 'playBest'
+  | 'undo'
+  | 'restart'
+  | 'yourTurn'
+  | 'tryFewer'
+  | 'next'
+  | 'nextLesson'
+  | 'handIn'
+  | 'playground'
+  | 'lessons'
+  | 'puzzles';
+
+export interface PressContext {
+  readonly located: LocatedStep;
+  readonly state: StepState;
+  /** What comes after this step. */
+  readonly after: 'step' | 'lesson' | null;
+  readonly isPresenting: boolean;
+  /** The student has a number, and so hands in. */
+  readonly hasNumber: boolean;
+  /** The question was answered in an earlier visit. */
+  readonly wasAnswered: boolean;
+}
+
+type Presses = readonly [main: Press, ...others: Press[]];
+
+function onward({ located, after, hasNumber }: PressContext): Presses {
+  if (after === 'step') return ['next'];
+  if (located.isTour) return ['playground', 'lessons', 'puzzles'];
+  const next = after === 'lesson' ? 'nextLesson' : 'lessons';
+  return hasNumber ? ['handIn', next] : [next];
+}
+
+function inPuzzle(context: PressContext, { hints }: Challenge, { best }: Puzzle): Presses {
+  const { state, isPresenting } = context;
+  const again = state.phase === 'answered' ? 'yourTurn' : state.moves.length > best.length && 'tryFewer';
+  if (state.isReached) {
+    const [next] = onward({ ...context, hasNumber: false });
+    if (!again) return onward(context);
+    return isPresenting ? [next, again] : [again, next];
+  }
+  if (state.phase === 'answered') return ['yourTurn'];
+  if (state.moves.length >= MOST_MOVES) return ['restart', 'undo'];
+  const help = state.hints < hints.length ? 'hint' : 'playBest';
+  return state.moves.length > 0 ? [help, 'undo'] : [help];
+}
+
+function inTask(context: PressContext, { hints }: Challenge): Presses {
+  const { state, hasNumber } = context;
+  if (state.isReached) {
+    const mustRepeat = hasNumber && state.phase === 'answered'; // the page has played the solution
+    return mustRepeat ? ['restart', ...onward({ ...context, hasNumber: false })] : onward(context);
+  }
+  if (state.hasFailed) return ['restart'];
+  return [state.hints < hints.length ? 'hint' : state.isShown ? 'playSolution' : 'showSolution'];
+}
+
+/** A tour's event without text below it leads straight to the next step. */
+export const leadsOn = ({ located, state, after }: PressContext): boolean =>
+  located.isTour === true &&
+  state.phase === 'answered' &&
+  located.step.because.length === 0 &&
+  after === 'step';
+
+export function pressesOf(context: PressContext): Presses {
+  const { located, state, after, isPresenting, wasAnswered } = context;
+  const { challenge, question, does } = located.step;
+  if (state.phase === 'playing' || leadsOn(context)) return ['skip'];
+  if (challenge?.puzzle) return inPuzzle(context, challenge, challenge.puzzle);
+  if (challenge) return inTask(context, challenge);
+  if (state.phase === 'answered' || (!question && !does)) return onward(context);
+  const main = question && state.chosen === null && !isPresenting ? 'choose' : does ? 'run' : 'check';
+  if (isInvestigation(located)) return state.isDiagnosing ? [main, 'investigate'] : ['diagnose'];
+  return question && wasAnswered && after === 'step' && !isPresenting ? [main, 'next'] : [main];
+}
