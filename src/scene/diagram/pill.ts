@@ -54,7 +54,9 @@ const overEdge = 6;
 /** The gap between the pill and the client, px. */
 const clearance = 5;
 
-const heightOf = (lines: number, { mono }: TypeScale): number => mono * (0.85 + 1.3 * lines);
+/** The large letters of a slide leave less room for padding. */
+const heightOf = (lines: number, { mono, least }: TypeScale): number =>
+  mono * ((least ? 0.25 : 0.85) + 1.3 * lines);
 
 interface Spot {
   readonly at: Point;
