@@ -4,25 +4,24 @@ import type { Puzzle } from '../../src/lessons/lesson';
 import type { Landmarks } from './geometry';
 import type { Tab } from './tab';
 
-const STEP_BUTTON = '.tour-acts > button, .lesson .primary';
+const STEP_BUTTON = '[data-press]';
 
 /** There while a step, a solution or a move plays. */
-export const PLAYING =
-  '.tour[data-press="forward"], .puzzle[data-phase="playing"], .lesson .primary[aria-disabled="true"]';
+export const PLAYING = '[data-press="skip"]';
 /** There when the solution of a task has been played, or a puzzle is won. */
 export const SOLVED = '.lesson .over, .lesson .won';
 /** The next suggested action of a scenario. The first match counts. */
-export const SUGGESTION = '.prompt button, .sequence-prompt button, .next-acts .primary';
+export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt button, .next-acts .primary';
 
 export const LESSON_LIST = '.lessons';
 
 export const landmarks: Landmarks = {
   picture: '.hs-stage, .sequence',
   control: 'button, a[href], input, select, textarea',
-  needed: `.question label:has([type="radio"]:enabled), ${STEP_BUTTON}, ${SUGGESTION}`,
+  needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}`,
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
-  scrollsVertically: '.sequence, .panels[data-panel="story"], .panels[data-panel="learn"]',
+  scrollsVertically: '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution)',
   ignored: '.skip',
 };
 
@@ -38,13 +37,17 @@ export const openCompare = (tab: Tab) => open(tab, 'scenario=sentinel&compare=th
 export const openSequence = (tab: Tab) => open(tab, 'scenario=three-masters&view=sequence');
 
 export async function openLessonList(tab: Tab): Promise<void> {
-  await tab.open(`?lang=${tab.language}`);
-  await tab.press('.header-end > [aria-current]');
-  if (tab.device.name === 'present') await tab.key('p');
+  await open(tab, '');
+  await tab.press('.header-end > :first-child, .present-tools > :nth-child(2)');
 }
 
 /** The step that is shown, from 1. */
 export const stepNumber = async (tab: Tab): Promise<number> => Number((await tab.query()).get('step') ?? 1);
+
+/** A case shows its terminal first. */
+export async function showQuestion(tab: Tab): Promise<void> {
+  if (await tab.has('[data-press="diagnose"]')) await tab.press(STEP_BUTTON);
+}
 
 /** `position` is the answer's place on the screen, from 0. */
 export const chooseAnswer = (tab: Tab, position: number) => tab.press('[type="radio"]', position);
@@ -52,18 +55,18 @@ export const chooseAnswer = (tab: Tab, position: number) => tab.press('[type="ra
 export const playStep = (tab: Tab) => tab.press(STEP_BUTTON);
 export const nextStep = (tab: Tab) => tab.press(STEP_BUTTON);
 
-const HELP = '.lesson > .soft, .puzzle > .lesson-acts > .soft:last-child';
-export const showHint = (tab: Tab) => tab.press(HELP);
-export const showSolution = (tab: Tab) => tab.press(HELP);
-export const playSolution = (tab: Tab) => tab.press(HELP);
+export const showHint = (tab: Tab) => tab.press(STEP_BUTTON);
+export const showSolution = (tab: Tab) => tab.press(STEP_BUTTON);
+export const playSolution = (tab: Tab) => tab.press(STEP_BUTTON);
 
 /** `move` is a position in the puzzle's moves. Returns false if the page does not offer that move now. */
-export async function makeMove(tab: Tab, _puzzle: Puzzle, move: number): Promise<boolean> {
-  const button = `.puzzle-score + * button:nth-child(${move + 1})[aria-disabled="false"]`;
-  if (!(await tab.has(button))) return false;
-  await tab.press(button);
-  return true;
+export async function makeMove(tab: Tab, { moves }: Puzzle, move: number): Promise<boolean> {
+  const button = `[data-move="${move}"]:not([aria-disabled="true"])`;
+  const server = /\b[ns]\d+\b/.exec(moves[move]?.text ?? '')?.[0];
+  if (server) await tab.press(`.hs-node[data-node="${server}"]`);
+  if (await tab.has(button)) await tab.press(button);
+  return tab.has(PLAYING);
 }
 
-export const undoMove = (tab: Tab) => tab.press('.puzzle > .lesson-acts > .soft:first-child');
+export const undoMove = (tab: Tab) => tab.press('.lesson-actions > .soft');
 export const takeSuggestion = (tab: Tab) => tab.press(SUGGESTION);

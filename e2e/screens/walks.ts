@@ -103,6 +103,7 @@ async function walkStep(
   if (challenge) return walkTask(tab, look, challenge);
   if (question) {
     const order = answerOrder(question.answers.length, { ...place, seed: null });
+    await page.showQuestion(tab);
     await page.chooseAnswer(tab, order.indexOf(worstAnswer(question)));
     await look('chosen');
   }

@@ -16,7 +16,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
   failed: (name) => `${name} 장애 확정`,
   has: (name, key) => `${name === ANY_MASTER ? '마스터' : name}에 ${key} 키가 있음`,
   runs: (name, version) =>
-    `${josa(name, '이/가')} ${isVersion(version) ? versionName(version) : version} 버전으로 실행 중`,
+    `${josa(name, '이/가')} ${isVersion(version) ? versionName(version) : version} 실행 중`,
   owns: (name, slot) =>
     /^\d+$/.test(slot ?? '')
       ? `${josa(name, '이/가')} 슬롯 ${slot} 담당`

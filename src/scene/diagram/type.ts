@@ -30,7 +30,8 @@ function onSlide(width: number): TypeScale {
 }
 
 export function typeScale(width: number, theme: StageTheme): TypeScale {
-  if (theme === 'slide' && width >= 560) return onSlide(width);
+  // A narrow stage on a slide is scaled up as a whole.
+  if (theme === 'slide') return width >= 560 ? onSlide(width) : { ...narrow, mono: 12, least: 12 };
   const size = width < 560 ? narrow : width < 900 ? middle : wide;
   const grown = Math.min(1.35, Math.max(1, width / 1280)); // people sit further away from a large screen
   const scale = Math.max(grown, theme !== 'projector' ? 1 : width < 560 ? 1.1 : 1.3);

@@ -100,6 +100,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       {/* Last, so that the keyboard reaches the scene and its button first. */}
       <Header />
       <Announcer />
+      <OpenDialog />
       <Present />
     </div>
   );
@@ -133,6 +134,7 @@ function CoursePage({ fallen }: Pick<Opened, 'fallen'>) {
         <ShareNotices />
       </div>
       <Announcer />
+      <OpenDialog />
     </div>
   );
 }
@@ -151,7 +153,6 @@ function Shown({ fallen, query }: Opened) {
       {teaches ? <CoursePage fallen={fallen} /> : <Playground fallen={fallen} />}
       <AddressSync />
       <DropTarget />
-      <OpenDialog />
     </>
   );
 }

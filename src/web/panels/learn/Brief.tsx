@@ -10,7 +10,7 @@ import type { StepState } from './stepState';
 
 interface Props extends StepProps {
   readonly text: readonly string[];
-  /** It stands below the text, and below a hint. */
+  /** It stands below the text, and below a hint where there is room. */
   readonly goal?: ReactNode;
   readonly solution?: ReactNode;
   /** For the code in hints. */
@@ -22,7 +22,7 @@ export function Brief({ located, place, state: { hints, tab }, text, goal, solut
   const given = located.step.challenge?.hints.slice(0, hints) ?? [];
   const tabs: StepState['tab'][] = ['task', ...given.keys(), ...(solution ? ['solution' as const] : [])];
   return (
-    <div className="brief" aria-live="polite">
+    <div className="brief" data-tab={tab} aria-live="polite">
       {tabs.length > 1 && (
         <div className="brief-tabs">
           {tabs.map((each) => (

@@ -13,7 +13,7 @@ export function Buttons({ actions }: { readonly actions: readonly Action[] }) {
   const allowed = useMemo(() => actions.map((action) => ({ action, node: null })), [actions]);
   const now = possible(allowed, context);
   return (
-    <div className="lesson-buttons">
+    <div className="lesson-buttons" data-many={actions.length > 2}>
       {allowed.map((one) => (
         <button
           key={JSON.stringify(one.action)}

@@ -20,7 +20,7 @@ import { useGoal } from './useGoal';
 const isLine = (code: string): boolean =>
   /^\S+ .+$/.test(code) && (isCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
 
-/** A command in a hint is a button that fills the terminal's input. */
+/** A command in a hint or the solution is a button that fills the terminal's input. */
 function useInsert() {
   const texts = useWords().learn;
   const input = useRef<Input>(null);
@@ -61,7 +61,9 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
   const status = useGoal(props, challenge);
   const goal = <Goal {...props} status={status} />;
   const result = <Result {...props} status={status} />;
-  const solution = state.isShown && <Solution {...{ located, challenge, place }} />;
+  const solution = state.isShown && (
+    <Solution {...{ located, challenge, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
+  );
   if (state.phase !== 'asked')
     return (
       <>
@@ -82,7 +84,7 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
       )}
       <Buttons actions={buttons} />
       <StepTerminal
-        chips={step.chips}
+        chips={state.tab === 'solution' ? undefined : step.chips}
         follows={follows}
         subject={other ? undefined : subject}
         input={input}

@@ -11,14 +11,16 @@ import { moveText } from './moveText';
 import type { LocatedStep } from './lessons';
 import { solutionOf } from './playing';
 import { withWholeOptions } from './Prose';
+import type { WrapCode } from './Prose';
 
 interface Props {
   readonly located: LocatedStep;
   readonly challenge: Challenge;
   readonly place: LessonPlace;
+  readonly wrap: WrapCode | undefined;
 }
 
-export function Solution({ located, challenge, place: { seed } }: Props) {
+export function Solution({ located, challenge, place: { seed }, wrap = (_, code) => code }: Props) {
   const words = useWords();
   const nodes = useStore((state) => state.nodes);
   const solved = useLater(useCallback(() => solutionOf(located, { seed }), [located, seed])).value;
@@ -33,7 +35,7 @@ export function Solution({ located, challenge, place: { seed } }: Props) {
               <pre>
                 {move.lines.map((line, at) => (
                   <span key={at} className="command">
-                    {withWholeOptions(line)}
+                    {wrap(line, withWholeOptions(line))}
                   </span>
                 ))}
               </pre>

@@ -6,6 +6,7 @@ import { plainWords } from '../../../scene/plain/words';
 import { frames, front, useStore } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
 import { wantTiles } from '../../store/tiles';
+import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
@@ -37,7 +38,14 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
         reducedMotion: isReduced(now.settings.motion),
       });
       const exchanges = input.exchanges.filter(({ key }) => key !== null); // the others are not the app's
-      diagram.update({ ...input, exchanges, selection: null, key: stageKeyOf(now.keyView, null, words) });
+      const settings = isSlide() ? { ...input.settings, theme: 'slide' as const } : input.settings;
+      diagram.update({
+        ...input,
+        settings,
+        exchanges,
+        selection: null,
+        key: stageKeyOf(now.keyView, null, words),
+      });
     });
     return () => {
       stop();
