@@ -206,6 +206,22 @@ function contradiction(headline: string, { nodes, sentinels, ring }: Look): stri
   return claims.some(([about, holds]) => about.test(headline) && !holds) ? headline : '';
 }
 
+test('a reshard is not charged with the outage of an earlier failover', () => {
+  const reshard = operate('reshard n2 --cluster-from n2 --cluster-to n3 --cluster-slots 5 --cluster-yes');
+  const last = [
+    ...play({
+      acts: [
+        [1, kill('n1')],
+        [5, restart('n1')],
+        [12, reshard],
+      ],
+      until: 20,
+    }),
+  ].at(-1);
+  expect(last?.unserved).toBeGreaterThan(0);
+  expect(last && headlineOf(last, english).headline).toBe('Three masters share all keys');
+});
+
 test('in random runs, every sentence is true, and no text is empty, broken or wrong in its grammar', () => {
   const isHealthy = ({ acts, ...run }: Played): void => {
     const inOrder = [...(acts ?? [])].sort(([a], [b]) => a - b);

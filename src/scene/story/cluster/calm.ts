@@ -130,11 +130,13 @@ export function unlessAstray(situation: Situation, known: Known): Situation {
 
 export function calm(known: Known): Situation {
   const { nodes, notes, unserved, lost, keysLost, atRisk } = known;
+  // After a move of slots, an earlier outage would read as its cost.
+  const move = newsIn(known).find(({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun');
+  const hasMovedOn = move !== undefined && move.at > (known.lastOutageFrom ?? Infinity);
   const hasRecovered =
-    notes.some(isLoss) ||
     known.earlierLoss ||
     lost + keysLost + atRisk > 0 ||
-    (unserved > 0 && known.run.config.formed);
+    (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && known.run.config.formed)));
   const slow = latest(notes, 'linkChanged')
     ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
     : [];
