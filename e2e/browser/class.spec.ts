@@ -96,7 +96,7 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await page.keyboard.press('Escape');
   await expect(page.getByText('You did it.')).toBeVisible();
   await page.locator('.lesson-head').getByRole('button', { name: 'Back' }).click();
-  await expect(page.getByRole('radio')).toHaveCount(2);
+  await expect(page.getByText('The masters have')).toBeVisible();
   const late = await handIn(page, 'You reached the goal of the task earlier.');
 
   await openPage(page, '?class');

@@ -114,6 +114,8 @@ test('Enter has the chosen answer played, and a question that was answered befor
   await button(page, 'Next').click();
   await expect(page.getByRole('heading', { name: /^Your turn/ })).toBeVisible();
   await button(page, 'Back').click();
+  await expect(marked(page)).toBeVisible();
+  await button(page, 'Back').click();
   await expect(button(page, 'Kill n1 and see')).toBeVisible();
   await button(page, 'Next').click();
   await expect(page.getByRole('heading', { name: /^Your turn/ })).toBeVisible();

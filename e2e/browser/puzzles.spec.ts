@@ -43,7 +43,7 @@ test.describe('on a phone', () => {
     );
     await button(page, 'Your turn').tap();
     await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
-    await expect(page.locator('.lesson-score')).toHaveText('0 moves · best: 2');
+    await expect(page.locator('.lesson-score')).toHaveText('0 moves · fewest: 2');
   });
 
   test('a tap does not wait for the move before it', async ({ page }) => {

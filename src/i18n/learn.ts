@@ -8,6 +8,7 @@ export interface PuzzleTexts {
   readonly score: (made: number, fewest: number) => string;
   /** What a tap does. The names are null if every server has a move. */
   readonly tap: Readonly<Record<'kill' | 'toggle' | 'menu', (names: readonly string[] | null) => string>>;
+  readonly wait: (seconds: number) => string;
   readonly noneAt: (server: string) => string;
   readonly next: string;
   readonly noMoves: string;
@@ -102,6 +103,7 @@ export interface LearnTexts {
   readonly astray: string;
   /** In the place of praise, after the solution was played. */
   readonly played: string;
+  readonly over: string;
   readonly repeat: string;
   /** The terminal in a step: to whom a command goes. */
   readonly sendTo: string;

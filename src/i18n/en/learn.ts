@@ -19,12 +19,13 @@ export const learn: LearnTexts = {
   },
   puzzle: {
     length: moves,
-    score: (made, fewest) => `${moves(made)} · best: ${fewest}`,
+    score: (made, fewest) => `${moves(made)} · fewest: ${fewest}`,
     tap: {
       kill: (names) => `Tap ${oneOf(names)} to kill it.`,
       toggle: (names) => `Tap ${oneOf(names)} to kill it, or to bring it back.`,
       menu: (names) => `Tap ${oneOf(names)} to choose a move.`,
     },
+    wait: (seconds) => `After each move, ${seconds} s pass.`,
     noneAt: (server) => `${server} has no move now.`,
     next: 'Next puzzle',
     noMoves: 'No moves are left.',
@@ -94,6 +95,7 @@ export const learn: LearnTexts = {
   failed: (fact) => `This try cannot succeed any more.${fact === null ? '' : ` The goal was: ${fact}.`}`,
   astray: 'You went back to before the task began, so this run does not count.',
   played: 'That was one way.',
+  over: 'The lesson ends here.',
   repeat: 'It counts when you start again and do it yourself.',
   sendTo: 'Send to',
   anyServer: 'the server of the key',

@@ -1,13 +1,17 @@
 // The head of the page: the present world and its version, the tools, sharing, and a menu for everything else.
-import { controls } from '../store';
+import { controls, useStore } from '../store';
+import { part } from '../ui/part';
 import { PopoverButton } from '../ui/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
 import { Share, VersionButton, WorldButton, Yours } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
 
+const BackToLesson = part(() => import('../panels/learn').then((parts) => parts.BackToLesson), null);
+
 export function Header() {
   const { labels } = useWords();
+  const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   return (
     <header className="header">
       <h1 className="logo">
@@ -17,9 +21,13 @@ export function Header() {
       <RunVersion />
       <VersionButton />
       <div className="header-end">
-        <button type="button" className="plain" onClick={() => controls.show('learn')}>
-          {labels.page.learn}
-        </button>
+        {isOfLesson ? (
+          <BackToLesson />
+        ) : (
+          <button type="button" className="plain" onClick={() => controls.show('learn')}>
+            {labels.page.learn}
+          </button>
+        )}
         <Yours />
         <PopoverButton label={labels.page.tools} className="tools-door">
           <ToolsMenu />

@@ -11,8 +11,9 @@ import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
+import { goBack } from './back';
 import type { LocatedStep, StepProps } from './lessons';
-import { check, done, firstOf, goBack, goTo, leave, playSolution, run, showSolution, toEnd } from './moves';
+import { check, done, firstOf, goTo, leave, playSolution, run, showSolution, toEnd } from './moves';
 import { Playback } from './Playback';
 import { leadsOn, pressesOf } from './presses';
 import type { Press, PressContext } from './presses';
@@ -87,14 +88,14 @@ function useRefocus(shown: string) {
   return button;
 }
 
-export function Actions({ isLast, ...props }: StepProps & { readonly isLast: boolean }) {
+export function Actions(props: StepProps) {
   const { located, place, state } = props;
   const isPresenting = useStore(({ presenting }) => presenting);
   const context: PressContext = {
     located,
     state,
     isPresenting,
-    after: isLast ? (lessonAfter(place.id) ? 'lesson' : null) : 'step',
+    after: located.isLast ? (lessonAfter(place.id) ? 'lesson' : null) : 'step',
     hasNumber: place.seed !== null && !isPresenting,
     wasAnswered: useValue(work, (all) => firstAnswer(all, place) !== undefined),
   };
@@ -105,11 +106,11 @@ export function Actions({ isLast, ...props }: StepProps & { readonly isLast: boo
   const [buttons, [main, ...others]] = [useButtons(props), pressesOf(context)];
   const [label, act] = buttons[main];
   // A stray key must not show a student the solution, or drop her try.
-  useClicker(isPresenting || !located.step.challenge ? { on: act, back: () => goBack(place) } : null);
+  useClicker(isPresenting || !located.step.challenge ? { on: act, back: () => goBack(props) } : null);
   const button = useRefocus(`${main} ${others.length}`);
   return (
     <div className="lesson-actions" data-many={others.length > 1}>
-      {!located.step.isCard && <Playback {...props} />}
+      {!located.step.isCard && <Playback {...props} mayRestart={main !== 'restart' && others.length === 0} />}
       {others.map((press) => (
         <button key={press} type="button" className="soft" onClick={buttons[press][1]}>
           {buttons[press][0]}

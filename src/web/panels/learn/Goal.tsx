@@ -23,7 +23,7 @@ const isGuard = (fact: Fact): boolean =>
   counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
 /** Nothing while the try is open. */
-export function Result({ status: { failure }, state: { isReached, isOpen, phase } }: Props) {
+export function Result({ located, status: { failure }, state: { isReached, isOpen, phase } }: Props) {
   const texts = useWords().learn;
   const isPresenting = useStore(({ presenting }) => presenting);
   if (failure) {
@@ -38,7 +38,7 @@ export function Result({ status: { failure }, state: { isReached, isOpen, phase 
   }
   if (!isReached) return null;
   const isWon = phase === 'asked' && !isOpen;
-  const played = isPresenting ? texts.played : `${texts.played} ${texts.repeat}`;
+  const played = `${texts.played} ${isPresenting ? (located.isLast ? texts.over : '') : texts.repeat}`;
   return (
     <p className={isWon ? 'over won' : 'over'} role="status">
       {isWon && <Badge />}

@@ -7,9 +7,10 @@ import { useDialogs } from '../../ui/dialogs';
 import { MenuItem } from '../../ui/MenuItem';
 import { PopoverButton } from '../../ui/PopoverButton';
 import { useWords } from '../../ui/words';
+import { goBack } from './back';
 import { stepsOf } from './lessons';
 import type { StepProps } from './lessons';
-import { goBack, leave, toPlayground } from './moves';
+import { leave, toPlayground } from './moves';
 import { NumberForm, useIsAdmitted } from './Student';
 
 interface Props extends StepProps {
@@ -70,8 +71,10 @@ export function Head(props: Props) {
         className="quiet lesson-back"
         aria-label={learn.back}
         title={learn.back}
-        aria-disabled={place.step === 1 && state.phase === 'asked' && state.moves.length === 0}
-        onClick={() => goBack(place)}
+        aria-disabled={
+          place.step === 1 && state.phase === 'asked' && state.moves.length === 0 && !state.isDiagnosing
+        }
+        onClick={() => void goBack(props)}
       />
       <Progress {...props} />
       {isAdmitted && place.seed !== null && !isPresenting && !lesson.isTour && (

@@ -74,14 +74,14 @@ function Body(props: StepProps) {
 
 export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNode }) {
   const steps = useMemo(() => stepsOf(lesson), [lesson]);
-  const [located, isLast] = [steps[place.step - 1], place.step === steps.length];
+  const located = steps[place.step - 1];
   const state = useStepState(place);
   const isAdmitted = useIsAdmitted(place) || lesson.isTour === true;
   useSceneSetup(located, place);
   useSurroundings({ lesson, place }, located);
   useEffect(() => {
-    if (isLast && lesson.isTour) done(place);
-  }, [isLast, lesson, place]);
+    if (located?.isLast && located.isTour) done(place);
+  }, [located, place]);
   if (!located) return null;
   const step = { located, place, state };
   const { text, because, isCard } = located.step;
@@ -100,7 +100,7 @@ export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNo
             {!lesson.isTour && <Student place={place} />}
             {isAdmitted && <Body key={`${place.id} ${place.step}`} {...step} />}
           </div>
-          {isAdmitted && <Actions {...step} isLast={isLast} />}
+          {isAdmitted && <Actions {...step} />}
         </div>
         {/* Last, so that the keyboard reaches the step first. */}
         <Head {...step} lesson={lesson} menu={menu} />

@@ -1,4 +1,4 @@
-// Replay and pause in a step. Each is there while it has something to do.
+// Replay, start again and pause in a step. Each is there while it has something to do.
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
@@ -17,18 +17,30 @@ function replayOf({ located, place, state }: StepProps): (() => Promise<void>) |
   return isTour && before?.does ? () => run({ ...place, step: place.step - 1 }) : null;
 }
 
-export function Playback(props: StepProps) {
+/** `mayRestart` is false where the row has that button already, or no room for it. */
+export function Playback({ mayRestart, ...props }: StepProps & { readonly mayRestart: boolean }) {
   const { located, place, state } = props;
   const { learn } = useWords();
   const acted = useStore(hasActed);
   const { challenge } = located.step;
   const isTask = challenge !== null && !challenge.puzzle;
   const restarts = acted || (isTask && state.phase === 'answered');
-  const [label, act] = restarts ? [learn.startAgain, () => goTo(place)] : [learn.again, replayOf(props)];
+  const replay = !restarts && replayOf(props);
   return (
     <>
-      {act && !state.hasFailed && (
-        <button type="button" className="replay" aria-label={label} title={label} onClick={() => void act()}>
+      {restarts && mayRestart && (
+        <button type="button" className="soft" onClick={() => void goTo(place)}>
+          {learn.startAgain}
+        </button>
+      )}
+      {replay && (
+        <button
+          type="button"
+          className="replay"
+          aria-label={learn.again}
+          title={learn.again}
+          onClick={() => void replay()}
+        >
           <svg viewBox="0 0 24 24" aria-hidden="true">
             <path d={signs.replay} />
           </svg>

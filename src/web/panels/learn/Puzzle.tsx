@@ -57,14 +57,14 @@ function Outcome({ located, state: { phase, moves } }: Props) {
   const isOver = phase !== 'playing' && moves.length > 0;
   const said = isOver ? headline.replace(/(?<![.!?])$/, '.') : headline;
   return (
-    <p className="puzzle-outcome" role="status" aria-busy={phase === 'playing'}>
+    <p className="puzzle-outcome" data-begun={moves.length > 0} role="status" aria-busy={phase === 'playing'}>
       {said}
       {isOver && <Standing located={located} said={said} />}
     </p>
   );
 }
 
-function Moves({ located, place, state }: Props) {
+function Moves({ located, place, state, puzzle }: Props) {
   const texts = useWords().learn.puzzle;
   const { board, labels } = useBoard(located);
   const names = useStore(({ nodes }) => nodes).map(({ name }) => name);
@@ -74,7 +74,11 @@ function Moves({ located, place, state }: Props) {
   if (state.moves.length >= MOST_MOVES) return <p className="muted">{texts.noMoves}</p>;
   return (
     <>
-      {open.length > 0 && <p className="muted">{texts.tap[tapOf(board)](isEverywhere ? null : open)}</p>}
+      {open.length > 0 && (
+        <p className="muted">
+          {texts.tap[tapOf(board)](isEverywhere ? null : open)} {texts.wait(puzzle.waitUs / 1e6)}
+        </p>
+      )}
       <div className="lesson-buttons">
         {board
           .filter(({ servers }) => servers.length === 0)

@@ -105,6 +105,7 @@ export function StepTerminal({
   const { screens, generation } = useScreens(useRunStores());
   const playing = useRunState((state) => state.playing);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
+  const acted = useStore(hasActed);
   const target = useTarget(follows, subject);
   const asked = useRef<string>(undefined);
   const [cleared, setCleared] = useState({ generation, to: -1 });
@@ -123,7 +124,11 @@ export function StepTerminal({
     controls.type(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };
   return (
-    <div className="step-terminal" hidden={isHidden}>
+    <div
+      className="step-terminal"
+      hidden={isHidden}
+      data-used={!isReadOnly && screen.lines.length > 2 && acted}
+    >
       {!isReadOnly && (
         <div className="terminal-head">
           {isShell && !isLab && <SendTo {...target} />}

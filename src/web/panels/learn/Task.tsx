@@ -3,7 +3,6 @@ import { useMemo } from 'react';
 import type { Challenge } from '../../../lessons/lesson';
 import { isRefusal } from '../../../runs/share/refusal';
 import { useStore } from '../../store';
-import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
 import { Goal, Result } from './Goal';
 import { stepsOf } from './lessons';
@@ -17,37 +16,43 @@ import { useSceneSetup } from './useSceneSetup';
 function Status({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
   const status = useGoal(props, challenge);
   return (
-    <>
+    <aside className="task">
       <Goal {...props} status={status} />
       <Result {...props} status={status} />
-    </>
-  );
-}
-
-function Shown({ place }: { readonly place: LessonPlace }) {
-  const texts = useWords().learn;
-  const state = useStepState(place);
-  const lesson = useLesson(place)?.lesson;
-  const located = useMemo(
-    () => (lesson && !isRefusal(lesson) ? stepsOf(lesson)[place.step - 1] : undefined),
-    [lesson, place.step],
-  );
-  useSceneSetup(located, place);
-  const challenge = located?.step.challenge;
-  return (
-    <aside className="task">
-      {!place.isFree && challenge && !challenge.puzzle && (
-        <Status {...{ located, place, state, challenge }} />
-      )}
-      <button type="button" className="soft" onClick={() => void backToLesson(place)}>
-        <span aria-hidden="true">‹ </span>
-        {texts.backTo[located?.isTour ? 'tour' : challenge?.puzzle ? 'puzzle' : 'lesson']}
-      </button>
     </aside>
   );
 }
 
-export function Task() {
+function useStep() {
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  return place && <Shown place={place} />;
+  const lesson = useLesson(place)?.lesson;
+  const steps = useMemo(() => (lesson && !isRefusal(lesson) ? stepsOf(lesson) : []), [lesson]);
+  const located = place && steps[place.step - 1];
+  return place && located ? { place, located } : null;
+}
+
+function Shown({ place, located }: Omit<StepProps, 'state'>) {
+  const state = useStepState(place);
+  useSceneSetup(located, place);
+  const { challenge } = located.step;
+  return (
+    !place.isFree && challenge && !challenge.puzzle && <Status {...{ located, place, state, challenge }} />
+  );
+}
+
+export function Task() {
+  const step = useStep();
+  return step && <Shown {...step} />;
+}
+
+export function BackToLesson() {
+  const [texts, step] = [useWords().learn, useStep()];
+  if (!step) return null;
+  const { place, located } = step;
+  return (
+    <button type="button" className="soft" onClick={() => void backToLesson(place)}>
+      <span aria-hidden="true">‹ </span>
+      {texts.backTo[located.isTour ? 'tour' : located.step.challenge?.puzzle ? 'puzzle' : 'lesson']}
+    </button>
+  );
 }

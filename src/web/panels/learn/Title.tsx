@@ -4,6 +4,7 @@ import type { RefObject } from 'react';
 import { plainText } from '../../../lessons/markdown';
 import { useStore } from '../../store';
 import { useHeadline } from '../story/Sentence';
+import { hasActed } from '../time/acted';
 import type { StepProps } from './lessons';
 import { isWanted } from './moves';
 import { useSteady } from './useSteady';
@@ -28,9 +29,9 @@ function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
   }, [heading, text]);
 }
 
-export function Title({ located, place }: StepProps) {
+export function Title({ located, place, state }: StepProps) {
   const said = useHeadline(false);
-  const isPlaying = useStore(({ playing }) => playing);
+  const isPlaying = useStore(hasActed) || state.phase === 'playing';
   const text = useSteady(
     (!located.step.challenge?.puzzle && said?.headline) || plainText(located.title),
     isPlaying,

@@ -61,6 +61,7 @@ export interface LocatedStep {
   readonly step: Step;
   /** That of its part, or else of the lesson. */
   readonly title: string;
+  readonly isLast: boolean;
   readonly isTour?: true;
 }
 
@@ -94,6 +95,7 @@ export const stepsOf = ({ parts, title, isTour }: Lesson): readonly LocatedStep[
       index,
       step,
       title: part.title ?? title,
+      isLast: step === parts.at(-1)?.steps.at(-1),
       ...(isTour && { isTour }),
     })),
   );

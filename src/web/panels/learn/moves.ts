@@ -73,18 +73,11 @@ export async function goTo(place: LessonPlace): Promise<void> {
     phase: 'asked',
     isDiagnosing: false,
     isReplay: false,
+    tab: stepStateAt(place).tab === 'solution' ? 'solution' : 'task',
     ...(hasMoves && { moves: [], isReached: false }),
   });
   controls.select(null);
   controls.replaceTimeline(opening);
-}
-
-/** To the beginning of this step, or from there to the step before. */
-export function goBack(place: LessonPlace): void {
-  const { phase, moves, isDiagnosing } = stepStateAt(place);
-  if (phase === 'asked' && isDiagnosing) updateStepState(place, { isDiagnosing: false });
-  else if (phase !== 'asked' || moves.length > 0) void goTo(place);
-  else if (place.step > 1) void goTo({ ...place, step: place.step - 1 });
 }
 
 /** Has the scene answer: plays to the instant where the step ends. */
@@ -127,7 +120,7 @@ export const isOnPage = ({ id, step }: LessonPlace): boolean =>
 /** The wait for an answer of the scene, and the moment at which that is complete. */
 const waiting: { stop?: () => void; end?: Moment } = {};
 
-function stopWaiting(): void {
+export function stopWaiting(): void {
   waiting.stop?.();
   delete waiting.stop;
   delete waiting.end;
@@ -207,13 +200,16 @@ export function toPlayground(located: LocatedStep, place: LessonPlace): void {
   else tryFreely(place);
 }
 
-/** To the state in which the step was left. What was playing then begins again. */
 export async function backToLesson(place: LessonPlace): Promise<void> {
   controls.showView(null);
   controls.seeAs(null);
   controls.select(null);
-  if (!place.isFree) return controls.goHome();
-  const here = { ...place, isFree: false };
+  return place.isFree ? resume(place) : controls.goHome();
+}
+
+/** To the state in which a step was left. What was playing then begins again. */
+export async function resume(place: LessonPlace): Promise<void> {
+  const here = withStored({ ...place, isFree: false });
   const [located, state] = [await stepAt(here), stepStateAt(here)];
   const isPlaying = state.phase === 'playing';
   const moves = isPlaying ? state.moves.slice(0, state.isReplay ? 0 : -1) : state.moves;

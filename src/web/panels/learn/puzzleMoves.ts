@@ -4,7 +4,7 @@ import { isMistake } from '../../../runs/transcript';
 import { controls, front } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { LocatedStep } from './lessons';
-import { done, goTo, isOnPage, toEnd, watch } from './moves';
+import { done, goTo, isOnPage, stopWaiting, toEnd, watch } from './moves';
 import { lastMoveOf } from './playing';
 import { stepStateAt, updateStepState } from './stepState';
 import type { StepState } from './stepState';
@@ -81,7 +81,8 @@ export function watchLastMove(located: LocatedStep, place: LessonPlace): Promise
 export async function undoMove(located: LocatedStep, place: LessonPlace): Promise<void> {
   const moves = stepStateAt(place).moves.slice(0, -1);
   if (moves.length === 0) return goTo(place);
-  updateStepState(place, { moves });
+  stopWaiting();
+  updateStepState(place, { moves, phase: 'asked', isReached: false });
   const range = await lastMoveOf(located, moves);
   if (!isMistake(range) && isOnPage(place)) controls.replaceTimeline({ ...range.end, lesson: place });
 }

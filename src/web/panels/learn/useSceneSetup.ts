@@ -34,7 +34,7 @@ function sceneOf(
   const title = plainText(located.title);
   if (located.isTour) return fixed((phase === 'answered' ? outcome : null) ?? headline ?? title);
   if (challenge?.puzzle) return fixed(moves.length === 0 ? headline : null);
-  if (isReached) return noStep;
+  if (isReached) return hidesStory(located) ? noStep : fixed(title);
   if (hidesStory(located)) return { ...fixed(headline ?? title), isStoryHidden: true };
   if (phase === 'asked' || !does || challenge) {
     const own = headline ?? (located.index === 0 ? title : null);

@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 const SETTLE_MS = 250;
 const STAY_MS = 1000;
 
-/** `first` is shown until then. A run that stands still has its exact headline. */
+/** `first` is shown until then. Before and after the play, the text is shown at once. */
 export function useSteady(text: string, isPlaying: boolean, first = text): string {
   const [shown, setShown] = useState(first);
   const [read, setRead] = useState<string | null>(null);

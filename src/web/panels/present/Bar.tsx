@@ -1,5 +1,5 @@
 // The two rows below a slide's picture: counters or the key field, then the buttons on both sides of the track.
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { beside, controls, homeOf, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
@@ -14,7 +14,7 @@ import { KeyField } from '../key/KeyField';
 import { Counters } from '../story/Counters';
 import { NextButton } from './NextButton';
 
-const Task = part(() => import('../learn').then((parts) => parts.Task), null);
+const BackToLesson = part(() => import('../learn').then((parts) => parts.BackToLesson), null);
 
 function Totals() {
   const comparing = useStore((state) => state.comparing);
@@ -38,7 +38,7 @@ function OtherRuns() {
   const { presentBar } = useWords().labels.page;
   const { open } = useDialogs();
   const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
-  if (isOfLesson) return <Task />;
+  if (isOfLesson) return <BackToLesson />;
   return (
     <>
       <button type="button" className="quiet" aria-haspopup="dialog" onClick={() => open('worlds')}>
@@ -58,11 +58,26 @@ function addServer(): void {
 
 const focusField = (row: HTMLElement | null): void => row?.querySelector('input')?.focus();
 
+/** Whether the key field is open. Another scenario begins without it, and without its key. */
+function useKeyField() {
+  const [isTyping, setTyping] = useState(false);
+  useEffect(
+    () =>
+      useStore.subscribe(({ opened }, before) => {
+        if (!before.opened || opened?.world.config === before.opened.world.config) return;
+        setTyping(false);
+        controls.followKey(null);
+      }),
+    [],
+  );
+  return [isTyping, setTyping] as const;
+}
+
 export function Bar() {
   const { labels, gestures } = useWords();
   const isOver = useIsOver();
   const mayAct = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict && !isOver);
-  const [isTyping, setTyping] = useState(false);
+  const [isTyping, setTyping] = useKeyField();
   const keyButton = useRef<HTMLButtonElement>(null);
   const closeField = ({ key }: KeyboardEvent): void => {
     if (key !== 'Escape') return;
@@ -97,7 +112,13 @@ export function Bar() {
         )}
       </div>
       {isTyping && mayAct ? (
-        <div ref={focusField} className="present-key" role="presentation" onKeyDown={closeField}>
+        <div
+          ref={focusField}
+          className="present-key"
+          role="presentation"
+          onKeyDown={closeField}
+          onSubmit={controls.play}
+        >
           <KeyField layout={null} />
         </div>
       ) : (

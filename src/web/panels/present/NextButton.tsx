@@ -1,5 +1,5 @@
 // The large button of a slide, which a clicker presses with Page Down. It takes the suggested action, or skips to what comes first.
-import { useLayoutEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import { isGrave } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
 import { controls, useStore } from '../../store';
@@ -11,7 +11,7 @@ import { toEvent } from '../time/moves';
 import { useNextOffer } from './useNextOffer';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
-function useClicker(forward: () => void): void {
+function useClicker(forward: () => void, back: () => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { key, ctrlKey, metaKey, altKey, defaultPrevented, repeat } = event;
@@ -19,7 +19,7 @@ function useClicker(forward: () => void): void {
       if (defaultPrevented || document.querySelector('dialog[open]')) return;
       event.preventDefault();
       event.stopPropagation();
-      if (key === 'PageUp') toEvent(true);
+      if (key === 'PageUp') back();
       else if (!repeat) forward();
     };
     document.addEventListener('keydown', onKey, { capture: true });
@@ -34,16 +34,29 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const offer = mayAct ? suggested : null;
   // A second press may come before the run has reported the first.
   const pressedAt = useRef<State['branches'] | null>(null);
+  // A skip stops at each turning point. After the last one the run plays on, so that clients are seen to be served again.
+  const hasSkipped = useRef(false);
+  const isAtEnd = offer !== null;
+  useEffect(() => {
+    if (!isAtEnd) return;
+    if (hasSkipped.current) controls.play();
+    hasSkipped.current = false;
+  }, [isAtEnd]);
+  function back(): void {
+    hasSkipped.current = false;
+    toEvent(true);
+  }
   function press(): void {
     const { branches } = useStore.getState();
     const isDue = offer !== null && branches !== pressedAt.current;
     pressedAt.current = isDue ? branches : null;
+    hasSkipped.current = !isDue;
     controls.select(null);
     takeStep(isDue ? offer.actions : []);
     if (isDue) controls.play();
     else controls.skip();
   }
-  useClicker(press);
+  useClicker(press, back);
   return (
     <button
       type="button"

@@ -106,7 +106,6 @@ function Judged() {
           isWrong={own.wrong !== null}
         />
       </Part>
-      <GiveLesson own={own} />
       <p role="status" ref={isAdded && rows.length > 0 && rows.length === count ? toTop : undefined}>
         {hasFailed
           ? handed.failed
@@ -115,6 +114,7 @@ function Judged() {
             : text.trim() !== '' && handed.none}
       </p>
       {rows.length > 0 && <Results rows={rows} list={list} roster={roster} own={own.lessons} />}
+      <GiveLesson own={own} />
     </div>
   );
 }

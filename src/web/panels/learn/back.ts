@@ -1,0 +1,15 @@
+// Back in a lesson: it takes back the last press, as on a slide.
+import type { StepProps } from './lessons';
+import { goTo, resume, stepAt } from './moves';
+import { undoMove } from './puzzleMoves';
+import { updateStepState } from './stepState';
+
+export async function goBack({ located, place, state }: StepProps): Promise<void> {
+  if (state.moves.length > 0 && !state.isReplay) return undoMove(located, place);
+  if (state.phase !== 'asked') return goTo(place);
+  if (state.isDiagnosing) return updateStepState(place, { isDiagnosing: false });
+  const before = { ...place, step: place.step - 1 };
+  const step = (await stepAt(before))?.step;
+  // The end of a tour's event would lead straight back here.
+  if (step) await (located.isTour && step.because.length === 0 ? goTo : resume)(before);
+}
