@@ -138,7 +138,7 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   await openTool(page, 'Writes');
   await choose('Kill n1');
   await expect(page.getByText('You did it.')).toBeVisible(); // also beside a tool
-  await button(page, 'Back to the lesson').click();
+  await page.goBack();
   await expect(mainButton(page)).toHaveText('Lessons');
   await choose('Bring n1 back');
   await expect(page.getByText('You reached the goal earlier')).toBeVisible();

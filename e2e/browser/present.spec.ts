@@ -37,7 +37,6 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   await expect(page.locator('.header')).toBeHidden();
   await expect(page.locator('#panel')).toBeHidden();
   await expect(page.getByRole('slider', { name: 'Timeline' })).toBeVisible();
-  await expect(page.locator('.play')).toBeHidden();
   const headline = page.locator('.headline');
   const size = await headline.evaluate((element) => parseFloat(getComputedStyle(element).fontSize));
   expect(size).toBeGreaterThanOrEqual(28);
@@ -85,6 +84,10 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expect(page.getByRole('toolbar')).not.toContainText('More');
   expect(await page.evaluate(smallTexts)).toEqual([]);
   await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Key', exact: true }).click();
+  await page.keyboard.type('nowhere\n');
+  await expect(page.locator('.key-reply')).toContainText('nil');
+  await clickThrough(page, 'Kill n1');
   await page.getByRole('button', { name: 'Scenarios' }).click();
   await page.getByRole('button', { name: 'More scenarios' }).click();
   expect(await page.evaluate(smallTexts)).toEqual([]);

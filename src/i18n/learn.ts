@@ -12,6 +12,7 @@ export interface PuzzleTexts {
   readonly noneAt: (server: string) => string;
   readonly next: string;
   readonly noMoves: string;
+  readonly redo: string;
   readonly undo: string;
   readonly solved: (moves: number) => string;
   readonly shorter: (fewest: number) => string;

@@ -29,6 +29,7 @@ export const learn: LearnTexts = {
     noneAt: (server) => `${server} has no move now.`,
     next: 'Next puzzle',
     noMoves: 'No moves are left.',
+    redo: 'Redo the move',
     undo: 'Undo',
     solved: (n) => `Solved in ${moves(n)}!`,
     shorter: (n) => `It can be done in ${n}.`,

@@ -26,6 +26,7 @@ export const learn: LearnTexts = {
     noneAt: (server) => `지금은 ${server}에 둘 수 있는 수가 없습니다.`,
     next: '다음 퍼즐',
     noMoves: '더 둘 수 없습니다.',
+    redo: '무른 수 다시 두기',
     undo: '한 수 무르기',
     solved: (moves) => `${moves}수 만에 성공!`,
     shorter: (fewest) => `${fewest}수로도 풀 수 있습니다.`,

@@ -17,7 +17,7 @@ import { check, done, firstOf, goTo, leave, playSolution, run, showSolution, toE
 import { Playback } from './Playback';
 import { leadsOn, pressesOf } from './presses';
 import type { Press, PressContext } from './presses';
-import { playBest, undoMove } from './puzzleMoves';
+import { makeMove, playBest, undoMove } from './puzzleMoves';
 import { updateStepState } from './stepState';
 import { useClicker } from './useClicker';
 import { firstAnswer, work } from './work';
@@ -52,6 +52,7 @@ function useButtons({ located, place, state }: StepProps): Buttons {
     playSolution: [learn.playSolution, () => playSolution(place)],
     playBest: [learn.showOneWay, () => playBest(located, place)],
     undo: [learn.puzzle.undo, () => undoMove(located, place)],
+    redo: [learn.puzzle.redo, () => makeMove(located, place, state.undone[0] ?? 0)],
     restart: [learn.startAgain, restart],
     yourTurn: [learn.puzzle.yourTurn, restart],
     tryFewer: [learn.puzzle.tryFewer, restart],

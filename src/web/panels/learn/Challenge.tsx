@@ -13,6 +13,7 @@ import type { StepProps } from './lessons';
 import { Pane } from './Pane';
 import type { WrapCode } from './Prose';
 import { Solution } from './Solution';
+import { stepStateAt } from './stepState';
 import { StepTerminal } from './StepTerminal';
 import { useGoal } from './useGoal';
 
@@ -42,6 +43,14 @@ function useInsert() {
   return { input, wrap };
 }
 
+/** The server that the student has just examined in a case, or the one that the whole goal is about. */
+function firstTargetOf({ goal }: Wanted, { place }: StepProps): string | undefined {
+  const [subject, other] = new Set(
+    goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
+  );
+  return stepStateAt({ ...place, step: place.step - 1 }).server ?? (other ? undefined : subject);
+}
+
 export function Challenge({ challenge, ...props }: StepProps & { readonly challenge: Wanted }) {
   const { located, place, state } = props;
   const { part, step } = located;
@@ -53,9 +62,6 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
       ),
     }),
     [part, challenge],
-  );
-  const [subject, other] = new Set(
-    challenge.goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
   );
   const { input, wrap } = useInsert();
   const status = useGoal(props, challenge);
@@ -86,7 +92,7 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
       <StepTerminal
         chips={state.tab === 'solution' ? undefined : step.chips}
         follows={follows}
-        subject={other ? undefined : subject}
+        subject={firstTargetOf(challenge, props)}
         input={input}
       />
     </>

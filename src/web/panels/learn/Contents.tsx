@@ -58,6 +58,7 @@ const focus = (element: HTMLElement | null): void => element?.focus();
 function Head() {
   const { learn, labels } = useWords();
   const dialogs = useDialogs();
+  const isPresenting = useStore(({ presenting }) => presenting);
   const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
   return (
     <header className="lesson-head">
@@ -72,6 +73,9 @@ function Head() {
       <h1 ref={focus} tabIndex={-1}>
         {learn.lessons}
       </h1>
+      <button type="button" className="quiet present-door" onClick={() => controls.present(!isPresenting)}>
+        {isPresenting ? labels.page.endPresent : labels.page.present}
+      </button>
       <button type="button" className="quiet" onClick={() => dialogs.open('class')}>
         {learn.forTeachers}
       </button>

@@ -33,7 +33,8 @@ function usePageKeys(): boolean {
   useEffect(() => {
     const presses: Readonly<Record<string, () => void>> = {
       p: () => controls.present(!isPresenting),
-      Escape: () => controls.present(false),
+      Escape: () =>
+        panelOf(useStore.getState().settings) === 'learn' ? controls.goHome() : controls.present(false),
       b: () => setBlank((before) => !before),
       f: toggleFullScreen,
       '?': () => dialogs.open('keys'),

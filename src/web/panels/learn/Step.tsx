@@ -7,6 +7,7 @@ import { check, run } from './moves';
 import { Pane } from './Pane';
 import { Line, Prose } from './Prose';
 import { Question } from './Question';
+import { updateStepState } from './stepState';
 import { StepTerminal } from './StepTerminal';
 import { useFirstAct, useRange } from './useLesson';
 
@@ -67,9 +68,15 @@ function Answer(props: StepProps) {
 }
 
 /** The student looks for the cause. The terminal keeps its server while the question has its place. */
-function Investigation({ located, state }: StepProps) {
+function Investigation({ located, place, state }: StepProps) {
   useFirstAct();
-  return <StepTerminal chips={located.step.chips} isHidden={state.isDiagnosing} />;
+  return (
+    <StepTerminal
+      chips={located.step.chips}
+      isHidden={state.isDiagnosing}
+      onSend={(server) => updateStepState(place, { server })}
+    />
+  );
 }
 
 export function Step(props: StepProps) {

@@ -81,23 +81,18 @@ function Skip() {
 interface Props {
   /** Commands go to the server of their key, until the student chooses one. */
   readonly follows?: boolean;
-  /** The server that a whole goal is about. It gets the commands at first. */
+  /** The server that gets the commands at first. */
   readonly subject?: string | undefined;
   /** It only shows what the lesson types. */
   readonly isReadOnly?: boolean;
   readonly isHidden?: boolean;
+  readonly onSend?: (server: string) => void;
   readonly chips?: readonly string[] | undefined;
   readonly input?: RefObject<Input | null>;
 }
 
-export function StepTerminal({
-  follows = false,
-  subject,
-  isReadOnly = false,
-  isHidden = false,
-  chips,
-  input: given,
-}: Props) {
+export function StepTerminal(props: Props) {
+  const { follows = false, subject, isReadOnly = false, isHidden, chips, input: given, onSend } = props;
   const own = useRef<Input>(null);
   const input = given ?? own;
   const { labels, learn, terminal } = useWords();
@@ -120,6 +115,7 @@ export function StepTerminal({
     if (screen.prompt === null && isInVain) interrupt(); // a machine without power never refuses the connection
     asked.current = to?.name;
     target.choose(chosen);
+    onSend?.(chosen);
     const line = to ? `${openingLine(to, chosen === ANY)} ${text.trim()}` : text;
     controls.type(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };

@@ -5,7 +5,10 @@ import { undoMove } from './puzzleMoves';
 import { updateStepState } from './stepState';
 
 export async function goBack({ located, place, state }: StepProps): Promise<void> {
-  if (state.moves.length > 0 && !state.isReplay) return undoMove(located, place);
+  if (state.moves.length > 0 && !state.isReplay) {
+    await undoMove(located, place);
+    return updateStepState(place, { undone: [...state.moves.slice(-1), ...state.undone] });
+  }
   if (state.phase !== 'asked') return goTo(place);
   if (state.isDiagnosing) return updateStepState(place, { isDiagnosing: false });
   const before = { ...place, step: place.step - 1 };

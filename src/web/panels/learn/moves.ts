@@ -73,6 +73,7 @@ export async function goTo(place: LessonPlace): Promise<void> {
     phase: 'asked',
     isDiagnosing: false,
     isReplay: false,
+    undone: [],
     tab: stepStateAt(place).tab === 'solution' ? 'solution' : 'task',
     ...(hasMoves && { moves: [], isReached: false }),
   });
@@ -190,12 +191,28 @@ function tryFreely(place: LessonPlace): void {
   controls.play(); // else nothing would follow from what the student does
 }
 
+/** The playground has the address of the step, and an entry of its own, so that the browser's Back leads to the step as it was. */
+function addHistoryEntry(): void {
+  const { href } = location;
+  const onBack = (): void => {
+    const place = placeNow();
+    if (place && location.href === href) void backToLesson(place);
+  };
+  try {
+    if (!history.state?.isPlayground) history.pushState({ isPlayground: true }, '');
+    addEventListener('popstate', onBack, { once: true });
+  } catch {
+    // A sandbox may forbid it.
+  }
+}
+
 /** Opens the same run in the playground. A task goes on there, and a case stays unexplained. */
 export function toPlayground(located: LocatedStep, place: LessonPlace): void {
   const { challenge } = located.step;
   const goesOn =
     (challenge ? !challenge.puzzle : hidesStory(located)) && stepStateAt(place).phase === 'asked';
   wanted.place = place;
+  addHistoryEntry();
   if (goesOn && !useStore.getState().presenting) controls.show(hidesStory(located) ? 'terminal' : 'story');
   else tryFreely(place);
 }

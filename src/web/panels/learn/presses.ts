@@ -17,6 +17,7 @@ export type Press =
   | 'playSolution'
   | 'playBest'
   | 'undo'
+  | 'redo'
   | 'restart'
   | 'yourTurn'
   | 'tryFewer'
@@ -58,6 +59,7 @@ function inPuzzle(context: PressContext, { hints }: Challenge, { best }: Puzzle)
   }
   if (state.phase === 'answered') return ['yourTurn'];
   if (state.moves.length >= MOST_MOVES) return ['restart', 'undo'];
+  if (state.undone.length > 0 && isPresenting) return ['redo'];
   const help = state.hints < hints.length ? 'hint' : 'playBest';
   return state.moves.length > 0 ? [help, 'undo'] : [help];
 }

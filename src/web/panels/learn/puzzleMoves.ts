@@ -47,7 +47,8 @@ const playOwn = (located: LocatedStep, place: LessonPlace, moves: readonly numbe
 
 /** While the move before it still plays, that is skipped to its end: it may be the winning one. */
 export async function makeMove(located: LocatedStep, place: LessonPlace, move: number): Promise<void> {
-  const { phase, moves } = stepStateAt(place);
+  const { phase, moves, undone } = stepStateAt(place);
+  updateStepState(place, { undone: move === undone[0] ? undone.slice(1) : [] });
   if (phase !== 'playing') return playOwn(located, place, [...moves, move]);
   if (move === moves.at(-1)) return; // a double tap
   updateStepState(place, { queued: move });
@@ -82,7 +83,7 @@ export async function undoMove(located: LocatedStep, place: LessonPlace): Promis
   const moves = stepStateAt(place).moves.slice(0, -1);
   if (moves.length === 0) return goTo(place);
   stopWaiting();
-  updateStepState(place, { moves, phase: 'asked', isReached: false });
+  updateStepState(place, { moves, phase: 'asked', isReached: false, undone: [] });
   const range = await lastMoveOf(located, moves);
   if (!isMistake(range) && isOnPage(place)) controls.replaceTimeline({ ...range.end, lesson: place });
 }

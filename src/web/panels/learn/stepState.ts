@@ -30,6 +30,10 @@ export interface StepState {
   readonly dare: readonly number[] | null;
   /** The moves are not the player's own. */
   readonly isReplay: boolean;
+  /** Moves that Back has taken back, the next one first. */
+  readonly undone: readonly number[];
+  /** In a case: the server that got the student's last command. */
+  readonly server?: string;
 }
 
 const fresh: StepState = {
@@ -47,6 +51,7 @@ const fresh: StepState = {
   queued: null,
   dare: null,
   isReplay: false,
+  undone: [],
 };
 
 const KEY = 'hashslot.predictions';

@@ -38,5 +38,7 @@ export function useNextOffer(): Offer | null {
   if (phase === 'ahead' || !coming) return null;
   const first = keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   if (first || phase === 'waiting' || !isAtRest(coming)) return first;
-  return withKeyKill(nextOffers(context, preset), view, context, notes)[0] ?? null;
+  const [next] = withKeyKill(nextOffers(context, preset), view, context, notes);
+  // A command alone, such as the read of a key, begins no story. So the first action is still to come.
+  return next ?? promptIn(context, { notes: notes.filter(({ type }) => type !== 'command'), preset });
 }
