@@ -1,6 +1,8 @@
 // The text of a task, its hints and its solution. They share one place, so that asking for help pushes no tool out of sight.
 import type { ReactNode } from 'react';
+import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
+import { hasActed } from '../time/acted';
 import type { StepProps } from './lessons';
 import { Pane } from './Pane';
 import { Prose } from './Prose';
@@ -19,10 +21,11 @@ interface Props extends StepProps {
 
 export function Brief({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
   const { tabs: names } = useWords().learn;
+  const hasBegun = useStore(hasActed);
   const given = located.step.challenge?.hints.slice(0, hints) ?? [];
   const tabs: StepState['tab'][] = ['task', ...given.keys(), ...(solution ? ['solution' as const] : [])];
   return (
-    <div className="brief" data-tab={tab} aria-live="polite">
+    <div className="brief" data-tab={tab} data-begun={hasBegun} aria-live="polite">
       {tabs.length > 1 && (
         <div className="brief-tabs">
           {tabs.map((each) => (

@@ -44,7 +44,7 @@ function useInsert() {
 }
 
 /** The server that the student has just examined in a case, or the one that the whole goal is about. */
-function firstTargetOf({ goal }: Wanted, { place }: StepProps): string | undefined {
+function firstTargetOf({ goal }: Wanted, place: StepProps['place']): string | undefined {
   const [subject, other] = new Set(
     goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
   );
@@ -53,6 +53,7 @@ function firstTargetOf({ goal }: Wanted, { place }: StepProps): string | undefin
 
 export function Challenge({ challenge, ...props }: StepProps & { readonly challenge: Wanted }) {
   const { located, place, state } = props;
+  const subject = firstTargetOf(challenge, place);
   const { part, step } = located;
   const { buttons, follows } = useMemo(
     () => ({
@@ -92,7 +93,7 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
       <StepTerminal
         chips={state.tab === 'solution' ? undefined : step.chips}
         follows={follows}
-        subject={firstTargetOf(challenge, props)}
+        subject={subject}
         input={input}
       />
     </>

@@ -97,7 +97,7 @@ export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNo
         <div className="lesson-side">
           <div className="lesson-body" aria-live={lesson.isTour && 'polite'}>
             <Mistakes lesson={lesson} place={place} />
-            {!lesson.isTour && <Student place={place} />}
+            {!lesson.isTour && <Student place={place} isTask={located.step.challenge !== null} />}
             {isAdmitted && <Body key={`${place.id} ${place.step}`} {...step} />}
           </div>
           {isAdmitted && <Actions {...step} />}

@@ -170,7 +170,7 @@ export function useIsAdmitted(place: LessonPlace): boolean {
 }
 
 /** Asks for the number. It is named on the first step, and a student who chooses again hears that her first answer counts. */
-export function Student({ place }: Props) {
+export function Student({ place, isTask }: Props & { readonly isTask: boolean }) {
   const texts = useWords().classTexts.student;
   const [other, isAdmitted] = [useOtherNumber(place), useIsAdmitted(place)];
   const isPresenting = useStore(({ presenting }) => presenting);
@@ -191,7 +191,7 @@ export function Student({ place }: Props) {
     return null;
   return (
     <p className="student-line" role="status">
-      {place.step === 1 && texts.is(place.seed)} {texts.firstCounts}
+      {place.step === 1 && texts.is(place.seed)} {!isTask && texts.firstCounts}
     </p>
   );
 }
