@@ -1,5 +1,5 @@
 // Every lesson and case is done to its end, on a phone by touch and on a laptop by keyboard, from what the screen says.
-// Before a merge, each way does one lesson.
+// Before a merge, the keyboard does one lesson, and `npm run screens` walks others.
 import type { Page } from '@playwright/test';
 import { lessonNames } from '../../src/lessons/order';
 import { chooseInMenu, expect, openPage, seriousViolations, test } from './fixtures';
@@ -12,7 +12,7 @@ const laptop = { viewport: { width: 1366, height: 768 } };
 const speedOf = (name: string): number => (name === 'gossip' ? 10 : 100);
 
 for (const [way, device, press, query, praise, sample] of [
-  ['by touch', phone, byTouch, 'lang=en', 'You did it.', 'sentinels'],
+  ['by touch', phone, byTouch, 'lang=en', 'You did it.', null],
   ['by keyboard', laptop, byKeyboard, 'lang=ko&seed=12', '목표를 달성했습니다.', 'failover'],
 ] as const)
   test.describe(way, () => {
@@ -61,7 +61,7 @@ test.describe('on a phone', () => {
     const lines = ['SET lock:job Ada', 'GET lock:export', 'GET lock:job', 'DEL lock:export'];
     for (const [at, line] of lines.entries()) {
       await send(page, 'n4', line);
-      await expect(page.getByText(/^(?:"\w+"|OK|\(integer\) 1)$/)).toHaveCount(at + 1);
+      await expect(page.getByRole('log').getByText(/^(?:"\w+"|OK|\(integer\) 1)$/)).toHaveCount(at + 1);
       await expect(page.getByRole('alert')).toBeInViewport({ ratio: 1 });
       await expect(page.getByLabel('Line for Terminal')).toBeInViewport({ ratio: 1 });
     }

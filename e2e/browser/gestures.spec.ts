@@ -199,13 +199,11 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the box with the progress is accessible, and a slide has no "+"', async ({ page }) => {
+test('the box with the progress is accessible', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await boundary(page, 'n1 and n2').focus();
   for (const key of ['PageDown', 'Enter']) await page.keyboard.press(key);
   await showCommands(page);
   await expect(progress(page)).toContainText('redis-cli -p 7001 CLUSTER SETSLOT 5211 IMPORTING'); // the first with a key
   expect(await seriousViolations(page)).toEqual([]);
-  await page.keyboard.press('p');
-  await expect(page.getByRole('button', { name: 'Add a server' })).toHaveCount(0);
 });

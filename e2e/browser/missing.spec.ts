@@ -142,7 +142,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await open(
       page.locator('.lessons'),
       () => button(page, 'Learn').click(),
-      () => click(page),
+      () => page.mouse.click(2, 2),
     );
     complaints.splice(0);
   });

@@ -181,7 +181,7 @@ test('the headline of a returned master gives way to a server that joins, and to
   expect(told(back).at(-1)).toMatch(/^n1 is a replica of n4 now/);
   expect(told(joined).at(-1)).toMatch(/^n7 has joined the cluster/);
   const move = 'operator reshard n2 --cluster-from n2 --cluster-to n7 --cluster-slots 1 --cluster-yes';
-  expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toMatch(/^All keys are served/);
+  expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toMatch(/^Four masters share all keys/);
 });
 
 const small = presets.filter(

@@ -35,7 +35,6 @@ function useInsert() {
         onClick={() => input.current?.fill(line)}
       >
         {code}
-        <span aria-hidden="true">{'\u00A0↓'}</span>
       </button>
     ) : (
       code
