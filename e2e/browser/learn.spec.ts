@@ -77,6 +77,8 @@ test('the list leads to a lesson and shows how far one got; Back leads to each s
   await atStep(page, 1);
   await button(page, 'All lessons').click();
   await expect(entry).toContainText(/1 of \d done/);
+  await page.goBack();
+  await atStep(page, 1);
 });
 
 test('by keyboard alone a student predicts, sees what happens, and reads on where the step changes @quick', async ({

@@ -194,6 +194,7 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
 
   await button(page, 'Learn').click();
   await page.getByText('one lock, two holders').click();
+  await expect(page).toHaveURL(/lesson=lock/);
   await expect(mark(page)).toHaveCount(0);
   await expect(notSent).toHaveCount(0);
   await page.goBack();

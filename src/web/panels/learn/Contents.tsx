@@ -1,4 +1,5 @@
 // The list of lessons as a page: the next one first, then all in their groups, with their minutes and how far one has got.
+import { useEffect } from 'react';
 import type { MouseEvent, ReactNode } from 'react';
 import { builtInLessons, versionsOf } from '../../../lessons/known';
 import type { Lesson } from '../../../lessons/lesson';
@@ -10,6 +11,7 @@ import { parseQuery } from '../../../runs/share/query';
 import { controls, homeOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
+import { beginDetour } from './detour';
 import { firstOf, goTo, leave, placeNow } from './moves';
 import { useProgress } from './progress';
 import { useClicker } from './useClicker';
@@ -104,6 +106,7 @@ export function Contents() {
   // The first open one, from the lesson that was left or the last one that was begun.
   const from = all.findLastIndex(({ name, steps }) => (asked ? name === asked : steps.includes(true)));
   const next = [...all.slice(Math.max(0, from)), ...all].find(({ steps }) => steps.includes(false));
+  useEffect(() => beginDetour(controls.goHome), []);
   useClicker(isPresenting ? { on: () => next && open(next), back: controls.goHome } : null);
   return (
     <main className="lesson-list">

@@ -11,12 +11,19 @@ interface Props extends StepProps {
   readonly onSubmit: () => void;
 }
 
+const focus = (element: HTMLElement | null): void => element?.focus();
+
 /** While the step plays, the answers are not `disabled`: with the focus on one, Firefox would pass on no key. */
-export function Question({ question, place, onSubmit, state: { chosen, phase } }: Props) {
+export function Question({ question, place, onSubmit, state: { chosen, phase, isDiagnosing } }: Props) {
   const isOpen = phase === 'asked';
   const choose = (i: number) => isOpen && updateStepState(place, { chosen: i });
   return (
-    <fieldset className="question" aria-disabled={!isOpen}>
+    <fieldset
+      ref={isDiagnosing ? focus : undefined}
+      tabIndex={-1}
+      className="question"
+      aria-disabled={!isOpen}
+    >
       <legend>
         <Line text={question.text} />
       </legend>

@@ -12,6 +12,7 @@ import type { LessonPlace, Opening } from '../../store';
 import { createStore } from 'zustand';
 import { startOf as firstRunOf } from '../../ui/address';
 import { standAt } from '../time/moves';
+import { beginDetour } from './detour';
 import { findLesson, hidesStory, stepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
 import { lastMoveOf, solutionOf, rangeOf } from './playing';
@@ -191,28 +192,13 @@ function tryFreely(place: LessonPlace): void {
   controls.play(); // else nothing would follow from what the student does
 }
 
-/** The playground has the address of the step, and an entry of its own, so that the browser's Back leads to the step as it was. */
-function addHistoryEntry(): void {
-  const { href } = location;
-  const onBack = (): void => {
-    const place = placeNow();
-    if (place && location.href === href) void backToLesson(place);
-  };
-  try {
-    if (!history.state?.isPlayground) history.pushState({ isPlayground: true }, '');
-    addEventListener('popstate', onBack, { once: true });
-  } catch {
-    // A sandbox may forbid it.
-  }
-}
-
 /** Opens the same run in the playground. A task goes on there, and a case stays unexplained. */
 export function toPlayground(located: LocatedStep, place: LessonPlace): void {
   const { challenge } = located.step;
   const goesOn =
     (challenge ? !challenge.puzzle : hidesStory(located)) && stepStateAt(place).phase === 'asked';
   wanted.place = place;
-  addHistoryEntry();
+  beginDetour(() => void backToLesson(placeNow() ?? place));
   if (goesOn && !useStore.getState().presenting) controls.show(hidesStory(located) ? 'terminal' : 'story');
   else tryFreely(place);
 }
