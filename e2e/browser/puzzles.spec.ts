@@ -31,6 +31,9 @@ test.describe('on a phone', () => {
     await expect(page.locator('.lesson-body')).toHaveText(
       'Solved in 3 moves!It can be done in 2.Challenge a friend',
     );
+    await button(page, 'Hand in').tap();
+    await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/goal/]); // nothing about her number
+    await page.keyboard.press('Escape');
     await button(page, 'Challenge a friend').tap();
     const link = await page.getByLabel('Link to your solution').inputValue();
     expect(link).toMatch(/\?lesson=puzzle-stop&moves=2-1-4$/);

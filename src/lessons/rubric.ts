@@ -51,5 +51,8 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
 export const partFor = ({ rotation, parts }: Rubric, part: RubricPart, seed: number): RubricPart =>
   rotation ? rotate(part, rotation, placesFor(seed, parts[0]?.world ?? [])) : part;
 
+/** A part with a puzzle keeps the seed of its world, whatever the student's number. */
+export const hasFixedSeed = ({ steps }: RubricPart): boolean => steps.some(({ moves }) => moves);
+
 export const stepsIn = (rubric: Rubric | undefined): readonly RubricStep[] =>
   rubric?.parts.flatMap(({ steps }) => steps) ?? [];

@@ -16,7 +16,7 @@ import type { Pasted } from './pasted';
 import type { Engine } from './replay';
 import { isGivenOut } from './roster';
 import type { Roster } from './roster';
-import { partFor, rubricOf, stepsIn } from './rubric';
+import { hasFixedSeed, partFor, rubricOf, stepsIn } from './rubric';
 import type { Rubric, RubricPart } from './rubric';
 
 export type WorkVerdict =
@@ -213,7 +213,14 @@ async function judgeRun(
   const { goal, own, remarks } = played;
   const isForeign = remarks.some(({ kind }) => kind === 'otherWorld' || kind === 'otherBeginning');
   if (task.lesson === OWN && task.fingerprint === undefined && isForeign) return { kind: 'otherLesson' };
-  const work = { ...author, lesson: task.lesson, seed: run.seed, at: run.at, own };
+  // Under a fixed seed, the same moves make the same run, so they prove nothing.
+  const work = {
+    ...author,
+    lesson: task.lesson,
+    seed: run.seed,
+    at: run.at,
+    own: hasFixedSeed(part) ? [] : own,
+  };
   const likeness = likenessOf(work, earlier);
   earlier.push(work);
   const chosen = chosenIn(rubric, task);
@@ -233,11 +240,20 @@ async function judgeRun(
     remarks: [
       ...(isUsual(task) ? [] : [{ kind: 'otherTask' } as const]),
       ...remarks,
-      ...notesOf(task, run, stepsIn(rubric).length, goal === 'none' && !chosen.includes(null)),
+      ...notesOf(
+        task,
+        numberOfRun(task, part, run),
+        stepsIn(rubric).length,
+        goal === 'none' && !chosen.includes(null),
+      ),
       ...likeness,
     ],
   };
 }
+
+/** The number under which the task was done. A puzzle's run does not show it. */
+const numberOfRun = ({ number }: Task, part: RubricPart, { seed }: SharedRun): number =>
+  hasFixedSeed(part) ? (number ?? seed) : seed;
 
 /** The run of work that was handed in away from the task is the lesson's own, and is not replayed. */
 async function playTask(
@@ -248,7 +264,7 @@ async function playTask(
 ): Promise<Played> {
   if (task.leftAt === undefined)
     return play(
-      partFor(rubric, part, run.seed),
+      partFor(rubric, part, numberOfRun(task, part, run)),
       typeof task.part === 'string' ? task.part : null,
       run,
       engine,
@@ -257,12 +273,12 @@ async function playTask(
 }
 
 /** What the student's page has noted in the link. */
-function notesOf(task: Task, run: SharedRun, steps: number, isComplete: boolean): readonly Remark[] {
+function notesOf(task: Task, doneAs: number, steps: number, isComplete: boolean): readonly Remark[] {
   const { leftAt, number, formerNumber } = task;
   const notes: readonly (Remark | false)[] = [
     leftAt !== undefined && !isComplete && { kind: 'unfinished', step: leftAt, steps },
     task.hasSeen === true && { kind: 'solutionSeen' },
-    leftAt === undefined && number !== undefined && number !== run.seed && { kind: 'otherSeed' },
+    leftAt === undefined && number !== undefined && number !== doneAs && { kind: 'otherSeed' },
     formerNumber !== undefined && { kind: 'formerNumber', number: formerNumber },
     task.isAnew === true && { kind: 'anew' },
   ];

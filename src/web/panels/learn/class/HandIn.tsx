@@ -22,11 +22,10 @@ import { keepLink } from './keptLinks';
 import { submissionOf } from './submission';
 import type { Submission } from './submission';
 
-function Summary({ submission: { task, run, goal } }: { readonly submission: Submission }) {
+function Summary({ submission: { task, goal, isOtherSeed } }: { readonly submission: Submission }) {
   const { handIn: texts, student } = useWords().classTexts;
   const hasHadNumber = useValue(work, ({ number }) => number !== null);
   const answered = task.said.filter((answer) => answer !== null).length;
-  const isOtherSeed = task.leftAt === undefined && task.number !== undefined && task.number !== run.seed;
   return (
     <ul>
       {task.said.length > 0 && (

@@ -14,6 +14,8 @@ export interface Submission {
   readonly run: Pick<RunNow, 'link' | 'seed'>;
   /** Null in a lesson without a task. */
   readonly goal: 'reached' | 'kept' | 'open' | null;
+  /** The task was done before the student entered her number. A puzzle has its own seed in any case. */
+  readonly isOtherSeed: boolean;
 }
 
 interface Situation {
@@ -58,5 +60,8 @@ export function submissionOf({ lesson, place, work, now, isPlayed }: Situation):
     ...(!solved && !isAttempt && { leftAt: place.step }),
   };
   const goal = solved ? 'kept' : isReached ? 'reached' : 'open';
-  return { task, run: solved?.kept ?? now, goal: allTasks.length > 0 ? goal : null };
+  const run = solved?.kept ?? now;
+  const hasPuzzle = named?.part.steps.some(({ challenge }) => challenge?.puzzle);
+  const isOtherSeed = task.leftAt === undefined && !hasPuzzle && (place.seed ?? run.seed) !== run.seed;
+  return { task, run, isOtherSeed, goal: allTasks.length > 0 ? goal : null };
 }
