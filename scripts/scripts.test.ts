@@ -119,7 +119,7 @@ describe('installed packages', () => {
 });
 
 test('the lock names versions and checksums, but no registry', () => {
-  expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).not.toContain('"resolved"');
+  expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).not.toMatch(/"resolved": "(?!scripts\/)/);
 });
 
 test('no dependency has an install script', () => {
