@@ -74,8 +74,9 @@ test('a transcript waits to be seen, ends with its result on a phone, and stops 
   await next(page, 'play', () => button(page, 'Replay').click());
   await expect(button(page, 'Replay')).toBeVisible();
   await expect(scene(page).locator('.sentence')).toContainText(/new master.*serve again.*were lost/);
-  await expect.poll(() => timeOf(page)).toBeCloseTo(7.1, 0);
+  await expect(player(page)).toHaveJSProperty('ended', true);
   const stop = await timeOf(page);
+  expect(stop).toBeCloseTo(7.1, 0);
   await next(page, 'ended', () => player(page).evaluate((element: Player) => element.replay()));
   expect(await timeOf(page)).toBe(stop);
 });
