@@ -157,7 +157,11 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     meaning:
       'Types a line in a terminal. A new terminal starts with a [shell](../lab.md#the-shell). `$ LINE` and `> LINE` are short for `terminal t1 LINE`.',
     example: [cli],
-    fields: { ...terminal, line: 'what is typed' },
+    fields: {
+      ...terminal,
+      line: 'what is typed',
+      shellRules: 'in a run from an earlier release: the line does what it did under those rules',
+    },
   },
   save: {
     meaning: 'Saves the file that `vi` or `nano` has open in a terminal of the lab, and closes the editor.',

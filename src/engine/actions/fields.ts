@@ -139,9 +139,12 @@ export const actionTable = {
     note: 'command',
     harmless: true,
   },
-  /** A line typed in a terminal (t1). The terminal is created when it is first mentioned, and begins with a shell. */
+  /**
+   * A line typed in a terminal (t1). The terminal is created when it is first mentioned, and begins with a shell.
+   * With shell-rules, the line does what it did in the release with those rules (SPEC T19).
+   */
   type: {
-    takes: { ...terminal, line: { kind: 'line' } },
+    takes: { ...terminal, line: { kind: 'line' }, shellRules: may(count(4, 5)) },
     note: 'typed',
     harmless: true,
   },

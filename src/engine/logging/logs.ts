@@ -13,6 +13,8 @@ export interface LogEntry {
   readonly unixMs: number;
   /** The mark and the message. */
   readonly text: string;
+  /** It tells of an attempt to connect to the master. */
+  readonly isAttempt?: boolean;
 }
 
 export interface Log {

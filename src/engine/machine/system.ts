@@ -22,6 +22,8 @@ export interface Launch {
   readonly cwd: string;
   /** The note of the typed line. */
   readonly cause: NoteNumber;
+  /** T19. Set if that line was typed in an earlier release. */
+  readonly shellRules?: number | undefined;
 }
 
 /** `lines` is what the program has printed so far. */

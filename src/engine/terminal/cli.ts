@@ -62,7 +62,7 @@ export function startCli(call: Call): number | Wait {
   }
   if (started.type === 'cluster') {
     const argv = spelledOut(terminal.nodes.all, started.argv);
-    const input = ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
+    const input = job.shellRules !== 4 && ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
     const answers = linesOf(input ?? '');
     const interactive = input === null || argv[0] === MOVE_SLOTS; // only an action may move slots by hand
     const action = { type: 'operate', argv, ahead: started.ahead, version, answers, interactive };
@@ -122,7 +122,7 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
 /** T15. */
 function addAddressHint(context: Context, body: { readonly type: string; readonly text: string }): void {
   const { errors, output } = context.job.streams;
-  const hint = hintOnAddress(body.text);
+  const hint = context.job.shellRules !== 4 && hintOnAddress(body.text);
   if (hint && (body.type === 'printed' ? errors : output).to === 'screen' && systemOf(context.out))
     say(context, hint);
 }

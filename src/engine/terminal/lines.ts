@@ -49,7 +49,8 @@ export function onLine(terminal: TerminalState, line: string, out: Outbox): void
     return toCli(context, { type: 'action', action, cause: terminal.cause });
   }
   if (pasted) return toSession(context, program, pasted);
-  if (!isShellLine(line) && !(program.implied && looksLikeShell(line)))
+  const isUnknown = terminal.shellRules === 4 && /^[ \t]*yes(?:[ \t|]|$)/.test(line); // T19
+  if (isUnknown || (!isShellLine(line) && !(program.implied && looksLikeShell(line))))
     return toSession(context, program, { to: null, command: line });
   if (program.implied) finish(context, program, 0);
   toShell(terminal, line, out);
@@ -62,7 +63,7 @@ function looksLikeShell(line: string): boolean {
 
 /** T13. A line with redis-cli's prompt, pasted at the shell's: redis-cli starts, and runs it. */
 function openImplied(terminal: TerminalState, pasted: CliLine, out: Outbox): void {
-  const context = { terminal, job: addJob(terminal, terminal.cause), out };
+  const context = { terminal, job: addJob(terminal, terminal), out };
   const to = pasted.to ?? { ip: '127.0.0.1', port: 6379 };
   const options = { to, db: pasted.db, follows: false, resp3: false, login: [], argv: [], repeat: 1 };
   const session = openSession(context, { immutable: true, version: terminal.version, ...options });
@@ -95,7 +96,7 @@ function skipConfig(terminal: TerminalState, line: string, out: Outbox): boolean
 
 /** T11. Adds the line to the command, and starts that when it is complete. */
 function toShell(terminal: TerminalState, typed: string, out: Outbox): void {
-  const { draft } = terminal;
+  const { draft, shellRules } = terminal;
   const whole = typed.replace(/\r$/, '');
   const bare = draft ? null : afterShellPrompt(whole);
   const line = draft?.hadPrompt ? afterSecondPrompt(whole) : (bare ?? whole);
@@ -109,10 +110,10 @@ function toShell(terminal: TerminalState, typed: string, out: Outbox): void {
     return;
   }
   const lines = (draft?.lines ?? 0) + 1;
-  const parsed = lines > limits.lines ? TOO_LONG : parse(text);
+  const parsed = lines > limits.lines ? TOO_LONG : parse(text, shellRules);
   terminal.draft =
     parsed.type === 'incomplete' ? { text, delimiter: parsed.delimiter, lines, hadPrompt, cause } : null;
-  if (parsed.type === 'parsed') enter(addJob(terminal, cause), parsed.node, TERMINAL);
+  if (parsed.type === 'parsed') enter(addJob(terminal, { cause, shellRules }), parsed.node, TERMINAL);
   if (parsed.type !== 'refused') return;
   terminal.scope.status = 2;
   note(out, { type: 'printed', text: parsed.message, causes: [cause] });

@@ -89,6 +89,11 @@ export interface Draft {
   readonly cause: NoteNumber;
 }
 
+export interface TypedLine {
+  readonly line: string;
+  readonly shellRules?: number | undefined;
+}
+
 export interface TerminalState {
   readonly kind: 'terminal';
   /** T16. The world's, which redis-cli and redis-server have. */
@@ -103,7 +108,9 @@ export interface TerminalState {
   /** The latest command was a line of configuration, and the advice on that has been given. */
   inConfig: boolean;
   /** Lines that nothing has read yet. */
-  typed: string[];
+  typed: TypedLine[];
+  /** T19. Those of the latest line that was read. */
+  shellRules?: number | undefined;
   /** The prompt for the next line has been shown. */
   prompted: boolean;
   /** Output that has no line end yet. */

@@ -9,6 +9,7 @@ import type { Mistake } from '../transcript/script';
 import { printServer, readServer } from '../transcript/servers';
 import { parseTimed, printTimed } from '../transcript/timed';
 import { base } from './base';
+import { asTypedUnder } from './oldLines';
 import { isRefusal, limits } from './refusal';
 import type { ShareRefusal } from './refusal';
 import { readView } from './sharedView';
@@ -85,7 +86,10 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
     rules: rules as number,
     config,
     seed: seed as number,
-    timeline: timeline.actions,
+    timeline: timeline.actions.map((timed) => ({
+      ...timed,
+      action: asTypedUnder(rules as number, config, timed.action),
+    })),
     at: at as number,
     hash: typeof hash === 'string' && /^[0-9a-f]{1,64}$/.test(hash) ? hash : null,
     view: readView(input['view']),

@@ -50,7 +50,9 @@ const line: Writing = {
   print(bytes: string) {
     const text = toText(bytes);
     const isPlain =
-      text !== null && /^[^\s"#](?:[^\p{C}]*\S)?$/u.test(text) && !/(?:^|\s)(?:show=|wait=no$)/.test(text);
+      text !== null &&
+      /^[^\s"#](?:[^\p{C}]*\S)?$/u.test(text) &&
+      !/(?:^|\s)(?:show=|shell-rules=|wait=no$)/.test(text);
     return isPlain ? text : `"${quoteText(`${bytes} `).slice(1, -2)}"`;
   },
   expected: 'a line',

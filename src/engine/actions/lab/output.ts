@@ -14,6 +14,7 @@ import type { Instance, Machine } from '../../machine/state';
 import { isReplica } from '../../server';
 import type { ServerProcess } from '../../server';
 import { pathOf } from './disks';
+import { printedUnder } from './oldLogs';
 import { traitsOf } from '../../versions';
 import type { Launch } from '../../machine/system';
 
@@ -50,7 +51,9 @@ export function printLog(run: RunState, machine: Machine, instance: Instance): s
   const entries = entriesAfter(run, instance.index, instance.logged);
   if (entries.length === 0) return [];
   instance.logged = totalLogged(run, instance.index);
-  return print(machine, instance.settings, entries);
+  const role = instance.settings.kind === 'sentinel' ? 'X' : roleOf(run, instance);
+  const now = { role, unixMs: unixMs(run, machine) } as const;
+  return print(machine, instance.settings, printedUnder(instance.launch.shellRules, entries, now));
 }
 
 function print(machine: Machine, settings: Settings, entries: readonly LogEntry[]): string[] {

@@ -27,8 +27,10 @@ Conditions if [ $X -lt 3 ]; then a; else b; fi   ! a   test  case
 const spelled = (text: string, { terminal }: Call): string =>
   text.replaceAll(/redis(?=-(?:cli|server|sentinel))/g, traitsOf(terminal).programPrefix);
 
-export const help = (call: Call): number =>
-  print(call, spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call));
+export const helpText = (call: Call): string =>
+  spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call);
+
+export const help = (call: Call): number => print(call, helpText(call));
 
 type Advice = string | ((system: System, args: readonly string[]) => string);
 
@@ -39,8 +41,10 @@ const withMaster =
     return cli === null ? `No master is running. Start one with: ${commandForServer(system)}` : advise(cli);
   };
 
+export const CONTAINERS = /^(?:docker|podman|kubectl|helm)/;
+
 const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
-  [/^(?:docker|podman|kubectl|helm)/, adviceOnContainers],
+  [CONTAINERS, adviceOnContainers],
   [
     /^(?:git|wget|curl)$/,
     'The lab has no network, and Redis is installed already. Paste any other file with vi FILE.',
@@ -82,9 +86,10 @@ export function skipOrRefuse(call: Call): number {
   return 0;
 }
 
-export function notFound({ name, args, out }: Call): never {
+export function notFound({ name, args, out }: Call, instead?: string): never {
   const system = systemOf(out) ?? refuse(`${name}: command not found`, 127);
-  const found = advice.find(([names]) => names.test(name))?.[1] ?? 'Type help to see what there is.';
+  const found =
+    instead ?? advice.find(([names]) => names.test(name))?.[1] ?? 'Type help to see what there is.';
   return refuse(
     `${name}: command not found. ${typeof found === 'string' ? found : found(system, args)}`,
     127,

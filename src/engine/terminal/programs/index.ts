@@ -2,6 +2,7 @@
 import { baseName, kindOf, resolvePath } from '../../machine/files';
 import { systemOf } from '../../machine/system';
 import { startCli } from '../cli';
+import { programOfRules4 } from '../rules4/programs';
 import { assign, resume, scopeOf } from '../sh/context';
 import type { Context } from '../sh/context';
 import type { Streams } from '../sh/job';
@@ -115,7 +116,8 @@ export function execute(context: Context, words: readonly string[], streams: Str
     refuse(`${words[0]}: not needed here. Type the command without it.`);
   const isScript = isFile(context, path);
   const name = isScript ? path : baseName(path) || path;
-  const program = isScript ? runFile : isProgramName(name) ? programs[name] : skipOrRefuse;
+  const old = context.job.shellRules === 4 ? programOfRules4(name) : undefined;
+  const program = isScript ? runFile : (old ?? (isProgramName(name) ? programs[name] : skipOrRefuse));
   context.job.streams = streams;
   const result = program({ ...context, name, args, streams });
   if (typeof result === 'number') resume(context, result);

@@ -39,7 +39,8 @@ export function server(call: Call): number | Wait {
   if (args.includes('-'))
     refuse(`${name}: cannot read its configuration from a pipe. Use a file or options.`);
   const version = versionOfProgram(name, call.terminal.version);
-  const launch = { program: name as Program, version, argv: args, cwd: scopeOf(call).cwd, cause: job.cause };
+  const { cause, shellRules } = job;
+  const launch = { program: name as Program, version, argv: args, cwd: scopeOf(call).cwd, cause, shellRules };
   if (system.mustWait(launch)) {
     call.out.setTimer(SLEEP, job.id, after(call.out.now, RETRY_US));
     return { for: 'shutdown', name, args };
@@ -61,7 +62,8 @@ export function server(call: Call): number | Wait {
 export function wake(context: Context): void {
   const { job } = context;
   if (job.waits?.for === 'sleep') {
-    job.steps = Math.max(0, job.steps - Math.floor(job.waits.seconds * STEPS_PER_SECOND));
+    if (job.shellRules !== 4)
+      job.steps = Math.max(0, job.steps - Math.floor(job.waits.seconds * STEPS_PER_SECOND));
     return resume(context, job.waits.status);
   }
   if (job.waits?.for !== 'shutdown') return resume(context, 0);

@@ -16,7 +16,10 @@ export interface Context {
   readonly out: Outbox;
 }
 
-export function addJob(terminal: TerminalState, cause: NoteNumber): ShellJob {
+export function addJob(
+  terminal: TerminalState,
+  { cause, shellRules }: { readonly cause: NoteNumber; readonly shellRules?: number | undefined },
+): ShellJob {
   const id = (terminal.jobsBegun += 1);
   const job: ShellJob = {
     id,
@@ -27,6 +30,7 @@ export function addJob(terminal: TerminalState, cause: NoteNumber): ShellJob {
     waits: null,
     streams: TERMINAL,
     steps: 0,
+    shellRules,
     cause,
   };
   terminal.jobs.push(job);

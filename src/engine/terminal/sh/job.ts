@@ -111,6 +111,8 @@ export interface ShellJob {
   /** Those of the program that it waits for. */
   streams: Streams;
   steps: number;
+  /** T19. Set if its line was typed in an earlier release. */
+  readonly shellRules: number | undefined;
   /** The note of its line. */
   readonly cause: NoteNumber;
 }

@@ -1,5 +1,7 @@
 // Parses a command line, which may have several lines. Source: the grammar of bash, as far as Redis tutorials use it.
 // Boundary: text in, tree out. Other constructs of bash are read to their end and refused, so their inner lines never run alone.
+import { skipConstruct } from '../rules4/grammar';
+import type { Skipper } from '../rules4/grammar';
 import { isNotZero, readCondition, readCounter } from './brackets';
 import { Refused, limits, refuse } from './limits';
 import {
@@ -37,10 +39,10 @@ const NOTHING: Node = listOf([]);
 const ENDS: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', '}', ')']);
 
 /** `text` has no line end after its last line. */
-export function parse(text: string): Parsed {
+export function parse(text: string, shellRules?: number): Parsed {
   try {
     if (text.length > limits.text) refuse('sh: stopped. A command may be 256 KiB long.');
-    const parser = parserOf(`${text}\n`, 0);
+    const parser = parserOf(`${text}\n`, { depth: 0, isRules4: shellRules === 4 });
     const node = readList(parser, []);
     return parser.refusal === null ? { type: 'parsed', node } : { type: 'refused', message: parser.refusal };
   } catch (error) {
@@ -50,10 +52,11 @@ export function parse(text: string): Parsed {
   }
 }
 
-const parserOf = (text: string, depth: number): Parser => ({
+const parserOf = (text: string, { depth, isRules4 }: Pick<Scanner, 'depth' | 'isRules4'>): Parser => ({
   text,
   at: 0,
   depth,
+  isRules4,
   refusal: null,
   documents: [],
   readInner,
@@ -66,7 +69,7 @@ function readInner(scanner: Scanner, text?: string): Node {
 
 /** Reads a text that is complete already: the inside of backticks, or a here-document. */
 function readApart<T>(outer: Scanner, text: string, read: (inner: Parser) => T): T {
-  const inner = parserOf(text, outer.depth);
+  const inner = parserOf(text, outer);
   try {
     const result = read(inner);
     outer.refusal ??= inner.refusal;
@@ -159,7 +162,7 @@ function readChain(parser: Parser): Node {
 }
 
 function readPipe(parser: Parser): Node {
-  if (takeKeyword(parser, '!')) {
+  if (!parser.isRules4 && takeKeyword(parser, '!')) {
     skipBlanks(parser);
     return { immutable: true, type: 'not', body: nested(parser, () => readPipe(parser)) };
   }
@@ -195,7 +198,8 @@ function readCompound(parser: Parser, keyword: string): Command | null {
     return { ...BARE, type: 'while', isUntil: keyword === 'until', first: condition, condition, body };
   }
   if (takeKeyword(parser, '{')) return { ...BARE, type: 'group', body: readBlockWithEnd(parser, '}') };
-  if (takeKeyword(parser, '[[')) return { ...BARE, type: 'group', body: readCondition(parser) };
+  if (!parser.isRules4 && takeKeyword(parser, '[['))
+    return { ...BARE, type: 'group', body: readCondition(parser) };
   if (take(parser, /\(\((?=[^\n]*\)\))/y))
     return { ...BARE, type: 'group', body: isNotZero(readArithmetic(parser)) };
   return take(parser, /\(/y) ? { ...BARE, type: 'subshell', body: readUntil(parser, ')') } : null;
@@ -205,6 +209,7 @@ const LOOP = 'Use a loop such as: for i in {1..100}; do ...; done';
 
 /** Reads a construct that the shell does not run. False if none begins here. */
 function skipUnsupported(parser: Parser, keyword: string): boolean {
+  if (parser.isRules4 && skipConstruct(parser, keyword, skipperOf(parser))) return true;
   if (takeKeyword(parser, 'select')) {
     unsupported(parser, keyword, LOOP);
     readFor(parser);
@@ -219,6 +224,18 @@ function skipUnsupported(parser: Parser, keyword: string): boolean {
   } else return false;
   return true;
 }
+
+const skipperOf = (parser: Parser): Skipper => ({
+  past(...ends) {
+    nested(parser, () => readList(parser, ends));
+    return ends.find((end) => takeKeyword(parser, end)) ?? '';
+  },
+  command() {
+    skipBlanks(parser);
+    nested(parser, () => readCommand(parser));
+  },
+  loopBody: () => readDo(parser),
+});
 
 function readIf(parser: Parser): Command {
   const condition = readBlockWithEnd(parser, 'then');

@@ -151,7 +151,7 @@ function startInBackground(context: Context, node: Node, streams: Streams): void
     refuse('sh: & is not supported inside a pipe or $(...).');
   if (terminal.jobs.filter(({ waits }) => waits?.for !== 'server').length > limits.jobs)
     refuse(`sh: stopped. A window may have ${limits.jobs} background jobs besides its servers.`);
-  const job = addJob(terminal, parent.cause);
+  const job = addJob(terminal, parent);
   const background = toBackground({ ...context, job }, scopeOf(context));
   job.steps = parent.steps;
   enter(job, node, { ...streams, input: job.buffers.push('') - 1 }, scriptOf(parent));
@@ -178,7 +178,7 @@ function announce(context: Context, { number, pid }: Background): void {
 export function release(context: Context): void {
   const { terminal, job } = context;
   if (job.waits?.for !== 'server') return;
-  const server = Object.assign(addJob(terminal, job.cause), { waits: job.waits, streams: job.streams });
+  const server = Object.assign(addJob(terminal, job), { waits: job.waits, streams: job.streams });
   const background = toBackground({ ...context, job: server }, scopeOf(context));
   background.pid = job.waits.pid;
   resume(context, 0);

@@ -1,0 +1,23 @@
+// What a server prints that a line of an earlier release has started. Source: SPEC T19 (ours).
+// Later lines may read the log. And each print is an event, so one more changes the message numbers that `tamper` uses.
+import type { LogEntry } from '../../logging/logs';
+
+/** Start, end, the cluster's state, a promotion by command, and a sentinel's events. The match is all that the line had. */
+const OF_RULES_4 =
+  /^. (?:(?:oO0|\w+ version=|Running mode|Sentinel ID|Node configuration loaded|No cluster configuration|Ready to accept|Cluster state changed|\w+ is now ready to exit|[+-][a-z]).*|\w+ MODE enabled|User requested shutdown\.{3}|\w+ \S+ crashed by signal: 11)/;
+
+/** Under rules 4, the last lines had the time and the role of `now`, when the process was gone. */
+export function printedUnder(
+  rules: number | undefined,
+  entries: readonly LogEntry[],
+  now: Pick<LogEntry, 'unixMs' | 'role'>,
+): readonly LogEntry[] {
+  if (rules === undefined) return entries;
+  if (rules === 5) return entries.filter(({ isAttempt }) => !isAttempt);
+  return entries.flatMap((entry) => {
+    const text = OF_RULES_4.exec(entry.text)?.[0];
+    return text === undefined
+      ? []
+      : [{ ...entry, text, ...(/^. User req|bye bye|crashed by/.test(text) && now) }];
+  });
+}

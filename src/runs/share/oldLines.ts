@@ -1,0 +1,10 @@
+// Marks the typed lines of a run from an earlier release, so that they do what they did then. Source: SPEC T19.
+// Boundary: the mark is part of the action, so it is shared again with it. Lines that are typed later have none.
+import type { Config } from '../../engine/config';
+import type { Action } from '../../engine/record';
+
+/** Rules 5 run lines that were refused before. Rules 6 added only to the lab's logs and hints. */
+export function asTypedUnder(rules: number, { lab }: Config, action: Action): Action {
+  if (action.type !== 'type' || action.shellRules !== undefined || rules > (lab ? 5 : 4)) return action;
+  return { ...action, shellRules: Math.max(4, rules) };
+}
