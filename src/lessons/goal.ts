@@ -4,6 +4,7 @@ import type { Fact, Instant } from '../engine';
 import type { TimedAction } from '../engine/record';
 import { UNSERVED_BY_MASTERS } from '../engine/survey/facts';
 import { isSameWorld } from '../runs/share/address';
+import { asBegunIn } from '../runs/share/oldLines';
 import { RULES, SERVICE_BY_CLIENTS_SINCE, isSameRun } from '../runs/share/rules';
 import type { SharedRun } from '../runs/share/run';
 import { isMistake, parseTranscript } from '../runs/transcript';
@@ -105,7 +106,7 @@ async function tasksIn(
       [...world, ...steps.slice(0, end).flatMap(({ does }) => does ?? [])].join('\n'),
     );
     if (isMistake(script)) throw new Error(script.message);
-    const done = await engine.carryOut({ ...script, world: { ...script.world, seed: run.seed } });
+    const done = await engine.carryOut(asBegunIn(run, script));
     if ('mistake' in done) throw new Error(done.mistake.message);
     const facts = (steps[end - 1]?.goal ?? []).map((text) => asMeantBy(run, parseFact(text)));
     tasks.push({ start: done.triple, facts });

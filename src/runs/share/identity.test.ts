@@ -8,6 +8,7 @@ import { anyAction } from '../transcript/testdata/anyAction';
 import { printLink, readLink } from './codec';
 import { printFile, readFile } from './file';
 import type { SharedRun } from './run';
+import { RULES } from './rules';
 
 const share = fc.double({ min: 0, max: 1, noNaN: true }).map((n) => n + 0);
 
@@ -49,7 +50,7 @@ const configs: fc.Arbitrary<Config> = fc
   .filter((config): config is Config => !isConfigError(config));
 
 const runs: fc.Arbitrary<SharedRun> = fc.record({
-  rules: fc.integer({ min: 1, max: 99 }),
+  rules: fc.integer({ min: RULES, max: 99 }),
   config: configs,
   seed: fc.nat(0xffff_ffff),
   timeline: timelines,

@@ -50,6 +50,8 @@ export function log(
 export function printLog(run: RunState, machine: Machine, instance: Instance): string[] {
   const entries = entriesAfter(run, instance.index, instance.logged);
   if (entries.length === 0) return [];
+  const isEnding = instance.ending !== 'KILL' && processAtIndex(run, instance.index).status !== 'dead';
+  if (isEnding && instance.launch.shellRules === 4) return []; // T19. Its last lines came when it was gone.
   instance.logged = totalLogged(run, instance.index);
   const role = instance.settings.kind === 'sentinel' ? 'X' : roleOf(run, instance);
   const now = { role, unixMs: unixMs(run, machine) } as const;

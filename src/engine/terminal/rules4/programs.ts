@@ -31,7 +31,7 @@ function container(call: Call): never {
   return notFound(call, `Start a server with: ${commandForServer(system)}`);
 }
 
-const programs = new Map<string, Program>([
+const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ...missing.map((name) => [name, notFound] as const),
   ['yes', (call) => notFound(call, 'Use --cluster-yes, or echo yes.')],
   ['head', withoutFollowing],
