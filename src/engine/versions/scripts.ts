@@ -61,6 +61,8 @@ export const scriptTraits = {
   printsShortestNumbers: row(false, true, true),
   /** J8. XREAD and XREADGROUP take BLOCK in a script, and do not wait. */
   takesBlockInScripts: row(false, true, true),
+  /** J8. WAIT and WAITAOF in a script count the replicas that have the caller's last write. */
+  waitsForCallersWrite: row(false, false, true),
   /** J8. CLIENT TRACKING remembers the keys that a script reads, and not those that it names. */
   tracksKeysOfCommands: row(false, true, true),
   /** J8. `acl_check_cmd` checks the arity, and cjson has a setting for arrays. */

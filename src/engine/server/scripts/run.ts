@@ -31,11 +31,12 @@ interface Order {
 export function runScript(call: ServerCall, { name, script, keys, args }: Order): Reply {
   const { client: caller, out } = call;
   const { server } = call.process;
-  const { hasScriptEngines, printsShortestNumbers } = traitsOf(server);
+  const { hasScriptEngines, printsShortestNumbers, waitsForCallersWrite } = traitsOf(server);
   const from = hasScriptEngines ? caller.from : { ip: '?', port: 0 };
   const client = createClient(-1 as ConnectionId, from, { id: 0, now: out.now });
   client.db = caller.db;
   client.noTouch = caller.noTouch;
+  if (waitsForCallersWrite) client.writeOffset = caller.writeOffset;
   const isReadOnly = name.endsWith('_ro') || script.flags?.includes('no-writes') === true;
   const lua = new Lua(scriptsOf(server).lasting);
   const running: Running = {
