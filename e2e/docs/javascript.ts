@@ -49,6 +49,7 @@ const causes: Readonly<Record<OutageCause, string>> = {
   paused: 'it postpones writes for 100 ms or more',
   overloaded: 'its queue is longer than the client waits',
   diskStalled: 'it waits for its disk',
+  announcedAddress: 'the master announces an address at which it does not listen',
   redirectLoop: 'the slot migrates to a node that does not import it',
   clusterDown: 'CLUSTERDOWN',
   loading: 'LOADING',

@@ -38,6 +38,10 @@ const examples: Readonly<
   ],
   slowLink: [`${alone}; link w1 n1 latency=2s`, 'fail'],
   oldAddress: [`${alone}; kill n1; restart n1 port=7009`, 'fail'],
+  announcedAddress: [
+    'cluster version=valkey-9.1 slot-table=empty; node n1 CONFIG SET cluster-announce-client-port 9; run for=6s; workload rate=50',
+    'fail',
+  ],
   noSentinel: [`sentinel sentinels=1 quorum=1 rate=50; run for=1s; kill s1; ${reconnect}`, 'fail'],
   clusterDown: [`${cluster}; kill n2; kill n3; run for=10s`, 'fail'],
   redirectLoop: [`${cluster}; node n1 CLUSTER SETSLOT 0 MIGRATING <n2>`, 'fail'],

@@ -120,7 +120,7 @@ export type SaidKind = 'fail' | 'voteRequest' | 'vote' | 'update' | 'handover';
 /** A label of the server's state names these causes, or the label only says that requests fail. */
 type UnnamedCause =
   | ('dead' | 'frozen' | 'loading' | 'diskStalled' | 'busy' | 'paused' | 'outOfMemory' | 'noReplicas')
-  | ('clusterDown' | 'oldAddress' | 'noOwner' | 'redirectLoop')
+  | ('clusterDown' | 'oldAddress' | 'announcedAddress' | 'noOwner' | 'redirectLoop')
   | ('retransmission' | 'noSentinel' | 'readOnly' | 'masterDown');
 
 /** Why writes fail at this server. A new cause needs a label in each language, or a place in UnnamedCause. */

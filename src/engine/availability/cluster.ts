@@ -1,9 +1,8 @@
 // The way of a request through a cluster: to the node in the client's table, and on to a node that claims the slot.
 // Source: SPEC V3, C22 to C26, S11, M4. Boundary: reads only.
 import type { Link } from '../client/state';
-import { endpointOf } from '../cluster/announce';
+import { clientAddress, endpointOf } from '../cluster/announce';
 import type { NodeState } from '../cluster/cluster';
-import { peerAddress } from '../cluster/links';
 import { NOBODY, SLOTS, UNOWNED, lastOfRun, ownerOf } from '../cluster/slots';
 import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
@@ -70,10 +69,21 @@ function canFind(caller: Caller, at: number, slot: number): boolean {
     if (node === null || contactCause(caller, asked, link) !== null) return false;
     const owner = ownerOf(node.cluster.ownership, slot);
     if (run.claims.get(owner) !== at) return false;
-    const { port } = peerAddress(node.cluster.table, owner, texts);
+    const { port } = clientAddress(node.cluster.table, owner, texts);
     return listenerAt(run, { ip: endpointOf(node, owner, texts) || link.ip, port }) === at;
   };
   return client === null || client.nodes.some(tells);
+}
+
+/** S28, S35. */
+function whyNotFound(run: RunState, { server: { parameters } }: NodeState, at: number): OutageCause {
+  const real = processAtIndex(run, at).addresses.client;
+  const ip =
+    parameters['cluster-preferred-endpoint-type'] === 'hostname'
+      ? parameters['cluster-announce-hostname']
+      : parameters['cluster-announce-client-ipv4'] || parameters['cluster-announce-ip'] || real.ip;
+  const port = parameters['cluster-announce-client-port'] || parameters['cluster-announce-port'] || real.port;
+  return listenerAt(run, { ip, port }) === at ? 'oldAddress' : 'announcedAddress';
 }
 
 /** The first node that the client would ask. Returns null if the client would look elsewhere. */
@@ -118,7 +128,7 @@ function search(caller: Caller, slot: number): Stretch {
     const found = atClaimant(caller, at, slot, linkTo(caller, at));
     if (found === null && canFind(caller, at, slot)) return { last: lastAlike(node, slot), blocker: null };
     const epoch = node.cluster.table.configEpoch[node.cluster.id] as number;
-    if (epoch > highest) [highest, worst] = [epoch, found ?? blocker(caller, 'oldAddress', at)];
+    if (epoch > highest) [highest, worst] = [epoch, found ?? blocker(caller, whyNotFound(run, node, at), at)];
   }
   return { last, blocker: worst };
 }

@@ -211,6 +211,7 @@ export type OutageCause =
   | 'oldAddress' // the master is no longer at the address that the client has, and nothing tells it the new one
   | 'noSentinel' // the client needs a master, and reaches no sentinel that names one
   | 'clusterDown'
+  | 'announcedAddress' // the master announces an address at which it does not listen
   | 'redirectLoop' // a slot migrates to a node that does not import it
   | 'readOnly' // the server is a replica
   | 'masterDown' // replica-serve-stale-data

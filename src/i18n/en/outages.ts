@@ -50,6 +50,7 @@ const causes: OutageTexts = {
   ],
   slowLink: ({ node }) => [`A client's link to ${node} is too slow`, 'Answers do not arrive in time.'],
   oldAddress: () => ['A client still uses an old address', 'It has not learned where the master is now.'],
+  announcedAddress: ({ node }) => [`${node} announces a wrong address`, 'Clients are sent there.'],
   noSentinel: () => ['A client cannot find the master', 'It reaches no sentinel that names one.'],
   clusterDown: ({ node }) => [`${node} answers CLUSTERDOWN`, ''],
   redirectLoop: () => ['A slot move is only half set up', 'The target does not import the slot.'],
@@ -66,6 +67,7 @@ const fateOf = (cause: Outage['cause']): string => (isWait(cause) ? 'are held up
 
 function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): string {
   if (fails === 'none') return '';
+  if (cause === 'announcedAddress') return 'A request succeeds only if it happens to try the real one.';
   if (onlyAnswers) return 'A write that times out may still have been carried out.';
   if (onlyWrites) return 'Reads wait only behind a write on their connection.';
   const requests = { both: 'Reads and writes', writes: 'Writes', reads: 'Reads' }[fails];

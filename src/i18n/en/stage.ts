@@ -176,6 +176,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
     const failing = readsFail ? ['reads and writes fail', 'requests fail'] : ['writes fail'];
     if (blocker?.cause === 'clusterDown') return node.claims === null ? [slotsLine(node)] : failing;
     if (blocker?.cause === 'oldAddress') return ['clients use another address', 'awaits clients'];
+    if (blocker?.cause === 'announcedAddress' && blocker.node === node.name)
+      return ['announces a wrong address', 'wrong address'];
     if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop')
       return [readsFail ? 'some requests fail' : 'some writes fail'];
     if (blocker?.node !== node.name && node.movesSlotsTo === null)

@@ -22,6 +22,7 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   oldAddress: () => 'clients use an old address',
   noSentinel: () => 'a client reaches no sentinel that names a master',
   clusterDown: (node) => `${node} answers CLUSTERDOWN`,
+  announcedAddress: () => 'a master announces a wrong address',
   redirectLoop: () => 'a slot migrates to a node that does not import it',
   readOnly: (node) => `clients go to the replica ${node}`,
   masterDown: (node) => `${node} has lost its master`,

@@ -61,6 +61,10 @@ const causes: OutageTexts = {
     '응답이 제때 도착하지 않습니다.',
   ],
   oldAddress: () => ['클라이언트가 아직 이전 주소를 사용합니다', '마스터의 현재 주소를 전달받지 못했습니다.'],
+  announcedAddress: ({ node }) => [
+    `${subject(node)} 잘못된 주소를 알리고 있습니다`,
+    '클라이언트가 그 주소로 리다이렉트됩니다.',
+  ],
   noSentinel: () => [
     '클라이언트가 마스터를 찾지 못합니다',
     '마스터 주소를 알려 줄 센티널과 통신할 수 없습니다.',
@@ -86,6 +90,7 @@ const fateOf = (cause: Outage['cause']): string => (isWait(cause) ? '지연됩�
 
 function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): string {
   if (fails === 'none') return '';
+  if (cause === 'announcedAddress') return '우연히 실제 주소로 보낸 요청만 성공합니다.';
   if (onlyAnswers) return '타임아웃된 쓰기도 실행됐을 수 있습니다.';
   if (onlyWrites) return '읽기는 같은 연결에 앞선 쓰기가 있을 때만 기다립니다.';
   const requests = { both: '읽기와 쓰기가', writes: '쓰기가', reads: '읽기가' }[fails];

@@ -182,6 +182,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
     const failing = readsFail ? ['읽기·쓰기 실패', '요청 실패'] : ['쓰기 실패'];
     if (blocker?.cause === 'clusterDown') return node.claims === null ? [slotsLine(node)] : failing;
     if (blocker?.cause === 'oldAddress') return ['클라이언트는 다른 주소 사용', '클라이언트 대기'];
+    if (blocker?.cause === 'announcedAddress' && blocker.node === node.name)
+      return ['잘못된 주소를 알림', '주소 오류'];
     if (blocker?.cause === 'noOwner' || blocker?.cause === 'redirectLoop')
       return [readsFail ? '일부 요청 실패' : '일부 쓰기 실패'];
     if (blocker?.node !== node.name && node.movesSlotsTo === null)

@@ -21,6 +21,7 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   oldAddress: () => '클라이언트가 이전 주소 사용',
   noSentinel: () => '마스터를 알려 줄 센티널에 연결 불가',
   clusterDown: (node) => `${node}의 응답은 CLUSTERDOWN`,
+  announcedAddress: () => '마스터가 잘못된 주소를 알림',
   redirectLoop: () => '슬롯을 받을 노드가 IMPORTING 상태가 아님',
   readOnly: (node) => `클라이언트가 레플리카 ${node}에 접속`,
   masterDown: (node) => `${node}의 마스터 연결 끊김`,

@@ -325,6 +325,7 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   ],
   slowLink: (node, context) => (node ? restoreLinkOffers(node, context) : []),
   oldAddress: lost,
+  announcedAddress: lost,
   noSentinel: (node, context) => [...context.sentinels.flatMap(reviveOffers), ...lost(node, context)],
   readOnly: (_, context) => [...newMasters(context), ...anywhere(context)],
   masterDown: (_, context) => anywhere(context),

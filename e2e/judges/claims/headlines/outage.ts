@@ -93,6 +93,17 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
     run.notes.some(({ type }) =>
       ['restarted', 'becameMaster', 'becameReplica', 'promoted', 'repointed'].includes(type),
     ),
+  announcedAddress({ node }, screen) {
+    const { ip, port } = processOf(screen, node).addresses.client;
+    const { parameters } = serverOf(screen, node);
+    const announced = Object.entries(parameters).filter(([name]) =>
+      /^cluster-announce-(?:client-)?(?:ip|port)/.test(name),
+    );
+    return (
+      parameters['cluster-preferred-endpoint-type'] === 'hostname' ||
+      announced.some(([, value]) => value && value !== ip && value !== port)
+    );
+  },
   noSentinel: (_, { run }) => run.simulation.config.deployment === 'sentinel',
   clusterDown: ({ node }, screen) => (processOf(screen, node).state as NodeState).cluster.state === 'fail',
   redirectLoop(_, screen) {
