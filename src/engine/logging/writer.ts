@@ -15,6 +15,8 @@ import type { ServerNote } from '../server/notes';
 import { processId } from '../server/reports/sections';
 import type { ServerProcess } from '../server/state';
 import { traitsOf } from '../versions';
+import { attemptAt, attemptLines } from './attempts';
+import type { Attempt } from './attempts';
 import { clusterLines } from './cluster';
 import { indexNamed, textOf } from './lines';
 import type { Said } from './lines';
@@ -29,6 +31,7 @@ export interface LogWriter {
 
 export function createLogWriter(held: Held): LogWriter {
   let handled: Input | null = null;
+  let attempt: Attempt | null = null;
   return {
     onNote(process, body) {
       if (process.startsWith('w')) return; // workloads make most of all notes
@@ -38,6 +41,8 @@ export function createLogWriter(held: Held): LogWriter {
     },
     onHandling(index, input) {
       if (input === null && handled?.type === 'boot') onBooted(held.run, index);
+      if (input === null && attempt) write(held.run, index, attemptLines(attempt), true);
+      attempt = input && input.type !== 'message' ? attemptAt(masterLinkAt(held.run, index), input) : null;
       handled = input;
     },
   };
@@ -46,6 +51,9 @@ export function createLogWriter(held: Held): LogWriter {
 const stateAt = (run: RunState, index: number) =>
   processAtIndex(run, index).state as ServerProcess &
     Partial<Pick<NodeState, 'cluster'> & Pick<SentinelProcess, 'sentinel'>>;
+
+const masterLinkAt = (run: RunState, index: number) =>
+  (processAtIndex(run, index).state as Partial<ServerProcess> | null)?.server?.master;
 
 function onNote(run: RunState, index: number, body: NoteBody, input: Input | null): void {
   const { server, cluster, sentinel } = stateAt(run, index);
@@ -110,7 +118,7 @@ function onBooted(run: RunState, index: number): void {
   write(run, index, [{ type: 'ready' }]);
 }
 
-function write(run: RunState, index: number, lines: readonly Said[]): void {
+function write(run: RunState, index: number, lines: readonly Said[], isAttempt = false): void {
   const { server, sentinel } = stateAt(run, index);
   const unixMs = server.startTimeMs + Math.floor(run.now / 1000);
   let role: LogRole = server.master === null ? 'M' : 'S';
@@ -124,6 +132,7 @@ function write(run: RunState, index: number, lines: readonly Said[]): void {
       role: sentinel ? 'X' : role,
       unixMs,
       text,
+      isAttempt,
     });
   }
 }

@@ -26,8 +26,8 @@ export interface Launch {
   readonly shellRules?: number | undefined;
 }
 
-/** `lines` is what the program has printed so far. */
-export type Launched = { readonly lines: readonly string[] } &
+/** `lines` is what the program has printed so far. `peers` are the lines of its configuration that may name other servers. */
+export type Launched = { readonly lines: readonly string[]; readonly peers?: readonly string[] } &
   /** It is over: an error, `--version`, or a server that has daemonized (status 0). No notice follows. A start that failed has the pid of its log, and `untold` is a reason that no log has. */
   (
     | { readonly type: 'exited'; readonly status: number; readonly pid?: number; readonly untold?: string }

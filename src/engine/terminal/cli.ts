@@ -13,7 +13,7 @@ import type { OperatorState } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { PushMessage, ReplyMessage } from '../server/messages';
 import { formatPiped } from './format';
-import { hintOnAddress, hintOnError } from './hints';
+import { hintOnAddress, hintOnError, hintOnPeer } from './hints';
 import type { TerminalNote } from './notes';
 import { readOptions } from './options';
 import type { SessionOptions } from './options';
@@ -113,6 +113,8 @@ export function outboxOf(context: Context): Outbox {
 
 /** T15. */
 function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type: 'answered' }>): void {
+  const onPeer = context.job.shellRules === undefined && hintOnPeer(argv.slice(0, 5).join(' '));
+  if (onPeer && systemOf(context.out)) say(context, onPeer);
   if (reply.type !== 'error') return;
   const [system, program] = [systemOf(context.out), programOf(context)];
   const hint = system && program?.kind === 'session' && hintOnError(system, program.to, argv, reply.text);

@@ -20,8 +20,20 @@ export function hintOnError(
 /** `printed` is a line of redis-cli. */
 export function hintOnAddress(printed: string): string | null {
   const [, host, port] = /^Could not connect to \w+ at (\S+):(\d+): /.exec(printed) ?? [];
+  return hintOnHost(host, `:${port}`);
+}
+
+/** `line` is a command or a line of configuration, which may name another server. */
+export function hintOnPeer(line: string): string | null {
+  const [, host, port] =
+    /^\s*(?:replicaof|slaveof|cluster meet|sentinel\s+monitor\s+\S+)\s+"?([^\s"]+)"?\s+(\d+)/i.exec(line) ??
+    [];
+  return hintOnHost(host, ` ${port}`);
+}
+
+function hintOnHost(host: string | undefined, port: string): string | null {
   if (host === undefined || host === '127.0.0.1' || host === 'localhost') return null;
-  return `hint: The lab is one machine. Use 127.0.0.1 instead of ${host}, as in 127.0.0.1:${port}.`;
+  return `hint: The lab is one machine. Use 127.0.0.1 instead of ${host}, as in 127.0.0.1${port}.`;
 }
 
 /** For `docker` and its like, with these arguments. */

@@ -64,3 +64,37 @@ test('[L10] tail -f ends without a file, and is refused in a pipe', () => {
   expect(shell.paste('tail -f nope; echo $?')).toBe('tail: nope: No such file or directory\n1');
   expect(shell.paste('tail -f redis.conf | grep port')).toContain('-f is not supported in a pipe');
 });
+
+const PAIR =
+  'redis-server --port 7000 --daemonize yes; redis-server --replicaof 127.0.0.1 7000 --logfile log --daemonize yes; sleep 7';
+
+test.each(['redis-7.0', 'redis-8.8', 'valkey-9.1'] as const)(
+  '[L9] %s logs its first attempts to reach a dead master',
+  (version) => {
+    const shell = openShell({ lab: true, version });
+    expect(shell.paste(`${PAIR}; redis-cli -p 7000 shutdown; sleep 2; cat log`)).toMatch(
+      /Reconnecting to .*\n.* # Error condition on socket for SYNC: Connection refused\n.* \* Connecting to \w+ 127.0.0.1:7000\n.* # Error condition/,
+    );
+    expect(shell.paste('sleep 40; grep -c refused log')).toBe('20');
+  },
+);
+
+test('[L9] an attempt to reach a frozen master times out', () => {
+  const shell = openShell();
+  expect(
+    shell.paste(`${PAIR}; redis-cli config set repl-timeout 2; kill -STOP 1001; sleep 9; tail -2 log`),
+  ).toMatch(/# Timeout connecting to the MASTER...\n.* Reconnecting to MASTER 127.0.0.1:7000 after failure$/);
+});
+
+test.each([
+  'redis-server --replicaof HOST 7000 --daemonize yes',
+  'echo slaveof HOST 7000 > a; redis-server a &',
+  'echo sentinel monitor m HOST 7000 1 > a; redis-sentinel a &',
+  'redis-server --daemonize yes; redis-cli replicaof HOST 7000; redis-cli replicaof no one',
+  'redis-server --daemonize yes --cluster-enabled yes; redis-cli cluster meet HOST 7000',
+])('[T15] another machine gets a hint: %s', (line) => {
+  expect(openShell().paste(line.replace('HOST', '192.0.2.5'))).toContain(
+    'Use 127.0.0.1 instead of 192.0.2.5, as in 127.0.0.1 7000.',
+  );
+  expect(openShell().paste(line.replace('HOST', '127.0.0.1'))).not.toContain('hint');
+});

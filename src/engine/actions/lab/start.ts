@@ -92,7 +92,11 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   const parent = typeof by === 'number' && !isDaemon(settings) ? by : null;
   const instance = boot(context, machine, { pid, launch, settings, parent }, saved, by);
   const lines = printLog(run, machine, instance);
-  return status === 0 ? { type: 'exited', status, lines } : { type: 'running', pid, lines };
+  const peers = [
+    `replicaof ${settings.parameters.replicaof}`,
+    ...settings.sentinelLines.map(({ text }) => text),
+  ];
+  return status === 0 ? { type: 'exited', status, lines, peers } : { type: 'running', pid, lines, peers };
 }
 
 const nameOf = ({ kind, port }: Settings): string => `${kind === 'sentinel' ? 's' : ''}${port}`;
