@@ -90,7 +90,7 @@ const meanings: Readonly<Record<Exclude<ParameterName, keyof Config>, string>> =
   requirepass: 'the password of the default user',
   maxclients: 'most connections at a time',
   timeout: 'seconds after which an idle client is disconnected; 0: never',
-  'client-output-buffer-limit': 'how much unsent output ends a connection',
+  'client-output-buffer-limit': 'how much unsent output ends the connection of a replica or a real program',
   'proto-max-bulk-len': 'longest argument of a command',
   'tracking-table-max-keys': 'most keys that CLIENT TRACKING remembers; 0: no limit',
   hz: 'how many times a second a server runs its periodic tasks',

@@ -7,7 +7,13 @@ import type { Note as EngineNote } from '../engine/record';
 import { openBridge } from '../node/bridge';
 import type { Opened } from '../node/bridge';
 import type { FixtureOptions } from '../node/bridge/world';
-import { describeHint, hintsOnConfig, isWrongAction, readAction } from '../runs/transcript';
+import {
+  describeHint,
+  hintsOnConfig,
+  isWrongAction,
+  outputLimitsOfConfig,
+  readAction,
+} from '../runs/transcript';
 import type { Action, Note } from './engine';
 import type {
   Fixture,
@@ -75,7 +81,7 @@ export async function serve(options: FixtureOptions = {}): Promise<Fixture> {
     changing: Promise.resolve(),
     isClosed: false,
   };
-  for (const hint of hintsOnConfig(held.bridge.config))
+  for (const hint of [...hintsOnConfig(held.bridge.config), ...outputLimitsOfConfig(held.bridge.config)])
     process.emitWarning(`Hashslot: ${describeHint(hint)}`);
   follow(held);
   const close = (): Promise<void> =>

@@ -15,8 +15,17 @@ function notText(reason: NotText): string {
   }
 }
 
-function hint({ line, why, what }: LineHint): string {
+function hint({ line, why, what, more }: LineHint): string {
+  const neverRan = `Line ${line}${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {
+    case 'behind':
+      return `${neverRan} within the transcript: line ${what} still held the terminal.`;
+    case 'unclosed':
+      return `${neverRan}: a quote, block or here-document is not closed.`;
+    case 'late':
+      return `${neverRan}: the transcript ends at ${what}.`;
+    case 'outputLimit':
+      return `client-output-buffer-limit for ${what} has no effect on simulated clients.`;
     case 'remark':
       return `Line ${line} sends “${what}” as a part of the command. A comment needs a line of its own.`;
     case 'show':

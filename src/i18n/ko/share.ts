@@ -10,8 +10,17 @@ const notText = (reason: NotText): string =>
     ? '일반 텍스트 파일이 아닙니다. 일반 텍스트로 저장하세요.'
     : `UTF-8 파일이 아닙니다(${reason.name}). UTF-8로 저장하세요.`;
 
-function hint({ line, why, what }: LineHint): string {
+function hint({ line, why, what, more }: LineHint): string {
+  const neverRan = `${line}행${more ? ` 외 ${more}줄` : ''}이 실행되지 않았습니다.`;
   switch (why) {
+    case 'behind':
+      return `${what}행의 명령이 끝나지 않아 ${neverRan}`;
+    case 'unclosed':
+      return `따옴표나 블록, here-document가 닫히지 않아 ${neverRan}`;
+    case 'late':
+      return `${what} 시점에 끝나므로 ${neverRan}`;
+    case 'outputLimit':
+      return `client-output-buffer-limit의 ${what} 한도는 시뮬레이션 클라이언트에 적용되지 않습니다.`;
     case 'remark':
       return `${line}행의 “${what}”도 명령의 일부로 전송됩니다. 주석은 별도의 줄에 적으세요.`;
     case 'show':

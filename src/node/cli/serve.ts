@@ -6,7 +6,7 @@ import type { Bridge, Site } from '../bridge';
 import { MAX_SEED, versionedIn } from '../../engine/config';
 import { DEFAULT_VERSION, versionsAmong } from '../../engine/versions';
 import { isSentinelName } from '../../engine/names';
-import { describeHint, hintsOnConfig, hintsOnWorld } from '../../runs/transcript';
+import { describeHint, hintsOnConfig, hintsOnWorld, outputLimitsOfConfig } from '../../runs/transcript';
 import type { Hint } from '../../runs/transcript';
 import { LIVE } from '../../runs/timeline/feed';
 import { respondFrom } from './fileServer';
@@ -40,7 +40,7 @@ export async function serve(args: Arguments): Promise<number> {
     await bridge.close();
     throw error;
   });
-  const hints = [...hintsOn(own), ...hintsOnConfig(bridge.config)];
+  const hints = [...hintsOn(own), ...hintsOnConfig(bridge.config), ...outputLimitsOfConfig(bridge.config)];
   warn([...remarks, ...hints.map((hint) => `--${describeHint(hint)}`)]);
   const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), bridge.ended]);
   process.stdout.write(`${readyLine(bridge)}\n`);

@@ -101,3 +101,10 @@ test('what libraries expect is no error, and connections are counted by their na
     { name: '', connections: 1, requests: 1, redirects: 0, errors: 0 },
   ]);
 });
+
+test('an output limit is accepted, with one warning', async () => {
+  const { said, program } = await watched();
+  program.say('CONFIG SET client-output-buffer-limit "pubsub 1mb 0 0"\r\n'.repeat(2));
+  await program.until('+OK\r\n+OK');
+  expect(said).toEqual([expect.stringContaining('only to real programs')]);
+});

@@ -2,6 +2,7 @@
 // Boundary: words only; serve.ts prints them.
 import type { Note } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
+import { describeHint, outputLimitsOfCommand } from '../../runs/transcript';
 import type { Bridge } from '../bridge';
 
 type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
@@ -10,18 +11,23 @@ type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
 const MOST_NAMES = 1000;
 const MOST_KINDS = 5;
 
-/** Calls `say` once for each thing that is refused as not simulated. Returns how to get the summary. */
+/** Calls `say` once for each thing that is not simulated. Returns how to get the summary. */
 export function watchClients(bridge: Bridge, say: (line: string) => void): () => string {
   const named = new Set<string>();
+  const sayOnce = (name: string, line: string): void => {
+    if (named.has(name) || named.size >= MOST_NAMES) return;
+    named.add(name);
+    say(line);
+  };
   const hear = (reply: Reply): void => {
     if (reply.type !== 'error') return;
     const [, line, name] =
       /^ERR ((.{1,80}) (?:is|are) not simulated(?: \(.{1,80}?\))?)/.exec(reply.text) ?? [];
-    if (line === undefined || name === undefined || named.has(name) || named.size >= MOST_NAMES) return;
-    named.add(name);
-    say(line);
+    if (line !== undefined && name !== undefined) sayOnce(name, line);
   };
   bridge.notes.follow((note) => {
+    if (note.type === 'socketSaid' || note.type === 'command')
+      for (const hint of outputLimitsOfCommand(note.argv)) sayOnce(hint.why, describeHint(hint));
     if (note.type !== 'socketReply') return;
     hear(note.reply);
     if (note.reply.type === 'array') note.reply.items?.forEach(hear); // of EXEC

@@ -6,12 +6,26 @@ import { isIdleDirective } from '../../engine/directives';
 import { isIdlePair } from './idle';
 import { lacksMasterauth } from './login';
 
+/** Why a line never ran. `what` is the line that it waited behind, its terminal, or the time of the transcript's end. */
+type Unrun = 'behind' | 'unclosed' | 'late';
+
 export interface Hint {
   /** From 1, in the text that was given. */
   readonly column: number;
-  readonly why: 'remark' | 'show' | 'quote' | 'dash' | 'blank' | 'ignored' | 'masterauth';
+  readonly why:
+    | 'remark'
+    | 'show'
+    | 'quote'
+    | 'dash'
+    | 'blank'
+    | 'ignored'
+    | 'masterauth'
+    | 'outputLimit'
+    | Unrun;
   /** The words or the character that it is about; of an invisible one, its number. */
   readonly what: string;
+  /** How many other lines never ran for the same reason. */
+  readonly more?: number;
 }
 
 /** A word of the line, and its column. */
@@ -93,8 +107,17 @@ const numberOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 /** For a program's answer. The page has its own words. */
-export function describeHint({ why, what }: Hint): string {
+export function describeHint({ why, what, more }: Hint): string {
+  const neverRan = `this line${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {
+    case 'behind':
+      return `${neverRan}: line ${what} still held the terminal; end that first, as with interrupt, or give it time with run for=…`;
+    case 'unclosed':
+      return `${neverRan}: a quote, block or here-document is not closed in ${what}`;
+    case 'late':
+      return `${neverRan}: the transcript ends at ${what}`;
+    case 'outputLimit':
+      return `client-output-buffer-limit for ${what} has no effect on simulated clients; it applies only to real programs that connect to hashslot serve`;
     case 'remark':
       return `${what} is sent as a part of the command; a comment needs a line of its own`;
     case 'show':

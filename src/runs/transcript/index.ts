@@ -8,6 +8,7 @@ export type { Mark } from './marks';
 export { processesIn, withMasters } from './masterOf';
 export { endToJson, isNoteType, noteToJson, printNote } from './notes';
 export { describeHint, hintsOn, hintsOnConfig, hintsOnWorld } from './hints';
+export { outputLimitsOfCommand, outputLimitsOfConfig } from './outputLimits';
 export type { Hint } from './hints';
 export { linesOf, parseTranscript } from './parse';
 export { parseInteger, parseTime, printStamp, printTime } from './quantities';

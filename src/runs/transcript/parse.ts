@@ -5,6 +5,7 @@ import { parseAction } from './actions';
 import { hintsOn, hintsOnConfig, hintsOnShell, hintsOnWorld } from './hints';
 import { parseMark } from './marks';
 import { isNoteType } from './notes';
+import { outputLimitsIn, outputLimitsOfAction } from './outputLimits';
 import type { GivenServer } from '../../engine/servers';
 import { parseTime, TIME_EXAMPLE } from './quantities';
 import { tokensOf, Wrong } from './script';
@@ -97,6 +98,7 @@ function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
       ? [
           ...hintsOnWorld(settingsOf(text)),
           ...hintsOn(text).filter(({ why }) => why === 'quote'),
+          ...outputLimitsIn(text),
           ...hintsOnConfig(statement.world.config),
         ]
       : statement !== null && 'action' in statement && sends.has(statement.action.type)
@@ -104,12 +106,19 @@ function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
         : text.trimStart().startsWith('$')
           ? hintsOnShell(text)
           : [];
-  return hints.map((hint) => ({ ...hint, line: number }));
+  const limits = statement && 'action' in statement ? outputLimitsOfAction(statement.action) : [];
+  return [...hints, ...limits.map((hint) => ({ ...hint, column: 1 }))].map((hint) => ({
+    ...hint,
+    line: number,
+  }));
 }
 
 /** Of the words behind `server`, only parameters of redis.conf can be idle. */
 const hintsOnServer = ({ number, text }: Pick<Line, 'number' | 'text'>): readonly LineHint[] =>
-  hintsOnWorld([{ text: 'cluster', column: 1 }, ...settingsOf(text).slice(1)]).map((hint) => ({
+  [
+    ...hintsOnWorld([{ text: 'cluster', column: 1 }, ...settingsOf(text).slice(1)]),
+    ...outputLimitsIn(text),
+  ].map((hint) => ({
     ...hint,
     line: number,
   }));
@@ -119,8 +128,8 @@ function onceEach(hints: readonly LineHint[]): readonly LineHint[] {
   const nameOf = ({ what }: LineHint): string => what.split('=', 1)[0]?.toLowerCase() ?? '';
   return hints.filter(
     (hint, i) =>
-      hint.why !== 'ignored' ||
-      !hints.slice(0, i).some((other) => other.why === 'ignored' && nameOf(other) === nameOf(hint)),
+      (hint.why !== 'ignored' && hint.why !== 'outputLimit') ||
+      !hints.slice(0, i).some((other) => other.why === hint.why && nameOf(other) === nameOf(hint)),
   );
 }
 

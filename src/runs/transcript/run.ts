@@ -6,8 +6,10 @@ import type { Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
 import { withMastersIn } from './masterOf';
 import { printNote } from './notes';
-import type { Line, Mistake, Script, Show, Statement, Triple, SeededWorld } from './script';
+import type { Line, LineHint, Mistake, Script, Show, Statement, Triple, SeededWorld } from './script';
 import { printTime } from './quantities';
+import { followAction, followNote, neverRan, unrunLines } from './unrun';
+import type { Typing } from './unrun';
 import { withSeed } from './world';
 
 const createPlain = ({ config, seed }: SeededWorld, listener: Listener): Simulation =>
@@ -40,6 +42,8 @@ export interface Finished {
   readonly acted: readonly number[];
   /** Notes for which a line waited in vain. */
   readonly missed: readonly Missed[];
+  /** Lines that had not run when the transcript ended. */
+  readonly unrun: readonly LineHint[];
 }
 
 export interface Missed {
@@ -72,6 +76,7 @@ interface Running {
   /** The note until which time passes. */
   awaited: { readonly type: string; came: boolean } | null;
   readonly missed: Missed[];
+  readonly typing: Typing;
   /** How many waits the seed has chosen so far. */
   ranges: number;
 }
@@ -100,6 +105,7 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
     waiting: null,
     awaited: null,
     missed: [],
+    typing: { terminals: new Map(), dropped: [] },
     ranges: 0,
   };
   held.running = running;
@@ -125,8 +131,13 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
     if (running.results.length > 0 && next && next.text.trim() !== '') printed.push('');
   }
   const triple = { ...world, timeline: running.timeline, end: simulation.now };
-  const { missed } = running;
-  return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed };
+  const [{ missed }, unrun] = [running, unrunIn(running)];
+  return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed, unrun };
+}
+
+function unrunIn({ typing, pending, simulation }: Running): readonly LineHint[] {
+  const late = pending.map(({ line }) => line.number);
+  return [...unrunLines(typing), ...neverRan(late, 'late', printTime(simulation.now))];
 }
 
 /** A reply may contain blank lines. The rules are then doubled, so that a blank line does not end the block. */
@@ -139,6 +150,7 @@ export function resultBlock(results: readonly string[]): readonly string[] {
 const isShown = (show: Show, type: string): boolean => show === 'all' || show.has(type);
 
 function hear(running: Running, note: Note): void {
+  followNote(running.typing, note);
   if (running.awaited?.type === note.type) running.awaited.came = true;
   if (note.type === 'command') {
     running.commands.set(note.n, note.argv);
@@ -210,6 +222,7 @@ function perform(running: Running, line: Line, written: Action): Mistake | null 
   simulation.runUntil(simulation.now); // an action comes after every event of its instant, here as in a copy of the run
   const action = withMastersIn(simulation, withIds(simulation, written));
   if (typeof action === 'string') return wrong(line, action);
+  followAction(running.typing, action, line.number);
   const refusal = simulation.act(action);
   if (refusal) return wrong(line, refusalText(refusal));
   timeline.push({ at: simulation.now, action });

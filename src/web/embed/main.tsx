@@ -5,6 +5,7 @@ import { EmbedPage } from './EmbedPage';
 import { openFrom } from '../app/open';
 import type { Opened } from '../app/open';
 import { controls } from '../store';
+import { watchHash } from './author';
 import { awaitHost } from './host';
 import { reopen } from '../app/reopen';
 import { watchSight } from './seen';
@@ -20,6 +21,7 @@ function mount(opened: Opened): Opened {
 }
 
 watchSight();
+watchHash();
 
 const first = openFrom(location, 'one', arriveInFigure).then(mount);
 let shown = first;

@@ -6,7 +6,9 @@ import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { limits } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
-import { isMistake, isNotText, linesOf, marksOf, readText } from '../../runs/transcript';
+import { isSameRun } from '../../runs/share/rules';
+import { hashNamedIn } from '../../runs/share/storedHash';
+import { describeHint, isMistake, isNotText, linesOf, marksOf, readText } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';
 import { carryOutScript } from '../../worker/background';
@@ -16,6 +18,7 @@ import { arrive } from '../panels/share/opening';
 import type { Arrival } from '../panels/share/opening';
 import { TRANSCRIPT } from '../player/messages';
 import { controls } from '../store';
+import { tellAuthor, tellOfOtherHash } from './author';
 import { awake, playWhenSeen } from './seen';
 
 export const hasTranscript = (): boolean => location.hash.startsWith(`#${TRANSCRIPT}`);
@@ -48,6 +51,8 @@ async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival
   const done = await carryOutScript(script).catch(() => null);
   if (!done) return { why: 'unreadable' };
   if ('mistake' in done) return refuse(done.mistake);
+  for (const hint of [...script.hints, ...done.unrun]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
+  if (settings.length === 0 && !isSameRun(done.hash, hashNamedIn(script) ?? done.hash)) tellOfOtherHash();
   const { config, seed, timeline, end } = done.triple;
   const marks = marksOf(script, done.instants);
   const { t, until, speed, autoplay } = parseQuery(location.search, marks);

@@ -14,6 +14,7 @@ import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, Prompt } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
 import { FirstPicture } from './FirstPicture';
+import { OutputLimit } from './OutputLimit';
 import { Stage } from './Stage';
 import { TourDoor } from './TourDoor';
 import { Unsimulated } from './Unsimulated';
@@ -41,10 +42,18 @@ interface Props {
   readonly view?: ReactNode;
   /** What the stage draws, if the person has no choice. */
   readonly picture?: 'ring' | 'flow';
+  /** A figure's own, in place of those about a run that a person has brought. */
   readonly notices?: ReactNode;
   /** A figure stands at its end, so the sentence names what was lost. */
   readonly isEnd?: boolean;
 }
+
+const pageNotices = (
+  <>
+    <ShareNotices />
+    <OutputLimit />
+  </>
+);
 
 const isSentinel = ({ role }: { readonly role: string }): boolean => role === 'sentinel';
 
@@ -123,9 +132,8 @@ export function Scene(props: Props) {
       {/* There from the start, so that a screen reader announces what is added. */}
       <div className="trouble" role="status">
         <Notices fallen={fallen} />
-        {notices}
+        {notices ?? pageNotices}
         <Problem />
-        <ShareNotices />
         <Unsimulated />
       </div>
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>

@@ -1,0 +1,35 @@
+// Finds output limits for normal and pubsub clients. They are accepted, and only real programs are held to them. Source: SPEC C88.
+// Boundary: a typed line and a saved file are searched as text, whatever the shell then does with them.
+import type { Config } from '../../engine/config';
+import type { Action } from '../../engine/record';
+import type { Hint } from './hints';
+
+const SETTING = /client-output-buffer-limit((?:[ \t,="'\\]+[a-z]+(?:[ \t,]+\d\w*){3}){1,9})/gi;
+/** What CONFIG GET prints when only the limit for replicas was chosen. */
+const STOCK = /^normal 0 0 0 (?:slave|replica) .* pubsub 33554432 8388608 60$/;
+
+/** At most one hint, which names the classes that get a limit. */
+export function outputLimitsIn(text: string): readonly Hint[] {
+  const settings = [...text.matchAll(SETTING)];
+  const classes = settings
+    .map(([, value = '']) => value.toLowerCase().replaceAll(/\W+/g, ' ').trim())
+    .filter((value) => !STOCK.test(value))
+    .flatMap((value) => value.match(/(?:normal|pubsub)(?= (?:\w+ )?0*[1-9])/g) ?? []);
+  const what = [...new Set(classes)].join(', ');
+  return what === '' ? [] : [{ column: (settings[0]?.index ?? 0) + 1, why: 'outputLimit', what }];
+}
+
+export const outputLimitsOfConfig = (config: Config): readonly Hint[] =>
+  outputLimitsIn(
+    [config, ...config.servers].flatMap(({ parameters }) => Object.entries(parameters ?? {})).join('\n'),
+  );
+
+export const outputLimitsOfCommand = (argv: readonly string[]): readonly Hint[] =>
+  /^config$/i.test(argv[0] ?? '') && /^set$/i.test(argv[1] ?? '') ? outputLimitsIn(argv.join(' ')) : [];
+
+export function outputLimitsOfAction(action: Action): readonly Hint[] {
+  if (action.type === 'operate') return outputLimitsIn(action.argv.join(' '));
+  if ('argv' in action) return outputLimitsOfCommand(action.argv);
+  const text = action.type === 'type' ? action.line : action.type === 'save' ? action.text : '';
+  return outputLimitsIn(text.replaceAll(/^[ \t]*#.*/gm, ''));
+}

@@ -1,0 +1,23 @@
+// The notice that a run sets an output limit which simulated clients do not have, in its world or by any action.
+import { useMemo, useState } from 'react';
+import { outputLimitsOfAction, outputLimitsOfConfig } from '../../../runs/transcript/outputLimits';
+import { Notice } from '../../ui/Notice';
+import { useRunState } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+
+export function OutputLimit() {
+  const { transcript } = useWords().share;
+  const config = useRunState(({ run }) => run?.config);
+  const number = useRunState(({ run }) => run?.number);
+  const actions = useRunState(({ strip }) => strip.actions);
+  const [closedIn, setClosedIn] = useState<number>();
+  const hint = useMemo(
+    () =>
+      config &&
+      (actions.flatMap(({ action }) => outputLimitsOfAction(action)).at(-1) ??
+        outputLimitsOfConfig(config)[0]),
+    [config, actions],
+  );
+  if (!hint || closedIn === number) return null;
+  return <Notice text={transcript.hint({ ...hint, line: 1 })} onClose={() => setClosedIn(number)} />;
+}
