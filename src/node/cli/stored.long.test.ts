@@ -48,6 +48,7 @@ describe('a stored run', () => {
 describe('what was made under rules 4', () => {
   test.each([
     ['rules-4-handed-own.txt --lesson rules-4-own-lesson.link.txt', ',reached,1 of 2,1,'],
+    ['rules-4-handed-lab.txt --lesson rules-4-lab-lesson.md', ',reached,'],
     ['rules-4-handed-lost.txt', ',reached,0 of 3,2,'],
   ])('work keeps its mark: check %s', async (words, mark) => {
     const { out } = await call(`check ${words} --names rules-4-names.txt --csv`);
@@ -55,11 +56,39 @@ describe('what was made under rules 4', () => {
     expect(out).not.toContain('another version of Hashslot');
   });
 
+  test('a transcript names no rules, so it warns of the lines behind tail -f', async () => {
+    const { code, err } = await call('run - --json', 'lab\n$ tail -f redis.conf\n$ ls\nrun for=1s');
+    expect([code, err]).toEqual([0, expect.stringMatching(/line 3.*never ran.*line 2/)]);
+  });
+
   test('a finished study is printed with its version', async () => {
     const { out } = await call(
       'study rules-4-study.txt --runs 3 --vary version=redis-7.0,valkey-9.1 --keep rules-4-study-keep.jsonl',
     );
     expect(out).toContain(`${read('rules-4-study-expected.txt')}\nComputed by hashslot 0.1.0, rules 4.`);
+  });
+});
+
+describe('what was made under rules 5', () => {
+  test('work keeps its mark and its number', async () => {
+    const { out } = await call(
+      'check rules-5-handed-own-puzzle.txt --lesson rules-5-own-puzzle.link.txt --json',
+    );
+    expect(JSON.parse(out)).toMatchObject({
+      number: 12,
+      verdict: { goal: 'reached', actions: 2, fingerprint: 'rz3lsb' },
+    });
+    expect(out).not.toContain('otherRules');
+  });
+
+  test.each(['puzzle', 'tour'])('an own %s holds', async (kind) => {
+    expect(await call(`lesson rules-5-own-${kind}.md --seeds 1..1`)).toMatchObject({ code: 0 });
+  });
+
+  test('a transcript keeps its hash and its marks', async () => {
+    const text = `# hash f0719ee0e2938261\n${read('rules-5-marks.txt')}`;
+    expect(await call('figure - --at alone --out alone.svg', text)).toMatchObject({ code: 0, err: '' });
+    expect(read('alone.svg')).toContain('Only n1 has b');
   });
 });
 
