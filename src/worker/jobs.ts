@@ -41,6 +41,6 @@ function runScript(script: Script, tell: (percent: number) => void): CarriedOut 
     },
   });
   if (isMistake(finished)) return { mistake: finished };
-  const { triple, instants, acted, missed, unrun, hash } = finished;
-  return { triple, instants, acted, missed, unrun, hash };
+  const { triple, instants, acted, missed, hints, hash } = finished;
+  return { triple, instants, acted, missed, hints, hash };
 }

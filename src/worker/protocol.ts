@@ -178,7 +178,7 @@ export type FromWorker =
 
 /** What comes of a transcript: a run, or the line that was refused. */
 export type CarriedOut =
-  | ({ readonly triple: Triple } & Pick<Finished, 'instants' | 'acted' | 'missed' | 'unrun' | 'hash'>)
+  | ({ readonly triple: Triple } & Pick<Finished, 'instants' | 'acted' | 'missed' | 'hints' | 'hash'>)
   | { readonly mistake: Mistake };
 
 /** Everything that is needed to compute a run again up to an instant, or to print it as a transcript. */

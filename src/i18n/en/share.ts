@@ -24,6 +24,8 @@ function hint({ line, why, what, more }: LineHint): string {
       return `${neverRan}: a quote, block or here-document is not closed.`;
     case 'late':
       return `${neverRan}: the transcript ends at ${what}.`;
+    case 'outputBuffer':
+      return 'Messages pile up for a subscriber. Unlike on a real server, they count towards neither maxmemory nor client-output-buffer-limit.';
     case 'outputLimit':
       return `client-output-buffer-limit for ${what} has no effect on simulated clients.`;
     case 'remark':

@@ -19,6 +19,8 @@ function hint({ line, why, what, more }: LineHint): string {
       return `따옴표나 블록, here-document가 닫히지 않아 ${neverRan}`;
     case 'late':
       return `${what} 시점에 끝나므로 ${neverRan}`;
+    case 'outputBuffer':
+      return '구독자에게 보낼 메시지가 쌓이고 있습니다. 실제 서버와 달리 maxmemory와 client-output-buffer-limit에 반영되지 않습니다.';
     case 'outputLimit':
       return `client-output-buffer-limit의 ${what} 한도는 시뮬레이션 클라이언트에 적용되지 않습니다.`;
     case 'remark':

@@ -44,11 +44,11 @@ function ofTranscript({ name, text }: Input): FigureInput {
   warn(
     script.hints.map((hint) => `${name}: line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`),
   );
-  const { triple, hash, missed, unrun, instants } = validate(runTranscript(script));
+  const { triple, hash, missed, hints, instants } = validate(runTranscript(script));
   warn(
     missed.map(({ line, note, within }) => `${name}: line ${line}: no ${note} within ${printTime(within)}`),
   );
-  warn(unrun.map((hint) => `${name}: line ${hint.line}: ${describeHint(hint)}`));
+  warn(hints.map((hint) => `${name}: line ${hint.line}: ${describeHint(hint)}`));
   warnIfOther(name, hash, { hash: hashNamedIn(script) });
   const { end: at, ...world } = triple;
   return {

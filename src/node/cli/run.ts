@@ -53,7 +53,7 @@ export async function run({ files, flags, values }: Arguments): Promise<number> 
     });
     if (isMistake(finished)) return complain(name, describeMistake(finished));
     // A saved run may stand at any instant, also while lines wait.
-    for (const hint of saved || current > chosen.first ? [] : finished.unrun)
+    for (const hint of saved || current > chosen.first ? [] : finished.hints)
       complain(name, `line ${hint.line}: ${describeHint(hint)}`);
     if (endsAtHash) warnIfOther(name, finished.hash, saved ?? { hash: hashNamedIn(script) });
     if (!flags.has('json') && current < chosen.last) process.stdout.write('\n');

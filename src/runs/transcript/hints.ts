@@ -21,6 +21,7 @@ export interface Hint {
     | 'ignored'
     | 'masterauth'
     | 'outputLimit'
+    | 'outputBuffer'
     | Unrun;
   /** The words or the character that it is about; of an invisible one, its number. */
   readonly what: string;
@@ -116,6 +117,8 @@ export function describeHint({ why, what, more }: Hint): string {
       return `${neverRan}: a quote, block or here-document is not closed in ${what}`;
     case 'late':
       return `${neverRan}: the transcript ends at ${what}`;
+    case 'outputBuffer':
+      return 'messages pile up for a subscriber; unlike on a real server, they count towards neither maxmemory nor client-output-buffer-limit';
     case 'outputLimit':
       return `client-output-buffer-limit for ${what} has no effect on simulated clients; it applies only to real programs that connect to hashslot serve`;
     case 'remark':

@@ -1,7 +1,7 @@
 // The warning that simulated clients have no output limit.
 import { expect, test } from 'vitest';
-import { parseTranscript } from '.';
-import type { Script } from '.';
+import { parseTranscript, runTranscript } from '.';
+import type { Finished, Script } from '.';
 
 const NAME = 'client-output-buffer-limit';
 const warned = (text: string): string[] =>
@@ -24,3 +24,14 @@ test.each([
   `standalone\nnode n1 SET ${NAME} "pubsub 1 1 1"`,
   `lab\n$ # ${NAME} pubsub 1 1 1`,
 ])('%j limits no such client', (text) => expect(warned(text)).toEqual([]));
+
+test.each([
+  ['cut n1 | c1', 600_000, ['5 outputBuffer']],
+  ['cut n1 | c1', 10, []],
+  ['run for=1s', 600_000, []],
+])('after %s, three messages of %i bytes for a subscriber give %j', (line, bytes, expected) => {
+  const publish = `node n1 EVAL "redis.call('publish','news',string.rep('x',${bytes}))" 0\n`;
+  const script = parseTranscript(`standalone\nclient c1 SUBSCRIBE news\n${line}\n${publish.repeat(3)}`);
+  const { hints } = runTranscript(script as Script) as Finished;
+  expect(hints.map((hint) => `${hint.line} ${hint.why}`)).toEqual(expected);
+});

@@ -1,8 +1,9 @@
 // Finds output limits for normal and pubsub clients. They are accepted, and only real programs are held to them. Source: SPEC C88.
 // Boundary: a typed line and a saved file are searched as text, whatever the shell then does with them.
 import type { Config } from '../../engine/config';
-import type { Action } from '../../engine/record';
+import type { Action, Flight, Listener } from '../../engine/record';
 import type { Hint } from './hints';
+import type { LineHint, Script } from './script';
 
 const SETTING = /client-output-buffer-limit((?:[ \t,="'\\]+[a-z]+(?:[ \t,]+\d\w*){3}){1,9})/gi;
 /** What CONFIG GET prints when only the limit for replicas was chosen. */
@@ -32,4 +33,22 @@ export function outputLimitsOfAction(action: Action): readonly Hint[] {
   if ('argv' in action) return outputLimitsOfCommand(action.argv);
   const text = action.type === 'type' ? action.line : action.type === 'save' ? action.text : '';
   return outputLimitsIn(text.replaceAll(/^[ \t]*#.*/gm, ''));
+}
+
+/** From here on, a real server's output buffer would begin to matter. */
+const PILE_BYTES = 1_000_000;
+
+/** Gives one hint when much has been published to subscribers that it cannot reach. Flights cost time, so others are not watched. */
+export function watchSubscribers(
+  { lines }: Script,
+  presentLine: () => number,
+): { readonly listener: Listener; readonly hints: readonly LineHint[] } {
+  const hints: LineHint[] = [];
+  let bytes = 0;
+  const flight = ({ message, arrivesAt }: Flight): void => {
+    if (message.kind !== 'push' || arrivesAt !== null || hints.length > 0) return;
+    bytes += message.bytes;
+    if (bytes > PILE_BYTES) hints.push({ line: presentLine(), column: 1, why: 'outputBuffer', what: '' });
+  };
+  return { listener: lines.some(({ text }) => /subscribe/i.test(text)) ? { flight } : {}, hints };
 }

@@ -10,6 +10,7 @@ import type { Line, LineHint, Mistake, Script, Show, Statement, Triple, SeededWo
 import { printTime } from './quantities';
 import { followAction, followNote, neverRan, unrunLines } from './unrun';
 import type { Typing } from './unrun';
+import { watchSubscribers } from './outputLimits';
 import { withSeed } from './world';
 
 const createPlain = ({ config, seed }: SeededWorld, listener: Listener): Simulation =>
@@ -42,8 +43,8 @@ export interface Finished {
   readonly acted: readonly number[];
   /** Notes for which a line waited in vain. */
   readonly missed: readonly Missed[];
-  /** Lines that had not run when the transcript ended. */
-  readonly unrun: readonly LineHint[];
+  /** What only a run shows: lines that never ran, and output that piled up. */
+  readonly hints: readonly LineHint[];
 }
 
 export interface Missed {
@@ -86,7 +87,10 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
   const world = { config: script.world.config, seed };
   const held: { running: Running | null } = { running: null };
   const early: Note[] = [];
+  const instants: Instant[] = [];
+  const piles = watchSubscribers(script, () => script.lines[instants.length]?.number ?? 1);
   const simulation = (options.create ?? createPlain)(world, {
+    ...piles.listener,
     note(note) {
       options.onNote?.(note);
       if (held.running) hear(held.running, note);
@@ -112,7 +116,6 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
   for (const note of early) hear(running, note);
 
   const printed: string[] = [];
-  const instants: Instant[] = [];
   const acted: number[] = [];
   for (const [index, written] of script.lines.entries()) {
     running.results = [];
@@ -131,8 +134,8 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
     if (running.results.length > 0 && next && next.text.trim() !== '') printed.push('');
   }
   const triple = { ...world, timeline: running.timeline, end: simulation.now };
-  const [{ missed }, unrun] = [running, unrunIn(running)];
-  return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed, unrun };
+  const [{ missed }, hints] = [running, [...unrunIn(running), ...piles.hints]];
+  return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed, hints };
 }
 
 function unrunIn({ typing, pending, simulation }: Running): readonly LineHint[] {

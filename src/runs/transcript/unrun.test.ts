@@ -4,7 +4,7 @@ import { parseTranscript, runTranscript } from '.';
 import type { Finished, Script } from '.';
 
 const unrunIn = (lines: string): string[] =>
-  (runTranscript(parseTranscript(`lab\n${lines}\nrun for=1s`) as Script) as Finished).unrun.map(
+  (runTranscript(parseTranscript(`lab\n${lines}\nrun for=1s`) as Script) as Finished).hints.map(
     ({ line, why, what, more }) => `${line}+${more} ${why} ${what}`,
   );
 

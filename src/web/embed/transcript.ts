@@ -51,7 +51,7 @@ async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival
   const done = await carryOutScript(script).catch(() => null);
   if (!done) return { why: 'unreadable' };
   if ('mistake' in done) return refuse(done.mistake);
-  for (const hint of [...script.hints, ...done.unrun]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
+  for (const hint of [...script.hints, ...done.hints]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
   if (settings.length === 0 && !isSameRun(done.hash, hashNamedIn(script) ?? done.hash)) tellOfOtherHash();
   const { config, seed, timeline, end } = done.triple;
   const marks = marksOf(script, done.instants);

@@ -164,7 +164,7 @@ async function openScript(name: string, script: Script): Promise<void> {
   const verdict = isSameRun(done.hash, hashNamedIn(script) ?? done.hash) ? 'same' : 'other';
   if (isCopy) return openCopy({ ...opening, from: end }, verdict);
   controls.openAt({ playing: true, speed: 1, director: true }, opening);
-  const hints = [...done.unrun, ...script.hints.filter(({ why }) => why !== 'outputLimit')]; // that has its own notice
+  const hints = [...done.hints, ...script.hints.filter(({ why }) => why !== 'outputLimit')]; // that has its own notice
   if (hints.length > 0 || verdict === 'other')
     useStore.setState({ shared: { ...computing, verdict, hints } });
 }
