@@ -4,16 +4,23 @@
 export interface LogLine {
   /** What the prefix calls the writer: a container, a pod with its container, a host with its unit, a file. Or empty. */
   readonly label: string;
+  /** `NO_PID` if the line has no stamp. */
   readonly pid: number;
   /** M, S, X, or C for a child. Empty if a signal handler wrote the line. */
   readonly letter: string;
-  /** Null if a signal handler wrote the line, whose time is in another zone than the others. */
+  /** Null if a signal handler wrote the line, whose time is in another zone than the others, or if it has no stamp. */
   readonly at: number | null;
+  /** Its mark is `#`, or its level is `warning`. */
+  readonly isWarning: boolean;
   readonly message: string;
 }
 
+export const NO_PID = -1;
+
 const PLAIN =
   /(\d{1,10}):(?:([MSCX]) (\d\d? \w{3} \d{4} [\d:.]{12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) [.*#-]|signal-handler \(\d{1,12}\))(?: |$)/;
+/** Redis writes these without a stamp: the head of a bug report, and a setting that it refuses. */
+const UNSTAMPED = /=== \w+ BUG REPORT START|\*\*\* FATAL CONFIG FILE ERROR|>>> '/;
 const JSON_START = /\{"(?:log|pid)":/;
 const LOGFMT = /pid=(\d{1,10}) role=(\S{1,10}) timestamp="?([^"=]{1,40}?)"? level=\w{1,10} message="/;
 // oxlint-disable-next-line no-control-regex -- the colours of a terminal
@@ -26,15 +33,30 @@ export function parseLine(given: string): LogLine | null {
   const json = plain?.index === 0 ? -1 : text.search(JSON_START);
   if (json >= 0 && json < (plain?.index ?? Infinity)) return ofJson(text.slice(0, json), text.slice(json));
   const match = plain ?? LOGFMT.exec(text);
-  if (!match) return null;
+  if (!match) return ofUnstamped(text);
   const [head, pid, role = '', time] = match;
   const message = text.slice(match.index + head.length);
   const at = time === undefined ? null : timeIn(time);
   if (Number.isNaN(at)) return null;
   const label = labelIn(text.slice(0, match.index));
+  const isWarning = / # ?$| level=warning /.test(head);
   return plain
-    ? { label, pid: Number(pid), letter: role, at, message }
-    : { label, pid: Number(pid), letter: letterOf(role), at, message: message.replace(/"\s?$/, '') };
+    ? { label, pid: Number(pid), letter: role, at, isWarning, message }
+    : {
+        label,
+        pid: Number(pid),
+        letter: letterOf(role),
+        at,
+        isWarning,
+        message: message.replace(/"\s?$/, ''),
+      };
+}
+
+function ofUnstamped(text: string): LogLine | null {
+  const start = text.search(UNSTAMPED);
+  if (start < 0) return null;
+  const label = labelIn(text.slice(0, start));
+  return { label, pid: NO_PID, letter: '', at: null, isWarning: true, message: text.slice(start) };
 }
 
 const letterOf = (role: unknown): string =>
@@ -43,11 +65,18 @@ const letterOf = (role: unknown): string =>
 /** Valkey's form, or a line in Docker's own file. */
 function ofJson(prefix: string, text: string): LogLine | null {
   try {
-    const { log, pid, role, timestamp, message } = JSON.parse(text) as Record<string, unknown>;
+    const { log, pid, role, timestamp, level, message } = JSON.parse(text) as Record<string, unknown>;
     if (typeof log === 'string') return parseLine(prefix + log.trimEnd());
     const at = timeIn(String(timestamp));
     if (typeof pid !== 'number' || typeof message !== 'string' || Number.isNaN(at)) return null;
-    return { label: labelIn(prefix), pid, letter: letterOf(role), at, message };
+    return {
+      label: labelIn(prefix),
+      pid,
+      letter: letterOf(role),
+      at,
+      isWarning: level === 'warning',
+      message,
+    };
   } catch {
     return null;
   }

@@ -93,6 +93,7 @@ test.each(forms)('%s is read', (text, label) => {
     pid: 7,
     letter: 'S',
     at,
+    isWarning: !text.includes('notice'),
     message: 'Connection with master lost.',
   });
   expect(isLog(text)).toBe(true);
@@ -153,7 +154,7 @@ test('a signal gets the time of the next line', () => {
 
 test('unknown lines are counted, and the INFO of a crash report is not the present state', () => {
   const text = `${line('10:00.000', 'Something new')}=== REDIS BUG REPORT START: Cut & paste ===\n# Replication\nrole:master\n`;
-  expect(scanned('', text)).toMatchObject({ isState: false, lineCount: 4, unknownCount: 4 });
+  expect(scanned('', text)).toMatchObject({ isState: false, lineCount: 4, unknownCount: 3 });
 });
 
 test('no password is kept, and a picture can hide all names', () => {

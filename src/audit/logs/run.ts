@@ -29,6 +29,9 @@ export interface Draft {
 
 export const WRITER = '';
 
+/** The time of a run in which no line has a stamp. */
+export const NO_TIME = 0;
+
 export interface Fact extends Draft {
   readonly at: number;
   until: number;

@@ -1,16 +1,14 @@
 // Goes through one text once, and gives each line of a log to the run of its process.
 // Boundary: the output of commands in the same text is set aside for audit/read.
 import { readMessage } from '../../engine/log/read';
-import { isRoutine } from '../../engine/log/table';
 import type { LogEvent } from '../../engine/log/table';
 import { isTopology, readTopology } from '../read';
-import { noteClues } from './clues';
-import { noteFact, settle } from './facts';
-import { headingIn, parseLine } from './line';
+import { headingIn, NO_PID, parseLine } from './line';
 import type { LogLine } from './line';
-import { createRun } from './run';
+import { endRun, noteLine } from './note';
+import { createRun, NO_TIME } from './run';
 import type { Run } from './run';
-import type { Quoted, Role } from './types';
+import type { Quoted } from './types';
 
 export interface Text {
   /** The name of its file, or empty. */
@@ -42,9 +40,8 @@ const LINES_PER_STEP = 2000;
 /** The first processes of every container have these pids. */
 export const COMMON_PID = 100;
 
-const roles: Readonly<Record<string, Role>> = { M: 'master', S: 'replica', X: 'sentinel' };
 const SECRET = /(pass(?:word)?|auth|args beginning with|argv\[\d+\])(["':= ]).*/i;
-const ECHOED = /(args beginning with)(:).*/;
+const ECHOED = /(args beginning with|>>> '[\w-]*)([: ]).*/;
 
 /** A file keeps its label when it is rotated: redis.log.1, redis.log-20260101. */
 const labelOfFile = (name: string): string => name.replace(/(\.log)[.-][\d.-]+$/, '$1');
@@ -93,7 +90,7 @@ const quoted = ({ input }: Scan, number: number, text: string, secret: RegExp): 
 function readLine(state: Scan, text: string, number: number): void {
   const line = text === '' ? null : parseLine(text);
   const event = line && readMessage(line.message);
-  if (!event && text.includes(' BUG REPORT ')) state.isInReport = text.includes('REPORT START');
+  if (text.includes(' BUG REPORT ')) state.isInReport = text.includes('REPORT START');
   if (!line && !state.isInReport) return setAside(state, text, number);
   if (text === '') return;
   state.count.log++;
@@ -102,13 +99,9 @@ function readLine(state: Scan, text: string, number: number): void {
   if (!line || event?.type === 'startRemark') return;
   const run = runOf(state, line, event);
   if (!run) return;
-  if (line.at !== null) run.last = Math.max(run.last, line.at);
-  run.role = roles[line.letter] ?? run.role;
-  if (!event) return;
-  if (event.type === 'started') state.signs.set(event.type, line.message);
-  if (event.type === 'rdbTooNew') state.signs.set(event.type, text);
-  if (line.at !== null) noteClues(run, event, line.at);
-  if (!isRoutine(event.type)) noteFact(run, event, line.at, () => quoted(state, number, text, ECHOED));
+  if (event?.type === 'started') state.signs.set(event.type, line.message);
+  if (event?.type === 'rdbTooNew') state.signs.set(event.type, text);
+  noteLine(run, line, event, () => quoted(state, number, text, event ? ECHOED : SECRET));
 }
 
 function setAside(state: Scan, text: string, number: number): void {
@@ -119,19 +112,19 @@ function setAside(state: Scan, text: string, number: number): void {
   else if (state.count.other++ < MOST_UNKNOWN) state.strangers.push(quoted(state, number, text, SECRET));
 }
 
-/** Null for the line of a signal handler whose process has no other line. */
+/** Null for a line without a time whose process has no other line. A refused configuration may be all that a process writes. */
 function runOf(state: Scan, { label: given, pid, letter, at }: LogLine, event: LogEvent | null): Run | null {
   const label = given === '' ? state.heading : labelOfFile(given);
   const key = `${label}\n${pid}`;
-  const known = state.current.get(key);
-  if (at === null) return known ?? null;
+  const known = state.current.get(pid === NO_PID ? label : key);
+  if (at === null && (known || event?.type !== 'configRefused')) return known ?? null;
   const isStart = event?.type === 'starting' || (event?.type === 'started' && !known?.hasStart);
   // The logs of containers, one below the other, differ only in that time begins again.
-  const isOther = known && pid <= COMMON_PID && at < known.last - 1000;
+  const isOther = known && at !== null && pid <= COMMON_PID && at < known.last - 1000;
   const parent = letter === 'C' ? state.current.get(label) : undefined;
   let run = isStart || isOther ? undefined : (known ?? parent);
   if (!run) {
-    run = createRun(state.token, label, pid, at);
+    run = createRun(state.token, label, pid, at ?? NO_TIME);
     run.hasStart = isStart;
     if (isStart) state.isInReport = false;
     state.runs.push(run);
@@ -142,7 +135,7 @@ function runOf(state: Scan, { label: given, pid, letter, at }: LogLine, event: L
 }
 
 function finish({ input, runs, count, unknown, strangers, others, signs }: Scan): Scanned {
-  for (const run of runs) settle(run, run.last);
+  for (const run of runs) endRun(run);
   const text = others.map((line) => line.text).join('\n');
   const rest = runs.length === 0 ? input : { ...input, text, numbers: others.map(({ number }) => number) };
   const isState =

@@ -22,7 +22,7 @@ export function isTopology(text: string): boolean {
 
 export const MOST_LOG_BYTES = 200 * 1024 * 1024;
 const logLine =
-  /\d:[MSCX] (?:\d\d? \w{3} \d{4} [\d:.]{12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) [.*#-] |"pid\\?":\d+,\\?"role|pid=\d+ role=\S{1,10} timestamp=/;
+  /\d:[MSCX] (?:\d\d? \w{3} \d{4} [\d:.]{12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) [.*#-] |"pid\\?":\d+,\\?"role|pid=\d+ role=\S{1,10} timestamp=|\*\*\* FATAL CONFIG FILE ERROR/;
 const otherJson = /^\s*\{(?!"(?:log|pid)")/;
 
 /** Whether audit/logs is worth loading for this text. */

@@ -58,6 +58,13 @@ export const lifecycleLines = {
     also: ['Redis {release} crashed by signal: {signal}'],
   }),
 
+  // These three have no stamp. The last two go to standard error.
+  bugReport: line('###', '=== REDIS BUG REPORT START{detail}', {
+    valkey91: '=== VALKEY BUG REPORT START{detail}',
+  }),
+  configRefused: line('###', '*** FATAL CONFIG FILE ERROR{detail}'),
+  settingRefused: line('###', ">>> '{detail}"),
+
   saveStarted: line('***', 'Background saving started by pid {pid}'),
   saved: line('***', 'DB saved on disk'),
   saveEnded: line('***', 'Background saving terminated with success'),

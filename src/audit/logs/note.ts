@@ -1,0 +1,21 @@
+// Adds one line to the run of its process. Boundary: scan.ts finds the line and the run, and knows nothing of their meaning.
+import { isRoutine } from '../../engine/log/table';
+import type { LogEvent } from '../../engine/log/table';
+import { noteClues } from './clues';
+import { noteFact, settle } from './facts';
+import type { LogLine } from './line';
+import type { Run } from './run';
+import type { Quoted, Role } from './types';
+
+const roles: Readonly<Record<string, Role>> = { M: 'master', S: 'replica', X: 'sentinel' };
+
+/** `event` is null if the table does not have the message. */
+export function noteLine(run: Run, line: LogLine, event: LogEvent | null, quote: () => Quoted): void {
+  if (line.at !== null) run.last = Math.max(run.last, line.at);
+  run.role = roles[line.letter] ?? run.role;
+  if (!event) return;
+  if (line.at !== null) noteClues(run, event, line.at);
+  if (!isRoutine(event.type)) noteFact(run, event, line.at, quote);
+}
+
+export const endRun = (run: Run): void => settle(run, run.last);
