@@ -142,6 +142,68 @@ export const incidents: readonly Incident[] = [
   },
 ];
 
+const outage = (name: string, wait: string): string[] => [
+  `kill ${name}`,
+  'run for=7s',
+  `restart ${name}`,
+  `run for=${wait}`,
+];
+/** The replica logs the number of keys when it copies them. */
+const copiedKeys = ['node n1 MSET a 1 b 2 c 3', 'kill n2', 'restart n2 disk=no', 'run for=3s'];
+
+/** Only the summary is judged on these. Their logs may have lines that the table does not know. */
+export const summaryIncidents: readonly Incident[] = [
+  {
+    name: 'back-empty',
+    world: `sentinel quorum=2 replicas=1 ${FAST}`,
+    steps: [...copiedKeys, 'kill n1', 'run for=500ms', 'restart n1 disk=no', 'run for=4s'],
+    masters: ['n1'],
+  },
+  {
+    name: 'back-with-keys',
+    world: PAIR,
+    steps: [...copiedKeys, 'node n1 SHUTDOWN SAVE', 'run for=1s', 'restart n1', 'run for=4s'],
+    masters: ['n1'],
+  },
+  {
+    name: 'crash',
+    world: `${PAIR} enable-debug-command=yes`,
+    steps: ['node n1 CONFIG SET crash-log-enabled no', 'node n1 DEBUG ASSERT', 'run for=2s'],
+    masters: [],
+  },
+  {
+    // The server takes its configuration for a snapshot.
+    name: 'failed-start',
+    world: `${PAIR} enable-protected-configs=yes`,
+    steps: [
+      'node n1 CONFIG SET dbfilename redis.conf',
+      'node n1 CONFIG REWRITE',
+      'kill n1',
+      'restart n1',
+      'run for=2s',
+    ],
+    masters: [],
+  },
+  {
+    name: 'frozen-replica',
+    world: `${PAIR} repl-timeout=2 repl-ping-replica-period=1`,
+    steps: ['freeze n2', 'run for=5s', 'thaw n2', 'run for=3s'],
+    masters: ['n1'],
+  },
+  {
+    name: 'cluster-three-failovers',
+    world: `${CLUSTER} replicas=1`,
+    steps: ['node n1 SET b 1', ...outage('n1', '5s'), ...outage('n4', '5s'), ...outage('n1', '3s')],
+    masters: ['n2', 'n3', 'n4'],
+  },
+  {
+    name: 'sentinel-two-failovers',
+    world: `${SENTINEL} replicas=1`,
+    steps: ['node n1 SET b 1', ...outage('n1', '25s'), ...outage('n2', '22s')],
+    masters: ['n1'],
+  },
+];
+
 /** Its `text` is the transcript for the engine. Real and simulated nodes have the same ids. */
 export const scenarioFor = ({ name, world, steps }: Incident, version: Version): Scenario =>
   scenarioOf(name, '', [`${world} version=${version} seed=7`, ...steps].join('\n'));

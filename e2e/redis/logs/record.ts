@@ -10,7 +10,7 @@ import { unknownScenarios } from '../scenario';
 import { runOnServers } from '../served';
 import { programOf } from '../server';
 import type { Server } from '../server';
-import { incidents, scenarioFor } from './incidents';
+import { incidents, scenarioFor, summaryIncidents } from './incidents';
 import type { Incident } from './incidents';
 import { writeRecording } from './recordings';
 import type { ProcessAccount } from './recordings';
@@ -71,12 +71,13 @@ async function record(incident: Incident, version: Version): Promise<void> {
 process.env['TZ'] = 'UTC'; // the servers inherit it
 const words = process.argv.slice(2);
 const names = words.filter((word) => !isVersion(word));
+const known = [...incidents, ...summaryIncidents];
 const unknown = unknownScenarios(
   names,
-  incidents.map(({ name }) => name),
+  known.map(({ name }) => name),
 );
 if (unknown !== null) throw new Error(unknown);
-const chosen = incidents.filter(({ name }) => names.length === 0 || names.includes(name));
+const chosen = known.filter(({ name }) => names.length === 0 || names.includes(name));
 for (const version of words.some(isVersion) ? words.filter(isVersion) : versions) {
   const results = await Promise.allSettled(chosen.map((incident) => record(incident, version)));
   for (const [index, result] of results.entries()) {
