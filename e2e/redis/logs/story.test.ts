@@ -13,7 +13,7 @@ const SILENT = 'The log of n1 gives no reason for its silence.';
 
 /** The headline, whether the trouble lasts, and what else must be said. */
 const endings: Readonly<Record<string, readonly [string, boolean, ...string[]]>> = {
-  'cluster-failover': [TAKEN_OVER, false, SILENT, 'No log shows that n1 came back.', 'is up again'],
+  'cluster-failover': [TAKEN_OVER, false, SILENT, 'No log shows that n1 came back.', 'came up again'],
   'cluster-master-returns': [TAKEN_OVER, false, 'n1 restarted', 'n1 began to replicate n4'],
   'cluster-freeze': [TAKEN_OVER, false, SILENT, 'n1 began to replicate n4'],
   'cluster-manual-failover': [TAKEN_OVER, false, 'n4 got the command to fail over'],
@@ -36,8 +36,8 @@ const endings: Readonly<Record<string, readonly [string, boolean, ...string[]]>>
   'wrong-password': ['n1 refuses its replica n2', true, 'the password was not accepted'],
   'no-password': ['n1 refuses its replica n2', true, 'a password is required'],
   'copy-loop': ['n2 cannot finish a copy from n1', true, 'over the output buffer limit', 'n2 restarted'],
-  'partial-resync': ['n2 is in sync with n1 again', false, 'partial resync'],
-  'replication-timeout': ['n2 is in sync with n1 again', false, 'a timeout'],
+  'partial-resync': ['n2 synced with n1 again', false, 'partial resync'],
+  'replication-timeout': ['n2 synced with n1 again', false, 'a timeout'],
   shutdown: ['The master n1 is down at the end', true, 'n1 shut down.'],
   'failing-save': ['n1 cannot save at the end', true, 'a file could not be written', 'could not shut down'],
 };

@@ -44,10 +44,17 @@ function noteSelf(run: Run, event: LogEvent): void {
       run.port = event.port || null;
       run.isCluster = event.mode === 'cluster';
       break;
+    case 'listenFailed':
+      run.port ??= event.port;
+      break;
     case 'nodeLoaded':
     case 'nodeCreated':
     case 'sentinelId':
       run.id = event.id;
+      break;
+    // Right after its election, Valkey writes this about itself.
+    case 'masterSeen':
+      if (run.latest?.type === 'electionWon') run.id ??= event.node;
       break;
     case 'ownAddress':
       run.host = event.host;

@@ -25,6 +25,10 @@ export interface Diagram {
   readonly omitted: number;
 }
 
+/** The pieces between which a lane's name may be broken. A number stays whole. */
+export const piecesOf = (name: string): string[] =>
+  name.match(/(?:\d{1,5}|[^\d .:_-]{1,6})[ .:_-]?|./g) ?? [];
+
 const MOST_LANES = 12;
 const OTHERS = { name: '…', hasLog: true };
 
@@ -89,7 +93,9 @@ const promotedIn = ({ kind, by, about }: StoryEvent): readonly string[] =>
   kind === 'promoted' ? by : kind === 'namesMaster' && about !== null ? [about] : [];
 
 function follow(event: StoryEvent, roles: Map<string, LaneState>, dead: Set<string>): void {
-  const { kind, by, about } = event;
+  const { kind, by, about, cause } = event;
+  // A start that finds its place taken does not end the server that has it.
+  if (cause === 'port' || cause === 'inUse') return;
   for (const name of promotedIn(event)) roles.set(name, 'master');
   for (const name of by) {
     if (kind === 'follows') roles.set(name, 'up');

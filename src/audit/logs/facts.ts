@@ -2,7 +2,7 @@
 // Boundary: a reply may repeat a password, so only its code is kept. No text of a client or of `+set` is kept.
 import type { LogEvent, LogEventType } from '../../engine/log/table';
 import type { Cause, Kind } from './kinds';
-import { addFact, addressOf, isAddress, WRITER } from './run';
+import { addFact, addressOf, hostOf, isAddress, WRITER } from './run';
 import type { Draft, Ref, Run } from './run';
 import type { Quoted } from './types';
 
@@ -35,11 +35,14 @@ const unreachable = (event: { readonly reason?: string }, { master }: Run): Draf
   detail: errorIn(event),
 });
 
-const refused = ({ reason }: { readonly reason: string }, { master }: Run): Draft => ({
-  kind: 'refused',
-  about: master,
-  detail: /^-?([A-Z]{2,20})\b/.exec(reason)?.[1] ?? '',
-});
+function refused({ reason }: { readonly reason: string }, run: Run): Draft {
+  const { master, host, port } = run;
+  const detail = /^-?([A-Z]{2,20})\b/.exec(reason)?.[1] ?? '';
+  if (!master || detail !== 'NOMASTERLINK' || ![`${host}:${port}`, `127.0.0.1:${port}`].includes(master))
+    return { kind: 'refused', about: master, detail };
+  run.host = hostOf(master);
+  return { kind: 'refused', about: master, cause: 'itself' };
+}
 
 const promoted =
   (cause?: Cause) =>
@@ -48,6 +51,14 @@ const promoted =
     run.master = null;
     return { kind: 'promoted', cause, old };
   };
+
+/** Valkey hides the name by which a sentinel is recognised. */
+const senderOf = (client: string): Cause | undefined =>
+  client.includes(' name=sentinel-')
+    ? 'sentinel'
+    : client.includes(' name=*redacted*')
+      ? undefined
+      : 'command';
 
 function follows({ node }: { readonly node: string }, run: Run): Draft {
   run.master = node;
@@ -85,13 +96,13 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   sentinelExited: own('stopped'),
   exitForced: own('stopped'),
   shutdownFailed: own('stopFailed'),
-  crashed: ({ signal }) => ({ kind: 'crashed', detail: `signal ${signal}` }),
-  outOfMemory: own('crashed', 'memory'),
+  configRefused: own('startFailed', 'config'),
+  configUnreadable: own('startFailed', 'files'),
   nodesConfUnwritable: own('crashed', 'disk'),
   listenFailed: own('startFailed', 'port'),
   loadFailed: own('startFailed', 'files'),
   aofDamaged: own('startFailed', 'files'),
-  nodesConfInUse: own('startFailed', 'files'),
+  nodesConfInUse: own('startFailed', 'inUse'),
   nodesConfDamaged: own('startFailed', 'files'),
   sentinelConfUnwritable: own('startFailed', 'files'),
   rdbTooNew: (_, { master }) => ({
@@ -130,7 +141,7 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   voteDeniedUnsafe: ofNode('deniesVote'),
   electionWon: promoted(),
   takeover: promoted('command'),
-  madeMaster: promoted('command'),
+  madeMaster: (event, run) => promoted(senderOf(event.client))(event, run),
   handoverTaken: promoted('command'),
   masterSeen: ofNode('namesMaster'),
   // Redis 8.8 can also write this when a master without slots becomes a replica.
@@ -146,6 +157,8 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
 
   '+sdown': ofInstance('suspects'),
   '-sdown': ofInstance('answers'),
+  '+convert-to-slave': ofInstance('answers'),
+  '+reboot': ofInstance('seesRestart'),
   '+odown': ofInstance('declares'),
   '+tilt': own('tilt'),
   '-tilt': own('tiltEnds'),
@@ -231,22 +244,29 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   sentinelConfUnsaved: own('warns'),
 };
 
-/** `at` is null for the line of a signal handler, which gets the time of the next line. */
-export function noteFact(run: Run, event: LogEvent, at: number | null, quote: () => Quoted): void {
+/** `at` is null for the line of a signal handler, which gets the time of the next line. Returns the kind of its fact. */
+export function noteFact(run: Run, event: LogEvent, at: number | null, quote: () => Quoted): Kind | null {
   const reading = readings[event.type] as ((event: LogEvent, run: Run) => Draft | null) | undefined;
   const draft = reading?.(event, run);
   const { pending } = run;
   // The line with the cause has the port of a connection. The next one names the replica.
   if (draft?.kind === 'replicaLost' && pending?.draft.kind === 'dropsReplica' && at !== null) {
     run.pending = null;
-    return addFact(run, { ...pending.draft, about: draft.about }, at, [pending.line, quote()]);
+    addFact(run, { ...pending.draft, about: draft.about }, at, [pending.line, quote()]);
+    return draft.kind;
+  }
+  // The line below a refused configuration has the setting. Its value may be a password.
+  if (event.type === 'settingRefused' && pending?.draft.cause === 'config') {
+    const [, detail = ''] = /^([a-z][a-z-]{1,50}) /.exec(event.detail) ?? [];
+    run.pending = { ...pending, draft: { ...pending.draft, detail } };
   }
   if (draft || pending?.at === null) settle(run, at ?? run.last);
-  if (!draft) return;
+  if (!draft) return null;
   for (const ref of [draft.about, draft.actor])
     if (ref && isAddress(ref) && !run.mentions.has(ref)) run.mentions.set(ref, null);
   if (at === null || draft.kind === 'dropsReplica') run.pending = { draft, at, line: quote() };
   else addFact(run, draft, at, [quote()], event.type);
+  return draft.kind;
 }
 
 /** Adds the fact that no further line has completed. */

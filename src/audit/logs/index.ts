@@ -1,7 +1,7 @@
 // What this folder exports: the story that the logs of real servers tell. picture.ts draws it.
 // Boundary: it tells what the lines say. It gives no advice, and runs no simulation.
 export { withLoggedReasons } from './beside';
-export { diagramOf } from './diagram';
+export { diagramOf, piecesOf } from './diagram';
 export type { Diagram, Row } from './diagram';
 export { scan, separate } from './scan';
 export type { Scanned } from './scan';

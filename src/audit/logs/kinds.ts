@@ -5,10 +5,12 @@ import type { Tone } from '../../scene/sequence/rows';
 export const kinds = {
   started: ['quiet', 'to'],
   restarted: ['suspected', 'to'],
+  seesRestart: ['suspected', 'from'],
   signalled: ['ink', 'to'],
   stopped: ['ink', 'to'],
   stopFailed: ['failed', 'to'],
   crashed: ['failed', 'to'],
+  childCrashed: ['failed', 'to'],
   startFailed: ['failed', 'to'],
 
   suspects: ['suspected', 'to'],
@@ -69,14 +71,24 @@ export type Cause =
   | 'notElected'
   | 'noGoodReplica'
   | 'dataTooOld'
+  | 'assertion'
+  | 'config'
+  | 'inUse'
+  | 'itself'
+  | 'sentinel'
   | 'command';
 
 /** Trouble that lasts until the end of the logs, the gravest first. */
 const open = [
+  'backEmpty',
+  'emptied',
   'clusterDown',
   'masterDown',
   'masterSilent',
+  'ended',
+  'marked',
   'partlyDown',
+  'ownReplica',
   'refused',
   'cannotCopy',
   'unlinked',
@@ -88,9 +100,14 @@ const open = [
 /** In the order in which they are told. */
 export const outcomeKinds = [
   ...open,
+  'failovers',
   'tookOver',
-  'ended',
+  'crashed',
+  'childCrashed',
+  'startFailed',
+  'warned',
   'silent',
+  'copiedNothing',
   'restarted',
   'clusterBack',
   'tiltOver',
@@ -103,7 +120,13 @@ export const outcomeKinds = [
 
 export type OutcomeKind = (typeof outcomeKinds)[number];
 
-export const isOpen = (kind: OutcomeKind): boolean => open.some((one) => one === kind);
+export const isOpen = ({
+  kind,
+  isOver,
+}: {
+  readonly kind: OutcomeKind;
+  readonly isOver?: boolean;
+}): boolean => !isOver && open.some((one) => one === kind);
 
 const ofFailover: readonly Kind[] = [
   'suspects',

@@ -24,7 +24,7 @@ describe('the cases', () => {
     expect(titlesOf(story)).toEqual([
       '22101 cannot finish a copy from 22106',
       '22106 took over from 22101',
-      'The cluster was down, and is up again',
+      'The cluster was down, and came up again',
     ]);
     expect(saidOf(story)).toMatch(/22106 disconnected 22101 \(\d times\): over the output buffer limit/);
     expect(saidOf(story)).toContain('The log of 22101 gives no reason for its silence.');
@@ -58,7 +58,7 @@ describe('the cases', () => {
 
   test('a name that cannot be resolved', () => {
     const said = saidOf(pasted(read('dns-tilt.log')));
-    expect(said).toContain('entered TILT mode (3 times). It started no failover meanwhile.');
+    expect(said).toContain('entered TILT mode (3 times).');
     expect(said).toContain('could not resolve a host name (3 times): cache-0.cache.example.');
   });
 });

@@ -1,4 +1,5 @@
 // Gives each process the shortest name that its owner will recognise, and that fits no other one.
+import { NO_PID } from './line';
 import type { Someone } from './processes';
 import { hostOf, isAddress } from './run';
 
@@ -19,7 +20,7 @@ function candidatesOf({ runs, refs, port, role }: Someone, isOneHost: boolean): 
     ownPort,
     refs.find((ref) => !isAddress(ref))?.slice(0, 8) ?? '',
     role === 'sentinel' ? role : '',
-    pid === undefined ? '' : `pid ${pid}`,
+    pid === undefined ? '' : pid === NO_PID ? 'redis-server' : `pid ${pid}`,
   ];
   return [...new Set(all.map((name) => name.slice(0, LONGEST)))].filter((name) => name !== '');
 }

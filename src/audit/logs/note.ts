@@ -3,6 +3,7 @@ import { isRoutine } from '../../engine/log/table';
 import type { LogEvent } from '../../engine/log/table';
 import { noteClues } from './clues';
 import { noteFact, settle } from './facts';
+import { endLife, isOfCrash, noteLife } from './life';
 import type { LogLine } from './line';
 import type { Run } from './run';
 import type { Quoted, Role } from './types';
@@ -13,9 +14,14 @@ const roles: Readonly<Record<string, Role>> = { M: 'master', S: 'replica', X: 's
 export function noteLine(run: Run, line: LogLine, event: LogEvent | null, quote: () => Quoted): void {
   if (line.at !== null) run.last = Math.max(run.last, line.at);
   run.role = roles[line.letter] ?? run.role;
-  if (!event) return;
-  if (line.at !== null) noteClues(run, event, line.at);
-  if (!isRoutine(event.type)) noteFact(run, event, line.at, quote);
+  if (isOfCrash(run, line, event, quote)) return;
+  if (line.at !== null && line.letter !== 'C') run.wroteAt = run.last;
+  if (event && line.at !== null) noteClues(run, event, line.at);
+  const kind = event && !isRoutine(event.type) ? noteFact(run, event, line.at, quote) : null;
+  noteLife(run, line, { event, kind }, quote);
 }
 
-export const endRun = (run: Run): void => settle(run, run.last);
+export function endRun(run: Run): void {
+  settle(run, run.last);
+  endLife(run);
+}

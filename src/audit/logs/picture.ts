@@ -1,5 +1,5 @@
 // The story as an SVG that stands alone, in the style of the simulation's sequence diagram.
-// Boundary: it has names and sentences, and no line of a log.
+// Boundary: it has names, sentences and the first words of warnings, and no other text of a log.
 import { wrap } from '../../scene/diagram/wrap';
 import type { Language } from '../../i18n';
 import { numbering } from '../../runs/share/aliases';
@@ -8,7 +8,7 @@ import { createPrinter } from '../../scene/draw/print';
 import type { Scheme } from '../../scene/draw/print';
 import { SheetElement } from '../../scene/draw/sheet';
 import css from '../../scene/sequence/sequence.css?raw';
-import { diagramOf } from './diagram';
+import { diagramOf, piecesOf } from './diagram';
 import type { Diagram, Row } from './diagram';
 import { dayOf, logTexts, remarksOn, sentenceOf, textOf, timeOf, titleOf } from './texts';
 import type { Outcome, Story, Told } from './types';
@@ -21,6 +21,7 @@ export interface PictureOptions {
 }
 
 const MOST_ROWS = 60;
+const MOST_OUTCOMES = 3;
 const MARGIN = 18;
 /** The room for the times, px. */
 const GUTTER = 104;
@@ -54,10 +55,29 @@ function paragraph(page: Page, text: string, size: number, isStrong = false): vo
   }
 }
 
+function drawSummary(page: Page, { outcomes }: Story, language: Language): void {
+  for (const [place, one] of outcomes.slice(0, MOST_OUTCOMES).entries()) {
+    if (place > 0) paragraph(page, titleOf(one, logTexts[language]), 15, true);
+    paragraph(page, textOf(one, logTexts[language]), 15);
+    page.y += 8;
+  }
+}
+
+function linesOf(name: string, fits: (line: string) => boolean): string[] {
+  const lines: string[] = [];
+  for (const piece of piecesOf(name))
+    lines.push(lines.length > 0 && fits(lines.at(-1) + piece) ? lines.pop() + piece : piece);
+  return lines;
+}
+
 function drawHeads(page: Page, lanes: Diagram['lanes']): void {
-  const size = page.pitch < 64 ? 10 : 12;
+  const widest = Math.max(
+    1,
+    ...lanes.flatMap(({ name }) => piecesOf(name)).map((piece) => roughly(piece, 'strong', 12)),
+  );
+  const size = Math.min(page.pitch < 64 ? 10 : 12, Math.floor((12 * (page.pitch - 6)) / widest));
   const measure = (line: string): number => roughly(line, 'strong', size);
-  const labels = lanes.map(({ name }) => wrap(name, page.pitch - 8, measure));
+  const labels = lanes.map(({ name }) => linesOf(name, (line) => measure(line) <= page.pitch - 8));
   const height = Math.max(1, ...labels.map(({ length }) => length)) * 15 + 10;
   for (const [lane, lines] of labels.entries()) {
     const head = add(page.sheet, 'g', { class: 'hs-lane-head hs-hue-none' });
@@ -113,7 +133,7 @@ export function pictureOf(story: Story, { language, theme, width = 760, headline
   const sentences = rows.map(({ event }) => sentenceOf(event, texts));
   paragraph(page, title, 24, true);
   page.y += 6;
-  if (headline === undefined) paragraph(page, textOf(story.outcomes[0], texts), 15);
+  if (headline === undefined) drawSummary(page, story, language);
   if (omitted > 0) paragraph(page, texts.omitted(omitted), SIZE);
   page.y += 18;
   drawHeads(page, lanes);
@@ -126,7 +146,7 @@ export function pictureOf(story: Story, { language, theme, width = 760, headline
   return printer.file({ width, height, title, language, description: sentences.join(' '), body });
 }
 
-/** Servers become n1, n2 and sentinels s1, s2, as in a shared run. Details go, since one can be a host name. */
+/** Servers become n1, n2 and sentinels s1, s2, as in a shared run. Details and warnings go, since they can have a host name. */
 export function withoutNames(story: Story): Story {
   const [server, sentinel] = [numbering((number) => `n${number}`), numbering((number) => `s${number}`)];
   const aliases = new Map(
@@ -141,7 +161,8 @@ export function withoutNames(story: Story): Story {
     names: one.names.map(alias),
     other: one.other && alias(one.other),
     evidence: one.evidence.map(told),
-    gaps: one.gaps.map(({ kind, name }) => ({ kind, name: alias(name) })),
+    findings: one.findings.map((finding) => ({ ...finding, name: alias(finding.name ?? '') })),
+    warnings: [],
   });
   const [first, ...others] = story.outcomes;
   const { skew } = story;
@@ -152,6 +173,7 @@ export function withoutNames(story: Story): Story {
     outcomes: [outcome(first), ...others.map(outcome)],
     skew: skew && { ...skew, ahead: alias(skew.ahead), behind: alias(skew.behind) },
     unplaced: story.unplaced.map(alias),
+    missing: story.missing.map(alias),
     unknown: [],
   };
 }

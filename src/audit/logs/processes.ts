@@ -1,6 +1,6 @@
 // Works out who wrote each log, and whom each id and address means.
 // Boundary: where several processes fit, none is chosen, and the id or address becomes a process without a log.
-import { addressOf, hostOf, isAddress, portOf } from './run';
+import { addressOf, hostOf, isAddress, isFailedStart, portOf } from './run';
 import type { Ref, Run } from './run';
 import { COMMON_PID } from './scan';
 import type { Role } from './types';
@@ -24,7 +24,9 @@ const MOST_COMPARED = 500;
 const HANDSHAKE_MS = 250;
 
 export function identify(given: readonly Run[]): { all: readonly Someone[]; byRef: Map<Ref, Someone> } {
-  const runs = withoutCopies(given).toSorted((a, b) => a.first - b.first);
+  // A piece of a log may begin with the lines of a child, which is no server.
+  const servers = given.filter(({ role, hasStart, facts }) => role !== null || hasStart || facts.length > 0);
+  const runs = withoutCopies(servers).toSorted((a, b) => a.first - b.first);
   const directory: Directory = { writers: join(runs), runs, byRef: new Map() };
   const { writers, byRef } = directory;
   const pairs = runs.flatMap((run) => [...run.pairs]);
@@ -88,7 +90,14 @@ function withoutCopies(runs: readonly Run[]): Run[] {
 function join(runs: readonly Run[]): Someone[] {
   const writers: Someone[] = [];
   for (const run of runs) {
-    const ended = writers.slice(-MOST_COMPARED).filter((one) => (one.runs.at(-1)?.last ?? 0) <= run.first);
+    // A start can fail because the server still runs. A writer without a role is a child, which runs beside it.
+    const hasFailed = isFailedStart(run);
+    const ended = writers
+      .slice(-MOST_COMPARED)
+      .filter(
+        (one) =>
+          hasFailed || (one.role === null && !run.hasStart) || (one.runs.at(-1)?.last ?? 0) <= run.first,
+      );
     const known =
       ended.findLast((one) => run.id !== null && one.runs.at(-1)?.id === run.id) ??
       only(ended.filter((one) => continues(one, run)));
@@ -96,7 +105,7 @@ function join(runs: readonly Run[]): Someone[] {
     if (!known) writers.push(writer);
     writer.runs.push(run);
     writer.port = run.port ?? writer.port;
-    writer.role = run.role ?? writer.role;
+    writer.role = hasFailed ? (writer.role ?? run.role) : (run.role ?? writer.role);
   }
   return writers;
 }
@@ -107,7 +116,8 @@ function continues({ runs, port, role }: Someone, run: Run): boolean {
   if (role !== null && run.role !== null && (role === 'sentinel') !== (run.role === 'sentinel')) return false;
   const isSameStream = last.label === run.label && (run.label !== '' || last.input === run.input);
   if (run.hasStart) return isSameStream && (run.label !== '' || last.id === null || run.id === null);
-  return last.pid === run.pid && (isSameStream || run.pid > COMMON_PID);
+  if (last.role === null && !last.hasStart) return isSameStream;
+  return runs.some(({ pid }) => pid === run.pid) && (isSameStream || run.pid > COMMON_PID);
 }
 
 /** `ports` are those that some line names. The name of a file may have one of them. */

@@ -2,7 +2,7 @@
 // Boundary: other processes are only ids and addresses here. processes.ts finds out who they are.
 import { toneOf } from './kinds';
 import type { Cause, Kind } from './kinds';
-import type { Quoted, Role } from './types';
+import type { Quoted, Role, Warning } from './types';
 
 /** The id of a node or a sentinel, or host:port. */
 export type Ref = string;
@@ -49,6 +49,14 @@ export interface Mark {
   readonly isCause: boolean;
 }
 
+/** A line's number of keys: at a start from a `file` or from `nothing`, in a `copy` from the master, or in a `save`. */
+export interface KeyCount {
+  readonly source: 'file' | 'nothing' | 'copy' | 'save';
+  readonly keys: number;
+  readonly at: number;
+  readonly master: Ref | null;
+}
+
 export function createRun(input: object, label: string, pid: number, at: number) {
   return {
     input,
@@ -56,7 +64,12 @@ export function createRun(input: object, label: string, pid: number, at: number)
     pid,
     first: at,
     last: at,
+    /** Its last line, apart from those of children and of a bug report. */
+    wroteAt: NO_TIME,
     hasStart: false,
+    isReady: false,
+    warnings: [] as Omit<Warning, 'name'>[],
+    keyCounts: [] as KeyCount[],
     isCluster: false,
     role: null as Role | null,
     port: null as number | null,
@@ -82,6 +95,13 @@ export function createRun(input: object, label: string, pid: number, at: number)
     // What the next lines are read against.
     master: null as Ref | null,
     epoch: 0,
+    hasNotices: false,
+    loading: null as Pick<KeyCount, 'source' | 'keys'> | null,
+    /** Its latest line, if that is a warning which no event explains. */
+    lastWarning: null as Quoted | null,
+    /** The first line of a bug report, until a line says whose it is. */
+    reportHead: null as Quoted | null,
+    report: null as { readonly pid: number; readonly at: number } | null,
     isManual: false,
     failed: new Set<Ref>(),
     /** Nodes that it has seen fail or has voted for. */
@@ -94,6 +114,10 @@ export function createRun(input: object, label: string, pid: number, at: number)
 }
 
 export type Run = ReturnType<typeof createRun>;
+
+/** Whether the process ended before it served. */
+export const isFailedStart = ({ hasStart, isReady, role, facts }: Run): boolean =>
+  !isReady && (hasStart || role === null) && facts.some(({ kind }) => kind === 'startFailed');
 
 export const MOST_QUOTED = 10;
 /** A sentinel repeats a failover after six minutes by default. */
@@ -117,7 +141,7 @@ export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quot
   const twin = twins.get(key);
   let fact = isEcho ? latest.fact : twin && isRepeat(run, twin, at) ? twin : null;
   if (!fact) {
-    if (kind === 'promoted' || kind === 'follows') twins.clear();
+    if (kind === 'promoted' || kind === 'follows' || kind === 'namesMaster') twins.clear();
     fact = { ...draft, at, until: at, count: 0, order: 0, lines: [], known: 0 };
     facts.push(fact);
     twins.set(key, fact);

@@ -3,6 +3,7 @@
 import { readMessage } from '../../engine/log/read';
 import type { LogEvent } from '../../engine/log/table';
 import { isTopology, readTopology } from '../read';
+import { latestOutput } from './around';
 import { headingIn, NO_PID, parseLine } from './line';
 import type { LogLine } from './line';
 import { endRun, noteLine } from './note';
@@ -159,7 +160,9 @@ export function separate(all: readonly Scanned[]): { logs: readonly Scanned[]; s
   return {
     logs: all.filter(({ runs }) => runs.length > 0),
     state: [
-      ...all.filter(({ runs, isState }) => isState || runs.length === 0).map(({ rest }) => rest),
+      ...all
+        .filter(({ runs, isState }) => isState || runs.length === 0)
+        .map(({ rest, runs }) => latestOutput(rest, runs)),
       ...(signs.length > 0 ? [{ name: 'the logs', text: signs.join('\n') }] : []),
     ],
   };

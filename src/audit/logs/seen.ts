@@ -1,6 +1,7 @@
 // The facts of all logs with the names of their processes, and the questions that the story asks of them.
 import type { Cause, Kind } from './kinds';
-import type { Process, Quoted, Told } from './types';
+import type { KeyCount } from './run';
+import type { Process, Quoted, Told, Warning } from './types';
 
 export interface Seen {
   readonly kind: Kind;
@@ -15,6 +16,34 @@ export interface Seen {
   readonly order: number;
   readonly count: number;
   readonly lines: readonly Quoted[];
+}
+
+export interface Counted extends KeyCount {
+  readonly name: string;
+  /** Before this start. Null if the log has no earlier run. */
+  readonly wasMaster: boolean | null;
+}
+
+/** What all runs of a process show together. */
+export interface Life {
+  /** The last line that shows it running. */
+  readonly wroteAt: number;
+  /** Its last start found its port or its file in use, and the run before it has not ended. */
+  readonly isStartedTwice: boolean;
+  /** The times of the starts that followed an earlier run, and did not fail. */
+  readonly restarts: ReadonlySet<number>;
+  readonly warnings: readonly Warning[];
+  readonly keyCounts: readonly Counted[];
+}
+
+interface Read {
+  /** In order of time. */
+  readonly facts: readonly Seen[];
+  readonly processes: readonly Process[];
+  readonly life: (name: string) => Life;
+  /** Whether a process without a log may be one whose log does not say who wrote it. */
+  readonly mayHaveLog: (name: string) => boolean;
+  readonly span: { readonly from: number; readonly to: number };
 }
 
 /** By their last repeats. Anything is later than nothing. */
@@ -57,14 +86,14 @@ export function evidenceOf(facts: readonly (Seen | undefined)[]): Told[] {
   return [...grouped(given, keyOf).values()].slice(-MOST_SENTENCES).map(toldOf);
 }
 
-/** `facts` are in order of time. */
-export function questionsTo(facts: readonly Seen[], processes: readonly Process[]) {
+export function questionsTo(read: Read) {
+  const { facts, processes } = read;
   const byKind = grouped(facts, ({ kind }) => kind);
   const byActor = grouped(facts, ({ kind, by }) => `${kind} ${by}`);
   const bySubject = grouped(facts, ({ kind, about }) => `${kind} ${about}`);
   const byName = new Map(processes.map((one) => [one.name, one]));
   return {
-    processes,
+    ...read,
     process: (name: string): Process | undefined => byName.get(name),
     all: (...kinds: Kind[]): Seen[] => kinds.flatMap((kind) => byKind.get(kind) ?? []),
     did: (name: string, ...kinds: Kind[]): Seen[] =>

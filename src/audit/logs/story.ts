@@ -5,13 +5,13 @@ import { namesOf } from './names';
 import { outcomesOf } from './outcomes';
 import { identify } from './processes';
 import type { Someone } from './processes';
-import { isAddress, MOST_QUOTED, WRITER } from './run';
-import type { Ref } from './run';
+import { isAddress, isFailedStart, MOST_QUOTED, NO_TIME, WRITER } from './run';
+import type { Ref, Run } from './run';
 import { MOST_UNKNOWN } from './scan';
 import type { Scanned } from './scan';
 import { keyOf, questionsTo, toldOf } from './seen';
-import type { Seen } from './seen';
-import type { Process, Skew, Story, StoryEvent } from './types';
+import type { Life, Seen } from './seen';
+import type { Outcome, Process, Skew, Story, StoryEvent } from './types';
 
 /** The lines of several logs are one event if they are this close. */
 const TOGETHER_MS = 3000;
@@ -19,6 +19,7 @@ const TOGETHER_MS = 3000;
 const EARLY_MS = 100;
 /** No vote comes this long after its request. Time zones differ by more. */
 const LATE_MS = 10 * 60_000;
+const DAY_MS = 86_400_000;
 
 export function storyOf(logs: readonly Scanned[]): Story {
   const { all, byRef } = identify(logs.flatMap(({ runs }) => runs));
@@ -33,16 +34,36 @@ export function storyOf(logs: readonly Scanned[]): Story {
   const isCluster = all.some(({ runs }) => runs.some((run) => run.isCluster));
   const hasSentinel = all.some(({ role }) => role === 'sentinel');
   const deployment = isCluster ? 'cluster' : hasSentinel ? 'sentinel' : 'replication';
-  const outcomes = outcomesOf(questionsTo(facts, processes), facts);
+  const lives = new Map(
+    [...names].map(([one, name]) => [name, lifeOf(one, name, (ref) => nameOf(byRef.get(ref)))]),
+  );
+  const doubles = doublesIn(processes);
+  const span = spanOf(logs.flatMap(({ runs }) => runs));
+  const life = (name: string): Life => lives.get(name) as Life;
+  const questions = questionsTo({
+    facts,
+    processes,
+    life,
+    span,
+    mayHaveLog: (name) => doubles.named.has(name),
+  });
+  const events = eventsOf(facts, deployment);
+  const lineCount = logs.reduce((sum, log) => sum + log.lineCount, 0);
+  const [first, ...others] = outcomesOf(questions, lineCount, events.length);
+  const isDated = Math.floor(span.from / DAY_MS) !== Math.floor(span.to / DAY_MS);
+  const dated = (one: Outcome): Outcome => ({ ...one, isDated });
   return {
     deployment,
     processes: processes.toSorted(inOrder),
-    events: eventsOf(facts, deployment),
-    outcomes,
-    isOpen: isOpen(outcomes[0].kind),
+    events,
+    outcomes: [dated(first), ...others.map(dated)],
+    isOpen: isOpen(first),
     skew: skewOf(names),
-    unplaced: processes.filter((one) => isUnplaced(one, processes)).map(({ name }) => name),
-    lineCount: logs.reduce((sum, { lineCount }) => sum + lineCount, 0),
+    unplaced: [...doubles.writers],
+    missing: processes
+      .toSorted(inOrder)
+      .flatMap(({ name, hasLog }) => (hasLog || doubles.named.has(name) ? [] : name)),
+    lineCount,
     unknownCount: logs.reduce((sum, { unknownCount }) => sum + unknownCount, 0),
     unknown: logs.flatMap(({ unknown }) => unknown).slice(0, MOST_UNKNOWN),
   };
@@ -52,25 +73,61 @@ const collator = new Intl.Collator('en', { numeric: true });
 const inOrder = (a: Process, b: Process): number =>
   Number(a.role === 'sentinel') - Number(b.role === 'sentinel') || collator.compare(a.name, b.name);
 
-/** Its log could be that of a process which others only name. A lone log cannot, since it is the one that names them. */
-function isUnplaced(one: Process, processes: readonly Process[]): boolean {
-  if (!one.hasLog || !processes.some((other) => other.hasLog && other !== one)) return false;
-  const lacks = (ref: Ref): boolean => !one.refs.some((own) => isAddress(own) === isAddress(ref));
-  return processes.some(
-    ({ hasLog, role, port, refs }) =>
-      !hasLog &&
-      (role === null || (role === 'sentinel') === (one.role === 'sentinel')) &&
-      (port === null || one.port === null || port === one.port) &&
-      refs.every(lacks),
-  );
+/** Logs that could be those of processes which others only name. A lone log cannot, since it is the one that names them. */
+function doublesIn(processes: readonly Process[]) {
+  const [writers, named] = [new Set<string>(), new Set<string>()];
+  const logged = processes.filter(({ hasLog }) => hasLog);
+  for (const other of logged.length > 1 ? processes.filter(({ hasLog }) => !hasLog) : [])
+    for (const one of logged.filter((each) => mayBe(each, other))) {
+      writers.add(one.name);
+      named.add(other.name);
+    }
+  return { writers, named };
+}
+
+const mayBe = (one: Process, { role, port, refs }: Process): boolean =>
+  (role === null || (role === 'sentinel') === (one.role === 'sentinel')) &&
+  (port === null || one.port === null || port === one.port) &&
+  refs.every((ref) => !one.refs.some((own) => isAddress(own) === isAddress(ref)));
+
+function spanOf(runs: readonly Run[]) {
+  const to = runs.reduce((most, { last }) => Math.max(most, last), NO_TIME);
+  return {
+    from: runs.reduce((least, { first }) => (first === NO_TIME ? least : Math.min(least, first)), to),
+    to,
+  };
+}
+
+const hasEnded = ({ facts }: Run): boolean =>
+  facts.some(({ kind }) => ['stopped', 'crashed', 'startFailed'].includes(kind));
+const isBlocked = (run: Run): boolean =>
+  isFailedStart(run) && run.facts.some(({ cause }) => cause === 'port' || cause === 'inUse');
+
+function lifeOf({ runs }: Someone, name: string, nameOf: (ref: Ref) => string | null): Life {
+  const served = runs.filter((run) => !isFailedStart(run) && (run.hasStart || run.role !== null));
+  const holder = runs.findLast((run) => !isBlocked(run));
+  return {
+    wroteAt: served.reduce((last, { wroteAt }) => Math.max(last, wroteAt), NO_TIME),
+    isStartedTwice: holder !== undefined && holder !== runs.at(-1) && !hasEnded(holder),
+    restarts: new Set(
+      served.slice(1).flatMap(({ facts }) => facts.find(({ kind }) => kind === 'started')?.at ?? []),
+    ),
+    warnings: runs.flatMap(({ warnings }) => warnings.map((one) => ({ ...one, name }))),
+    keyCounts: served.flatMap(({ keyCounts }, index) => {
+      const wasMaster = index === 0 ? null : served[index - 1]?.role === 'master';
+      return keyCounts.map((one) => ({ ...one, name, wasMaster, master: one.master && nameOf(one.master) }));
+    }),
+  };
 }
 
 function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string | null): Seen[] {
   const named = (ref: Ref | null | undefined): string | null =>
     ref === WRITER ? writer : ref ? nameOf(ref) : null;
-  return runs.flatMap(({ facts }, index) => {
-    const before = runs[index - 1]?.facts;
-    const isSudden = before?.every(({ kind }) => !['stopped', 'crashed', 'startFailed'].includes(kind));
+  return runs.flatMap((run, index) => {
+    const before = runs[index - 1];
+    const isSudden = before?.role && !hasEnded(before);
+    // A start that found its place taken changes nothing for the server that has it.
+    const facts = isBlocked(run) ? run.facts.filter(({ kind }) => kind !== 'started') : run.facts;
     return facts.flatMap((fact): Seen[] => {
       const { at, until, order, count, lines, cause = null, detail = '' } = fact;
       const by = named(fact.actor) ?? writer;

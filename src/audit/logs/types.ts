@@ -43,10 +43,34 @@ export interface StoryEvent extends Told {
   readonly scenario: string | null;
 }
 
-/** What the logs do not say. */
-export interface Gap {
-  readonly kind: 'noReason' | 'noLog' | 'noSuccessor' | 'notBack' | 'noFailover';
+/** A sentence of the summary that is no event: a time, a number of keys, or what the logs do not say. */
+export interface Finding {
+  readonly kind:
+    | 'noReason'
+    | 'noLog'
+    | 'noSuccessor'
+    | 'notBack'
+    | 'noAllClear'
+    | 'stillWrites'
+    | 'outage'
+    | 'failover'
+    | 'firstAndLast'
+    | 'read'
+    | 'hadKeys'
+    | 'emptyStart'
+    | 'emptyCopy';
+  readonly name?: string;
+  /** The time of its line, or the two ends of its duration. */
+  readonly from?: number;
+  readonly to?: number;
+  readonly keys?: number;
+}
+
+export interface Warning {
   readonly name: string;
+  readonly at: number;
+  /** Its first words. */
+  readonly gist: string;
 }
 
 /** How one thread of the story ended. */
@@ -56,9 +80,18 @@ export interface Outcome {
   /** The master of a replica, or the master that was replaced. */
   readonly other: string | null;
   readonly evidence: readonly Told[];
-  readonly gaps: readonly Gap[];
-  /** Of the cluster's last outage, as the first of `names` saw it. */
-  readonly lengthMs?: number;
+  readonly findings: readonly Finding[];
+  /** The last one first. */
+  readonly warnings: readonly Warning[];
+  /** How a process that is down has ended. That is then the title. */
+  readonly end?: 'crashed' | 'startFailed';
+  /** No line shows that this trouble lasts, although its kind usually does. */
+  readonly isOver?: boolean;
+  /** Of failovers or of events. */
+  readonly count?: number;
+  readonly lineCount?: number;
+  /** The logs are of several days, so each time has its date. */
+  readonly isDated?: boolean;
 }
 
 /** `ahead` has the later clock, by about this much or more. */
@@ -79,6 +112,8 @@ export interface Story {
   readonly skew: Skew | null;
   /** Logs that no id, address or port ties to a process. */
   readonly unplaced: readonly string[];
+  /** Processes that have certainly no log among these. */
+  readonly missing: readonly string[];
   /** All lines but the empty ones and the output of commands. */
   readonly lineCount: number;
   readonly unknownCount: number;

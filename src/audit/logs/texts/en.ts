@@ -8,16 +8,20 @@ const REPLICA = 'a replica';
 const OTHER = 'another process';
 
 const names = (all: readonly string[]): string => few(all, 4);
+const emptyCopy = (all: readonly string[], other = MASTER): string =>
+  `${names(all)} got a copy with no keys from ${other}`;
 
 export const english: LogTexts = {
   names,
   events: {
     started: (by) => `${by} started`,
     restarted: (by) => `${by} started again, with no shutdown in the log`,
+    seesRestart: (by, about = OTHER) => `${by} saw that ${about} had restarted`,
     signalled: (by) => `${by} got a signal to stop`,
     stopped: (by) => `${by} shut down`,
     stopFailed: (by) => `${by} could not shut down`,
     crashed: (by) => `${by} crashed`,
+    childCrashed: (by) => `A child process of ${by} crashed`,
     startFailed: (by) => `${by} could not start`,
     suspects: (by, about = OTHER) => `${by} got no answer from ${about}`,
     declares: (by, about = OTHER) => `${by} marked ${about} as failed`,
@@ -68,15 +72,30 @@ export const english: LogTexts = {
     notElected: 'not elected',
     noGoodReplica: 'no replica was fit for promotion',
     dataTooOld: 'too long without a link to the master',
+    assertion: 'a failed assertion',
+    config: 'a wrong setting',
+    inUse: 'another process uses its cluster configuration file',
+    itself: 'both have the same address',
+    sentinel: 'promoted by a sentinel',
     command: 'by a command',
   },
   sentence: (event, [first, second], times) =>
     `${event}${times > 1 ? ` (${number(times)} times)` : ''}${first ? `: ${first}` : ''}${second ? ` (${second})` : ''}.`,
   titles: {
+    backEmpty: (all) => `The master ${names(all)} came back with no keys`,
+    emptied: emptyCopy,
+    copiedNothing: emptyCopy,
+    marked: (all) => `${they(all, 'is', 'are')} marked as failed at the end`,
+    ownReplica: (all) => `${names(all)} was told to replicate itself`,
+    failovers: (_all, _other, outcome) => `The logs show ${number(outcome.count ?? 0)} failovers`,
+    crashed: (all) => `${names(all)} crashed`,
+    childCrashed: (all) => `A child process of ${names(all)} crashed`,
+    startFailed: (all) => `A start of ${names(all)} failed`,
+    warned: (all) => `${names(all)} logged warnings`,
     clusterDown: () => 'The cluster is down at the end',
     masterDown: (all) => `The master ${names(all)} is down at the end`,
     masterSilent: (all) => `The master ${names(all)} does not answer at the end`,
-    partlyDown: (all) => `${they(all, 'sees', 'see')} the cluster as down at the end`,
+    partlyDown: (all) => `${names(all)} last reported the cluster as down`,
     refused: (all, other = 'The master') => `${other} refuses its replica ${names(all)}`,
     cannotCopy: (all, other = MASTER) => `${names(all)} cannot finish a copy from ${other}`,
     unlinked: (all, other = MASTER) => `${names(all)} has no link to ${other} at the end`,
@@ -87,23 +106,33 @@ export const english: LogTexts = {
     ended: (all) => `${they(all, 'is', 'are')} not running at the end`,
     silent: (all) => `${names(all)} fell silent`,
     restarted: (all) => `${names(all)} restarted`,
-    clusterBack: () => 'The cluster was down, and is up again',
+    clusterBack: () => 'The cluster was down, and came up again',
     tiltOver: (all) => `${names(all)} was in TILT mode for a while`,
-    answersAgain: (all) => `${they(all, 'was silent, and answers', 'were silent, and answer')} again`,
-    resynced: (all, other = MASTER) => `${names(all)} is in sync with ${other} again`,
+    answersAgain: (all) => `${they(all, 'was', 'were')} reported as silent, then as back`,
+    resynced: (all, other = MASTER) => `${names(all)} synced with ${other} again`,
     shutDown: (all) => `${they(all, 'was', 'were')} shut down`,
     unclear: () => 'The logs do not say how it ended',
-    calm: () => 'These logs show no failure',
+    calm: (_all, _other, { count: events = 0, lineCount = 0 }) =>
+      `Found ${events > 0 ? count(events, 'event', 'events') : 'no events'} in ${count(lineCount, 'line', 'lines')}`,
   },
-  gaps: {
-    noReason: (name) => `The log of ${name} gives no reason for its silence.`,
-    noLog: (name) => `No log of ${name} was found, so its side is unknown.`,
+  findings: {
+    noReason: ({ name }) => `The log of ${name} gives no reason for its silence.`,
+    noLog: ({ name }) => `No log of ${name} was found, so its side is unknown.`,
     noSuccessor: () => 'No log names a successor.',
-    notBack: (name) => `No log shows that ${name} came back.`,
-    noFailover: () => 'It started no failover meanwhile.',
+    notBack: ({ name }) => `No log shows that ${name} came back.`,
+    noAllClear: () => 'A process that is killed or frozen writes nothing, so this is no all-clear.',
+    stillWrites: ({ name, from }) => `${name} still wrote to its log at ${from}.`,
+    outage: ({ name, from, to, ms }) =>
+      `${name} reported the cluster as down from ${from} to ${to} (${length(1000 * ms)}). Requests can fail long before such a report.`,
+    failover: ({ from, to, ms }) =>
+      `It took ${length(1000 * ms)} from the lost link at ${from} to the promotion at ${to}.`,
+    firstAndLast: ({ from, to }) => `The first was logged at ${from}, and the last at ${to}.`,
+    read: ({ from, to }) => `The lines go from ${from} to ${to}.`,
+    hadKeys: ({ name, from, keys }) => `${name} had ${count(keys, 'key', 'keys')} at ${from}.`,
+    emptyStart: ({ name, from }) => `${name} loaded no keys when it started at ${from}.`,
+    emptyCopy: ({ name, from }) => `${name} got a copy with no keys at ${from}.`,
   },
-  outage: (name, ms) => `In the log of ${name}, the last outage took ${length(1000 * ms)}.`,
-  calm: 'A process that is killed or frozen writes nothing, so this is no all-clear.',
+  warning: (name, time, gist) => `${name} at ${time}: “${gist.replace(/\.$/, '')}”.`,
   missing: (all) => `No log was found for ${few(all, 8)}.`,
   unplaced: (all) => `No line says who ${they(all, 'is', 'are')}, so a process may appear twice.`,
   skew: ({ ahead, behind, ms }) =>

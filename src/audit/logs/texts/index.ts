@@ -1,6 +1,7 @@
 // The sentences of a story, in each language.
 import type { Language } from '../../../i18n';
 import { sentences } from '../../../i18n/sentences';
+import { NO_TIME } from '../run';
 import type { Outcome, Story, Told } from '../types';
 import { english } from './en';
 import { korean } from './ko';
@@ -11,16 +12,21 @@ export const logTexts: Readonly<Record<Language, LogTexts>> = { en: english, ko:
 const inOrder = (names: readonly string[]): string[] => names.toSorted();
 
 /** As the log has them: 2026-03-03 and 08:10:05.120. */
-export const dayOf = (at: number): string => new Date(at).toISOString().slice(0, -14);
-export const timeOf = (at: number): string => new Date(at).toISOString().slice(-13, -1);
+export const dayOf = (at: number): string => (at === NO_TIME ? '' : new Date(at).toISOString().slice(0, -14));
+export const timeOf = (at: number): string =>
+  at === NO_TIME ? '' : new Date(at).toISOString().slice(-13, -1);
 
 export function sentenceOf({ kind, by, about, cause, detail, count }: Told, texts: LogTexts): string {
   const reasons = [cause === null ? '' : texts.causes[cause], detail].filter((text) => text !== '');
   return texts.sentence(texts.events[kind](texts.names(inOrder(by)), about ?? undefined), reasons, count);
 }
 
-export const titleOf = ({ kind, names, other }: Outcome, texts: LogTexts): string =>
-  texts.titles[kind](inOrder(names), other ?? undefined);
+export function titleOf(outcome: Outcome, texts: LogTexts): string {
+  const { kind, names, other, end } = outcome;
+  return end
+    ? texts.events[end](texts.names(names))
+    : texts.titles[kind](inOrder(names), other ?? undefined, outcome);
+}
 
 /** The silence of several processes, as the same observers saw it, is one sentence. */
 function joined(evidence: readonly Told[], texts: LogTexts): readonly Told[] {
@@ -31,17 +37,23 @@ function joined(evidence: readonly Told[], texts: LogTexts): readonly Told[] {
   return [{ ...first, about: texts.names(inOrder(evidence.flatMap(({ about }) => about ?? []))) }];
 }
 
-export const textOf = ({ kind, names, evidence, gaps, lengthMs }: Outcome, texts: LogTexts): string =>
-  sentences(
-    ...joined(evidence, texts).map((told) => sentenceOf(told, texts)),
-    ...gaps.map((gap) => texts.gaps[gap.kind](gap.name)),
-    lengthMs !== undefined && texts.outage(names[0] ?? '', lengthMs),
-    kind === 'calm' && texts.calm,
+export function textOf(outcome: Outcome, texts: LogTexts): string {
+  const { evidence, findings, warnings, isDated } = outcome;
+  const clock = (at: number): string => (isDated ? `${dayOf(at)} ${timeOf(at)}` : timeOf(at));
+  const title = `${titleOf(outcome, texts)}.`;
+  return sentences(
+    ...joined(evidence, texts)
+      .map((told) => sentenceOf(told, texts))
+      .filter((text) => text !== title),
+    ...warnings.map(({ name, at, gist }) => texts.warning(name, clock(at), gist)),
+    ...findings.map(({ kind, name = '', from = 0, to = from, keys = 0 }) =>
+      texts.findings[kind]({ name, from: clock(from), to: clock(to), ms: to - from, keys }),
+    ),
   );
+}
 
 /** What limits the whole story. */
-export function remarksOn({ processes, unplaced, skew }: Story, texts: LogTexts): string[] {
-  const missing = processes.filter(({ hasLog }) => !hasLog).map(({ name }) => name);
+export function remarksOn({ missing, unplaced, skew }: Story, texts: LogTexts): string[] {
   return [
     skew ? texts.skew(skew) : '',
     sentences(missing.length > 0 && texts.missing(missing), unplaced.length > 0 && texts.unplaced(unplaced)),

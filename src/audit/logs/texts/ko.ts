@@ -11,16 +11,20 @@ const OTHER = '다른 프로세스';
 const who = (name: string): string => josa(name, '이/가');
 const whom = (name: string): string => josa(name, '을/를');
 const along = (name: string): string => josa(name, '과/와');
+const emptyCopy = (all: readonly string[], other = MASTER): string =>
+  `${who(names(all))} ${other}에서 빈 데이터를 복제했습니다`;
 
 export const korean: LogTexts = {
   names,
   events: {
     started: (by) => `${who(by)} 시작됐습니다`,
     restarted: (by) => `${who(by)} 종료 기록 없이 다시 시작됐습니다`,
+    seesRestart: (by, about = OTHER) => `${who(by)} ${about}의 재시작을 감지했습니다`,
     signalled: (by) => `${who(by)} 종료 시그널을 받았습니다`,
     stopped: (by) => `${who(by)} 종료됐습니다`,
     stopFailed: (by) => `${who(by)} 종료에 실패했습니다`,
     crashed: (by) => `${who(by)} 비정상 종료됐습니다`,
+    childCrashed: (by) => `${by}의 자식 프로세스가 비정상 종료됐습니다`,
     startFailed: (by) => `${who(by)} 시작에 실패했습니다`,
     suspects: (by, about = OTHER) => `${who(by)} ${about}의 응답을 받지 못했습니다`,
     declares: (by, about = OTHER) => `${who(by)} ${whom(about)} 장애로 판정했습니다`,
@@ -71,6 +75,11 @@ export const korean: LogTexts = {
     notElected: '선출 실패',
     noGoodReplica: '승격할 레플리카 없음',
     dataTooOld: '마스터와 연결이 끊긴 시간이 너무 긺',
+    assertion: 'assertion 실패',
+    config: '설정 오류',
+    inUse: '다른 프로세스가 클러스터 설정 파일 사용 중',
+    itself: '마스터 주소가 자신의 주소와 같음',
+    sentinel: '센티널의 페일오버',
     command: '명령으로 승격',
   },
   sentence(event, reasons, count) {
@@ -78,10 +87,20 @@ export const korean: LogTexts = {
     return more.length > 0 ? `${event}(${more.join(', ')}).` : `${event}.`;
   },
   titles: {
+    backEmpty: (all) => `마스터 ${who(names(all))} 키가 없는 상태로 재시작됐습니다`,
+    emptied: emptyCopy,
+    copiedNothing: emptyCopy,
+    marked: (all) => `${who(names(all))} 장애로 판정된 채 로그가 끝납니다`,
+    ownReplica: (all) => `${who(names(all))} 자기 자신을 복제하도록 설정됐습니다`,
+    failovers: (_all, _other, { count = 0 }) => `로그에 페일오버가 ${number(count)}회 기록됐습니다`,
+    crashed: (all) => `${who(names(all))} 비정상 종료됐습니다`,
+    childCrashed: (all) => `${names(all)}의 자식 프로세스가 비정상 종료됐습니다`,
+    startFailed: (all) => `${who(names(all))} 시작에 실패한 적이 있습니다`,
+    warned: (all) => `${who(names(all))} 경고를 남겼습니다`,
     clusterDown: () => '클러스터가 중단된 채 로그가 끝납니다',
     masterDown: (all) => `마스터 ${who(names(all))} 다운된 채 로그가 끝납니다`,
     masterSilent: (all) => `마스터 ${who(names(all))} 끝까지 응답하지 않습니다`,
-    partlyDown: (all) => `${names(all)}의 클러스터 상태가 끝까지 fail입니다`,
+    partlyDown: (all) => `${who(names(all))} 마지막으로 기록한 클러스터 상태는 fail입니다`,
     refused: (all, other = MASTER) => `${who(other)} 레플리카 ${whom(names(all))} 거부합니다`,
     cannotCopy: (all, other = MASTER) => `${who(names(all))} ${along(other)} 전체 동기화를 끝내지 못합니다`,
     unlinked: (all, other = MASTER) => `${who(names(all))} 끝까지 ${other}에 연결되지 않습니다`,
@@ -94,21 +113,32 @@ export const korean: LogTexts = {
     restarted: (all) => `${who(names(all))} 재시작됐습니다`,
     clusterBack: () => '클러스터가 중단됐다가 복구됐습니다',
     tiltOver: (all) => `${who(names(all))} 한동안 TILT 모드였습니다`,
-    answersAgain: (all) => `${who(names(all))} 다시 응답합니다`,
+    answersAgain: (all) => `${names(all)}에 대한 장애 의심이 해제됐습니다`,
     resynced: (all, other = MASTER) => `${who(names(all))} ${along(other)} 다시 동기화됐습니다`,
     shutDown: (all) => `${who(names(all))} 정상 종료됐습니다`,
     unclear: () => '로그만으로는 결과를 알 수 없습니다',
-    calm: () => '이 로그에는 장애 기록이 없습니다',
+    calm: (_all, _other, { count = 0, lineCount = 0 }) =>
+      `로그 ${number(lineCount)}줄에서 ${count > 0 ? `이벤트 ${number(count)}개를 찾았습니다` : '이벤트를 찾지 못했습니다'}`,
   },
-  gaps: {
-    noReason: (name) => `${name}의 로그에는 응답이 끊긴 원인이 없습니다.`,
-    noLog: (name) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
+  findings: {
+    noReason: ({ name }) => `${name}의 로그에는 응답이 끊긴 원인이 없습니다.`,
+    noLog: ({ name }) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
     noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
-    notBack: (name) => `${who(name)} 복귀했다는 기록은 없습니다.`,
-    noFailover: () => '그동안 페일오버를 시작하지 않았습니다.',
+    notBack: ({ name }) => `${who(name)} 복귀했다는 기록은 없습니다.`,
+    noAllClear: () =>
+      '강제 종료되거나 정지된 프로세스는 로그를 남기지 않으므로, 문제가 없다는 뜻은 아닙니다.',
+    stillWrites: ({ name, from }) => `${who(name)} ${from}에도 로그를 남겼습니다.`,
+    outage: ({ name, from, to, ms }) =>
+      `${name}의 클러스터 상태는 ${from}부터 ${to}까지 fail이었습니다(${length(1000 * ms)}). 요청은 그보다 훨씬 전부터 실패했을 수 있습니다.`,
+    failover: ({ from, to, ms }) =>
+      `복제 연결이 끊긴 ${from}부터 승격된 ${to}까지 ${length(1000 * ms)} 걸렸습니다.`,
+    firstAndLast: ({ from, to }) => `첫 기록은 ${from}, 마지막 기록은 ${to}입니다.`,
+    read: ({ from, to }) => `${from}부터 ${to}까지의 로그입니다.`,
+    hadKeys: ({ name, from, keys }) => `${from}에는 ${name}에 키가 ${number(keys)}개 있었습니다.`,
+    emptyStart: ({ name, from }) => `${who(name)} ${from}에 키를 하나도 불러오지 않고 시작됐습니다.`,
+    emptyCopy: ({ name, from }) => `${who(name)} ${from}에 받은 스냅샷에는 키가 없었습니다.`,
   },
-  outage: (name, ms) => `${name}의 로그에서 마지막 중단 시간은 ${length(1000 * ms)}입니다.`,
-  calm: '강제 종료되거나 정지된 프로세스는 로그를 남기지 않으므로, 문제가 없다는 뜻은 아닙니다.',
+  warning: (name, time, gist) => `${name}의 경고(${time}): “${gist.replace(/\.$/, '')}”.`,
   missing: (all) => `${few(all, 8)}의 로그는 찾지 못했습니다.`,
   unplaced: (all) => `${names(all)}의 주소나 ID가 로그에 없어, 같은 프로세스가 두 번 표시될 수 있습니다.`,
   skew: ({ ahead, behind, ms }) =>

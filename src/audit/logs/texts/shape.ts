@@ -1,8 +1,17 @@
 // The shape of a language's texts for the story of some logs.
 import type { Cause, Kind, OutcomeKind } from '../kinds';
-import type { Gap, Skew } from '../types';
+import type { Finding, Outcome, Skew } from '../types';
 
 type Names = readonly string[];
+
+/** A finding with its times as text. `ms` is the time between them. */
+interface Found {
+  readonly name: string;
+  readonly from: string;
+  readonly to: string;
+  readonly ms: number;
+  readonly keys: number;
+}
 
 export interface LogTexts {
   readonly names: (names: Names) => string;
@@ -11,10 +20,11 @@ export interface LogTexts {
   readonly causes: Readonly<Record<Cause, string>>;
   /** Puts an event together with its cause, its detail and its count. */
   readonly sentence: (event: string, reasons: readonly string[], count: number) => string;
-  readonly titles: Readonly<Record<OutcomeKind, (names: Names, other?: string) => string>>;
-  readonly gaps: Readonly<Record<Gap['kind'], (name: string) => string>>;
-  readonly outage: (name: string, ms: number) => string;
-  readonly calm: string;
+  readonly titles: Readonly<
+    Record<OutcomeKind, (names: Names, other: string | undefined, outcome: Outcome) => string>
+  >;
+  readonly findings: Readonly<Record<Finding['kind'], (found: Found) => string>>;
+  readonly warning: (name: string, time: string, gist: string) => string;
   readonly missing: (names: Names) => string;
   readonly unplaced: (names: Names) => string;
   readonly skew: (skew: Skew) => string;

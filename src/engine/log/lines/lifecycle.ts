@@ -22,7 +22,7 @@ export const lifecycleLines = {
   sentinelId: line('#**', 'Sentinel ID is {id}'),
   ready: line('***', 'Ready to accept connections', {
     redis88: 'Ready to accept connections tcp',
-    also: ['Ready to accept connections {detail}'],
+    also: ['Ready to accept connections {detail}', 'The server is now ready to accept connections {detail}'],
   }),
   loadedRdb: line('***', 'DB loaded from disk: {seconds} seconds'),
   loadedAof: line('***', 'DB loaded from append only file: {seconds} seconds'),
@@ -57,6 +57,9 @@ export const lifecycleLines = {
     valkey91: 'valkey {release} crashed by signal: {signal}, si_code: {detail}',
     also: ['Redis {release} crashed by signal: {signal}'],
   }),
+  assertionFailed: line('###', '=== ASSERTION FAILED {detail}'),
+  panicked: line('###', 'Guru Meditation: {detail}'),
+  configUnreadable: line('###', "Fatal error, can't open config file {detail}"),
 
   // These three have no stamp. The last two go to standard error.
   bugReport: line('###', '=== REDIS BUG REPORT START{detail}', {

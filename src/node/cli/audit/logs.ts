@@ -1,5 +1,5 @@
 // The story of the logs in the result of an audit, as data and for a person. Source: audit/SPEC.md, Logs.
-// Boundary: a line is named by its place and never shown, since it may contain a secret.
+// Boundary: a line is named by its place and never shown whole, since it may contain a secret.
 import {
   dayOf,
   diagramOf,
@@ -19,7 +19,7 @@ const MOST_PLACES = 5;
 const LONGEST_NAME = 9;
 
 const placeOf = ({ source, number }: Quoted): string => `${source}:${number}`;
-const stamp = (at: number): string => `${dayOf(at)}T${timeOf(at)}`;
+const stamp = (at: number): string | null => (timeOf(at) === '' ? null : `${dayOf(at)}T${timeOf(at)}`);
 
 export const logsOf = (story: Story) => ({
   open: story.isOpen,
@@ -76,8 +76,8 @@ function eventLines(story: Story): string[] {
       const isNewDay = i === 0 || dayOf(event.at) !== dayOf(rows[i - 1]?.event.at ?? 0);
       const place = event.lines[0] ? ` [${placeOf(event.lines[0])}]` : '';
       return [
-        ...(isNewDay ? [`${dayOf(event.at)}    ${heads}`.trimEnd()] : []),
-        `${timeOf(event.at)}  ${lanesOf(row, pitch)}${sentenceOf(event, texts)}${place}`,
+        ...(isNewDay ? [`${dayOf(event.at).padEnd(10)}    ${heads}`.trimEnd()] : []),
+        `${timeOf(event.at).padEnd(12)}  ${lanesOf(row, pitch)}${sentenceOf(event, texts)}${place}`,
       ];
     }),
   ];

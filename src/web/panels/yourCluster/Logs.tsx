@@ -5,6 +5,7 @@ import {
   dayOf,
   diagramOf,
   logTexts,
+  piecesOf,
   remarksOn,
   sentenceOf,
   textOf,
@@ -71,7 +72,7 @@ function Events({ story, texts }: Props) {
       <div className="logs-heads" aria-hidden="true">
         {lanes.map(({ name, hasLog }) => (
           <span key={name} data-log={hasLog}>
-            {name}
+            <b>{piecesOf(name).join('\u200b')}</b>
           </span>
         ))}
       </div>

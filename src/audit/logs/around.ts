@@ -1,0 +1,27 @@
+// A text with the output of servers above and below the log of a failover: the part below counts as a later paste.
+// Boundary: read/supersede.ts decides which outputs that outdates.
+import { withLaterText } from '../read';
+import type { Run } from './run';
+
+interface Numbered {
+  readonly text: string;
+  readonly numbers?: readonly number[];
+}
+
+export function latestOutput<Text extends Numbered>(rest: Text, runs: readonly Run[]): Text {
+  const { numbers = [] } = rest;
+  const failover = runs
+    .flatMap(({ facts }) => facts)
+    .findLast(({ kind }) => kind === 'namesMaster' || kind === 'promoted');
+  const split = numbers.findIndex((number) => number > (failover?.lines[0]?.number ?? Infinity));
+  if (split <= 0) return rest;
+  const lines = rest.text.split('\n');
+  const { text, hasSuperseded } = withLaterText(
+    lines.slice(0, split).join('\n'),
+    lines.slice(split).join('\n'),
+  );
+  if (!hasSuperseded) return rest;
+  const kept = text.split('\n');
+  const above = kept.slice(0, split - lines.length).map((line) => numbers[lines.indexOf(line)] ?? 0);
+  return { ...rest, text, numbers: [...above, ...numbers.slice(split)] };
+}

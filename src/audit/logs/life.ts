@@ -1,0 +1,108 @@
+// What holds for any wording: a bug report is a crash, and a start that ends in a warning has failed.
+// It also keeps a run's last warnings, and how many keys it had. Boundary: facts.ts reads the lines that mean one event each.
+import type { LogEvent } from '../../engine/log/table';
+import type { Cause, Kind } from './kinds';
+import type { LogLine } from './line';
+import { addFact } from './run';
+import type { KeyCount, Run } from './run';
+import type { Quoted } from './types';
+import { gistOf, keepLast } from './warnings';
+
+/** The memory test of a bug report can take minutes. */
+const REPORT_MS = 10 * 60_000;
+
+function reasonIn(event: LogEvent | null): { cause?: Cause; detail?: string } | null {
+  if (event?.type === 'crashed') return { detail: `signal ${event.signal}` };
+  if (event?.type === 'assertionFailed') return { cause: 'assertion' };
+  if (event?.type === 'outOfMemory') return { cause: 'memory' };
+  return event?.type === 'panicked' ? {} : null;
+}
+
+/** All lines of a bug report are one event. Its first stamped line says who crashed, and why. */
+export function isOfCrash(run: Run, line: LogLine, event: LogEvent | null, quote: () => Quoted): boolean {
+  const isGoingOn = run.report !== null && run.last - run.report.at < REPORT_MS;
+  if (event?.type === 'bugReport') {
+    if (!isGoingOn) run.reportHead = quote();
+    return true;
+  }
+  const reason = reasonIn(event);
+  if (event?.type === 'panicked') keepLast(run.warnings, { at: run.last, gist: gistOf(line.message) });
+  if (isGoingOn && line.pid === run.report?.pid) {
+    if (!event || reason) return true;
+    run.report = null;
+  }
+  if (!reason && (event || !run.reportHead)) return false;
+  const isChild = line.letter === 'C' && line.pid !== run.pid;
+  addFact(run, { kind: isChild ? 'childCrashed' : 'crashed', ...reason }, run.last, [quote()]);
+  run.report = { pid: line.pid, at: run.last };
+  run.reportHead = null;
+  return true;
+}
+
+interface Meaning {
+  readonly event: LogEvent | null;
+  readonly kind: Kind | null;
+}
+
+export function noteLife(run: Run, line: LogLine, { event, kind }: Meaning, quote: () => Quoted): void {
+  if (event) noteKeys(run, event);
+  run.hasNotices ||= !line.isWarning;
+  // Under `loglevel warning`, no line says that the server is ready.
+  const isReady =
+    event?.type === 'ready' ||
+    event?.type === 'sentinelId' ||
+    (event?.type === 'initialized' && !run.hasNotices) ||
+    (kind !== null && !['started', 'startFailed', 'warns', 'unresolved'].includes(kind));
+  run.isReady ||= isReady;
+  // A host without IPv6 cannot bind the default address, and goes on.
+  const isUnexplained = event
+    ? kind === 'warns' || (event.type === 'bindFailed' && !event.address.startsWith('::'))
+    : line.isWarning;
+  run.lastWarning = isUnexplained ? quote() : null;
+  if (!run.lastWarning) return;
+  // Modules remark on their settings while they are loaded.
+  if (run.hasStart && !run.isReady && line.message.startsWith('<')) return;
+  keepLast(run.warnings, { at: run.last, gist: gistOf(line.message) });
+  if (kind === null) addFact(run, { kind: 'warns' }, run.last, [run.lastWarning]);
+}
+
+export function endLife(run: Run): void {
+  const { reportHead, lastWarning, hasStart, isReady, facts, last } = run;
+  if (reportHead) addFact(run, { kind: 'crashed' }, last, [reportHead]);
+  const hasEnded = facts.some(({ kind }) => kind === 'startFailed' || kind === 'crashed');
+  if (hasStart && !isReady && lastWarning && !hasEnded)
+    addFact(run, { kind: 'startFailed' }, last, [lastWarning]);
+}
+
+function noteKeys(run: Run, event: LogEvent): void {
+  const { loading, keyCounts } = run;
+  const count = (source: KeyCount['source'], keys: number): void => {
+    if (source === 'save' && keyCounts.at(-1)?.source === source) keyCounts.pop();
+    keyCounts.push({ source, keys, at: run.last, master: run.master });
+  };
+  switch (event.type) {
+    case 'initialized':
+      run.loading = { source: 'nothing', keys: 0 };
+      break;
+    case 'loadStep':
+      run.loading = event.keys === undefined ? null : { source: 'file', keys: event.keys };
+      break;
+    case 'loadedRdb':
+      if (loading?.source === 'nothing') run.loading = null;
+      break;
+    // Only the base of an append-only file is counted.
+    case 'loadedAof':
+      run.loading = null;
+      break;
+    case 'ready':
+    case 'fullSyncDone':
+      if (loading && (event.type !== 'ready' || run.role === 'master'))
+        count(event.type === 'ready' ? loading.source : 'copy', loading.keys);
+      run.loading = null;
+      break;
+    case 'saveStep':
+      if (event.keys) count('save', event.keys);
+      break;
+    default:
+  }
+}

@@ -1,0 +1,77 @@
+// A master that came back with no keys, and replicas that copied none.
+// Boundary: a log counts keys only when it loads or saves them, so no outcome says how many were lost.
+import { grouped } from '../seen';
+import type { Counted } from '../seen';
+import type { Finding, Outcome } from '../types';
+import { NEAR_MS, outcome } from './ending';
+import type { Ending } from './ending';
+
+export function ofKeys(ending: Ending): Outcome[] {
+  const { processes, life, did, got } = ending;
+  const counts = processes.flatMap(({ name }) => life(name).keyCounts).toSorted((a, b) => a.at - b.at);
+  const empty = counts.filter(({ keys }) => keys === 0);
+  /** The counts of a server and of the copies from it. */
+  const around = (name: string): Counted[] =>
+    counts.filter((one) => one.name === name || one.master === name);
+  const hadBefore = ({ name, at }: Counted) => around(name).findLast((one) => one.at < at && one.keys > 0);
+  const copies = empty.filter(({ source }) => source === 'copy');
+
+  const masters = processes.flatMap(({ name }) => {
+    const start = empty.findLast(
+      (one) => one.name === name && one.source !== 'copy' && isReturnAsMaster(ending, one),
+    );
+    const had = start && hadBefore(start);
+    if (!start || (start.source === 'file' && !had)) return [];
+    const later = copies.filter(({ master, at }) => master === name && at >= start.at);
+    const copied = [...grouped(later, (one) => one.name).values()].flatMap((own) => own.slice(0, 1));
+    const isRefilled = around(name).some(({ at, keys }) => at > start.at && keys > 0);
+    const isCopied = got(name, 'copyDone').some(({ until }) => until >= start.at);
+    const findings = findingsOf([had, start, ...copied]);
+    return [outcome('backEmpty', [name], [], { findings, isOver: isRefilled || (!had && !isCopied) })];
+  });
+
+  const replicas = processes.flatMap(({ name }) => {
+    const copy = life(name).keyCounts.at(-1);
+    if (!copy || !copies.includes(copy)) return [];
+    if (masters.some(({ findings }) => findings.some((one) => one.name === name))) return [];
+    const had = hadBefore(copy);
+    const lost = did(name, 'linkLost').findLast(({ about, at }) => about === copy.master && at < copy.at);
+    const more = { other: copy.master, findings: findingsOf([had, copy]) };
+    return had
+      ? [outcome('emptied', [name], [], more)]
+      : lost
+        ? [outcome('copiedNothing', [name], [lost], more)]
+        : [];
+  });
+  return [...masters, ...replicas];
+}
+
+const findingsOf = (counts: readonly (Counted | undefined)[]): Finding[] =>
+  counts
+    .filter((one) => one !== undefined)
+    .map(({ name, at, keys, source }) => {
+      return {
+        kind: keys > 0 ? 'hadKeys' : source === 'copy' ? 'emptyCopy' : 'emptyStart',
+        name,
+        from: at,
+        keys,
+      };
+    });
+
+/** A server also starts as a master when it has been replaced, or is about to be told whom to replicate. */
+function isReturnAsMaster({ failovers, did, got }: Ending, { name, at, wasMaster }: Counted): boolean {
+  if (!(wasMaster ?? got(name, 'linkLost').some((fact) => fact.at < at))) return false;
+  const last = failovers.findLast((one) => one.first.at < at && (one.name === name || one.old === name));
+  if (last?.old === name) return false;
+  const demotions = [
+    ...did(name, 'follows', 'copyBegins'),
+    ...failovers.flatMap((one) => (one.old === name ? one.first : [])),
+  ];
+  const demotedAt = demotions.reduce(
+    (first, fact) => (fact.at >= at ? Math.min(first, fact.at) : first),
+    Infinity,
+  );
+  return (
+    demotedAt - at > NEAR_MS || got(name, 'copyDone').some((fact) => fact.until >= at && fact.at < demotedAt)
+  );
+}
