@@ -1,0 +1,11 @@
+// The summary has no false sentence, wherever the recorded logs are cut off. summary.long.test.ts tries a sample.
+import { describe, expect, test } from 'vitest';
+import { versions } from '../../../src/engine';
+import { falseSentences } from './falseSentences';
+import { incidents, summaryIncidents } from './incidents';
+
+describe.each(versions)('%s', (version) => {
+  test.each([...incidents, ...summaryIncidents])('$name', (incident) => {
+    expect(falseSentences(incident, version)).toEqual([]);
+  });
+});
