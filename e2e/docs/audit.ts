@@ -29,7 +29,7 @@ const fields: Readonly<Record<keyof Report, string>> = {
   ignored: 'facts that no result uses, each with `what` and `name`',
   unread: 'lines that were not understood, each with `place` and `why`',
   refused: 'commands that the server refused',
-  logs: 'null without [logs](../logs.md), else `open` (they end in trouble), `outcomes`, `remarks`, `processes`, `events`, `lines` and `unknown`',
+  logs: 'null without [logs](../logs.md), else `open` (they end in trouble), `outcomes`, `remarks`, `processes`, `events` (those with a time), `lines` and `unknown`',
 };
 
 export const audit: Regions = {

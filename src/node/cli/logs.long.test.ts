@@ -1,5 +1,5 @@
 // `hashslot audit` and `hashslot figure` on real logs, alone and beside the output of servers.
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hashslot, tempFolder } from './testdata/program';
@@ -16,6 +16,13 @@ test('logs alone give 1 if they end in trouble, and else 3', async () => {
     { verdict: { title: '22101 cannot finish a copy from 22106' } },
   ]);
   expect((await hashslot(['audit', `${LOOP}/server-22102.log`])).code).toBe(3);
+});
+
+test('a refused setting has no time, so the JSON has it as an outcome and not as an event', async () => {
+  const file = join(folder, 'refused.log');
+  writeFileSync(file, "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n>>> 'maxmemory much'\n");
+  const { out } = await hashslot(['audit', file, '--json']);
+  expect(JSON.parse(out)).toMatchObject({ logs: { open: true, outcomes: [{ type: 'ended' }], events: [] } });
 });
 
 test('a reason from a log replaces the usual causes', async () => {

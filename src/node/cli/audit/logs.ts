@@ -19,7 +19,9 @@ const MOST_PLACES = 5;
 const LONGEST_NAME = 9;
 
 const placeOf = ({ source, number }: Quoted): string => `${source}:${number}`;
-const stamp = (at: number): string | null => (timeOf(at) === '' ? null : `${dayOf(at)}T${timeOf(at)}`);
+const stamp = (at: number): string => `${dayOf(at)}T${timeOf(at)}`;
+/** Programs rely on the time of each event. A refused setting may have none, and its outcome tells of it. */
+const timedIn = ({ events }: Story) => events.filter(({ at }) => timeOf(at) !== '');
 
 export const logsOf = (story: Story) => ({
   open: story.isOpen,
@@ -31,7 +33,7 @@ export const logsOf = (story: Story) => ({
   })),
   remarks: remarksOn(story, texts),
   processes: story.processes.map(({ name, role, port, hasLog }) => ({ name, role, port, hasLog })),
-  events: story.events.map((event) => ({
+  events: timedIn(story).map((event) => ({
     type: event.kind,
     time: stamp(event.at),
     until: stamp(event.until),
