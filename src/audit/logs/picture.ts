@@ -3,6 +3,7 @@
 import { wrap } from '../../scene/diagram/wrap';
 import type { Language } from '../../i18n';
 import { numbering } from '../../runs/share/aliases';
+import { NO_HEADLINE } from '../../runs/share/query';
 import { roughly } from '../../scene/diagram/type';
 import { createPrinter } from '../../scene/draw/print';
 import type { Scheme } from '../../scene/draw/print';
@@ -129,9 +130,9 @@ export function pictureOf(story: Story, { language, theme, width = 760, headline
   const { lanes, rows, omitted } = diagramOf(story, MOST_ROWS);
   const pitch = (width - GUTTER - 6) / Math.max(1, lanes.length);
   const page: Page = { sheet: new SheetElement('g'), width, pitch, y: 10 };
-  const title = headline ?? titleOf(story.outcomes[0], texts);
+  const title = (headline === NO_HEADLINE ? null : headline) ?? titleOf(story.outcomes[0], texts);
   const sentences = rows.map(({ event }) => sentenceOf(event, texts));
-  paragraph(page, title, 24, true);
+  if (headline !== NO_HEADLINE) paragraph(page, title, 24, true);
   page.y += 6;
   if (headline === undefined) drawSummary(page, story, language);
   if (omitted > 0) paragraph(page, texts.omitted(omitted), SIZE);
