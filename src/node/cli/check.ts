@@ -28,23 +28,24 @@ import type { LessonTally } from '../../lessons/tally';
 import { judge } from '../../lessons/verdict';
 import type { Course, Row } from '../../lessons/verdict';
 import { isRefusal } from '../../runs/share/refusal';
-import { describeMistake, isMistake } from '../../runs/transcript';
+import { describeMistake, isMistake, isNotText, readText } from '../../runs/transcript';
 import { createOnPage } from '../../worker/onPage';
 import { textIn } from './input';
+import type { Input } from './input';
 import { parseRange, UsageError } from './options';
 import type { Arguments } from './options';
+import { warnIgnored } from './output';
 
 /** Nothing is drawn meanwhile, so a run may be replayed in one go. */
 const SLICE_MS = 60_000;
 
-export async function check({ files: [file = '-'], flags, values, lists }: Arguments): Promise<number> {
+export async function check(args: Arguments): Promise<number> {
+  const { flags, values } = args;
   const [isJson, isCsv, isSummary] = ['json', 'csv', 'summary'].map((flag) => flags.has(flag));
   if (isJson && isCsv) throw new UsageError('--json and --csv cannot be used together');
   const input = values.get('numbers');
   const numbers = input === undefined ? null : parseRange('numbers', input);
-  const students = studentsIn(values.get('names'), values.get('encoding'));
-  const { builtIn, ...lessons } = await lessonsIn(lists.get('lesson') ?? []);
-  const { name, text } = textIn(file, values.get('encoding'), readClassFile);
+  const { name, text, students, builtIn, ...lessons } = await readFiles(args);
   const { links, unlinked } = readList(text);
   if (links.length === 0) throw new UsageError(`${name}: expected links to runs, as https://…#d1:…`);
   const course = { engine: engineOver(createOnPage(SLICE_MS)), ...lessons, numbers, students };
@@ -92,9 +93,26 @@ const printQuestions = (
 ): readonly string[] =>
   tallies.map((each) => print([[titleOf(each, tallies, texts)]]) + print(questionTable(each, texts)));
 
-function studentsIn(file: string | undefined, encoding: string | undefined): readonly Student[] {
-  if (file === undefined) return [];
-  const { name, text } = textIn(file, encoding, readClassFile);
+/** The files come from different programs, so --encoding is only for those that need it. */
+async function readFiles(args: Arguments) {
+  const { files, values, lists } = args;
+  const [encoding, names] = [values.get('encoding'), values.get('names')];
+  let isUnicode = true;
+  const read = (file: string, decode = readClassFile): Input =>
+    textIn(file, encoding, (bytes) => {
+      const text = readText(bytes);
+      if (!isNotText(text)) return text;
+      isUnicode = false;
+      return decode(bytes, encoding);
+    });
+  const students = names === undefined ? [] : studentsIn(read(names));
+  const lessons = await lessonsIn(lists.get('lesson') ?? [], (file) => read(file, readText));
+  const { name, text } = read(files[0] ?? '-');
+  if (isUnicode) warnIgnored(args, ['encoding'], 'the files are UTF-8 or UTF-16');
+  return { name, text, students, ...lessons };
+}
+
+function studentsIn({ name, text }: Input): readonly Student[] {
   const students = readStudents(text);
   if (students.length === 0) throw new UsageError(`${name}: expected one student a line, as 12 Ada Lovelace`);
   return students;
@@ -105,11 +123,11 @@ interface Lessons extends Pick<Course, 'versionsOf' | 'own'> {
 }
 
 /** Lessons from files replace the built-in ones. Links name them by their file, or by their fingerprint. */
-async function lessonsIn(files: readonly string[]): Promise<Lessons> {
+async function lessonsIn(files: readonly string[], read: (file: string) => Input): Promise<Lessons> {
   if (files.length === 0) return { versionsOf, builtIn: builtInLessons('en') };
   const named: (readonly [string, Lesson])[] = [];
   for (const file of files) {
-    const { name, text } = /#l\d+:/.test(file) ? { name: '--lesson', text: file } : textIn(file);
+    const { name, text } = /#l\d+:/.test(file) ? { name: '--lesson', text: file } : read(file);
     const found = await ownLessonsIn(text);
     if (isMistake(found)) throw new UsageError(`${name}: ${describeMistake(found)}`);
     if (isRefusal(found))

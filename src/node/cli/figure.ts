@@ -17,19 +17,22 @@ import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
-import { MAX_START_US, parseKey, parseNames } from '../../runs/share/query';
+import { MAX_START_US, NO_HEADLINE, parseKey, parseNames } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
 import { markNamed, orMarks, parseInteger, parseTime, printTime } from '../../runs/transcript';
 import type { Mark } from '../../runs/transcript';
+import { headlineAt } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
 import { figureInputOf } from './figureInput';
 import type { FigureInput } from './figureInput';
 import { checkSizes, logOrTextIn, logsIn } from './logs';
 import { expectFiles, UsageError } from './options';
 import type { Arguments } from './options';
-import { mustBeWritable, save, warn } from './output';
+import { mustBeWritable, save, warn, warnIgnored } from './output';
 import { isLink } from './runInput';
+
+type Chosen = FigureOptions & { readonly at: number; readonly view: ViewName };
 
 const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
   nodes: `a moving figure has at most ${movingLimits.nodes} servers and sentinels; leave out --animate`,
@@ -78,11 +81,24 @@ export async function figure(args: Arguments): Promise<number> {
     width: widthIn(values.get('width')),
     marks,
   };
+  warnOfUnused(args, options, isMermaid);
   const made = moves ? movingFigureOf(run, options) : figureOf(run, options);
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
   save(out, (isMermaid && made.mermaid) || made.svg);
   if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
   return 0;
+}
+
+function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): void {
+  const { view, headline, at, from = at, marks = [] } = options;
+  if (view === 'sequence') warnIgnored(args, ['only'], 'a sequence diagram shows all servers that take part');
+  if (isMermaid) warnIgnored(args, ['bare', 'width', 'theme'], 'Mermaid chooses the look of its diagram');
+  const start = args.flags.has('animate') ? from : at;
+  const shown = [start, ...marks.map((mark) => mark.at).filter((time) => time > start && time <= at)];
+  if (headline === NO_HEADLINE) {
+    if (isMermaid) warnIgnored(args, ['headline'], 'Mermaid text always ends with the result');
+  } else if (shown.every((time) => headlineAt(marks, time)))
+    warnIgnored(args, ['headline'], 'a mark of the transcript has its own headline for this moment');
 }
 
 async function inputOf({ files, values }: Arguments): Promise<FigureInput | Story> {
@@ -102,7 +118,10 @@ function figureOfLogs(story: Story, out: string, { flags, values }: Arguments): 
   if (!/\.svg$/i.test(out)) throw new UsageError('the picture of logs needs an .svg');
   const language = choice(values, 'lang', languageCodes) ?? 'en';
   const [theme, width] = [choice(values, 'theme', figureThemes), widthIn(values.get('width'))];
-  save(out, pictureOf(story, { language, theme, width, headline: values.get('headline') }));
+  save(
+    out,
+    pictureOf(story, { language, theme, width, headline: values.get('headline')?.trim() || undefined }),
+  );
   return 0;
 }
 
@@ -162,17 +181,7 @@ function siteIn(value: string | undefined): string | null {
 /** The link, the Markdown and the element, with an empty line between them. */
 async function codeFor(
   { run, transcript }: FigureInput,
-  {
-    words,
-    theme,
-    at,
-    from,
-    follow,
-    view,
-    only,
-    headline,
-    bare,
-  }: FigureOptions & { readonly at: number; readonly view: ViewName },
+  { words, theme, at, from, follow, view, only, headline, bare }: Chosen,
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({

@@ -31,8 +31,9 @@ test('a reason from a log replaces the usual causes', async () => {
   expect(out).not.toContain('often masterauth');
 });
 
-test('logs become a picture', async () => {
+test('logs become a picture, also without a headline', async () => {
   const file = join(folder, 'logs.svg');
-  expect((await hashslot(['figure', ...logs, '--out', file])).code).toBe(0);
+  expect((await hashslot(['figure', ...logs, '--out', file, '--headline', 'none'])).code).toBe(0);
   expect(readFileSync(file, 'utf8')).toContain('<title>22101 cannot finish a copy from 22106</title>');
+  expect(readFileSync(file, 'utf8')).not.toContain('font-size="24"');
 });

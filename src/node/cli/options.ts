@@ -27,6 +27,9 @@ export interface Arguments {
   readonly lists: ReadonlyMap<string, readonly string[]>;
 }
 
+export const isGiven = ({ flags, values, lists }: Arguments, name: string): boolean =>
+  flags.has(name) || values.has(name) || lists.has(name);
+
 /** For a message. What is no plain path may be a mistyped address with its password. */
 export const withoutSecret = (word: string): string =>
   /@|[,;?&].*=|(?:pass|pwd|auth)\w*[=:]|:\/|:\d+[^\d]/i.test(word.replace(/^[a-z]:/i, ''))

@@ -1,12 +1,18 @@
 // Where a command writes: standard output, warnings, and files.
 import { closeSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { codeOf, UsageError } from './options';
+import { codeOf, isGiven, UsageError } from './options';
+import type { Arguments } from './options';
 
 /** Names come from files and servers, and their control characters could drive the terminal. */
 export const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, '?');
 
 export function warn(lines: readonly string[]): void {
   for (const line of lines) process.stderr.write(`hashslot: ${printable(line)}\n`);
+}
+
+/** Warns of each of these options that is given. They are not refused, since people's scripts may have them. */
+export function warnIgnored(args: Arguments, names: readonly string[], why: string): void {
+  warn(names.filter((name) => isGiven(args, name)).map((name) => `--${name} is ignored: ${why}`));
 }
 
 const output = { isOptional: false };

@@ -27,6 +27,7 @@ export const isLink = (file: string): boolean => LINK.test(file);
 
 /** `file` may be the link itself. `read` is its text, if that has been read already. */
 export async function runInputOf(file: string, encoding?: string, read?: Input): Promise<RunInput> {
+  if (isLink(file) && encoding !== undefined) warn(['--encoding is ignored: no file is read']);
   const input = isLink(file) ? { name: 'the link', text: file } : (read ?? textIn(file, encoding));
   const { name } = input;
   const text = unfenced(input.text);

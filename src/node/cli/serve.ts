@@ -13,7 +13,7 @@ import { respondFrom } from './fileServer';
 import { findSite } from './open';
 import { UsageError, parseCount } from './options';
 import type { Arguments } from './options';
-import { warn } from './output';
+import { warn, warnIgnored } from './output';
 import { watchClients } from './serveReport';
 import { applyDamage, servedWorldIn } from './serveWorld';
 import { takenPort } from './takenPort';
@@ -40,7 +40,15 @@ export async function serve(args: Arguments): Promise<number> {
     await bridge.close();
     throw error;
   });
-  const hints = [...hintsOn(own), ...hintsOnConfig(bridge.config), ...outputLimitsOfConfig(bridge.config)];
+  const { deployment, servers } = bridge.config;
+  if (deployment !== 'cluster') warnIgnored(args, ['node-timeout'], 'only a cluster has a node timeout');
+  if (servers.length > 0 && servers.every(({ version }) => version))
+    warnIgnored(args, ['version'], 'each of these servers has its own version');
+  const hints = [
+    ...hintsOn({ ...own, deployment }),
+    ...hintsOnConfig(bridge.config),
+    ...outputLimitsOfConfig(bridge.config),
+  ];
   warn([...remarks, ...hints.map((hint) => `--${describeHint(hint)}`)]);
   const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), bridge.ended]);
   process.stdout.write(`${readyLine(bridge)}\n`);

@@ -8,19 +8,22 @@ import type { Story } from '../../../audit/logs';
 import { logsIn } from '../logs';
 import { parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
-import { mustBeWritable, printable, save, warn } from '../output';
+import { mustBeWritable, printable, save, warn, warnIgnored } from '../output';
 import { answersIn } from '../reported/answers';
 import { NoModelError, readInputs, reportedIn } from '../reported/read';
 import type { Reported } from '../reported/read';
 import { howToApply } from './apply';
 import { gateOf, thresholdIn } from './gate';
-import type { Threshold } from './gate';
 import { besideLogs, logsOf, printLogs } from './logs';
 import { reportOf, withAdviceOnce } from './report';
 import type { Report } from './report';
 import { printReport } from './text';
 import { measure, usualRuns } from './trials';
 import { reportOfLogs, reportWithoutModel } from './unmodelled';
+
+/** These options work on the model of a deployment. */
+const modelOptions = ['strict', 'runs', 'script', 'assume', 'zones'];
+const NEEDS_STATE = "it needs the servers' state, such as the output of CLUSTER NODES or INFO";
 
 export async function audit(args: Arguments): Promise<number> {
   const { files, flags, values } = args;
@@ -37,17 +40,19 @@ export async function audit(args: Arguments): Promise<number> {
   const { inputs, refused } = await readInputs(files, args);
   const { story, state } = logsIn(inputs);
   const output = { story, isJson: flags.has('json') };
-  if (story && state.length === 0) return print(reportOfLogs(story), '', output);
+  if (story && state.length === 0) return auditLogs(story, args, output);
   let reported: Reported;
   try {
     reported = { ...reportedIn(state, answers), refused };
   } catch (error) {
     if (!(error instanceof NoModelError)) throw error;
-    return auditWithoutModel(error, threshold, output);
+    return auditWithoutModel(error, args, output);
   }
   const { model } = reported;
   const audited = auditOf(model);
   const results = await measure(audited, count ?? usualRuns(model));
+  if (count && results.every(({ summary }) => !summary))
+    warnIgnored(args, ['runs'], 'there is no failover to measure');
   const fix = planFix(model);
   const gate = besideLogs(gateOf(reported, audited, results, threshold), story);
   const report = reportOf({ reported, audit: audited, results, fix, gate, story });
@@ -74,9 +79,15 @@ function print(report: Report, text: string, { story, isJson }: Output): number 
   return report.exitCode;
 }
 
-function auditWithoutModel(error: NoModelError, threshold: Threshold, output: Output): number {
-  const report = reportWithoutModel(error, threshold);
-  if (report) return print(report, `${report.verdict.title}.\n${report.verdict.text}\n`, output);
-  if (!output.story) throw error;
-  return print(reportOfLogs(output.story, error.message), '', output);
+function auditLogs(story: Story, args: Arguments, output: Output, gap?: string): number {
+  warnIgnored(args, ['fail-on', ...modelOptions], NEEDS_STATE);
+  return print(reportOfLogs(story, gap), '', output);
+}
+
+function auditWithoutModel(error: NoModelError, args: Arguments, output: Output): number {
+  const report = reportWithoutModel(error, thresholdIn(args));
+  if (!report && output.story) return auditLogs(output.story, args, output, error.message);
+  if (!report) throw error;
+  warnIgnored(args, modelOptions, NEEDS_STATE);
+  return print(report, `${report.verdict.title}.\n${report.verdict.text}\n`, output);
 }

@@ -12,6 +12,7 @@ import { connectionOptions, isAddress, placeIn } from '../live/place';
 import { checkSizes, logOrTextIn } from '../logs';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
+import { warnIgnored } from '../output';
 import { answersIn, checkAnswers } from './answers';
 
 export interface Reported {
@@ -54,12 +55,16 @@ export async function readInputs(sources: readonly string[], args: Arguments) {
   if (unused && !sources.some(isAddress))
     throw new UsageError(`--${unused} needs an address such as redis://host:6379`);
   if (sources.filter(isAddress).length > 1) throw new UsageError('give the address of one server only');
+  if (sources.every(isAddress)) warnIgnored(args, ['encoding'], 'no file is read');
   checkSizes(sources);
   const inputs: Input[] = [];
   const refused: string[] = [];
   for (const source of sources)
     if (isAddress(source)) {
-      const printed = await readLive(placeIn(source, args));
+      const place = placeIn(source, args);
+      if (place.password === null) warnIgnored(args, ['user'], 'it needs --pass or REDISCLI_AUTH');
+      if (place.tls?.insecure) warnIgnored(args, ['cacert'], '--insecure accepts any certificate');
+      const printed = await readLive(place);
       inputs.push(printed);
       refused.push(...printed.refused);
     } else inputs.push(logOrTextIn(source, args.values.get('encoding')));

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../../../engine/config';
 import { connectionOptions, isAddress } from '../live/place';
-import { expectFiles, parseCount, UsageError } from '../options';
+import { expectFiles, isGiven, parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
 import { parseLimit } from './limit';
 import { MOST_RUNS, MOST_SHARDS } from './plan';
@@ -48,8 +48,9 @@ const together: readonly (readonly [one: string, other: string, why: string])[] 
   ),
 ];
 
-function refuseTogether({ files, flags, values, lists }: Arguments): void {
-  const has = (name: string): boolean => flags.has(name) || values.has(name) || lists.has(name);
+function refuseTogether(args: Arguments): void {
+  const { files } = args;
+  const has = (name: string): boolean => isGiven(args, name);
   for (const [one, other, why] of together)
     if (has(one) && has(other)) throw new UsageError(`--${one} and --${other} cannot be used together${why}`);
   for (const name of ['lose', 'fault', 'assume', 'zones', ...connectionOptions])

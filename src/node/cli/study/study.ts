@@ -5,7 +5,7 @@ import type { Instant } from '../../../engine';
 import { copyRun } from '../../../runs/transcript';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
-import { mustBeWritable, outliveReader, warn } from '../output';
+import { mustBeWritable, outliveReader, warn, warnIgnored } from '../output';
 import { readReported } from '../reported/read';
 import { remarksOn } from '../reported/remarks';
 import { runInputOf } from '../runInput';
@@ -40,6 +40,8 @@ export async function study(args: Arguments): Promise<number> {
   if (report !== null || options.limits.length > 0 || args.values.has('keep')) outliveReader();
   warn(options.limits.flatMap((limit) => unitWarning(limit) ?? []));
   if (args.flags.has('merge')) {
+    warnIgnored(args, ['threads'], '--merge runs nothing');
+    warnIgnored(args, ['encoding'], 'the files of shards are UTF-8 or UTF-16');
     const merged = merge(args.files);
     warn(merged.study.remarks ?? []);
     if (print === 'json') for (const one of merged.done) process.stdout.write(runLine(merged.study, one));

@@ -1,0 +1,9 @@
+// An option works, or says that it does not: the whole table.
+import { spawnSync } from 'node:child_process';
+import { needing, onLinux } from '../../redis/needs';
+import { cells, judgeCell } from './cells';
+
+const withOpenssl = needing(spawnSync('openssl', ['version']).status === 0, 'needs openssl');
+
+for (const cell of cells)
+  (cell.input.argv.includes('--tls') ? withOpenssl : onLinux).test(cell.title, () => judgeCell(cell));
