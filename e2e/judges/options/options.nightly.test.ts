@@ -5,5 +5,12 @@ import { cells, judgeCell } from './cells';
 
 const withOpenssl = needing(spawnSync('openssl', ['version']).status === 0, 'needs openssl');
 
+/** `bench` measures five large runs before its first line. */
+const TIMEOUT_MS = 600_000;
+
 for (const cell of cells)
-  (cell.input.argv.includes('--tls') ? withOpenssl : onLinux).test(cell.title, () => judgeCell(cell));
+  (cell.input.argv.includes('--tls') ? withOpenssl : onLinux).test(
+    cell.title,
+    () => judgeCell(cell),
+    TIMEOUT_MS,
+  );

@@ -60,6 +60,8 @@ const tlsServer = {
 const PLAIN = 'redis://127.0.0.1:PORT';
 
 const still = { refuses: ['from'] } as const;
+/** A sequence shows typed commands anyway, so this is a key of the workload. */
+const untyped = { follow: '--follow page:59' };
 const figure: Table['figure'] = {
   examples: {
     out: '--out b.svg',
@@ -90,11 +92,13 @@ const figure: Table['figure'] = {
       argv: 'run.txt --out a.svg --view sequence',
       warns: ['only'],
       refuses: ['animate'],
+      examples: untyped,
     },
     Mermaid: {
       argv: 'run.txt --out a.mmd',
       warns: ['only', 'bare', 'width', 'theme'],
       refuses: ['animate', 'view', 'site'],
+      examples: untyped,
     },
     logs: {
       argv: 'redis.log --out a.svg',
@@ -212,15 +216,27 @@ const serve: Table['serve'] = {
   },
   inputs: {
     'a cluster': { argv: SERVED, refuses: ['assume'] },
-    'one server': { argv: `${SERVED} --deployment standalone`, ...noCluster },
+    'one server': {
+      argv: `${SERVED} --deployment standalone`,
+      ...noCluster,
+      examples: { servers: '--servers versions.txt', NAME: '--maxmemory 5mb' },
+    },
     replication: { argv: `${SERVED} --deployment replication`, ...noCluster },
-    'a transcript': { argv: `${SERVED} --servers servers.txt`, ...noCluster },
+    'a transcript': {
+      argv: `${SERVED} --servers servers.txt`,
+      ...noCluster,
+      warns: ['node-timeout', 'NAME'],
+    },
     'servers with versions': {
       argv: `${SERVED} --servers versions.txt`,
       ...noCluster,
-      warns: ['node-timeout', 'version'],
+      warns: ['node-timeout', 'version', 'NAME'],
     },
-    'the output of servers': { argv: `${SERVED} --servers nodes.txt` },
+    'the output of servers': {
+      argv: `${SERVED} --servers nodes.txt`,
+      warns: ['NAME'],
+      refuses: ['deployment'],
+    },
   },
 };
 

@@ -4,6 +4,7 @@ import { isIP } from 'node:net';
 import { WrongWorld, openBridge } from '../bridge';
 import type { Bridge, Site } from '../bridge';
 import { MAX_SEED, versionedIn } from '../../engine/config';
+import type { Config } from '../../engine/config';
 import { DEFAULT_VERSION, versionsAmong } from '../../engine/versions';
 import { isSentinelName } from '../../engine/names';
 import { describeHint, hintsOnConfig, hintsOnWorld, outputLimitsOfConfig } from '../../runs/transcript';
@@ -40,10 +41,8 @@ export async function serve(args: Arguments): Promise<number> {
     await bridge.close();
     throw error;
   });
-  const { deployment, servers } = bridge.config;
-  if (deployment !== 'cluster') warnIgnored(args, ['node-timeout'], 'only a cluster has a node timeout');
-  if (servers.length > 0 && servers.every(({ version }) => version))
-    warnIgnored(args, ['version'], 'each of these servers has its own version');
+  const { deployment } = bridge.config;
+  warnOfUnused(args, bridge.config);
   const hints = [
     ...hintsOn({ ...own, deployment }),
     ...hintsOnConfig(bridge.config),
@@ -59,6 +58,16 @@ export async function serve(args: Arguments): Promise<number> {
   if (broken === null) warn([summary()]);
   else process.stderr.write(`hashslot: the simulation broke; seed ${seed}\n${broken}\n`);
   return broken === null ? 0 : 1;
+}
+
+function warnOfUnused(args: Arguments, { deployment, servers }: Config): void {
+  if (deployment !== 'cluster') warnIgnored(args, ['node-timeout'], 'only a cluster has a node timeout');
+  if (servers.length > 0)
+    warnIgnored(args, ['masters', 'replicas', 'spares', 'zones'], '--servers lists the servers');
+  if (servers.some(({ name }) => isSentinelName(name)))
+    warnIgnored(args, ['sentinels'], '--servers lists the sentinels');
+  if (servers.length > 0 && servers.every(({ version }) => version))
+    warnIgnored(args, ['version'], 'each of these servers has its own version');
 }
 
 /** Options are the settings of a transcript's first line. */
