@@ -1,6 +1,7 @@
 // English: the story of some logs.
 import { count, length, number } from '../../../i18n/en/format';
 import { few, they } from '../../texts/en/grammar';
+import { flawSentences } from '../forms/flaws';
 import type { LogTexts } from './shape';
 
 const MASTER = 'its master';
@@ -137,6 +138,7 @@ export const english: LogTexts = {
   unplaced: (all) => `No line says who ${they(all, 'is', 'are')}, so a process may appear twice.`,
   skew: ({ ahead, behind, ms }) =>
     `The clocks disagree: that of ${ahead} is about ${length(1000 * ms)} or more ahead of that of ${behind}. The order of events and the ending may be wrong.`,
+  flaws: flawSentences('en'),
   omitted: (events) => `${count(events, 'earlier event is', 'earlier events are')} left out.`,
   unknown: (lines, total) => `${number(lines)} of ${count(total, 'line', 'lines')} not understood`,
 
@@ -155,6 +157,9 @@ export const english: LogTexts = {
     state: (headline) => `The output of your servers says: ${headline}.`,
     onlyLogs: 'Logs show the past. For the present state, add the output of CLUSTER NODES or INFO.',
     add: 'Paste more',
+    share: 'Share this story',
+    showEarlier: 'Show earlier events',
+    hideEarlier: 'Hide earlier events',
     remove: 'Remove the logs',
     save: 'Save as SVG',
   },

@@ -2,6 +2,7 @@
 import { josa } from '../../../i18n/josa';
 import { length, number } from '../../../i18n/ko/format';
 import { few, names } from '../../texts/ko/grammar';
+import { flawSentences } from '../forms/flaws';
 import type { LogTexts } from './shape';
 
 const MASTER = '마스터';
@@ -143,6 +144,7 @@ export const korean: LogTexts = {
   unplaced: (all) => `${names(all)}의 주소나 ID가 로그에 없어, 같은 프로세스가 두 번 표시될 수 있습니다.`,
   skew: ({ ahead, behind, ms }) =>
     `${ahead}의 시계가 ${behind}보다 약 ${length(1000 * ms)} 이상 빠릅니다. 이벤트 순서와 결과가 실제와 다를 수 있습니다.`,
+  flaws: flawSentences('ko'),
   omitted: (count) => `앞선 이벤트 ${number(count)}개는 생략했습니다.`,
   unknown: (count, total) => `${number(total)}줄 중 해석하지 못한 ${number(count)}줄`,
 
@@ -162,6 +164,9 @@ export const korean: LogTexts = {
     state: (headline) => `서버 출력의 판정: ${headline}.`,
     onlyLogs: '로그는 지난 일만 보여 줍니다. 현재 상태를 보려면 CLUSTER NODES 또는 INFO의 출력을 추가하세요.',
     add: '더 붙여 넣기',
+    share: '로그 분석 결과 공유',
+    showEarlier: '이전 이벤트 보기',
+    hideEarlier: '이전 이벤트 숨기기',
     remove: '로그 지우기',
     save: 'SVG로 저장',
   },

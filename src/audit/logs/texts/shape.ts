@@ -1,4 +1,5 @@
 // The shape of a language's texts for the story of some logs.
+import type { Flaw } from '../forms/flaws';
 import type { Cause, Kind, OutcomeKind } from '../kinds';
 import type { Finding, Outcome, Skew } from '../types';
 
@@ -28,6 +29,7 @@ export interface LogTexts {
   readonly missing: (names: Names) => string;
   readonly unplaced: (names: Names) => string;
   readonly skew: (skew: Skew) => string;
+  readonly flaws: (flaws: readonly Flaw[]) => string[];
   readonly omitted: (count: number) => string;
   readonly unknown: (count: number, total: number) => string;
 
@@ -48,5 +50,8 @@ export interface LogTexts {
     readonly add: string;
     readonly remove: string;
     readonly save: string;
+    readonly share: string;
+    readonly showEarlier: string;
+    readonly hideEarlier: string;
   };
 }

@@ -1,0 +1,42 @@
+// What a story says about its files: that one gave nothing, or that its form lacks something.
+import type { Language } from '../../../i18n';
+
+export interface Flaw {
+  readonly kind: 'noLog' | 'unreadable' | 'noYear' | 'mixed';
+  /** The name of its file, or empty. */
+  readonly source: string;
+}
+
+interface Texts extends Readonly<Record<Flaw['kind'], (files: string) => string>> {
+  readonly unnamed: string;
+}
+
+const texts: Readonly<Record<Language, Texts>> = {
+  en: {
+    unnamed: 'one of the texts',
+    noLog: (files) => `No line of a Redis log was found in ${files}.`,
+    unreadable: (files) => `Could not read ${files}: damaged, or neither text nor gzip.`,
+    noYear: () => 'The year is a guess where a line has none.',
+    mixed: (files) =>
+      `Lines of several servers seem to be mixed in ${files}, so this story may be wrong. Export them with the name of their pod or host.`,
+  },
+  ko: {
+    unnamed: '입력 중 일부',
+    noLog: (files) => `${files}에서 Redis 로그를 찾지 못했습니다.`,
+    unreadable: (files) => `${files} 파일을 읽지 못했습니다. 손상됐거나 텍스트 또는 gzip 형식이 아닙니다.`,
+    noYear: () => '연도가 없는 로그는 연도를 추정해 표시합니다.',
+    mixed: (files) =>
+      `${files}에 여러 서버의 로그가 섞여 있는 것으로 보여 분석이 틀릴 수 있습니다. 파드나 호스트 이름을 포함해 내보내세요.`,
+  },
+};
+
+/** One sentence for each kind. */
+export const flawSentences =
+  (language: Language) =>
+  (flaws: readonly Flaw[]): string[] =>
+    [...new Set(flaws.map(({ kind }) => kind))].map((kind) => {
+      const names = flaws
+        .filter((one) => one.kind === kind)
+        .map(({ source }) => source || texts[language].unnamed);
+      return texts[language][kind]([...new Set(names)].join(', '));
+    });
