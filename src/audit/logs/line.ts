@@ -1,12 +1,17 @@
-// Takes a line of a log apart, in Redis's form or in Valkey's JSON or logfmt, behind any prefix.
-// Source: serverLogRaw in server.c; the prefixes of Docker, Compose, kubectl, journald and grep. Boundary: the message is not read.
+// Takes a line of a log apart: Redis's own form in any version, Valkey's JSON or logfmt, or syslog's, behind any prefix.
+// Source: serverLogRaw in server.c. Boundary: the message is not read.
+import { STAMP } from '../read';
+import type { Entry } from './forms/entries';
+import { labelIn, labelOfFile } from './forms/labels';
+import { createSyslogReader } from './forms/syslog';
+import type { Calendar } from './forms/time';
 
 export interface LogLine {
-  /** What the prefix calls the writer: a container, a pod with its container, a host with its unit, a file. Or empty. */
+  /** What the text calls the writer: a container, a pod with its container, a host with its unit, a file. Or empty. */
   readonly label: string;
   /** `NO_PID` if the line has no stamp. */
   readonly pid: number;
-  /** M, S, X, or C for a child. Empty if a signal handler wrote the line. */
+  /** M, S, X, or C for a child. Empty if the line does not say. */
   readonly letter: string;
   /** Null if a signal handler wrote the line, whose time is in another zone than the others, or if it has no stamp. */
   readonly at: number | null;
@@ -17,121 +22,99 @@ export interface LogLine {
 
 export const NO_PID = -1;
 
-const PLAIN =
-  /(\d{1,10}):(?:([MSCX]) (\d\d? \w{3} \d{4} [\d:.]{12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) [.*#-]|signal-handler \(\d{1,12}\))(?: |$)/;
 /** Redis writes these without a stamp: the head of a bug report, and a setting that it refuses. */
 const UNSTAMPED = /=== \w+ BUG REPORT START|\*\*\* FATAL CONFIG FILE ERROR|>>> '/;
-const JSON_START = /\{"(?:log|pid)":/;
-const LOGFMT = /pid=(\d{1,10}) role=(\S{1,10}) timestamp="?([^"=]{1,40}?)"? level=\w{1,10} message="/;
+const LOGFMT = /pid=(\d{1,10}) role=(\S{1,10}) timestamp="?([^"=]{1,40}?)"? level=(\w{1,10}) message="/;
 // oxlint-disable-next-line no-control-regex -- the colours of a terminal
 const COLOURS = /\x1b\[[\d;]{0,20}[mK]/g;
 
+/** Without a terminal's colours, and the spaces and apostrophes of a web page or a ticket. */
+export const undecorated = (text: string): string =>
+  /[^ -~]/.test(text) ? text.replace(COLOURS, '').replaceAll('\u00a0', ' ').replaceAll(/[‘’]/g, "'") : text;
+
 /** Null if it is no line of a log. */
-export function parseLine(given: string): LogLine | null {
-  const text = given.includes('\x1b') ? given.replace(COLOURS, '') : given;
-  const plain = PLAIN.exec(text);
-  const json = plain?.index === 0 ? -1 : text.search(JSON_START);
-  if (json >= 0 && json < (plain?.index ?? Infinity)) return ofJson(text.slice(0, json), text.slice(json));
-  const match = plain ?? LOGFMT.exec(text);
-  if (!match) return ofUnstamped(text);
-  const [head, pid, role = '', time] = match;
-  const message = text.slice(match.index + head.length);
-  const at = time === undefined ? null : timeIn(time);
-  if (Number.isNaN(at)) return null;
-  const label = labelIn(text.slice(0, match.index));
-  const isWarning = / # ?$| level=warning /.test(head);
-  return plain
-    ? { label, pid: Number(pid), letter: role, at, isWarning, message }
-    : {
-        label,
-        pid: Number(pid),
-        letter: letterOf(role),
-        at,
-        isWarning,
-        message: message.replace(/"\s?$/, ''),
-      };
+export type LineParser = (entry: Entry) => LogLine | null;
+
+/** For the entries of the text `whole`. */
+export function createLineParser(whole: string, { timeIn }: Calendar): LineParser {
+  const readSyslog = createSyslogReader(whole);
+  function ofSyslog(text: string, { writer }: Entry): LogLine | null {
+    const found = readSyslog(text);
+    if (!found) return null;
+    const { label, pid, time, isWarning, message } = found;
+    const own = message.slice(Math.max(0, message.search(UNSTAMPED)));
+    return {
+      label: label.startsWith('- ') ? writer : label,
+      pid,
+      letter: '',
+      at: timeIn(time),
+      isWarning,
+      message: own,
+    };
+  }
+  return (entry) => {
+    const text = undecorated(entry.text);
+    if (text === '') return null;
+    const line = ofStamped(text, entry, timeIn) ?? ofSyslog(text, entry) ?? ofUnstamped(text, entry);
+    return Number.isNaN(line?.at) ? null : line;
+  };
 }
 
-function ofUnstamped(text: string): LogLine | null {
+/** The prefix ends at `end`. */
+function labelOf(text: string, end: number, { writer, heading }: Entry): string {
+  const own = end === 0 ? '' : labelOfFile(labelIn(text.slice(0, end)));
+  return own && writer ? `${writer} ${own}` : own || writer || heading;
+}
+
+function ofStamped(text: string, entry: Entry, timeIn: Calendar['timeIn']): LogLine | null {
+  const plain = STAMP.exec(text);
+  const json = plain?.index === 0 ? -1 : text.indexOf('{"pid":');
+  if (json >= 0 && json < (plain?.index ?? Infinity))
+    return ofJson(labelOf(text, json, entry), text.slice(json), timeIn);
+  const match = plain ?? LOGFMT.exec(text);
+  if (!match) return null;
+  const label = labelOf(text, match.index, entry);
+  const message = text.slice(match.index + match[0].length);
+  if (plain) {
+    const pid = Number(plain[1] ?? plain[3] ?? plain[6]);
+    const at = plain[4] === undefined ? null : timeIn(plain[4]);
+    return { label, pid, letter: plain[2] ?? '', at, isWarning: plain[5] === '#', message };
+  }
+  const [, pid, role, time = '', level] = match;
+  const [at, isWarning] = [timeIn(time), level === 'warning'];
+  return {
+    label,
+    pid: Number(pid),
+    letter: letterOf(role),
+    at,
+    isWarning,
+    message: message.replace(/"\s?$/, ''),
+  };
+}
+
+function ofUnstamped(text: string, entry: Entry): LogLine | null {
   const start = text.search(UNSTAMPED);
   if (start < 0) return null;
-  const label = labelIn(text.slice(0, start));
+  const label = labelOf(text, start, entry);
   return { label, pid: NO_PID, letter: '', at: null, isWarning: true, message: text.slice(start) };
 }
 
 const letterOf = (role: unknown): string =>
   role === 'sentinel' ? 'X' : role === 'replica' ? 'S' : role === 'primary' || role === 'master' ? 'M' : 'C';
 
-/** Valkey's form, or a line in Docker's own file. */
-function ofJson(prefix: string, text: string): LogLine | null {
+function ofJson(label: string, text: string, timeIn: Calendar['timeIn']): LogLine | null {
   try {
-    const { log, pid, role, timestamp, level, message } = JSON.parse(text) as Record<string, unknown>;
-    if (typeof log === 'string') return parseLine(prefix + log.trimEnd());
-    const at = timeIn(String(timestamp));
-    if (typeof pid !== 'number' || typeof message !== 'string' || Number.isNaN(at)) return null;
+    const { pid, role, timestamp, level, message } = JSON.parse(text) as Record<string, unknown>;
+    if (typeof pid !== 'number' || typeof message !== 'string') return null;
     return {
-      label: labelIn(prefix),
+      label,
       pid,
       letter: letterOf(role),
-      at,
+      at: timeIn(String(timestamp)),
       isWarning: level === 'warning',
       message,
     };
   } catch {
     return null;
   }
-}
-
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const USUAL_TIME = /^(\d\d?) (\w{3}) (\d{4}) (\d\d):(\d\d):(\d\d)\.(\d{3})$/;
-
-/** A time without a zone is taken as it is written. NaN if it is none. */
-function timeIn(text: string): number {
-  const [, day, name = '', year, hour, minute, second, ms] = USUAL_TIME.exec(text) ?? [];
-  const month = MONTHS.indexOf(name);
-  if (month >= 0)
-    return Date.UTC(
-      Number(year),
-      month,
-      Number(day),
-      Number(hour),
-      Number(minute),
-      Number(second),
-      Number(ms),
-    );
-  if (/^\d{13}$/.test(text)) return Number(text);
-  if (!/^\d{4}-\d\d-\d\dT/.test(text)) return NaN;
-  return Date.parse(/(?:Z|[+-]\d\d:?\d\d)$/.test(text) ? text : `${text}Z`);
-}
-
-const LONGEST_PREFIX = 300;
-/** Times, the stream of a container's file, the pid of a unit, and kubectl's word. */
-const NOISE =
-  /\d{4}-\d\d-\d\d[T ][\d:.,]{8,18}(?:Z|[+-]\d\d:?\d\d)?|^\w{3} [ \d]\d [\d:.]{8,15}|\bstd(?:out|err) [FP] |\[\d+\]:/g;
-
-function labelIn(prefix: string): string {
-  if (prefix === '') return '';
-  const bare = prefix.slice(0, LONGEST_PREFIX).replace(NOISE, ' ');
-  const [, pod, container] = /\[pod\/([\w.-]+)\/([\w.-]+)\]/.exec(bare) ?? [];
-  if (pod) return `${pod} ${container}`;
-  const words = bare.match(/\w[\w./-]*/g) ?? [];
-  return words
-    .filter((word) => /[a-z]|\..*\..*\./i.test(word))
-    .slice(0, 2)
-    .join(' ');
-}
-
-const TITLE = /^(?:==> (\S+) <==|={2,9} (\S+) ={2,9}|(?:#+ )?(\S+\.log):?)$/;
-const COMMAND = /(?:^|[$#%] )(?:sudo )?(?:cat|tail|(?:kubectl|docker|podman) (?:\S+ ){0,3}logs) ([^|>]+)/;
-
-/** The name in a title above a log, or in the command that printed it. */
-export function headingIn(line: string): string | null {
-  if (line.length > LONGEST_PREFIX) return null;
-  const text = line.trim();
-  const title = TITLE.exec(text);
-  if (title) return title[1] ?? title[2] ?? title[3] ?? null;
-  const words = COMMAND.exec(text)?.[1]?.trim().split(/ +/);
-  if (!words) return null;
-  const isValue = (at: number): boolean => /^(?:-[nc]|--(?:namespace|tail|since))$/.test(words[at - 1] ?? '');
-  return words.find((word, at) => !word.startsWith('-') && !isValue(at)) ?? '';
 }

@@ -4,7 +4,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isLog } from '../read';
 import { diagramOf, logTexts, sentenceOf, separate, textOf, titleOf } from '.';
-import { parseLine } from './line';
+import { entriesIn } from './forms/entries';
+import { createCalendar } from './forms/time';
+import { createLineParser } from './line';
 import { pictureOf, withoutNames } from './picture';
 import { pasted, saidOf, scanned, storyIn, titlesOf } from './testdata/told';
 
@@ -88,7 +90,8 @@ const forms = [
 
 test.each(forms)('%s is read', (text, label) => {
   const at = Date.UTC(2026, 2, 3, 8, 10, 5, 120);
-  expect(parseLine(text)).toEqual({
+  const [parsed] = [...entriesIn('', text)].map(createLineParser(text, createCalendar(at)));
+  expect(parsed).toEqual({
     label,
     pid: 7,
     letter: 'S',

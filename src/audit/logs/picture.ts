@@ -176,5 +176,6 @@ export function withoutNames(story: Story): Story {
     unplaced: story.unplaced.map(alias),
     missing: story.missing.map(alias),
     unknown: [],
+    flaws: story.flaws.map(({ kind }) => ({ kind, source: '' })),
   };
 }

@@ -2,7 +2,7 @@
 // Boundary: where several processes fit, none is chosen, and the id or address becomes a process without a log.
 import { addressOf, hostOf, isAddress, isFailedStart, portOf } from './run';
 import type { Ref, Run } from './run';
-import { COMMON_PID } from './scan';
+import { COMMON_PID } from './forms/order';
 import type { Role } from './types';
 
 export interface Someone {
@@ -68,7 +68,7 @@ function claim({ byRef }: Directory, ref: Ref | null | undefined, someone: Someo
   if (!ref || !someone || byRef.has(ref)) return;
   byRef.set(ref, someone);
   someone.refs.push(ref);
-  if (isAddress(ref)) someone.port ??= portOf(ref);
+  if (isAddress(ref)) someone.port ??= portOf(ref) || null;
 }
 
 const only = <T>(all: Iterable<T>): T | undefined => {

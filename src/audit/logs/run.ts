@@ -36,7 +36,7 @@ export interface Fact extends Draft {
   readonly at: number;
   until: number;
   count: number;
-  /** The number of its last line, which orders facts of the same millisecond. */
+  /** The place of its last line, which orders facts of the same millisecond. */
   order: number;
   readonly lines: Quoted[];
   /** How many facts the run had at its last repeat. */
@@ -148,7 +148,7 @@ export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quot
   }
   if (!isEcho) fact.count++;
   fact.until = at;
-  fact.order = lines.at(-1)?.number ?? 0;
+  fact.order = lines.at(-1)?.order ?? 0;
   fact.known = facts.length;
   if (fact.lines.length < MOST_QUOTED) fact.lines.push(...lines);
   run.latest = isEcho ? null : { fact, type };

@@ -66,6 +66,7 @@ export function storyOf(logs: readonly Scanned[]): Story {
     lineCount,
     unknownCount: logs.reduce((sum, { unknownCount }) => sum + unknownCount, 0),
     unknown: logs.flatMap(({ unknown }) => unknown).slice(0, MOST_UNKNOWN),
+    flaws: logs.flatMap(({ flaws }) => flaws),
   };
 }
 

@@ -1,4 +1,5 @@
 // The story of some logs, as plain data. Times are milliseconds on the clocks of the logs, printed as UTC.
+import type { Flaw } from './forms/flaws';
 import type { Cause, Kind, OutcomeKind } from './kinds';
 
 export type Role = 'master' | 'replica' | 'sentinel';
@@ -8,6 +9,8 @@ export interface Quoted {
   /** The name of its file, or empty. */
   readonly source: string;
   readonly number: number;
+  /** Its place among the lines of its file, once they are sorted by time. */
+  readonly order: number;
   readonly text: string;
 }
 
@@ -119,4 +122,5 @@ export interface Story {
   readonly unknownCount: number;
   /** The first ones. */
   readonly unknown: readonly Quoted[];
+  readonly flaws: readonly Flaw[];
 }

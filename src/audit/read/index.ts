@@ -1,6 +1,17 @@
 // What this folder exports: the deployment that is read from what its servers print.
 // Boundary: nothing else of this folder is imported from outside.
-export { isLog, isTopology, MOST_LOG_BYTES, readLogOrText } from './beginning';
+export { isTopology } from './beginning';
+export {
+  hasStamp,
+  isGzip,
+  isLog,
+  MOST_LOG_BYTES,
+  readLogOrText,
+  REDIS_PROGRAM,
+  REDIS_WORDS,
+  STAMP,
+  stampIn,
+} from './logText';
 export { isSameDeployment, laterNames } from './sameDeployment';
 export { withLaterText } from './supersede';
 export { withoutSecrets } from './secrets';

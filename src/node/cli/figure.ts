@@ -1,6 +1,7 @@
 // `hashslot figure`: a run or logs in, an SVG out, and the code that puts it into a page.
 // Boundary: arguments, files and streams; src/export/figure draws.
 import { basename } from 'node:path';
+import { logTexts } from '../../audit/logs';
 import type { Story } from '../../audit/logs';
 import { pictureOf } from '../../audit/logs/picture';
 import {
@@ -26,7 +27,7 @@ import { headlineAt } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
 import { figureInputOf } from './figureInput';
 import type { FigureInput } from './figureInput';
-import { checkSizes, logOrTextIn, logsIn } from './logs';
+import { logsIn, readerOf } from './logs';
 import { expectFiles, UsageError } from './options';
 import type { Arguments } from './options';
 import { mustBeWritable, save, warn, warnIgnored } from './output';
@@ -103,10 +104,18 @@ function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): voi
 
 async function inputOf({ files, values }: Arguments): Promise<FigureInput | Story> {
   const encoding = values.get('encoding');
-  checkSizes(files);
-  const inputs = files.some(isLink) ? [] : files.map((file) => logOrTextIn(file, encoding));
-  const { story } = logsIn(inputs);
-  if (story) return story;
+  const inputs = files.some(isLink) ? [] : files.map(readerOf(files, encoding));
+  const { story, state } = logsIn(inputs);
+  if (story) {
+    const unused = state.filter((one) => inputs.includes(one));
+    warn(
+      logTexts.en.flaws([
+        ...story.flaws,
+        ...unused.map(({ name }) => ({ kind: 'noLog', source: name }) as const),
+      ]),
+    );
+    return story;
+  }
   expectFiles(files, 1);
   return figureInputOf(files[0] ?? '-', encoding, inputs[0]);
 }

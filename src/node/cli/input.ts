@@ -1,8 +1,8 @@
 // The text that a command is given: a file, or standard input.
-import { readFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { getSystemErrorMap } from 'node:util';
 import { describeNotText, isNotText, readText } from '../../runs/transcript';
-import { UsageError, withoutSecret } from './options';
+import { codeOf, UsageError, withoutSecret } from './options';
 
 export interface Input {
   /** As messages name it. */
@@ -12,10 +12,10 @@ export interface Input {
   readonly numbers?: readonly number[];
 }
 
-/** `-` is standard input. */
-export function textIn(file: string, encoding?: string, read = readText): Input {
+/** `-` is standard input. Reading stops one byte after `mostBytes`, so that `read` can refuse it. */
+export function textIn(file: string, encoding?: string, read = readText, mostBytes = Infinity): Input {
   const name = file === '-' ? 'standard input' : file;
-  const text = read(contentOf(file), encoding);
+  const text = read(contentOf(file, mostBytes), encoding);
   if (isNotText(text)) throw new UsageError(`${name}: ${describeNotText(text)}`);
   return { name, text };
 }
@@ -26,10 +26,30 @@ function reasonOf(error: unknown): string {
   return code ? `${code} (${text})` : String(error);
 }
 
-function contentOf(file: string): Uint8Array {
+function contentOf(file: string, mostBytes: number): Uint8Array {
   try {
-    return readFileSync(file === '-' ? 0 : file);
+    if (mostBytes === Infinity) return readFileSync(file === '-' ? 0 : file);
+    const descriptor = file === '-' ? 0 : openSync(file, 'r');
+    try {
+      return readAtMost(descriptor, mostBytes + 1);
+    } finally {
+      if (file !== '-') closeSync(descriptor);
+    }
   } catch (error) {
     throw new UsageError(`cannot read ${withoutSecret(file)}: ${reasonOf(error)}`);
   }
+}
+
+/** A pipe has no size. The part of its buffer that stays unwritten takes no memory. */
+function readAtMost(descriptor: number, most: number): Uint8Array {
+  const found = fstatSync(descriptor);
+  const buffer = Buffer.allocUnsafe(Math.min(most, (found.isFile() && found.size) || most));
+  let length = 0;
+  try {
+    for (let count = 1; count > 0 && length < buffer.length; length += count)
+      count = readSync(descriptor, buffer, length, buffer.length - length, null);
+  } catch (error) {
+    if (codeOf(error) !== 'EOF') throw error; // how Windows ends a pipe
+  }
+  return buffer.subarray(0, length);
 }

@@ -1,7 +1,10 @@
 // `hashslot audit` and `hashslot figure` on real logs, alone and beside the output of servers.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { MOST_LOG_BYTES } from '../../audit/read';
+import { logsIn, readerOf } from './logs';
 import { hashslot, tempFolder } from './testdata/program';
 
 const CASES = 'src/engine/log/testdata';
@@ -36,4 +39,27 @@ test('logs become a picture, also without a headline', async () => {
   expect((await hashslot(['figure', ...logs, '--out', file, '--headline', 'none'])).code).toBe(0);
   expect(readFileSync(file, 'utf8')).toContain('<title>22101 cannot finish a copy from 22106</title>');
   expect(readFileSync(file, 'utf8')).not.toContain('font-size="24"');
+});
+
+function read(bytes: Uint8Array) {
+  const file = join(folder, 'redis.log.2.gz');
+  writeFileSync(file, bytes);
+  return readerOf([file])(file);
+}
+
+test('gzip is unpacked up to the limit, and a damaged file is named', () => {
+  expect(read(gzipSync('a line')).text).toBe('a line');
+  expect(() => read(gzipSync('a line').subarray(0, 14))).toThrow(/redis.log.2.gz: it is damaged/);
+  const part = gzipSync(Buffer.alloc(MOST_LOG_BYTES / 200, 'x'));
+  expect(() => read(Buffer.concat(Array.from({ length: 201 }, () => part)))).toThrow('200 MiB');
+});
+
+test('standard input has the limit of a file', async () => {
+  const { code, err } = await hashslot(['audit', '-'], { input: 'x'.repeat(MOST_LOG_BYTES + 1) });
+  expect([code, err]).toEqual([2, expect.stringContaining('200 MiB')]);
+});
+
+test('a log in an unknown form is refused as that', () => {
+  const text = 'yesterday;Connection with master lost.\n';
+  expect(() => logsIn([{ name: 'a.txt', text }])).toThrow('a.txt: this log is in a form that cannot be read');
 });

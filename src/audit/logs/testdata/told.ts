@@ -2,14 +2,19 @@
 import { logTexts, remarksOn, scan, separate, storyOf, textOf, titleOf } from '..';
 import type { Scanned, Story } from '..';
 
-export function scanned(name: string, text: string): Scanned {
-  const steps = scan({ name, text });
+type Texts = Iterable<readonly [name: string, text: string]>;
+
+function scanAll(texts: Texts, now = Date.UTC(2027, 0, 15)): Scanned[] {
+  const steps = scan(
+    [...texts].map(([name, text]) => ({ name, text })),
+    now,
+  );
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }
 
-/** Each text with the name of its file. */
-export const storyIn = (texts: Iterable<readonly [string, string]>): Story =>
-  storyOf(separate([...texts].map(([name, text]) => scanned(name, text))).logs);
+export const scanned = (name: string, text: string): Scanned => scanAll([[name, text]])[0] as Scanned;
+
+export const storyIn = (texts: Texts, now?: number): Story => storyOf(separate(scanAll(texts, now)).logs);
 
 export const pasted = (text: string): Story => storyIn([['', text]]);
 

@@ -53,8 +53,9 @@ export function textOf(outcome: Outcome, texts: LogTexts): string {
 }
 
 /** What limits the whole story. */
-export function remarksOn({ missing, unplaced, skew }: Story, texts: LogTexts): string[] {
+export function remarksOn({ missing, unplaced, skew, flaws }: Story, texts: LogTexts): string[] {
   return [
+    ...texts.flaws(flaws),
     skew ? texts.skew(skew) : '',
     sentences(missing.length > 0 && texts.missing(missing), unplaced.length > 0 && texts.unplaced(unplaced)),
   ].filter((text) => text !== '');

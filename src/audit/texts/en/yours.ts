@@ -33,7 +33,7 @@ export const yours: YoursTexts = {
     if (refusal.why === 'tooLarge') return `That is more than ${number(refusal.limit / 1_048_576)} MiB.`;
     if (refusal.why === 'tooLong') return `That is more than ${number(refusal.limit)} lines.`;
     if (refusal.why === 'log')
-      return 'This log is in a form that cannot be read. Paste whole lines of Redis 5 or later, or the output of CLUSTER NODES, or of SENTINEL masters, replicas and sentinels, or of INFO.';
+      return 'This log is in a form that cannot be read. Paste whole lines with their pid and time, or the output of CLUSTER NODES, or of SENTINEL masters, replicas and sentinels, or of INFO.';
     if (refusal.why === 'denied')
       return 'The server refused the command: it wants a password, or a user who may run it. Run redis-cli again with --askpass, and with --user if you have one.';
     if (refusal.why === 'twoClusters')

@@ -34,7 +34,7 @@ export const yours: YoursTexts = {
     if (refusal.why === 'tooLarge') return `${number(refusal.limit / 1_048_576)}MiB보다 큽니다.`;
     if (refusal.why === 'tooLong') return `${number(refusal.limit)}줄보다 깁니다.`;
     if (refusal.why === 'log')
-      return '읽을 수 없는 형식의 로그입니다. Redis 5 이상의 로그 원문, CLUSTER NODES의 출력, SENTINEL masters·replicas·sentinels의 출력 또는 INFO의 출력을 붙여 넣으세요.';
+      return '읽을 수 없는 형식의 로그입니다. PID와 시각이 있는 로그 원문, CLUSTER NODES의 출력, SENTINEL masters·replicas·sentinels의 출력 또는 INFO의 출력을 붙여 넣으세요.';
     if (refusal.why === 'denied')
       return '서버가 명령을 거부했습니다. 비밀번호나 권한이 있는 사용자가 필요합니다. redis-cli에 --askpass를, 사용자가 있다면 --user도 붙여 다시 실행하세요.';
     if (refusal.why === 'twoClusters')

@@ -9,7 +9,7 @@ import { yours } from '../../../audit/texts/en/yours';
 import type { Input } from '../input';
 import { readLive } from '../live/live';
 import { connectionOptions, isAddress, placeIn } from '../live/place';
-import { checkSizes, logOrTextIn } from '../logs';
+import { readerOf } from '../logs';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
 import { warnIgnored } from '../output';
@@ -56,7 +56,7 @@ export async function readInputs(sources: readonly string[], args: Arguments) {
     throw new UsageError(`--${unused} needs an address such as redis://host:6379`);
   if (sources.filter(isAddress).length > 1) throw new UsageError('give the address of one server only');
   if (sources.every(isAddress)) warnIgnored(args, ['encoding'], 'no file is read');
-  checkSizes(sources);
+  const read = readerOf(sources, args.values.get('encoding'));
   const inputs: Input[] = [];
   const refused: string[] = [];
   for (const source of sources)
@@ -67,7 +67,7 @@ export async function readInputs(sources: readonly string[], args: Arguments) {
       const printed = await readLive(place);
       inputs.push(printed);
       refused.push(...printed.refused);
-    } else inputs.push(logOrTextIn(source, args.values.get('encoding')));
+    } else inputs.push(read(source));
   return { inputs, refused };
 }
 

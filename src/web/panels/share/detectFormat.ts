@@ -9,7 +9,7 @@ import {
   unfenced,
 } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
-import { isLog, isTopology } from '../../../audit/read';
+import { isGzip, isLog, isTopology } from '../../../audit/read';
 import { readLessonLink, readLink } from '../../../runs/share/codec';
 import { readFile } from '../../../runs/share/file';
 import { isLessonLink } from '../../../runs/share/query';
@@ -43,13 +43,16 @@ const LOG_BEGINNING = 50_000;
 
 export const hasLog = (text: string): boolean => isLog(text) && !isLesson(text.slice(0, LOG_BEGINNING));
 
-/** By its beginning, since a log may be far larger than any other file. */
+/** By its beginning, since a log may be far larger than any other file. Only logs come packed. */
 export async function isLogFile(file: File): Promise<boolean> {
   const bytes = await file
-    .slice(0, LOG_BEGINNING)
+    .slice(0, limits.fileBytes)
     .arrayBuffer()
     .catch(() => new ArrayBuffer(0));
-  return ['utf-8', 'utf-16le'].some((encoding) => hasLog(new TextDecoder(encoding).decode(bytes)));
+  if (isGzip(new Uint8Array(bytes))) return true;
+  return ['utf-8', 'utf-16le', 'utf-16be'].some((encoding) =>
+    hasLog(new TextDecoder(encoding).decode(bytes)),
+  );
 }
 
 /** Whether a pasted text is meant for the page. */

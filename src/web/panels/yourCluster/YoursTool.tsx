@@ -2,6 +2,7 @@
 // Boundary: store/yours.ts reads and computes, and the verdict itself stands on the stage.
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
+import { flawSentences } from '../../../audit/logs/forms/flaws';
 import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
 import { part } from '../../ui/part';
@@ -71,6 +72,17 @@ function Announced() {
   );
 }
 
+function Unread() {
+  const { language } = useAuditWords();
+  const unread = useYours((state) => state.unread);
+  if (unread.length === 0) return null;
+  return (
+    <p className="refused" role="alert">
+      {flawSentences(language)(unread).join(' ')}
+    </p>
+  );
+}
+
 export function YoursTool() {
   const texts = useAuditWords().yours;
   const audit = useYours((state) => state.audit);
@@ -95,6 +107,7 @@ export function YoursTool() {
   }, [lastPaste]);
   return (
     <div ref={column} className="column yours">
+      <Unread />
       {isReading || (pasting === null && tab === 'logs') ? (
         <Logs />
       ) : audit && pasting === null ? (

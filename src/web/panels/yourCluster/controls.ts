@@ -41,6 +41,7 @@ function show({ text, model }: Reading, key: string, lastPaste: LastPaste | null
 /** If the text says nothing, the one before stays. */
 function take({ effect, taken, other }: Choice): void {
   const { key, pasting } = useYours.getState();
+  useYours.setState({ unread: [] });
   if ('why' in taken) return useYours.setState({ refusal: taken, pasting: pasting ?? 'new' });
   const before = present();
   show(taken, effect === 'replaced' ? newKey() : key, before && { effect, before, key, other });
@@ -105,7 +106,8 @@ export function returnTo(key: string): boolean {
 export { showVerdict };
 export { takeLogs } from './logControls';
 
-export const paste = (pasting: 'new' | 'more' | null): void => useYours.setState({ pasting, refusal: null });
+export const paste = (pasting: 'new' | 'more' | null): void =>
+  useYours.setState({ pasting, refusal: null, unread: [] });
 
 /** False if the value is not one that this assumption can have. */
 export function answer(key: string, value: string): boolean {

@@ -1,27 +1,20 @@
 // Reads pasted and dropped logs in slices of time, and passes the output of servers among them on.
 // Boundary: logs stay in memory. They are in no storage, link or report.
 import type { Scanned } from '../../../audit/logs';
-import { MOST_LOG_BYTES, readLogOrText } from '../../../audit/read';
-import { isNotText } from '../../../runs/transcript';
+import { MOST_LOG_BYTES } from '../../../audit/read';
 import { later, whenMissing } from '../../store';
+import { textsOf } from './logFiles';
 import { useYours } from './state';
 
 const SLICE_MS = 20;
 
-const sizeOf = (source: File | string): number => (typeof source === 'string' ? source.length : source.size);
+const showProgress = (progress: number | null): void => useYours.setState({ progress });
 
-async function textOf(source: File | string) {
-  if (typeof source === 'string') return { name: '', text: source };
-  const bytes = await source.arrayBuffer().catch(() => new ArrayBuffer(0));
-  const text = readLogOrText(new Uint8Array(bytes));
-  return { name: source.name, text: isNotText(text) ? '' : text };
-}
-
-async function inSlices(steps: Generator<number, Scanned>, show: (share: number) => void): Promise<Scanned> {
+async function inSlices(steps: Generator<number, Scanned[]>): Promise<Scanned[]> {
   for (let end = 0, step = steps.next(); ; step = steps.next()) {
     if (step.done) return step.value;
     if (performance.now() < end) continue;
-    show(step.value);
+    showProgress(step.value);
     await new Promise((resume) => setTimeout(resume));
     end = performance.now() + SLICE_MS;
   }
@@ -29,27 +22,21 @@ async function inSlices(steps: Generator<number, Scanned>, show: (share: number)
 
 /** The logs are added to those before. `readState` gets all other text. */
 export async function takeLogs(sources: readonly (File | string)[], readState: (text: string) => void) {
-  const total = sources.reduce((sum, source) => sum + sizeOf(source), 0);
-  if (total > MOST_LOG_BYTES) {
+  const reader = await later(() => import('../../../audit/logs'), whenMissing('yours'));
+  useYours.setState({ unread: [] });
+  const texts = await textsOf(sources);
+  if (!texts) {
     const refusal = { text: '', why: { why: 'tooLarge', limit: MOST_LOG_BYTES } } as const;
     return useYours.setState(({ pasting }) => ({ refusal, pasting: pasting ?? 'more' }));
   }
-  const reader = await later(() => import('../../../audit/logs'), whenMissing('yours'));
-  const all: Scanned[] = [];
-  let done = 0;
-  try {
-    for (const source of sources) {
-      const before = done;
-      const show = (share: number) =>
-        useYours.setState({ progress: (before + share * sizeOf(source)) / total });
-      all.push(await inSlices(reader.scan(await textOf(source)), show));
-      done += sizeOf(source);
-    }
-  } finally {
-    useYours.setState({ progress: null });
+  const all = await inSlices(reader.scan(texts, Date.now())).finally(() => showProgress(null));
+  const hasState = all.some(({ isState }) => isState);
+  if (all.every(({ runs }) => runs.length === 0) && (hasState || !useYours.getState().logs)) {
+    readState(all.map(({ rest }) => rest.text).join('\n'));
+    return useYours.setState({
+      unread: all.flatMap(({ flaws }) => flaws).filter(({ source }) => source !== ''),
+    });
   }
-  if (all.every(({ runs }) => runs.length === 0))
-    return readState(all.map(({ rest }) => rest.text).join('\n'));
   const { logs, state } = reader.separate(all);
   const scanned = [...(useYours.getState().logs?.scanned ?? []), ...logs];
   useYours.setState({

@@ -38,6 +38,8 @@ export interface Yours {
     readonly story: Reader.Story;
     readonly reader: typeof Reader;
   } | null;
+  /** The latest files that gave nothing, if there is no story to name them. */
+  readonly unread: Reader.Story['flaws'];
   /** While logs are read: from 0 to 1. */
   readonly progress: number | null;
   readonly question: LossQuestion;
@@ -67,6 +69,7 @@ export const useYours = create<Yours>()(() => ({
   pasting: 'new',
   audit: null,
   logs: null,
+  unread: [],
   progress: null,
   question: usualQuestion,
   rows: { losses: [], restarts: [], crashes: [] },

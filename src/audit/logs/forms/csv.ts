@@ -1,0 +1,89 @@
+// A table with a log in one of its columns. Source: RFC 4180, with any usual separator, and with or without headings.
+// Boundary: fields.ts says what the cells mean.
+import { hasStamp, stampIn } from '../../read';
+import { meaningOf } from './fields';
+import type { Field } from './fields';
+
+export interface Table {
+  readonly separator: string;
+  /** Empty if it has no headings. */
+  readonly names: readonly string[];
+  /** Of the message. */
+  readonly column: number;
+  /** The line with the headings. */
+  readonly head: string | null;
+}
+
+const SEPARATORS = ['\t', ';', ',', '|'];
+const LONGEST_ROW = 100_000;
+const MOST_TITLES = 30;
+
+/** Judges by the beginning of the text. Null if that is no table. */
+export function tableIn(text: string): Table | null {
+  const above: string[] = [];
+  const beginning = text.slice(0, LONGEST_ROW);
+  for (const { 0: line, index } of beginning.matchAll(/[^\r\n]+/g)) {
+    if (/^\s*(?:\{|\[\s*(?:[[{"]|$))/.test(line)) return null;
+    const isRow = hasStamp(line);
+    for (const separator of SEPARATORS) {
+      const table = isRow
+        ? tableOfRow(beginning.slice(index), separator, above)
+        : above.length < MOST_TITLES && tableOfHead(line, separator);
+      if (table) return table;
+    }
+    if (isRow) break;
+    above.push(line);
+  }
+  return null;
+}
+
+function tableOfHead(head: string, separator: string): Table | null {
+  const { cells: names } = cellsAt(head, 0, separator);
+  const column = names.findIndex((name) => meaningOf(name) === 'message');
+  const isHead =
+    names.filter(Boolean).length > 1 && column >= 0 && names.every((name) => !/\d\d|(?: \S+){4}/.test(name));
+  return isHead ? { separator, names, column, head } : null;
+}
+
+function tableOfRow(text: string, separator: string, above: readonly string[]): Table | null {
+  const { cells } = cellsAt(text, 0, separator);
+  const column = cells.findIndex((cell) => stampIn(cell) === 0 || (cell.startsWith('{"') && hasStamp(cell)));
+  const isQuoted = text.startsWith('"') && (cells.length > 1 || separator === ',');
+  // Without known headings, a bar is the prefix of Compose.
+  if (column < 0 || separator === '|' || (column === 0 && !isQuoted)) return null;
+  const namesIn = (line: string): string[] => cellsAt(line, 0, separator).cells;
+  const head = above.findLast((line) => !/\d\d/.test(line) && namesIn(line)[column]) ?? null;
+  return { separator, names: head === null ? [] : namesIn(head), column, head };
+}
+
+/** The row that begins at `start`, and where it ends. */
+export function rowAt(text: string, start: number, { separator, names, column }: Table) {
+  const { cells, raw, end } = cellsAt(text, start, separator);
+  // A message may have the separator, and no quotes. Redis writes a space after a comma.
+  let last = column;
+  while (cells.length - (last - column) > names.length && raw[last + 1]?.startsWith(' ')) last++;
+  if (last > column) cells.splice(column, last - column + 1, raw.slice(column, last + 1).join(separator));
+  return { fields: cells.map((cell, i): Field => [names[i] ?? '', cell]), end };
+}
+
+const patterns = new Map(
+  SEPARATORS.map((one) => [
+    one,
+    new RegExp(` *"([^"]*(?:""[^"]*)*)" *(?=[${one}\\r\\n]|$)|[^${one}\\r\\n]*`, 'y'),
+  ]),
+);
+
+function cellsAt(text: string, start: number, separator: string) {
+  const row = text.slice(start, start + LONGEST_ROW);
+  const pattern = patterns.get(separator) as RegExp;
+  const [cells, raw]: [string[], string[]] = [[], []];
+  let end = -1;
+  do {
+    pattern.lastIndex = end + 1;
+    const [whole = '', quoted] = pattern.exec(row) ?? [];
+    raw.push(whole);
+    cells.push((quoted?.replaceAll('""', '"') ?? whole).trim());
+    end += whole.length + 1;
+  } while (row[end] === separator);
+  return { cells, raw, end: start + end };
+}

@@ -1,0 +1,100 @@
+// Finds the message and its writer among the fields of an exported record: a row of CSV, an object of JSON, or labels.
+// Boundary: no tool has a rule of its own. The message is known by its stamp, and the writer by the usual names of fields.
+import { hasStamp } from '../../read';
+
+/** The name is a path with dots, or empty. */
+export type Field = readonly [name: string, value: string];
+
+/** Each is tried on the letters of a name, in lower case. The first that fits counts. */
+const meanings = [
+  ['message', /(?:message|msg|line|content|payload|logentry)$|^(?:source)?(?:log|raw|text|body)$/],
+  ['pod', /pod(?:name)?$/],
+  ['stream', /logstream(?:name)?$/],
+  ['container', /container(?:name)?$/],
+  ['namespace', /namespace(?:name)?$/],
+  ['host', /(?:host|instance|node|server|computer|machine)(?:name)?$|(?:instance|container|node)id$/],
+  ['file', /(?:file(?:name|path)?|^source|unit)$/],
+  ['program', /(?:service|app|job|program|ident|identifier|tag)(?:name)?$/],
+  ['pid', /(?:pid|procid)$/],
+  ['role', /role$/],
+  ['level', /level|severity|priority|status/],
+  ['time', /^(?!.*(?:ingest|receive|monotonic)).*(?:time|date)|^ts/],
+  ['noise', /id$|ptr|index|type|cursor|hash|time/],
+] as const;
+
+type Meaning = (typeof meanings)[number][0] | 'other';
+
+const MOST_NAMES = 2000;
+const known = new Map<string, Meaning>();
+
+export function meaningOf(name: string): Meaning {
+  let meaning = known.get(name);
+  if (meaning) return meaning;
+  const letters = name
+    .slice(-60)
+    .toLowerCase()
+    .replaceAll(/[^a-z]/g, '');
+  meaning = meanings.find(([, pattern]) => pattern.test(letters))?.[0] ?? 'other';
+  if (known.size >= MOST_NAMES) known.clear();
+  known.set(name, meaning);
+  return meaning;
+}
+
+function byMeaning(fields: readonly Field[]): Partial<Record<Meaning, string>> {
+  const values: Partial<Record<Meaning, string>> = {};
+  for (const [name, value] of fields) if (value !== '' && value !== '-') values[meaningOf(name)] ??= value;
+  return values;
+}
+
+/** The place of the message, or -1. A record without a stamp has it in the `usual` place. */
+export function messageIn(fields: readonly Field[], usual: number): number {
+  const named = fields.findIndex(([name]) => meaningOf(name) === 'message');
+  if (hasStamp(fields[named]?.[1] ?? '')) return named;
+  const stamped = fields.findIndex(([, value]) => hasStamp(value));
+  return stamped >= 0 ? stamped : named >= 0 ? named : usual;
+}
+
+const NAME = /^(?:\p{L}[\p{L}\d_./:-]{0,100}|\d+\.\d+\.\d+\.\d+(?::\d+)?)$/u;
+const NO_NAME =
+  /^(?:std(?:out|err)|debug|info|notice|warn(?:ing)?|error|unknown|true|false|null|[FP]|[\da-f-]{16,})$/i;
+
+export const isName = (word: string): boolean => !NO_NAME.test(word);
+
+/** A cell of a table may be JSON itself: all labels, or a name in quotes. */
+const unpacked = ([name, value]: Field): Field[] =>
+  value.startsWith('{')
+    ? pairsIn(value.replaceAll(/"([\w.]+)": ?(?=")/g, '$1='))
+    : [[name, value.replace(/^"(.*)"$/, '$1')]];
+
+/** What tells the writer from others, with its best name first. `given` are the fields beside the message. */
+export function writerIn(given: readonly Field[]): string {
+  const fields = given.some(([, value]) => /^[{"]/.test(value)) ? given.flatMap(unpacked) : given;
+  const { pod, stream, container, namespace, host, file, program } = byMeaning(fields);
+  // A pod keeps its name on another host, and gets a new file at each start.
+  const parts = pod ? [pod, container, namespace] : stream ? [stream] : [host, container ?? file, program];
+  const others =
+    pod || stream || host
+      ? []
+      : fields.filter(([name, value]) => meaningOf(name) === 'other' && NAME.test(value) && isName(value));
+  return [...others.slice(0, 2).map(([, value]) => value), ...parts]
+    .filter((part) => part && !part.startsWith('stdout') && part !== 'stderr')
+    .join(' ');
+}
+
+/** Puts a line together again that a collector has taken apart: Valkey's JSON, or a line of syslog. */
+export function lineOf(message: string, fields: readonly Field[]): string {
+  if (hasStamp(message)) return message;
+  const { pid, role, level, time, host = '-', program } = byMeaning(fields);
+  if (!pid || !time) return message;
+  if (role) return JSON.stringify({ pid: Number(pid), role, timestamp: time, level, message });
+  const stamp = /^\d{10,19}$/.test(time)
+    ? new Date(Number(time.padEnd(13, '0').slice(0, 13))).toISOString()
+    : time;
+  return program ? `${stamp} ${host} ${program}[${pid}]: ${message}` : message;
+}
+
+/** Of logfmt, or of Loki's labels. */
+export const pairsIn = (text: string): Field[] =>
+  [...text.matchAll(/(?<![\w.])([\w.]+)=(?:"((?:[^"\\]|\\.)*)"|([^\s,}]*))/g)].map(
+    ([, name = '', quoted, bare = '']) => [name, quoted?.replaceAll(/\\n$|\\(["\\])/g, '$1') ?? bare],
+  );

@@ -1,0 +1,41 @@
+// Who wrote a line, by its prefix, the title above it or the name of its file.
+// Source: the prefixes of Docker, Compose, kubectl, journald, logcli and grep.
+import { hasStamp } from '../../read';
+import { isName, pairsIn, writerIn } from './fields';
+
+/** A file keeps its label when it is rotated: redis.log.1, redis.log-20260101.gz. */
+export const labelOfFile = (name: string): string => name.replace(/(\.log)[.-][\d.-]+(?:gz)?$|\.gz$/, '$1');
+
+const LONGEST_PREFIX = 300;
+/** Times, the stream of a container's file, the pid of a unit, and kubectl's word. */
+const NOISE =
+  /\d{4}-\d\d-\d\d[T ][\d:.,]{8,18}(?:Z|[+-]\d\d:?\d\d)?|^(?:<\d+>)?\w{3} +\d\d?(?:, \d{4} @)? [\d:.]{8,15}|^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) |\b(?:[AP]M|UTC) |\bstd(?:out|err) [FP] |\[\d+\]:/g;
+
+export function labelIn(prefix: string): string {
+  if (prefix === '') return '';
+  const bare = prefix.slice(0, LONGEST_PREFIX).replace(NOISE, ' ');
+  const [, pod, container] = /\[pod\/([\w.-]+)\/([\w.-]+)\]/.exec(bare) ?? [];
+  if (pod) return `${pod} ${container}`;
+  const labelled = /\{[\w.]+="/.test(bare) && writerIn(pairsIn(prefix));
+  if (labelled) return labelled;
+  const words = bare.match(/\w[\w./-]*/g) ?? [];
+  return words
+    .filter((word) => /[a-z]|\..*\..*\./i.test(word) && isName(word))
+    .slice(0, 2)
+    .join(' ');
+}
+
+const TITLE = /^(?:==> (\S+) <==|={2,9} (\S+) ={2,9}|(?:#+ )?(\S+\.log):?)$/;
+const COMMAND = /(?:^|[$#%] )(?:sudo )?(?:z?cat|tail|(?:kubectl|docker|podman) (?:\S+ ){0,3}logs) ([^|>]+)/;
+
+/** The name in a title above a log, or in the command that printed it. */
+export function headingIn(line: string): string | null {
+  if (line.length > LONGEST_PREFIX) return null;
+  const text = line.trim();
+  const title = TITLE.exec(text);
+  if (title) return labelOfFile(title[1] ?? title[2] ?? title[3] ?? '');
+  const words = COMMAND.exec(text)?.[1]?.trim().split(/ +/);
+  if (!words || hasStamp(text)) return null;
+  const isValue = (at: number): boolean => /^(?:-[nc]|--(?:namespace|tail|since))$/.test(words[at - 1] ?? '');
+  return labelOfFile(words.find((word, at) => !word.startsWith('-') && !isValue(at)) ?? '');
+}

@@ -1,0 +1,185 @@
+// The step that sorts: puts the lines of one text in the order in which they were written.
+// Boundary: logs that stand one below the other without names stay apart, since only their order tells whose line is whose.
+import type { LogEventType } from '../../../engine/log/table';
+import type { LogLine } from '../line';
+import type { Entry } from './entries';
+import { eventOf } from './older';
+
+/** The first processes of every container have these pids. */
+export const COMMON_PID = 100;
+/** If time goes back by more, another log may have begun. */
+export const JUMP_MS = 1000;
+/** If more steps go the other way, a text is shuffled. A few short excerpts, one below the other, are not. */
+const mostTurns = (steps: number): number => Math.min(0.35 * steps, 0.15 * steps + 3);
+/** Further lines without a stamp are left out, since very short lines would fill the memory. */
+const MOST_UNSTAMPED = 2_000_000;
+
+/** Lines that often share a millisecond, in the order in which Redis writes them. */
+const sequences: readonly (readonly LogEventType[])[] = [
+  ['starting', 'started', 'configLoaded', 'clockChosen', 'nodeLoaded', 'running', 'initialized'],
+  ['fullSyncBegins', 'receivesStream', 'loadsCopy', 'loadStep', 'fullSyncDone', 'loadedRdb', 'ready'],
+  ['failMarked', 'failReceived', 'clusterDown', 'electionDelayed', 'electionStarted'],
+  ['electionWon', 'epochWon', 'replacesMaster', 'masterTimedOut', 'masterLost', 'masterCached'],
+  ['cachedMasterDiscarded', 'replidShifted', 'madeMaster', 'followsNewMaster', 'masterTurnsReplica'],
+  ['reconnecting', 'connecting', 'syncStarted', 'connectFailed'],
+  ['connected', 'pingAnswered', 'triesPartialSync', 'partialSyncDone', 'masterReplidChanged'],
+  ['outputLimitReached', 'replicaTimedOut', 'replicaLost'],
+  ['syncAsked', 'fullSyncAsked', 'backlogCreated', 'snapshotDelayed'],
+  ['sentinelId', '+monitor', '+sdown', '+odown', '+new-epoch', '+try-failover'],
+  ['+failover-end', '+config-update-from', '+switch-master', '+slave'],
+  ['shutdownRequested', 'finalSave', 'saved', 'exited'],
+];
+const UNRANKED = 255;
+const ranks = new Map<string | undefined, number>(
+  sequences.flatMap((types, row) => types.map((type, i) => [type, 10 * row + i] as const)),
+);
+
+/** Returns a test of whether each next line is in order. A child may be a little late. */
+export function createOrderCheck(): (line: LogLine) => boolean {
+  const latest = new Map<string, LogLine>();
+  return (line) => {
+    const before = latest.get(line.label);
+    if (line.at === null || (line.letter === 'C' && line.pid !== before?.pid)) return true;
+    latest.set(line.label, line);
+    return line.at >= (before?.at ?? -Infinity);
+  };
+}
+
+type Origin = Pick<Entry, 'writer' | 'heading'> & { readonly label: string };
+
+/** A column for each field, since an object for each of millions of lines takes much more memory. */
+const createColumns = () => ({
+  texts: [] as string[],
+  origins: [] as Origin[],
+  numbers: new Uint32Array(1024),
+  /** NaN without a stamp. */
+  times: new Float64Array(1024),
+  pids: new Int32Array(1024),
+  ranks: new Uint8Array(1024),
+});
+
+type Columns = ReturnType<typeof createColumns>;
+
+function grow(columns: Columns): void {
+  const length = 2 * columns.times.length;
+  const larger = {
+    numbers: new Uint32Array(length),
+    times: new Float64Array(length),
+    pids: new Int32Array(length),
+    ranks: new Uint8Array(length),
+  };
+  for (const name of ['numbers', 'times', 'pids', 'ranks'] as const) larger[name].set(columns[name]);
+  Object.assign(columns, larger);
+}
+
+export function createSorter() {
+  const columns = createColumns();
+  const origins = new Map<string, Origin>();
+  let unstamped = 0;
+  function originOf({ writer, heading }: Entry, label: string): Origin {
+    const last = columns.origins.at(-1);
+    if (last?.label === label && last.writer === writer && last.heading === heading) return last;
+    const key = `${label}\n${writer}\n${heading}`;
+    const origin = origins.get(key) ?? { label, writer, heading };
+    origins.set(key, origin);
+    return origin;
+  }
+  function add(entry: Entry, line: LogLine | null): void {
+    if (!line && unstamped++ > MOST_UNSTAMPED) return;
+    const i = columns.texts.push(entry.text) - 1;
+    if (i === columns.times.length) grow(columns);
+    columns.origins.push(originOf(entry, line?.label ?? ''));
+    columns.numbers[i] = entry.number;
+    columns.times[i] = line?.at ?? NaN;
+    columns.pids[i] = line?.pid ?? 0;
+    columns.ranks[i] = (line && ranks.get(eventOf(line.message)?.type)) ?? UNRANKED;
+  }
+  function* sorted(): Generator<Entry> {
+    const { texts, numbers } = columns;
+    let done = 0;
+    for (const i of orderOf(columns)) {
+      const { writer, heading } = columns.origins[i] as Origin;
+      yield {
+        text: texts[i] ?? '',
+        number: numbers[i] ?? 0,
+        writer,
+        heading,
+        progress: done++ / texts.length,
+      };
+    }
+  }
+  return { add, sorted };
+}
+
+/** Calls `visit` for each line with a stamp, with the one before it from the same writer. */
+function walk(
+  { times, origins }: Columns,
+  visit: (i: number, before: number | undefined, step: number) => void,
+): void {
+  const latest = new Map<string, number>();
+  origins.forEach(({ label }, i) => {
+    if (Number.isNaN(times[i])) return;
+    const before = latest.get(label);
+    visit(i, before, (times[i] ?? 0) - (times[before ?? i] ?? 0));
+    latest.set(label, i);
+  });
+}
+
+/** 1 is downwards, -1 upwards and 0 neither. A sort by time may leave lines of the same time either way. */
+function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
+  const [time, ties] = [
+    { sum: 0, count: 0 },
+    { sum: 0, count: 0 },
+  ];
+  walk(columns, (i, before = i, step) => {
+    const distance = (columns.ranks[i] ?? 0) - (columns.ranks[before] ?? 0);
+    if (step === 0 && Math.abs(distance) !== 1) return;
+    const votes = step === 0 ? ties : time;
+    votes.sum += Math.sign(step || distance);
+    votes.count++;
+  });
+  const majority = ({ sum, count }: typeof time): number =>
+    Math.abs(sum) >= count - 2 * mostTurns(count) ? Math.sign(sum) : 0;
+  const ofTime = majority(time);
+  const isTold = ties.count > (ofTime === 0 ? time.count / 10 : 0);
+  return { ofTime, ofTies: isTold ? majority(ties) : ofTime };
+}
+
+/** The number of each line's log among those with its label. Pieces of which no two overlap in time are one log. */
+function logsOf(columns: Columns, direction: number): Int32Array {
+  const { times, pids, origins } = columns;
+  const logs = new Int32Array(origins.length);
+  const pieces = new Map<string | undefined, { from: number; to: number }[]>();
+  walk(columns, (i, before, step) => {
+    const [at = 0, pid = 0, label] = [times[i], pids[i], origins[i]?.label];
+    if (before === undefined) pieces.set(label, []);
+    const own = pieces.get(label) ?? [];
+    const isNew =
+      before === undefined || (step * direction < -JUMP_MS && (pid <= COMMON_PID || pid !== pids[before]));
+    const piece = isNew ? undefined : own.at(-1);
+    if (piece) [piece.from, piece.to] = [Math.min(piece.from, at), Math.max(piece.to, at)];
+    else own.push({ from: at, to: at });
+    logs[i] = (own.length - 1) * direction;
+  });
+  for (const [label, own] of pieces) {
+    own.sort((a, b) => a.from - b.from);
+    if (own.every(({ from }, i) => from >= (own[i - 1]?.to ?? from))) pieces.delete(label);
+  }
+  return logs.map((log, i) => (pieces.has(origins[i]?.label) ? log : 0));
+}
+
+function orderOf(columns: Columns): number[] {
+  const { times, texts } = columns;
+  const { ofTime, ofTies } = directionsOf(columns);
+  const logs = logsOf(columns, ofTime);
+  const order = texts.map((_, i) => ((ofTies || ofTime) < 0 ? texts.length - 1 - i : i));
+  // A line without a stamp stays with the one that was written before it.
+  let before = order.find((i) => !Number.isNaN(times[i])) ?? 0;
+  for (const i of order) {
+    if (Number.isNaN(times[i])) [times[i], logs[i]] = [times[before] ?? 0, logs[before] ?? 0];
+    before = i;
+  }
+  const by = (column: ArrayLike<number>, a: number, b: number): number => (column[a] ?? 0) - (column[b] ?? 0);
+  order.sort((a, b) => by(logs, a, b) || by(times, a, b) || (ofTies === 0 ? by(columns.ranks, a, b) : 0));
+  return order;
+}

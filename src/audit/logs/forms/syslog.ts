@@ -1,0 +1,51 @@
+// A line that Redis has sent to syslog. It has syslog's head, and no stamp of its own. Source: RFC 3164 and RFC 5424.
+// Boundary: the lines of other programs are left alone.
+import { REDIS_PROGRAM, REDIS_WORDS } from '../../read';
+
+const HEAD =
+  /(?:<(\d{1,3})>(?:1 )?|^|[: ])(\w{3} +\d\d? [\d:.]{8,15}|\d{4}-\d\d-\d\d[T ][\d:.]{8,18})(?:Z|[+-][\d:]{4,5})? (\S{1,255}) (?:\w+\.\w+ )?([\w.@/-]{1,48})(?:\[(\d{1,10})\]:| (\d{1,10}) \S+ (?:-|\[[^\]]*\]))(?: |$)/;
+const LONGEST_HEAD = 400;
+const WARNING_SEVERITY = 4;
+/** Most files of syslog do not have the level of a line. */
+const TROUBLE =
+  /error|fail|fatal|warning|critical|can't|cannot|could not|unable|wrong|invalid|abort|exiting|denied|corrupt|\b(?:bad|slow)\b/i;
+
+export interface SyslogLine {
+  readonly label: string;
+  readonly pid: number;
+  /** Without its zone, like the local time in a file of the same host. */
+  readonly time: string;
+  readonly isWarning: boolean;
+  readonly message: string;
+}
+
+/** For the lines of `whole`. */
+export function createSyslogReader(whole: string): (text: string) => SyslogLine | null {
+  let writers: ReturnType<typeof writersIn> | undefined;
+  return (text) => {
+    const head = HEAD.exec(text.slice(0, LONGEST_HEAD));
+    if (!head) return null;
+    const [all, priority, time = '', host = '', program = '', bracketed, pid = bracketed ?? ''] = head;
+    writers ??= writersIn(whole);
+    if (writers.stamping.has(pid) || !(REDIS_PROGRAM.test(program) || writers.programs.has(program)))
+      return null;
+    const message = text
+      .slice(head.index + all.length)
+      .replace(/^message repeated \d+ times: \[ ?(.*)\]$/, '$1');
+    const isWarning = Number(priority) % 8 <= WARNING_SEVERITY || TROUBLE.test(message);
+    return { label: `${host} ${program}`, pid: Number(pid), time, isWarning, message };
+  };
+}
+
+/**
+ * `programs` are the names that `syslog-ident` has given to Redis. `stamping` are the pids whose standard output is in the text:
+ * their other lines are copies of it, or parts of a bug report.
+ */
+function writersIn(text: string) {
+  const [programs, stamping] = [new Set<string>(), new Set<string>()];
+  const telling = new RegExp(` ([\\w.@/-]{1,48})(?:\\[\\d+\\]:| \\d+ - -) (?:${REDIS_WORDS})`, 'g');
+  for (const [, program = ''] of text.matchAll(telling)) programs.add(program);
+  for (const [, outer = '', own = ''] of text.matchAll(/(?:\[(\d+)\]: |"|- )(\d+):[MSCX] \d/g))
+    stamping.add(outer).add(own);
+  return { programs, stamping };
+}

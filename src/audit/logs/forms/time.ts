@@ -1,0 +1,56 @@
+// The time of a stamp, in milliseconds. Boundary: a time without a zone is taken as it is written.
+
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+const DAY_MS = 86_400_000;
+const HALF_YEAR_MS = 183 * DAY_MS;
+const LOOKED_AT = 100_000;
+/** In a stamp of Redis or of a collector, or in a sentinel's "not before". */
+const FULL_DATE =
+  /(?<=\d(?::[MSCX]|\]) )\d\d \w{3} 20\d\d(?= )|\b20\d\d-\d\d-\d\d(?=[T ]\d)|(?<=before \w{3} )\w{3} [ \d]\d [\d:]{8} 20\d\d/;
+
+/** The latest time that a stamp without a year can mean: near a date in these texts, or else not in the future. */
+export function horizonOf(texts: readonly string[], now: number): number {
+  const dates = texts
+    .map((text) => FULL_DATE.exec(text.slice(0, LOOKED_AT))?.[0] ?? '')
+    .map((date) => Date.parse(date.includes(' ') ? `${date} UTC` : date));
+  const date = dates.find((one) => !Number.isNaN(one));
+  return date === undefined ? now + 2 * DAY_MS : date + HALF_YEAR_MS;
+}
+
+export interface Calendar {
+  /** NaN if the stamp is no time. */
+  readonly timeIn: (stamp: string) => number;
+  /** Whether a stamp had no year. */
+  readonly hasGuessed: () => boolean;
+}
+
+/** For the stamps of one text. A day without a year is the one nearest to the day before it, and stays that. */
+export function createCalendar(horizon: number): Calendar {
+  const days = new Map<string, number>();
+  let latest: number | null = null;
+  function dayIn(date: string): number {
+    const month = MONTHS.findIndex((name) => date.includes(name));
+    const [day = NaN, year] = (date.match(/\d+/g) ?? []).map(Number);
+    if (month < 0) return NaN;
+    if (year !== undefined) return Date.UTC(year, month, day);
+    const limit = latest === null ? horizon : latest + HALF_YEAR_MS;
+    const last = new Date(limit).getUTCFullYear();
+    latest = Date.UTC(Date.UTC(last, month, day) <= limit ? last : last - 1, month, day);
+    return latest;
+  }
+  function timeIn(stamp: string): number {
+    const found = /^(\d\d? \w{3}(?: \d{4})?|\w{3} +\d\d?) (\d\d):(\d\d):(\d\d(?:\.\d{1,3})?)\d*$/.exec(stamp);
+    if (!found) return isoTimeIn(stamp);
+    const date = found[1] ?? '';
+    let day = days.get(date);
+    if (day === undefined) days.set(date, (day = dayIn(date)));
+    return day + Math.round(((Number(found[2]) * 60 + Number(found[3])) * 60 + Number(found[4])) * 1000);
+  }
+  return { timeIn, hasGuessed: () => latest !== null };
+}
+
+function isoTimeIn(stamp: string): number {
+  if (/^\d{13}$/.test(stamp)) return Number(stamp);
+  const [, day, time, zone = 'Z'] = /^(\d{4}-\d\d-\d\d)[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?$/.exec(stamp) ?? [];
+  return day ? Date.parse(`${day}T${time}${zone.replace(/(\d\d)(\d\d)/, '$1:$2')}`) : NaN;
+}

@@ -1,0 +1,54 @@
+// The texts of dropped or chosen files, unpacked. Boundary: it stops at the limit for logs, which is for all of them together.
+import type { Scanned } from '../../../audit/logs';
+import { isGzip, MOST_LOG_BYTES, readLogOrText } from '../../../audit/read';
+import { isNotText } from '../../../runs/transcript';
+
+type Text = Scanned['rest'];
+
+const sizeOf = (source: File | string): number => (typeof source === 'string' ? source.length : source.size);
+
+/** Null if they are too large. */
+export async function textsOf(sources: readonly (File | string)[]): Promise<Text[] | null> {
+  let room = MOST_LOG_BYTES - sources.reduce((sum, source) => sum + sizeOf(source), 0);
+  if (room < 0) return null;
+  const texts: Text[] = [];
+  for (const source of sources) {
+    if (typeof source === 'string') {
+      texts.push({ name: '', text: source });
+      continue;
+    }
+    const bytes = await bytesOf(source, room + source.size).catch(() => undefined);
+    if (bytes === null) return null;
+    room += source.size - (bytes?.length ?? 0);
+    const text = bytes && readLogOrText(bytes);
+    const isUnreadable = text === undefined || isNotText(text);
+    texts.push({ name: source.name, text: isUnreadable ? '' : text, isUnreadable });
+  }
+  return texts;
+}
+
+async function bytesOf(file: File, room: number): Promise<Uint8Array | null> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return isGzip(bytes) ? unpacked(bytes, room) : bytes;
+}
+
+/** A browser unpacks each piece at once, and it may grow a thousandfold. */
+const PIECE = 16_384;
+
+async function unpacked(bytes: Uint8Array<ArrayBuffer>, room: number): Promise<Uint8Array | null> {
+  let [sent, length] = [0, 0];
+  const pieces = new ReadableStream<BufferSource>({
+    pull: (stream) =>
+      sent < bytes.length ? stream.enqueue(bytes.subarray(sent, (sent += PIECE))) : stream.close(),
+  });
+  const reader = pieces.pipeThrough(new DecompressionStream('gzip')).getReader();
+  const parts: Uint8Array[] = [];
+  for (let step = await reader.read(); !step.done; step = await reader.read()) {
+    length += step.value.length;
+    if (length > room) return reader.cancel().then(() => null);
+    parts.push(step.value);
+  }
+  const all = new Uint8Array(length);
+  for (const part of parts.toReversed()) all.set(part, (length -= part.length));
+  return all;
+}
