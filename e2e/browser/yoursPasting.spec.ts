@@ -1,5 +1,6 @@
 // An engineer pastes one output after the other, and nothing of it is lost.
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { nodes, otherNodes, pods, replicaInfo, sentinels, zones } from '../../src/audit/testdata/later';
 import { expect, node, openPage, test } from './fixtures';
@@ -109,4 +110,32 @@ test('a pasted log becomes a story, and an event opens its lines', async ({ page
   const event = page.locator('.logs-event', { hasText: 'could not fail over' }).first();
   await event.locator('summary').click();
   await expect(event.locator('pre')).toContainText('-failover-abort-not-elected');
+});
+
+test('a packed month of logs opens on its last incident, and is shared without names', async ({ page }) => {
+  const month = Array.from({ length: 20 }, (_, i) => `7:S ${10 + i} Mar 2026 08:00`).flatMap((head) => [
+    `${head}:00.000 # Cluster state changed: fail`,
+    `${head}:09.000 # Cluster state changed: ok`,
+  ]);
+  const packed = [...gzipSync(month.join('\n'))];
+  await openPage(page, '?autoplay=no');
+  const dataTransfer = await page.evaluateHandle(
+    (files) => {
+      const transfer = new DataTransfer();
+      for (const [name, bytes] of files) transfer.items.add(new File([new Uint8Array(bytes)], name));
+      return transfer;
+    },
+    Object.entries({ 'billing.log.1.gz': packed, 'cut.gz': packed.slice(0, 20) }),
+  );
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  await expect(page.locator('.logs')).toContainText('Could not read cut.gz');
+  await expect(page.locator('.logs-event').first()).toContainText('2026-03-29');
+  await press(page, 'Show earlier events');
+  await expect(page.locator('.logs-event').first()).toContainText('2026-03-10');
+
+  await press(page, 'Share');
+  const dialog = page.getByRole('dialog', { name: 'Share this story' });
+  await expect(dialog.locator('img')).not.toHaveAttribute('src', /billing|cut\.gz/);
+  await dialog.getByRole('checkbox').check();
+  await expect(dialog.locator('img')).toHaveAttribute('src', /billing/);
 });

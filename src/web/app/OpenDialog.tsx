@@ -1,5 +1,6 @@
 // The open dialog. Each is loaded on demand.
 import type { ComponentType } from 'react';
+import { useWide } from '../store/drawer';
 import { useDialogs } from '../ui/dialogs';
 import type { DialogName } from '../ui/dialogs';
 import { FailedDialog } from '../ui/Failed';
@@ -21,8 +22,14 @@ const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
   share: dialog('share', () => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
 };
 
+/** The story of some logs covers the run, so Share is about that story. */
+const storyShare = dialog('share', () =>
+  import('../panels/share/StoryShare').then((share) => share.StoryShare),
+);
+
 export function OpenDialog() {
   const { current } = useDialogs();
-  const Part = current && parts[current];
+  const isStory = useWide();
+  const Part = current === 'share' && isStory ? storyShare : current && parts[current];
   return Part && <Part key={current} />;
 }

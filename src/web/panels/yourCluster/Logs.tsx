@@ -1,6 +1,6 @@
 // The story of a person's own logs: how it ended, then a lane for each process and a row for each event.
 // Boundary: it covers the stage, since no simulation belongs to it.
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import {
   dayOf,
   diagramOf,
@@ -13,11 +13,11 @@ import {
   titleOf,
 } from '../../../audit/logs';
 import type { LogTexts, Quoted, Row, Story } from '../../../audit/logs';
-import { pictureOf, withoutNames } from '../../../audit/logs/picture';
+import { lastIncidentLength } from '../../../audit/logs/lastIncident';
 import { useStore } from '../../store';
 import { useWide } from '../../store/drawer';
 import { pause } from '../../store/time';
-import { saveBlob } from '../../ui/saveFile';
+import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { paste } from './controls';
 import { removeLogs } from './logControls';
@@ -63,11 +63,19 @@ function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: Row 
 
 function Events({ story, texts }: Props) {
   const { language } = useWords();
-  const { lanes, rows, omitted } = useMemo(() => diagramOf(story, MOST_ROWS), [story]);
+  const [isWhole, setWhole] = useState(false);
+  const recent = useMemo(() => lastIncidentLength(story), [story]);
+  const most = isWhole ? MOST_ROWS : recent;
+  const { lanes, rows, omitted } = useMemo(() => diagramOf(story, most), [story, most]);
   return (
     <section aria-label={texts.page.events}>
       <p className="muted yours-small">
-        {texts.page.legend} {omitted > 0 && texts.omitted(omitted)}
+        {texts.page.legend} {omitted > 0 && texts.omitted(omitted)}{' '}
+        {recent < story.events.length && (
+          <button type="button" className="term" onClick={() => setWhole(!isWhole)}>
+            {isWhole ? texts.page.hideEarlier : texts.page.showEarlier}
+          </button>
+        )}
       </p>
       <div className="logs-heads" aria-hidden="true">
         {lanes.map(({ name, hasLog }) => (
@@ -80,7 +88,7 @@ function Events({ story, texts }: Props) {
         const { at, until, count, lines, scenario } = row.event;
         const isNewDay = place === 0 || dayOf(at) !== dayOf(rows[place - 1]?.event.at ?? 0);
         return (
-          <details key={place} className="logs-event">
+          <details key={omitted + place} className="logs-event">
             <summary>
               <time className="muted yours-small">{`${isNewDay ? dayOf(at) : ''} ${timeOf(at)}`}</time>
               <Lanes row={row} />
@@ -102,13 +110,8 @@ function Events({ story, texts }: Props) {
   );
 }
 
-function Buttons({ story, texts }: Props) {
-  const { language, share } = useWords();
-  const hasNames = useYours((state) => state.hasNames);
-  const save = () => {
-    const svg = pictureOf(hasNames ? story : withoutNames(story), { language });
-    saveBlob('logs.svg', new Blob([svg], { type: 'image/svg+xml' }));
-  };
+function Buttons({ texts }: Pick<Props, 'texts'>) {
+  const dialogs = useDialogs();
   return (
     <div className="yours-buttons">
       <button type="button" onClick={() => paste('more')}>
@@ -117,17 +120,9 @@ function Buttons({ story, texts }: Props) {
       <button type="button" onClick={removeLogs}>
         {texts.page.remove}
       </button>
-      <button type="button" onClick={save}>
+      <button type="button" aria-haspopup="dialog" onClick={() => dialogs.open('share')}>
         {texts.page.save}
       </button>
-      <label className="check yours-small">
-        <input
-          type="checkbox"
-          checked={hasNames}
-          onChange={({ target }) => useYours.setState({ hasNames: target.checked })}
-        />
-        {share.names}
-      </label>
     </div>
   );
 }
@@ -152,7 +147,7 @@ function Told({ story, texts }: Props) {
         {remarksOn(story, texts).join(' ')}{' '}
         {hasState ? said && texts.page.state(said.headline) : texts.page.onlyLogs}
       </p>
-      <Buttons story={story} texts={texts} />
+      <Buttons texts={texts} />
       {story.events.length > 0 && <Events story={story} texts={texts} />}
       {story.unknownCount > 0 && (
         <details>
