@@ -1,0 +1,40 @@
+// The judge of the forms of a log: each export of a recorded incident tells the story of its plain logs.
+import { describe, expect, test } from 'vitest';
+import type { Story } from '../../../src/audit/logs';
+import { storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
+import { isLog } from '../../../src/audit/read';
+import type { Version } from '../../../src/engine';
+import { formsWithoutRoles, roughForms, wholeForms } from './exports';
+import { readRecording } from './recordings';
+
+const ending = (story: Story) => ({ headline: titlesOf(story)[0], isOpen: story.isOpen });
+
+const plot = (story: Story) => ({
+  ...ending(story),
+  titles: titlesOf(story).toSorted(),
+  processes: story.processes.map(({ name, port, hasLog }) => [name, port, hasLog].join()),
+  events: story.events
+    .map(({ at, kind, by, about, cause, count }) => [at, kind, by.toSorted(), about, cause, count].join())
+    .toSorted(),
+});
+
+const whole = (story: Story) => ({ ...plot(story), roles: story.processes.map(({ role }) => role) });
+
+const groups = [
+  [wholeForms, whole],
+  [formsWithoutRoles, plot],
+  [roughForms, ending],
+] as const;
+
+export function testForms(version: Version, incident: string): void {
+  describe(`${version} ${incident}`, () => {
+    const { logs, account } = readRecording(version, incident);
+    const plain = storyIn(logs);
+    for (const [forms, view] of groups)
+      test.each(Object.entries(forms))('%s', (_, form) => {
+        const files = form([...logs]);
+        expect(files.some(([, text]) => isLog(text))).toBe(true);
+        expect(view(storyIn(files, Date.parse(account.endedAt)))).toEqual(view(plain));
+      });
+  });
+}
