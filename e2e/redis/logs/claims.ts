@@ -78,6 +78,9 @@ function isLength(text: string, ms: number): boolean {
 
 /** N is one or more names, and T a time. */
 export const claims: Readonly<Record<string, Claim>> = {
+  'No usable log line was found in N': ({ logs }, file) =>
+    logs.get(file.replace('.log', ''))?.every(({ text }) => !/^\d+:[CMSX] (?!.* WARNING)/.test(text)) ===
+    true,
   'The cluster is down at the end': (it) => isClusterDown(it, it.end),
   'N last reported the cluster as down': (it, name) => isClusterDown(it, it.lastOf(name)),
   'The cluster was down, and came up again': (it) => it.isCluster && it.failovers.length > 0,

@@ -14,7 +14,7 @@ interface Texts extends Readonly<Record<Flaw['kind'], (files: string) => string>
 const texts: Readonly<Record<Language, Texts>> = {
   en: {
     unnamed: 'one of the texts',
-    noLog: (files) => `No line of a Redis log was found in ${files}.`,
+    noLog: (files) => `No usable log line was found in ${files}.`,
     unreadable: (files) => `Could not read ${files}: damaged, or neither text nor gzip.`,
     noYear: () => 'The year is a guess where a line has none.',
     mixed: (files) =>
@@ -22,7 +22,7 @@ const texts: Readonly<Record<Language, Texts>> = {
   },
   ko: {
     unnamed: '입력 중 일부',
-    noLog: (files) => `${files}에서 Redis 로그를 찾지 못했습니다.`,
+    noLog: (files) => `${files}에서 분석할 수 있는 로그를 찾지 못했습니다.`,
     unreadable: (files) => `${files} 파일을 읽지 못했습니다. 손상됐거나 텍스트 또는 gzip 형식이 아닙니다.`,
     noYear: () => '연도가 없는 로그는 연도를 추정해 표시합니다.',
     mixed: (files) =>

@@ -40,7 +40,7 @@ test('a file that gives nothing is named, but not in a picture without names', (
     ['billing.log', ''],
     ['notes.txt', 'Look at it tomorrow'],
   ]);
-  expect(saidOf(story)).toContain('No line of a Redis log was found in billing.log, notes.txt.');
+  expect(saidOf(story)).toContain('No usable log line was found in billing.log, notes.txt.');
   expect(pictureOf(withoutNames(story), { language: 'en' })).not.toContain('billing');
 });
 
