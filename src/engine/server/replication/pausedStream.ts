@@ -28,7 +28,7 @@ export function untilPause(
     what === 'write' && harmless.has(name.toLowerCase());
   const end = commands.findIndex((argv) => !passes(argv));
   if (end === -1) return message;
-  const rest = createStream(commands.slice(end), offset);
+  const rest = { ...createStream(commands.slice(end), offset), aside: { ...message.aside, block: null } };
   link.unread = [rest];
   return end === 0 ? null : createStream(commands.slice(0, end), offset - rest.bytes);
 }

@@ -6,13 +6,13 @@ import { NOT_AN_INTEGER, parseLong } from '../commands/integers';
 import { hasChild } from '../persistence/child';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
-import { createReply, createStream } from '../resp';
+import { createReply } from '../resp';
 import type { Connected, ServerState } from '../state';
 import { countGoodReplicas, createAttachedReplica, isAttached } from './attached';
 import type { AttachedClient } from './attached';
 import { backlogFrom } from './backlog';
 import { startHistory } from './history';
-import { flushStream } from './stream';
+import { endOfStream, flushStream } from './stream';
 import { joinCopy, startCopy } from './transfer';
 import { pair, pairsAtOnce } from './channels';
 
@@ -100,7 +100,7 @@ function continueStream(
       write: null,
     }),
   );
-  if (commands.length > 0) out.send(connection, createStream(commands, server.offset));
+  if (commands.length > 0) out.send(connection, endOfStream(server, commands));
   return true;
 }
 

@@ -326,7 +326,7 @@ export function readStream(
   }
   server.offset = offset;
   const erased = message.aside.erased?.filter(({ isTrim }) => !isTrim || traitsOf(server).trimsByCommand);
-  if (erased?.length) server.erased = [...server.erased, ...erased];
+  if (erased?.length) server.erased = [...new Set([...server.erased, ...erased])];
   feedReplicas(server, message, out);
 }
 

@@ -118,14 +118,17 @@ export function append(server: ServerState, argv: readonly string[]): void {
 /** R4. Sends what a turn of the event loop has produced, as one message. */
 export function flushStream(server: ServerState, out: Outbox): void {
   if (server.unsent.length === 0) return;
-  const message = createStream(server.unsent, server.offset);
+  const message = endOfStream(server, server.unsent);
   server.unsent = [];
-  feedReplicas(server, server.erased.length === 0 ? message : withErasures(server, message), out);
+  feedReplicas(server, message, out);
 }
 
-function withErasures({ erased: all, replid }: ServerState, message: StreamMessage): StreamMessage {
-  const erased = all.filter(
-    ({ told }) => told?.replid === replid && told.offset > message.offset - message.bytes,
+/** The latest commands of the stream as one message. It tells the ledger which lost slots they empty (W2). */
+export function endOfStream(server: ServerState, commands: StreamMessage['commands']): StreamMessage {
+  const message = createStream(commands, server.offset);
+  if (server.erased.length === 0) return message;
+  const erased = server.erased.filter(
+    ({ told }) => told && told.offset > message.offset - message.bytes && told.offset <= message.offset,
   );
   return erased.length === 0 ? message : { ...message, aside: { ...message.aside, erased } };
 }
@@ -157,7 +160,7 @@ export function sendHeldStream(
   replica.held = null;
   replica.startsOnAck = false;
   replica.isBehind = false;
-  if (commands.length > 0) out.send(connection, createStream(commands, server.offset));
+  if (commands.length > 0) out.send(connection, endOfStream(server, commands));
   // R32. An offset of 0 would look like that of a replica without data.
   if (server.offset === 0 && server.master === null && traitsOf(server).pingsEmptyStream)
     append(server, PING);
