@@ -12,6 +12,7 @@ export type { Service } from './survey/observers';
 export { ConfigRefusal, create } from './create';
 export type { Checkpoint, CreateOptions, Seen, Simulation } from './simulation';
 export type * from './record';
+export { selfWatchers } from './checkers/watchers';
 export { overLiveConnection } from './actions/connection';
 export { refusalText } from './actions/refusals';
 export { isStranger, limitsAt, waitingAt } from './actions/socket';

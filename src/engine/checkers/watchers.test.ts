@@ -140,6 +140,30 @@ describe('[P12] epochs of sentinels only grow', () => {
     ]);
   });
 
+  test('[Q11] a restart forgets the epoch of a failover that was ordered in TILT', () => {
+    const run = watched(create, config, 3);
+    run.until(1);
+    run.act({ type: 'freeze', id: 's3' });
+    run.forAnother(3);
+    run.act({ type: 'thaw', id: 's3' });
+    run.forAnother(2);
+    run.send('s3 SENTINEL FAILOVER mymaster');
+    run.forAnother(1);
+    expect(sentinelOf(run, 's3').currentEpoch).toBe(1);
+    run.act({ type: 'kill', id: 's3' });
+    run.forAnother(1);
+    expect([sentinelOf(run, 's3').currentEpoch, details(run)]).toEqual([0, []]);
+  });
+
+  test('is broken by a restart that forgets the epoch of a vote', () => {
+    const run = replaced();
+    run.forAnother(3);
+    run.act({ type: 'kill', id: 's3' });
+    sentinelOf(run, 's3').currentEpoch = 0;
+    run.forAnother(1);
+    expect(details(run)).toEqual(['currentEpoch of s3 went from 1 to 0']);
+  });
+
   test('is not broken by a restart, because sentinel.conf has the epochs', () => {
     const run = replaced();
     run.untilNote('+switch-master', 30);

@@ -8,12 +8,13 @@ interface SeenSentinel {
   readonly index: number;
   readonly name: string;
   readonly status: 'up' | 'frozen' | 'dead';
+  readonly life: number;
   readonly sentinel: SentinelState;
 }
 
 export function sentinelsOf({ processes }: Observed): SeenSentinel[] {
-  return processes.flatMap(({ kind, name, status, state }, index) =>
-    kind === 'sentinel' ? [{ index, name, status, sentinel: (state as SentinelProcess).sentinel }] : [],
+  return processes.flatMap(({ kind, name, status, life, state }, index) =>
+    kind === 'sentinel' ? [{ index, name, status, life, sentinel: (state as SentinelProcess).sentinel }] : [],
   );
 }
 
@@ -45,11 +46,24 @@ export function unwatched(world: Observed): string | null {
   return epochs.size > 1 ? `the sentinels have config epochs ${[...epochs].join(' and ')}` : null;
 }
 
+/** The names of the sentinels that list themselves among the others. */
+export const selfWatchers = (world: Observed): string[] =>
+  sentinelsOf(world)
+    .filter(({ sentinel: { masters, myId } }) =>
+      [...masters.values()].some(({ sentinels }) =>
+        [...sentinels.values()].some(({ runId }) => runId === myId),
+      ),
+    )
+    .map(({ name }) => name);
+
 /** What each sentinel was last seen with. It outlives restarts, because sentinel.conf has it. */
 interface Memory {
   /** A sentinel with another id is another sentinel. */
   readonly id: string;
+  life: number;
   currentEpoch: number;
+  /** The highest epoch that a restart must not forget. */
+  savedEpoch: number;
   /** By name of the group. */
   readonly configEpochs: Map<string, number>;
   /** P11. By name of the group: when it last tried a failover or voted for another sentinel, ms. */
@@ -74,29 +88,44 @@ export const createWatchers = (): Watchers => ({
 /** Reports a breach. */
 export type Tell = (process: string, rule: 'P10' | 'P11' | 'P12', detail: string) => void;
 
-function memoryOf(watchers: Watchers, { index, sentinel }: Pick<SeenSentinel, 'index' | 'sentinel'>): Memory {
+function memoryOf(watchers: Watchers, { index, life, sentinel }: SeenSentinel): Memory {
   const { memory } = watchers;
   const id = sentinel.myId;
   const known = memory.get(index);
   if (known?.id === id) return known;
   if (known) watchers.forgot = true;
-  const fresh: Memory = { id, currentEpoch: 0, configEpochs: new Map(), patience: new Map() };
+  const fresh: Memory = {
+    id,
+    life,
+    currentEpoch: 0,
+    savedEpoch: 0,
+    configEpochs: new Map(),
+    patience: new Map(),
+  };
   memory.set(index, fresh);
   return fresh;
 }
+
+/** Q11. It has taken its epoch for a failover of its own, and saves it only with its vote. */
+const awaitsOwnVote = ({ currentEpoch, masters }: SentinelState): boolean =>
+  [...masters.values()].some(
+    (group) => group.failoverEpoch === currentEpoch && group.leaderEpoch < currentEpoch,
+  );
 
 /** P12. Neither a sentinel's currentEpoch nor the config epoch that it has for a group shrinks. */
 export function checkSentinelEpochs(watchers: Watchers, world: Observed, tell: Tell): void {
   for (const seen of sentinelsOf(world)) {
     const { name, sentinel } = seen;
     const memory = memoryOf(watchers, seen);
-    if (sentinel.currentEpoch < memory.currentEpoch)
+    if (sentinel.currentEpoch < (seen.life === memory.life ? memory.currentEpoch : memory.savedEpoch))
       tell(
         name,
         'P12',
         `currentEpoch of ${name} went from ${memory.currentEpoch} to ${sentinel.currentEpoch}`,
       );
     memory.currentEpoch = Number(sentinel.currentEpoch);
+    memory.life = seen.life;
+    if (!awaitsOwnVote(sentinel)) memory.savedEpoch = memory.currentEpoch;
     for (const { name: group, configEpoch } of sentinel.masters.values()) {
       const before = memory.configEpochs.get(group) ?? 0;
       if (configEpoch < before)

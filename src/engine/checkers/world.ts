@@ -20,6 +20,8 @@ export interface Observed {
     readonly alias: string | null;
     readonly kind: string;
     readonly status: 'up' | 'frozen' | 'dead';
+    /** How often it has ended. */
+    readonly life: number;
     readonly state: unknown;
     /** The note of the action or event that last ended or stopped it. */
     readonly fault: NoteNumber;

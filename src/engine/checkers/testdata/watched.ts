@@ -30,6 +30,8 @@ export interface Watched {
   readonly checkers: CheckerState;
   node(name: string): NodeState;
   act(action: Action): void;
+  /** Sends each command, such as `n1 SAVE`, and lets 100 ms pass after it. */
+  send(...lines: string[]): void;
   until(seconds: number): void;
   forAnother(seconds: number): void;
   /** Runs until a note of that type has been made. */
@@ -58,6 +60,12 @@ export function watched(create: Create, given: Readonly<Record<string, unknown>>
     act(action) {
       const refusal = simulation.act(action);
       if (refusal) throw new Error(`refused: ${JSON.stringify(refusal)}`);
+    },
+    send(...lines) {
+      for (const [id = '', ...argv] of lines.map((line) => line.split(' '))) {
+        this.act({ type: 'command', id, argv });
+        this.forAnother(0.1);
+      }
     },
     untilNote(type, limitSeconds) {
       const before = said(type).length;

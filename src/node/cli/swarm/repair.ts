@@ -2,7 +2,7 @@
 // give a replica of a replica its master back (SPEC S6), and without a cluster tell each server which master to copy.
 // A person also finishes an upgrade that keeps a replica from its copy.
 // Boundary: reads the run and proposes actions; runFaultPlan.ts carries them out.
-import { subReplicas, versionOf, whoCopiesWhom } from '../../../engine';
+import { selfWatchers, subReplicas, versionOf, whoCopiesWhom } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import type { Action, TimedAction } from '../../../engine/record';
 import type { FaultPlan } from './faultPlan';
@@ -55,7 +55,7 @@ export function repair(simulation: Simulation, faultPlan: FaultPlan, done: reado
     })),
     ...finishUpgrade(simulation, faultPlan, done),
     ...followPlan(simulation, faultPlan),
-    ...(now < patience ? [] : makeMaster(simulation, faultPlan)),
+    ...(now < patience ? [] : [...makeMaster(simulation, faultPlan), ...resetSelfWatchers(simulation)]),
   ];
 }
 
@@ -109,3 +109,7 @@ function makeMaster(simulation: Simulation, { config }: FaultPlan): Action[] {
   const follows = simulation.survey().sentinels[0]?.follows;
   return follows ? [{ type: 'command', id: follows, argv: ['REPLICAOF', 'NO', 'ONE'] }] : [];
 }
+
+/** A sentinel with a new id may read an old hello of its own from a replica's stream. It then lists itself until it is reset. */
+const resetSelfWatchers = ({ state }: Simulation): Action[] =>
+  selfWatchers(state).map((id) => ({ type: 'command', id, argv: ['SENTINEL', 'RESET', 'mymaster'] }));

@@ -7,6 +7,8 @@ import { QUIET_US, drawTimeline } from './faultPlan';
 import type { FaultPlan } from './faultPlan';
 import { anyOf, ask, chores, drawServerParameters, moves, serversBoundUs } from './serversPlan';
 
+const MONITOR = ['MONITOR', 'mymaster', '127.0.0.1', '7000', '2'];
+
 /** The commands that people send to sentinels. */
 const orders: readonly ((scene: Scene) => Action)[] = [
   (scene) => ask(scene, 'SENTINEL', 'FAILOVER', 'mymaster'),
@@ -18,7 +20,7 @@ const orders: readonly ((scene: Scene) => Action)[] = [
     ask(scene, 'SENTINEL', 'SET', 'mymaster', 'down-after-milliseconds', String(1000 + scene.chance(2000))),
   (scene) => forgetting(scene, 'RESET', 'mymaster'),
   (scene) => forgetting(scene, 'REMOVE', 'mymaster'),
-  (scene) => forgetting(scene, 'MONITOR', 'mymaster', '127.0.0.1', '7000', '2'),
+  (scene) => forgetting(scene, ...MONITOR),
 ];
 
 /** Only one sentinel is ever made to forget, so that the others can tell it again. */
@@ -51,14 +53,13 @@ export function drawSentinelPlan(seed: number, chance: Chance): FaultPlan {
       : anyOf(scene, [...chores, ...moves])({ ...scene, nodes });
   const timeline = drawTimeline(scene, peopleAtWork ? work : null);
   const still: Action = { type: 'workload', rate: 0 };
-  const watchAgain = forgetting(
-    { ...scene, nodes: watchers },
-    'MONITOR',
-    'mymaster',
-    '127.0.0.1',
-    '7000',
-    '2',
-  );
+  // C28. The sentinel may have been started just now, after a power cut that closed no connection.
+  const watchAgain: Action = {
+    type: 'command',
+    id: `s${sentinels}`,
+    argv: ['SENTINEL', ...MONITOR],
+    reuse: false,
+  };
   return {
     config: {
       deployment: 'sentinel',
@@ -79,7 +80,7 @@ export function drawSentinelPlan(seed: number, chance: Chance): FaultPlan {
     timeline: [
       ...timeline,
       { at: QUIET_US as Instant, action: still },
-      { at: (QUIET_US + BOOTED_US) as Instant, action: watchAgain }, // it may have been started just now
+      { at: (QUIET_US + BOOTED_US) as Instant, action: watchAgain },
     ],
     quietAt: QUIET_US as Instant,
     deadline: (QUIET_US + sentinelBoundUs(times.down, times.failover) + serversBoundUs(timeoutS)) as Instant,
