@@ -77,6 +77,12 @@ test('[W15] a key that has come back can be lost again', () => {
   expect(lost()).toEqual([1, 20]);
 });
 
+test('[W15] the loss of a new value does not bring back the evicted one', () => {
+  const { act, lost } = withOlderCopy({ deployment: 'standalone' }, save);
+  act('n1 CONFIG SET maxmemory 0', 'c1 SET k y', kill('n1'), wiped('n1'));
+  expect(lost()).toEqual([1, 0]);
+});
+
 test('[W15] a value that is written after the eviction can be lost', () => {
   const { act, lost } = withOlderCopy({ deployment: 'standalone' }, save);
   act('n1 CONFIG SET maxmemory 0', 'c1 SET k y', 'n1 SAVE', kill('n1'), wiped('n1'));

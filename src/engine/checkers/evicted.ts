@@ -4,7 +4,7 @@ import { eachEntry } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import type { Extent } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
-import { holds } from './histories';
+import { holds, reaches } from './histories';
 import type { Histories, Written } from './histories';
 import { placeOf } from './write';
 
@@ -38,7 +38,18 @@ export function wasEvicted({ evicted, histories }: Remembering, write: Written):
   return !!last && holds(histories, last.had, write);
 }
 
-/** These were the data of a master. A key among them has come back, or was evicted only by a rival, so it can be lost again. */
-export function forgetEvictionsIn({ evicted }: Remembering, dataset: Dataset): void {
-  if (evicted.size > 0) eachEntry(dataset, ({ key }, db) => evicted.delete(placeOf({ db, key })));
+/**
+ * `dataset` was the data of a master. A key in it has come back, or was evicted only by a rival, so it can be lost again.
+ * The eviction stands if one of `copies` has been through it.
+ */
+export function forgetEvictionsIn(
+  { evicted, histories }: Remembering,
+  dataset: Dataset,
+  copies: readonly Extent[],
+): void {
+  eachEntry(dataset, ({ key }, db) => {
+    const place = placeOf({ db, key });
+    const last = evicted.get(place);
+    if (last && !copies.some((copy) => reaches(histories, copy, last.had))) evicted.delete(place);
+  });
 }

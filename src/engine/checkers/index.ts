@@ -8,13 +8,13 @@ import { learnEvictions } from './evicted';
 import { addFailures } from './failures';
 import type { Input, NoteBody, NoteNumber } from '../kernel/process';
 import type { ServerProcess } from '../server';
-import type { ReplyMessage } from '../server/messages';
+import type { ReplyMessage, Request } from '../server/messages';
 import { acknowledge, createLedger, forgetSafe } from './ledger';
 import { move } from './moves';
 import type { Ledger } from './ledger';
 import { lookAfter, lookAtAll, memoriesIn } from './lookout';
 import type { Memories } from './deleted';
-import { judgeAdrift, judgeLateReply } from './losses';
+import { isAnyAdrift, judgeAdrift, judgeLateReply } from './losses';
 import { watchSides } from './causes';
 import type { PromiseChecks, Promises, Violation } from './promises';
 import { isServer, serverAt, serverNamed, writerOf } from './world';
@@ -184,6 +184,8 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   if (process && isServer(process.kind)) {
     const { server } = process.state as ServerProcess;
     if (server.evictions) learnEvictions(ledger, process.name, server, world.now);
+    if (state.promises && input.type === 'message' && input.message.kind === 'request')
+      checks?.noteRequest(state.promises.survival, server, input.message as Request);
     lookAfter(ledger, watch, index, server, input);
   } else if (process && isClient(process.kind)) {
     const { failed } = process.state as ClientState;
@@ -216,7 +218,7 @@ function lookAtEnd(state: CheckerState, watch: Watch): void {
 
 function sweep(state: CheckerState, { world, say, checks }: Watch): void {
   state.sweepAt = (Math.floor(world.now / SWEEP_US) + 1) * SWEEP_US;
-  if (state.ledger.adrift.size > 0) judgeAdrift(state.ledger, world, say);
+  if (isAnyAdrift(state.ledger)) judgeAdrift(state.ledger, world, say);
   forgetSafe(state.ledger, world);
   forgetFinal(state.ledger, world);
   forgetVanished(state.ledger, world);

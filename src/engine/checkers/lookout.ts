@@ -11,7 +11,7 @@ import type { Departure } from './copies';
 import type { Memories } from './deleted';
 import { handOver } from './moves';
 import type { Ledger } from './ledger';
-import { judgeAdrift, judgeDepartures } from './losses';
+import { isAnyAdrift, judgeAdrift, judgeDepartures } from './losses';
 import { preloadedIn } from './preloaded';
 import { serverAt, serversOf } from './world';
 import type { Say, Observed } from './world';
@@ -43,7 +43,7 @@ export function lookAfter(
   const hasWritten = before?.offset !== server.offset || before.unheard !== server.unheard;
   const departure = sight(ledger.sightings, ledger.histories, index, server);
   if (departure !== null) judgeDepartures(ledger, looking, [explained(ledger, looking.world, departure)]);
-  if (ledger.adrift.size > 0 && (input.type === 'closed' || ledger.sightings[index] !== before))
+  if (isAnyAdrift(ledger) && (input.type === 'closed' || ledger.sightings[index] !== before))
     judgeAdrift(ledger, looking.world, looking.say);
   if (hasWritten && input.type === 'message' && input.message.kind === 'request')
     noteHandover(ledger, server, input.message as Request, looking.world.now);
@@ -59,7 +59,7 @@ export function lookAtAll(ledger: Ledger, looking: Looking): void {
     return departure === null ? [] : [explained(ledger, world, departure)];
   });
   if (gone.length > 0) judgeDepartures(ledger, looking, gone);
-  if (ledger.adrift.size > 0) judgeAdrift(ledger, world, looking.say);
+  if (isAnyAdrift(ledger)) judgeAdrift(ledger, world, looking.say);
   for (const { index, server } of servers) memories[index] = server.dataset;
 }
 

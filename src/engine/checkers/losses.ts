@@ -9,7 +9,7 @@ import { forgetEvictionsIn } from './evicted';
 import { holds, includes } from './histories';
 import { dismiss, isAmong, isInMemory, watchAgain, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
-import { countLostKeys } from './preloaded';
+import { countKeysAdrift, countLostKeys } from './preloaded';
 import { twinsIn } from './renamed';
 import { loseFolded, markLost } from './rows';
 import { wasDeleted } from './deleted';
@@ -30,7 +30,9 @@ export function judgeDepartures(
   for (const each of gone) {
     rememberDeparture(ledger.past, each);
     const [memory, server] = [memories[each.index], serverAt(world, each.index)?.server];
-    if (memory && each.disk === null && server?.master === null) forgetEvictionsIn(ledger, memory);
+    if (ledger.evicted.size === 0 || !memory || each.disk !== null || server?.master !== null) continue;
+    const left = serversOf(world).flatMap((seen) => extentsOf(seen.server));
+    forgetEvictionsIn(ledger, memory, [...each.had, ...left]);
   }
   if (ledger.preloaded.shares.length > 0)
     countLostKeys(ledger, { world, memories, isWritten: (key) => isWritten(ledger, key) }, gone);
@@ -113,8 +115,12 @@ function keepingTwin(ledger: Ledger, world: Observed): (write: Write) => boolean
     );
 }
 
+export const isAnyAdrift = ({ adrift, preloaded }: Ledger): boolean =>
+  adrift.size + preloaded.adrift.length > 0;
+
 /** W3. Looks again at writes that were only under way: each has arrived, is still under way, or will never arrive. */
 export function judgeAdrift(ledger: Ledger, world: Observed, say: Say): void {
+  if (ledger.preloaded.adrift.length > 0) countKeysAdrift(ledger, world);
   const isKept = keeping(ledger, world);
   const losses = [...ledger.adrift.values()].filter(({ write }) => !isKept(write));
   ledger.adrift.clear();

@@ -6,7 +6,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { countKeys, markOf } from '../server/persistence/rdbFile';
 import type { Extent, Mark } from '../server/persistence/shapes';
 import type { Gone } from './causes';
-import { memoryOf, storesOf } from './copies';
+import { extentsOf, memoryOf, storesOf } from './copies';
 import { wasEvicted } from './evicted';
 import type { Evicted } from './evicted';
 import { holds, includes, reaches, wasGoneFromSlot } from './histories';
@@ -31,14 +31,24 @@ export interface KeyLoss {
   readonly keys: number;
 }
 
+/** Keys that were in a copy which that server no longer has. */
+interface Missing {
+  readonly immutable: true;
+  readonly index: number;
+  readonly had: Mark;
+  readonly keys: readonly string[];
+}
+
 export interface Preloaded {
   readonly shares: readonly Share[];
   /** Where a key is in the history of the last server that it was migrated to. Null for a key that is lost. */
   readonly places: Map<string, (Written & { readonly immutable: true }) | null>;
   readonly losses: KeyLoss[];
+  /** Keys that no server has, but that are still under way. */
+  readonly adrift: Missing[];
 }
 
-export const noPreloaded = (): Preloaded => ({ shares: [], places: new Map(), losses: [] });
+export const noPreloaded = (): Preloaded => ({ shares: [], places: new Map(), losses: [], adrift: [] });
 
 export const preloadedIn = (world: Observed): Preloaded => ({
   ...noPreloaded(),
@@ -101,15 +111,31 @@ interface Looking {
 
 /** W12. Copies are gone. A key is lost unless a server has it, or has gone on from that copy and deleted it. */
 export function countLostKeys(watching: Watching, looking: Looking, gone: readonly Gone[]): void {
-  const { preloaded, histories, handed } = watching;
   const { world } = looking;
-  const servers = serversOf(world);
+  const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
+  for (const each of gone) {
+    const [had] = each.had;
+    if (had === undefined) continue;
+    const goesOn = (extent: Extent): boolean =>
+      extent.erased.length === 0 && reaches(watching.histories, extent, had);
+    if (each.way !== 'slots' && each.way !== 'reset' && extents.some(goesOn)) continue;
+    const keys = keysTaken(watching, looking, each);
+    if (keys.length > 0) countMissing(watching, world, { immutable: true, index: each.index, had, keys });
+  }
+}
+
+/** W12. Looks again at keys that were only under way. */
+export function countKeysAdrift(watching: Watching, world: Observed): void {
+  for (const missing of watching.preloaded.adrift.splice(0)) countMissing(watching, world, missing);
+}
+
+function countMissing(watching: Watching, world: Observed, missing: Missing): void {
+  const { preloaded, histories, handed } = watching;
   const owners = ownersIn(world);
   const coming = underWay(world);
-  const copies = servers.flatMap(({ server }) =>
-    storesOf(server).map(({ extent }) => ({ extent, memory: memoryOf(server) })),
+  const copies = serversOf(world).flatMap(({ server }) =>
+    extentsOf(server).map((extent) => ({ extent, memory: memoryOf(server) })),
   );
-  for (const extent of coming.extents.values()) copies.push({ extent, memory: null });
   /** The file of a server that has given up the key's slot since is a leftover. */
   const isHeld = (place: Written): boolean =>
     copies.some(
@@ -119,22 +145,19 @@ export function countLostKeys(watching: Watching, looking: Looking, gone: readon
     );
   const shows = (owner: SeenServer | null | undefined, key: string): boolean =>
     (owner ? storesOf(owner.server) : []).slice(0, 1).some(({ dataset }) => has(dataset, key));
-  for (const each of gone) {
-    const [had] = each.had;
-    if (had === undefined) continue;
-    const goesOn = ({ extent }: (typeof copies)[number]): boolean =>
-      extent.erased.length === 0 && reaches(histories, extent, had);
-    if (each.way !== 'slots' && each.way !== 'reset' && copies.some(goesOn)) continue;
-    const lost = keysTaken(watching, looking, each).filter((key) => {
-      const [place, copy] = [placeOf(preloaded, key), handed.get(key)];
-      if (!place || wasEvicted(watching, place)) return false;
-      if (coming.brings(key) || shows(owners.of(keySlot(key)), key)) return false;
-      return ![place, placeAt(had, key), ...(copy ? [placeAt(copy, key)] : [])].some(isHeld);
-    });
-    for (const key of lost) preloaded.places.set(key, null);
-    if (lost.length > 0)
-      record(preloaded, { immutable: true, index: each.index, at: world.now, keys: lost.length });
+  const isComing = (place: Written): boolean =>
+    [...coming.extents.values()].some((extent) => holds(histories, extent, place));
+  const [lost, adrift]: [string[], string[]] = [[], []];
+  for (const key of missing.keys) {
+    const [place, copy] = [placeOf(preloaded, key), handed.get(key)];
+    if (!place || wasEvicted(watching, place) || shows(owners.of(keySlot(key)), key)) continue;
+    const places = [place, placeAt(missing.had, key), ...(copy ? [placeAt(copy, key)] : [])];
+    if (!places.some(isHeld)) (coming.brings(key) || places.some(isComing) ? adrift : lost).push(key);
   }
+  for (const key of lost) preloaded.places.set(key, null);
+  if (adrift.length > 0) preloaded.adrift.push({ ...missing, keys: adrift });
+  if (lost.length > 0)
+    record(preloaded, { immutable: true, index: missing.index, at: world.now, keys: lost.length });
 }
 
 /** Slots go one by one. What a server loses within so long is one loss, µs. */

@@ -12,7 +12,7 @@ import { replicasOf } from '../server/replication/attached';
 import { contains } from './copies';
 import type { Histories } from './histories';
 import type { Ledger } from './ledger';
-import { checkSurvival, createSurvival, noteEvictions, noteWritten } from './survival';
+import { checkSurvival, createSurvival, noteEvictions, noteRequest, noteWritten } from './survival';
 import type { Survival } from './survival';
 import { checkSentinelNote, checkSentinelEpochs, createWatchers, forgetPatience } from './watchers';
 import type { SentinelNote, Tell, Watchers } from './watchers';
@@ -299,6 +299,7 @@ export const promises = {
   checkCount,
   checkLedger,
   noteWritten: (promises: Promises, write: Write): void => noteWritten(promises.survival, write),
+  noteRequest,
   noteByHand,
   checkWatcher,
   noteRestart,

@@ -6,12 +6,12 @@ import type { Dataset } from '../server/keyspace/dataset';
 import { EMPTY_TABLE, findInTable } from '../server/keyspace/table';
 import type { Table } from '../server/keyspace/table';
 import { mayEvict } from '../server/reports/memory';
-import type { ServerMessage } from '../server/messages';
+import type { Request, ServerMessage } from '../server/messages';
 import type { ServerState } from '../server/state';
 import { forsakenFile } from './copies';
 import { versionOf } from './write';
 import type { Ledger } from './ledger';
-import { arrivals } from './underWay';
+import { arrivals, unreadCopies } from './underWay';
 import { serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import { placeOf } from './write';
@@ -23,14 +23,35 @@ import { isSlotHidden } from '../server/keyspace/imports';
 export interface Survival {
   readonly written: Map<string, Write>;
   readonly lost: Map<string, Write>;
+  /** By key and version: how many more times a SET was carried out than acknowledged. */
+  readonly unanswered: Map<string, number>;
   /** By process index, for servers that may evict: their count and their keys after their last input. */
   readonly caches: Map<number, { readonly evicted: number; readonly keys: readonly Table<null>[] }>;
 }
 
-export const createSurvival = (): Survival => ({ written: new Map(), lost: new Map(), caches: new Map() });
+export const createSurvival = (): Survival => ({
+  written: new Map(),
+  lost: new Map(),
+  unanswered: new Map(),
+  caches: new Map(),
+});
+
+const nameOf = ({ key, version }: Pick<Write, 'key' | 'version'>): string => `${key} ${version}`;
+
+/** W3. A server has handled a request. A client that gets no reply sends it again, so it may be carried out twice. */
+export function noteRequest({ unanswered }: Survival, server: ServerState, { argv }: Request): void {
+  const [command, key = '', value] = argv;
+  const entry = command === 'SET' ? findEntry(databaseAt(server.dataset, 0), key) : null;
+  if (entry === null || entry.value !== value) return;
+  const name = nameOf({ key, version: versionOf(entry) });
+  unanswered.set(name, (unanswered.get(name) ?? 0) + 1);
+}
 
 /** Only a workload's writes can be told apart by their values. */
-export function noteWritten({ written, lost }: Survival, write: Write): void {
+export function noteWritten({ written, lost, unanswered }: Survival, write: Write): void {
+  const others = (unanswered.get(nameOf(write)) ?? 0) - 1;
+  if (others > 0) unanswered.set(nameOf(write), others);
+  else unanswered.delete(nameOf(write));
   const place = placeOf(write);
   lost.delete(place);
   if (!isWorkloadName(write.client) || write.version === null || write.expiresAt !== null)
@@ -78,13 +99,17 @@ function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
 }
 
 /** P13. Returns what is wrong, as texts. */
-export function checkSurvival({ written, lost }: Survival, world: Observed, { rows }: Ledger): string[] {
+export function checkSurvival(
+  { written, lost, unanswered }: Survival,
+  world: Observed,
+  { rows }: Ledger,
+): string[] {
   const copies = serversOf(world).flatMap(copiesOf);
   const wrong: string[] = [];
   for (const [place, write] of nextInLine(written)) {
     if (rows.losses.has(write.number)) {
       written.delete(place);
-      if (!mayReturn(world, write)) lost.set(place, write);
+      if (!unanswered.has(nameOf(write)) && !mayReturn(world, write)) lost.set(place, write);
     } else if (!copies.some((copy) => hasSeen(copy, write)) && !isComing(world, write)) {
       written.delete(place);
       if (write.number <= rows.foldedRows) continue; // W8. The ledger has forgotten whether it was lost
@@ -154,7 +179,7 @@ function isComing(world: Observed, write: Write): boolean {
     if (message.kind === 'snapshot' && message.file !== null)
       if (versionIn(message.file.dataset, write) >= versionAt(write)) return true;
   }
-  return false;
+  return unreadCopies(world).some(({ file }) => versionIn(file.dataset, write) >= versionAt(write));
 }
 
 function isWriting([name = '', key, value = '']: readonly string[], write: Write): boolean {

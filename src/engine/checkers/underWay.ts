@@ -1,15 +1,15 @@
 // What is under way and will still arrive: parts of a replication stream, the end of a full copy, a key that moves to another
 // node.
 // Source: SPEC W3, N1 to N4. Boundary: searches everything in the network, so it is called only if a write is nowhere else.
-import { hasLetGo, otherEnd, processAt } from '../kernel/connections';
+import { hasLetGo, otherEnd, processAt, rowOf } from '../kernel/connections';
 import type { End } from '../kernel/connections';
-import { DELIVER } from '../kernel/network';
+import { DELIVER, FIN } from '../kernel/network';
 import type { Input, Message } from '../kernel/process';
 import type { ServerMessage } from '../server/messages';
-import type { Extent } from '../server/persistence/shapes';
+import type { Extent, RdbFile } from '../server/persistence/shapes';
 import { extentOf } from '../server/persistence/rdbFile';
-import type { ServerState } from '../server/state';
-import { serverAt } from './world';
+import type { MasterLink, ServerState } from '../server/state';
+import { serverAt, serversOf } from './world';
 import type { Observed } from './world';
 import type { SlotSync } from '../cluster/migration/link';
 import { tasksOf } from '../cluster/migration/task';
@@ -30,7 +30,9 @@ export interface Arrival {
 }
 
 export function underWay(world: Observed): UnderWay {
-  const extents = new Map<number, Extent>();
+  const extents = new Map(unreadCopies(world).map(({ to, file }) => [to, file.aside]));
+  /** By process index: where the stream ends that it will get. It may come before the full copy that it follows (R33). */
+  const ends = new Map<number, number>();
   const keys = new Set<string>();
   let slots = NO_SLOTS;
   for (const { to, connection, message: sent } of arrivals(world)) {
@@ -43,10 +45,15 @@ export function underWay(world: Observed): UnderWay {
       if (task) slots = union(slots, task.slots);
     } else if (message.kind === 'request') {
       if (message.argv[0]?.startsWith('RESTORE')) keys.add(message.argv[1] ?? '');
-    } else if (server.master?.connection === connection) {
-      const extent = readTo(extents.get(to) ?? beginningOf(server), message);
-      if (extent !== null) extents.set(to, extent);
-    }
+    } else if (!isFromMaster(server, connection)) continue;
+    else if (message.kind === 'snapshot' && message.file) extents.set(to, message.file.aside);
+    else ends.set(to, Math.max(ends.get(to) ?? 0, message.kind === 'stream' ? message.offset : 0));
+  }
+  for (const { index, server } of serversOf(world)) {
+    const end = ends.get(index);
+    if (end === undefined) continue;
+    const from = extents.get(index) ?? beginningOf(server);
+    if (from) extents.set(index, { ...from, offset: Math.max(from.offset, end) });
   }
   return { extents, brings: (key) => keys.has(key) || (slots.count > 0 && contains(slots, keySlot(key))) };
 }
@@ -59,24 +66,46 @@ function beginningOf(server: ServerState): Extent | null {
   return loading?.source === 'master' && !loading.socket?.isArriving ? loading.file.aside : null;
 }
 
-function readTo(extent: Extent | null, message: ServerMessage): Extent | null {
-  if (message.kind === 'snapshot') return message.file?.aside ?? extent;
-  if (message.kind !== 'stream' || extent === null || message.offset <= extent.offset) return extent;
-  return { ...extent, offset: message.offset };
-}
+const isFromMaster = ({ master }: ServerState, connection: number): boolean =>
+  master?.connection === connection || master?.channel?.connection === connection;
+
+/** R31. The full copies that have arrived, and wait for their replica's cron. */
+export const unreadCopies = (world: Observed): readonly { readonly to: number; readonly file: RdbFile }[] =>
+  serversOf(world).flatMap(({ index, server: { master, persistence } }) =>
+    master?.transfer?.file && persistence.loading === null ? [{ to: index, file: master.transfer.file }] : [],
+  );
 
 /** Every message that will still be read. In each connection's order: waiting at the receiver, on the way, to be sent again. */
 export function* arrivals(world: Observed): Generator<Arrival> {
   const { processes, queue, connections } = world;
   for (const [to, { status, backlog }] of processes.entries()) {
-    const loading = serverAt(world, to)?.server.persistence.loading;
-    if (status !== 'dead') yield* waiting(to, [...(loading?.held ?? []), ...backlog]);
+    const server = serverAt(world, to)?.server;
+    if (status === 'dead') continue;
+    if (server?.master) yield* keptBy(world, to, server.master);
+    yield* waiting(to, [...(server?.persistence.loading?.held ?? []), ...backlog]);
   }
   for (const slot of inOrder(queue))
     yield* onLine(world, queue.a[slot] as number, queue.b[slot] as End, queue.payload[slot] as Message);
   for (const [key, { messages }] of connections.held)
     for (const message of messages) yield* onLine(world, Math.floor(key / 2), (key % 2) as End, message);
 }
+
+/** The stream that a replica keeps during a full copy (R33) or a pause (C87). It goes with the connection. */
+function* keptBy(
+  { queue }: Observed,
+  to: number,
+  { connection, early, unread }: MasterLink,
+): Generator<Arrival> {
+  if (connection === null || early.length + unread.length === 0) return;
+  if (isClosing(queue, connection)) return;
+  yield* waiting(to, early);
+  for (const message of unread) yield { to, connection, message };
+}
+
+const isClosing = ({ soon, later, kind, a }: Observed['queue'], connection: number): boolean =>
+  [soon, later].some(({ slots, size }) =>
+    slots.subarray(0, size).some((slot) => kind[slot] === FIN && a[slot] === rowOf(connection)),
+  );
 
 function* waiting(to: number, inputs: readonly Input[]): Generator<Arrival> {
   for (const input of inputs)

@@ -26,6 +26,14 @@ describe('hashslot swarm: once faults stop, everything recovers', () => {
   test.for([...sweep(150, 12), 61, 62, 208])('seed %i', (seed) => {
     expect(runFaultPlan(seed)?.transcript).toBeUndefined();
   });
+  test.for([
+    ['a sentinel is told to watch again after a power cut', 261230067],
+    ['a lost write was also carried out by a thawed master', 261230297],
+    ['a replica ends before it hears of an eviction', 261230416],
+    ['a sentinel hears its former self', 261230817],
+  ] as const)('%s', ([, seed]) => {
+    expect(runFaultPlan(seed)?.transcript).toBeUndefined();
+  });
   test('the command says how many seeds have failed', async () => {
     expect(await hashslot(['swarm', '--seeds', '2'])).toEqual({
       code: 0,
