@@ -22,6 +22,22 @@ test.each([
   expect(screen.run.simulation.survey().totals.keysLost).toBeGreaterThan(0);
 });
 
+const onDisk = `${cluster('replicas=1 appendonly=yes repl-diskless-sync-delay=0')}; run for=1s`;
+const wiped = 'kill n1; restart n1 disk=no';
+
+test.each([
+  ['is loading', `${onDisk}; kill n4; ${wiped}; restart n4; run for=1us`],
+  ['has turned off', `${onDisk}; node n4 CONFIG SET appendonly no; ${wiped}; run for=2s`],
+])('[W12] keys are not lost while they are in an append-only file that a replica %s', (_, lines) => {
+  const screen = screenAfter(lines);
+  expect(initialKeysJudge.statements(screen).flatMap((each) => each.check() ?? [])).toEqual([]);
+  const { nodes, totals } = screenAfter(
+    `${lines}; kill n1; kill n4; restart n4; run for=1s`,
+  ).run.simulation.survey();
+  expect(totals.keysLost).toBe(0);
+  expect(nodes.find(({ name }) => name === 'n4')?.keys).toBeGreaterThan(0);
+});
+
 test.each([
   ['n1', `${inMemory}; kill n1`],
   ['n1', `replication replicas=1 save=no ${data}; run for=1s; kill n1`],

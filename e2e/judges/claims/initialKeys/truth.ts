@@ -4,6 +4,7 @@ import type { Simulation } from '../../../../src/engine';
 import { copiesOf } from '../../../../src/engine/checkers/survival';
 import { serversOf } from '../../../../src/engine/checkers/world';
 import type { SeenServer } from '../../../../src/engine/checkers/world';
+import { myShard } from '../../../../src/engine/cluster/cluster';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { databaseAt, eachEntry, findEntry } from '../../../../src/engine/server/keyspace/dataset';
 import type { Dataset } from '../../../../src/engine/server/keyspace/dataset';
@@ -38,11 +39,13 @@ const answers = (seen: SeenServer, key: string): boolean =>
 const awaitsRewrite = ({ server }: SeenServer): boolean =>
   server.master !== null && server.persistence.aof.state === 'waitRewrite';
 
-/** Any other old file of a running server is a leftover if that server is in a cluster and the slot is another's. */
+const isOfShard = ({ cluster }: SeenServer, key: string): boolean =>
+  !cluster || ownerOf(cluster.ownership, keySlot(key)) === myShard(cluster);
+
+/** Any other old file of a running server is a leftover if the slot is another shard's. */
 export const copiesFor = (seen: SeenServer, key: string) =>
   copiesOf(seen).filter(
-    ({ server }) =>
-      server || seen.status === 'dead' || !seen.cluster || owns(seen, key) || awaitsRewrite(seen),
+    ({ server }) => server || seen.status === 'dead' || isOfShard(seen, key) || awaitsRewrite(seen),
   );
 
 export const hasData = ({ run }: Screen, name: string): boolean =>

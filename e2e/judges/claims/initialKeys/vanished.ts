@@ -1,7 +1,7 @@
 // The keys of time 0 that have vanished so far: a copy had the first value at one screen, and at the next no copy has the key.
 // They stay counted when a client writes them again. Boundary: searches memories, disks and messages, and knows no histories.
 import type { Simulation } from '../../../../src/engine';
-import { arrivals } from '../../../../src/engine/checkers/underWay';
+import { arrivals, unreadCopies } from '../../../../src/engine/checkers/underWay';
 import { serversOf } from '../../../../src/engine/checkers/world';
 import type { ClientState } from '../../../../src/engine/client/state';
 import type { ServerMessage } from '../../../../src/engine/server/messages';
@@ -29,7 +29,7 @@ function isUnderWay({ state }: Simulation, key: string): boolean {
     if (message.kind === 'snapshot' && message.file && valueIn(message.file.dataset, key) !== undefined)
       return true;
   }
-  return false;
+  return unreadCopies(state).some(({ file }) => valueIn(file.dataset, key) !== undefined);
 }
 
 /** A client has sent a SET of it, which may have been carried out. */
