@@ -74,7 +74,51 @@ test.each<[string, Partial<Config>, string[]]>([
   ],
   ...['DEL a', 'GETDEL a', 'FLUSHALL', 'RENAME a b', 'PEXPIREAT a 1'].map(undone),
   ['a crash takes a renamed key', alone, ['node n1 SET a 1', 'node n1 RENAME a b', 'kill n1', 'restart n1']],
-  ...['FLUSHALL', 'DEL a', 'SET a 2'].map(emptied),
+  ...['FLUSHALL', 'DEL a', 'SET a 2', 'PEXPIREAT a 1', 'RENAME a b'].map(emptied),
+  ...[['DEL a'], ['SET a 2', 'DEL a']].map((commands): [string, Partial<Config>, string[]] => [
+    `only a file has the value from before a replica's ${commands.join(' and ')}`,
+    writable,
+    [
+      'node n1 SET a 1',
+      'node n1 SAVE',
+      'kill n1',
+      'kill n3',
+      ...commands.map((each) => `node n2 ${each}`),
+      'node n2 REPLICAOF NO ONE',
+      'repoint n2',
+    ],
+  ]),
+  [
+    'a master overwrites what its replica has saved',
+    writable,
+    ['node n2 SET a 1', 'node n2 SAVE', 'node n1 SET a 2'],
+  ],
+  [
+    'a master sets a key again that its replica has renamed',
+    writable,
+    [
+      'node n1 SET a 1',
+      'node n2 RENAME a b',
+      'node n1 FLUSHALL',
+      'node n2 SAVE',
+      'node n1 SET a 2',
+      'kill n2',
+    ],
+  ],
+  [
+    'a promotion undoes the FLUSHALL of a master that came back empty',
+    plain,
+    [
+      'node n1 SET a 1',
+      'kill n1',
+      'restart n1',
+      'node n1 SET b 1',
+      'node n1 FLUSHALL',
+      'kill n1',
+      'node n2 REPLICAOF NO ONE',
+      'repoint n2',
+    ],
+  ],
 ])('[W3] [W11] %s', (_name, config, lines) => {
   const { wrong, transcript } = wrongValues({ ...config, rate: 0 }, 7, () => lines);
   expect(wrong, transcript).toEqual([]);
@@ -102,6 +146,16 @@ const takenOverEmpty = [
 test.each<[string, Partial<Config>, string[]]>([
   ['a crash', alone, [...push('a', 'b', 'c'), ...crash]],
   ['a snapshot', alone, [...push('a', 'b'), 'node n1 SAVE', ...push('c', 'd', 'e'), ...crash]],
+  [
+    'three masters hand out the same job',
+    plain,
+    [
+      ...push('a'),
+      'node n2 REPLICAOF NO ONE',
+      'node n3 REPLICAOF NO ONE',
+      ...['n1', 'n2', 'n3'].map((name) => `node ${name} LPOP {b}q`),
+    ],
+  ],
   ['an empty master', { ...alone, ...plain }, [...push('a', 'b', 'c'), ...crash]],
   ['a renamed list in a crash', alone, [...renamed, ...wait(3), ...crash]],
   ['a list that is renamed twice', alone, [...renamedTwice, ...crash]],

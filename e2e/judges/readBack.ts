@@ -1,5 +1,5 @@
 // Judges "lost" and "at risk" from the outside: in a fork of the run, a client reads back every key that was acknowledged.
-// Boundary: uses actions, the clients' notes and replies. Of the ledger it knows only the figures that the page shows.
+// Boundary: uses actions, the clients' notes and replies. Of the ledger it knows only the page's figures and failed writes.
 import { create } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
 
@@ -65,7 +65,14 @@ export function wrongFigures(simulation: Simulation, earlier: readonly Note[]): 
   pass(fork, 2 * SETTLING);
   const { there, gone } = readBack(fork, notes, keys);
   for (const key of keysOnSpares(fork, notes)) gone.delete(key);
-  const once = keys.filter((key) => keys.indexOf(key) === keys.lastIndexOf(key));
+  // A write without a reply may have given its key a value, too.
+  const sent = [
+    ...keys,
+    ...fork
+      .wholeLedger()
+      .flatMap(({ key, failed }) => (failed === 'timeout' || failed === 'unreachable' ? [key] : [])),
+  ];
+  const once = keys.filter((key) => sent.indexOf(key) === sent.lastIndexOf(key));
   const unreadable = keys.length - once.filter((key) => there.has(key)).length;
   const said = `${writesLost} lost and ${writesAtRisk} at risk`;
   if (writesLost + writesAtRisk < gone.size) return [`${said}, but ${gone.size} keys read as nil`];

@@ -26,7 +26,7 @@ function drawWrite(chance: Chance, value: number): string {
   const deletions = [`DEL ${key}`, `DEL ${key} ${other}`, `GETDEL ${key}`, `PEXPIREAT ${key} 1`, 'FLUSHALL'];
   return oneOf(chance, [
     `SET ${key} v${value}`,
-    `MSET ${key} v${value} ${other} v${value}`,
+    `MSET ${key} v${value} ${other} w${value}`,
     oneOf(chance, [`RENAME ${key} ${other}`, `SET ${key} v${value}`]),
     oneOf(chance, deletions),
   ]);
@@ -78,7 +78,7 @@ function drawEvent(chance: Chance, simulation: Simulation, value: number): strin
 /** Each line is drawn when the one before it has been carried out. */
 export function* linesOf(seed: number, simulation: Simulation): Generator<string> {
   const chance = chanceFrom(seed);
-  yield `client c1 MSET ${KEYS[0]} v0 ${KEYS[1]} v0`;
+  yield `client c1 MSET ${KEYS[0]} v0 ${KEYS[1]} w0`;
   for (let value = 1, last = 2 + chance(8); value <= last; value++) {
     if (chance(5) < 2) yield `client c1 ${drawWrite(chance, value)}`;
     else yield* drawEvent(chance, simulation, value);

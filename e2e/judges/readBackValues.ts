@@ -1,7 +1,7 @@
 // Judges "lost" and "at risk" by values: in a fork of the run, a client reads each key that a person has written or deleted.
 // Boundary: uses actions, the clients' notes and replies. Of the ledger it knows only the figures that the page shows.
 import { create } from '../../src/engine';
-import type { Action, Config, Instant, Note, Simulation, TimedAction } from '../../src/engine';
+import type { Action, Config, Instant, Note, Simulation, Survey, TimedAction } from '../../src/engine';
 import { copyRun } from '../../src/runs/transcript';
 import { actionOf } from './randomRun';
 import { wrongSum } from './readBack';
@@ -18,6 +18,8 @@ interface Expected {
   readonly last: Value | undefined;
   /** What a client may read if nothing is lost: also values of writes without an answer, and of a replica's own writes. */
   readonly allowed: readonly Value[];
+  /** The replica that took the last write, if that gave the key a value. */
+  readonly setOn?: string;
 }
 type Expectations = Map<string, Expected>;
 const ABSENT: Expected = { last: null, allowed: [null] };
@@ -35,23 +37,35 @@ function effectsOf([name, ...rest]: readonly string[], keys: Expectations): [str
   return (deleted ?? []).map((each) => [each, ABSENT]);
 }
 
-/** `notes` are those that followed the command. What is deleted on a replica is still the master's to keep. */
+/**
+ * `notes` are those that followed the command. What is deleted on a replica is still the master's to keep,
+ * unless it is that replica's own value, or lives on under another key.
+ */
 function expectAfter(
   keys: Expectations,
   argv: readonly string[],
   notes: readonly Note[],
-  on: Simulation,
+  before: Survey,
 ): void {
   const acknowledged = notes.find((note) => note.type === 'writeAcknowledged');
   const reply = notes.find((note) => note.type === 'reply');
   if (!acknowledged && reply) return;
-  const by = on.survey().nodes.find(({ name }) => name === acknowledged?.by);
-  const isOtherShard = argv[0] === 'FLUSHALL' && on.config.deployment === 'cluster';
+  const by = before.nodes.find(({ name }) => name === acknowledged?.by);
+  // It deletes only what its server has: not the keys of another shard, nor those that a restart has taken.
+  const missesKeys = argv[0] === 'FLUSHALL' && by && (by.slots.length > 0 || by.keys === 0);
   for (const [key, next] of effectsOf(argv, keys)) {
-    const { allowed } = keys.get(key) ?? ABSENT;
-    if (!by || isOtherShard) keys.set(key, { last: undefined, allowed: [...allowed, ...next.allowed] });
-    else if (by.role === 'master') keys.set(key, next);
-    else keys.set(key, { last: next.last, allowed: [...allowed, ...next.allowed.filter(Boolean)] });
+    const { allowed, setOn } = keys.get(key) ?? ABSENT;
+    if (!by || missesKeys) keys.set(key, { last: undefined, allowed: [...allowed, ...next.allowed], setOn });
+    else if (by.role === 'master') keys.set(key, { ...next, setOn: undefined });
+    else {
+      const mayGo = setOn === by.name || (argv[0] === 'RENAME' && key === argv[1]);
+      const added = next.allowed.filter((value) => value !== null || mayGo);
+      keys.set(key, {
+        last: next.last,
+        allowed: [...allowed, ...added],
+        setOn: next.last === null ? undefined : by.name,
+      });
+    }
   }
 }
 
@@ -187,13 +201,14 @@ export function wrongValues(
   for (const line of lines(simulation)) {
     const action = actionOf(line.replace(/<(\w+)>/, idOf));
     notes.length = 0;
+    const before = simulation.survey();
     if (simulation.act(action) !== null) continue;
     timeline.push({ at: simulation.now, action });
     pass(simulation, STEP);
     if (action.type !== 'command') continue;
     const isAnswered = (): boolean => notes.some(({ type }) => type === 'reply');
     for (let waited = 0; waited < SETTLING && !isAnswered(); waited += STEP) pass(simulation, STEP);
-    expectAfter(keys, action.argv, notes, simulation);
+    expectAfter(keys, action.argv, notes, before);
     const [name, key = '', element = ''] = action.argv;
     if (!notes.some(({ type }) => type === 'writeAcknowledged')) continue;
     expectElements(elements.lists, action.argv);

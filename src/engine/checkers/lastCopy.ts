@@ -24,11 +24,8 @@ export function compareWrites(
 }
 
 /** It has a write or preloaded keys, in memory or on its disk, that none of `others` has. */
-export function hasLastCopy(
-  { histories, pending, last, deletions, earlier, preloaded }: Ledger,
-  server: ServerState,
-  others: readonly ServerState[],
-): boolean {
+export function hasLastCopy(ledger: Ledger, server: ServerState, others: readonly ServerState[]): boolean {
+  const { histories, pending, last, deletions, earlier, preloaded } = ledger;
   const theirs = others.flatMap(extentsOf);
   const own = extentsOf(server).filter(
     (extent) =>
@@ -48,7 +45,7 @@ export function hasLastCopy(
   for (const write of last.values()) if (isOnlyHere(write)) return true;
   const older = others.flatMap(storesOf);
   for (const write of deletions.values())
-    if (isOnlyHere(write) && older.some((store) => hasRemoved(histories, store, write, server.startTimeMs)))
+    if (isOnlyHere(write) && older.some((store) => hasRemoved(ledger, store, write, server.startTimeMs)))
       return true;
   return false;
 }

@@ -26,7 +26,7 @@ import { addRow, createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
 import { senderOf } from './sender';
-import { byPlace, isDeletion, placeOf, rankOf, versionOf } from './write';
+import { byPlace, isDeletion, placeOf, rankOf, replaces, versionOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf, unixMsIn } from './world';
 import type { Observed, SeenServer } from './world';
@@ -211,7 +211,9 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
     offset,
     unheard,
   };
-  if (leaves !== 'value') return change.empties ? { ...write, leaves, empties: true } : { ...write, leaves };
+  if (change.empties) return { ...write, leaves: 'nothing', empties: true };
+  const erases = leaves === 'nothing' && isLocalMark(write) && !given.write.changes?.some(movesValue);
+  if (leaves !== 'value') return erases ? { ...write, leaves, erases } : { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
   const isGone = !entry && (!master || isInMemory(ledger, master, write));
   const adds = change.adds ?? (change.creates && master && hasGivenUp(ledger, world, master, write));
@@ -257,8 +259,7 @@ const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
 
 /** W5. `later` has replaced the whole value, on a server that had `write`. Two replies may overtake each other. */
 const supersedes = (ledger: Ledger, later: Write, write: Write): boolean =>
-  later.number > rankOf(write) &&
-  !later.adds &&
+  replaces(later, write) &&
   (hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later)));
 
 /** W5. Every server concerned has the write, so the writes that it supersedes no longer matter. */
@@ -286,7 +287,7 @@ export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
   [ledger.earlier.writes.get(place) ?? [], settledAt(ledger, place) ?? []].flat();
 
 const overwrites = (later: Write, write: Write): boolean =>
-  later.number > rankOf(write) && !later.adds && !later.creates && !later.empties;
+  replaces(later, write) && !later.creates && !later.empties;
 
 /** W11. Whether a known write supersedes it, or would have left the same value with or without it. Of unsettled ones only those that `count`. */
 export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Write) => boolean) => boolean {

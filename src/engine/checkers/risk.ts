@@ -3,6 +3,7 @@
 import { isWhole } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
+import { isLocalMark } from '../server/replication/localWrites';
 import { contains, storesOf } from './copies';
 import type { Store } from './copies';
 import { allDrained } from './drained';
@@ -142,7 +143,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
   const hold = (stores: readonly Store[], write: Write): boolean =>
     stores.some(({ extent }) => isAmong(ledger, extent, write));
   const haveKey = (stores: readonly Store[], write: Write): boolean =>
-    stores.some((store) => hasRemoved(ledger.histories, store, write, nowMs));
+    stores.some((store) => hasRemoved(ledger, store, write, nowMs));
 
   /** It has not been deleted or evicted since, where it was stored. */
   const isLeftOver = (write: Write): boolean => {
@@ -163,6 +164,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write) || wasEvicted(ledger, write))
       return answering !== undefined && isUndone(answering, write);
+    if (isLocalMark(write) && isOutdated(write, (later) => hold(kept, later))) return false;
     const isDoomed = hold(shown, write) && !hold(kept, write);
     if (isDoomed) return isStored(shown, write) || isUndone(answering ?? kept, write);
     // If both are left only in the files of running servers, they are lost together.

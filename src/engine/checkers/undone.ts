@@ -7,7 +7,7 @@ import { storesToComeIn } from './copies';
 import type { Store } from './copies';
 import { pruneDrained } from './drained';
 import type { Drained } from './drained';
-import { areRelated, holds } from './histories';
+import { areRelated, holds, reaches } from './histories';
 import type { Histories } from './histories';
 import { settledOf } from './ledger';
 import type { Ledger } from './ledger';
@@ -22,11 +22,20 @@ export function hasKey(dataset: Dataset, { db, key }: Write, nowMs: number): boo
   return entry !== null && (entry.expiresAt === null || entry.expiresAt > nowMs);
 }
 
-/** W3. For a copy that lacks the write. A flush names no key, so it concerns only data of the same origin. */
-export function hasRemoved(histories: Histories, store: Store, write: Write, nowMs: number): boolean {
-  if (write.leaves !== 'noKeys') return hasKey(store.dataset, write, nowMs);
-  const isConcerned = isLocalMark(write) || areRelated(histories, store.extent, write);
-  return isConcerned && keysIn(databaseAt(store.dataset, write.db)) > 0;
+/** W3. For a copy that lacks the write. A flush names no key, so it concerns only data of the same origin or server. */
+export function hasRemoved(
+  { histories, last }: Ledger,
+  { extent, dataset }: Store,
+  write: Write,
+  nowMs: number,
+): boolean {
+  if (write.leaves !== 'noKeys') return hasKey(dataset, write, nowMs);
+  if (keysIn(databaseAt(dataset, write.db)) === 0) return false;
+  if (isLocalMark(write) || areRelated(histories, extent, write)) return true;
+  for (const other of last.values())
+    if (other.by === write.by && other.number < write.number && reaches(histories, extent, other))
+      return true;
+  return false;
 }
 
 /** The copies that are left, or will be. */
@@ -53,6 +62,7 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): I
     const turns =
       known.get(place) ??
       turnsOf(
+        histories,
         {
           settled: settledOf(ledger, place),
           pending: pending.get(place),
@@ -67,7 +77,7 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): I
         ? areRelated(histories, store.extent, write)
         : !only &&
           write.number > turns.replacedBy &&
-          hasRemoved(histories, store, write, nowMs) &&
+          hasRemoved(ledger, store, write, nowMs) &&
           remaining.isRead(store, write),
     );
   };
@@ -94,18 +104,37 @@ interface OfKey {
   readonly drained: readonly Drained[] | undefined;
 }
 
-function turnsOf({ settled, pending = [], drained = [] }: OfKey, remaining: Remaining, nowMs: number): Turns {
-  const all = [...settled, ...pending];
-  const missing = all.filter((write) => !remaining.holds(write)).sort(byExecution);
+/** The first of these writes, if they end by emptying a collection that was there before them. */
+function drainingIn(missing: readonly Write[], pending: readonly Write[], nowMs: number): readonly Write[] {
   const run = missing.slice(0, missing.findIndex(isWhole) + 1);
   const [first, last] = [run[0], run.at(-1)];
-  const isDrained = last?.empties && pending.includes(last) && (first?.expiresAt ?? Infinity) > nowMs;
+  return last?.empties && pending.includes(last) && (first?.expiresAt ?? Infinity) > nowMs ? run : [];
+}
+
+function turnsOf(
+  histories: Histories,
+  { settled, pending = [], drained = [] }: OfKey,
+  remaining: Remaining,
+  nowMs: number,
+): Turns {
+  const all = [...settled, ...pending];
+  const missing = all.filter((write) => !remaining.holds(write)).sort(byExecution);
+  // Several masters may each have emptied the same collection.
+  const ends = new Map(missing.map((write) => [write.replid, write]));
+  const runs = [...ends.values()].flatMap((end) => {
+    const branch = missing.filter((write) => isLocalMark(end) || reaches(histories, end, write));
+    return drainingIn(branch, pending, nowMs);
+  });
   const cameBack = ({ before }: Drained): boolean =>
     before.some((write) => remaining.holds(write)) && (before.at(-1)?.expiresAt ?? Infinity) > nowMs;
   const older = drained.filter(cameBack).flatMap((each) => [...each.before, each.last]);
   return {
-    replacedBy: all.findLast((write) => isWhole(write) && remaining.holds(write))?.number ?? 0,
-    draining: new Set([...(isDrained ? run : []), ...older.filter((write) => !remaining.holds(write))]),
+    replacedBy: all.reduceRight(
+      (last, write) =>
+        write.number > last && isWhole(write) && remaining.holds(write) ? write.number : last,
+      0,
+    ),
+    draining: new Set([...runs, ...older.filter((write) => !remaining.holds(write))]),
   };
 }
 
@@ -121,7 +150,7 @@ export function forgetFinal(ledger: Ledger, world: Observed): void {
   pruneDrained(ledger, stores);
   for (const [place, write] of deletions) {
     const couldUndo = (store: Store): boolean =>
-      !holds(histories, store.extent, write) && hasRemoved(histories, store, write, nowMs);
+      !holds(histories, store.extent, write) && hasRemoved(ledger, store, write, nowMs);
     if (!stores.some(couldUndo)) deletions.delete(place);
   }
   ledger.deletionsLeft = deletions.size + drained.size;

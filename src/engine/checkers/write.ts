@@ -2,6 +2,7 @@
 import type { NoteNumber } from '../kernel/process';
 import type { Entry } from '../server/keyspace/dataset';
 import type { Mark } from '../server/persistence/shapes';
+import { isLocalMark } from '../server/replication/localWrites';
 import type { Why } from './row';
 
 /** Its mark is its place in its master's history. A write of several keys is watched once for each, under one number. */
@@ -31,6 +32,8 @@ export interface Write extends Mark {
   readonly creates?: true;
   /** W5. It has taken the last element of a collection. */
   readonly empties?: true;
+  /** W2. A writable replica has deleted the key, and its value has not moved to another one. */
+  readonly erases?: true;
   /** This is not the first key of its write. */
   readonly isFurther?: true;
   /** W5. How many older writes of its key share its fate, and are only counted. */
@@ -57,6 +60,10 @@ export const rankOf = ({ number, movedBy }: Write): number => movedBy ?? number;
 
 export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>
   leaves === 'nothing' || leaves === 'noKeys';
+
+/** W5. `later` has replaced the whole value. What a replica deletes is still its master's to keep (W2). */
+export const replaces = (later: Write, write: Write): boolean =>
+  later.number > rankOf(write) && !later.adds && (!later.erases || isLocalMark(write));
 
 /** The note to make for a write whose last copy is gone. */
 export interface LostWrite {

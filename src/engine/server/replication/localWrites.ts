@@ -1,5 +1,6 @@
 // Marks the writes that clients make on a writable replica. They are in no stream, so they have a history of their own.
 // Source: SPEC W2. Boundary: only observers read these marks.
+import { databaseAt, findEntry } from '../keyspace/dataset';
 import { markOf } from '../persistence/rdbFile';
 import type { Change, Mark } from '../persistence/shapes';
 import type { ServerState } from '../state';
@@ -13,8 +14,16 @@ export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
 export const hasLocalWrites = ({ local, runId }: ServerState): boolean =>
   local.some(({ replid }) => replid.startsWith(`${runId}@`));
 
-/** W2. A new series begins after each start and each full copy. */
-export function markLocalWrite(server: ServerState, changes: readonly Change[], now: number): Mark {
+/** A replica keeps a key that is given an expiry in the past, but no client can read it. So that counts as a deletion. */
+function expiredBy({ dataset, startTimeMs }: ServerState, changes: readonly Change[], now: number): Change[] {
+  const hasExpired = ({ db, key }: Change): boolean =>
+    (findEntry(databaseAt(dataset, db), key)?.expiresAt ?? Infinity) <= startTimeMs + now / 1000;
+  return changes.filter(hasExpired).map(({ db, key }) => ({ db, key, leaves: 'nothing' }));
+}
+
+/** W2. A new series begins after each start and each full copy. Adds to `changes` what has expired at once. */
+export function markLocalWrite(server: ServerState, changes: Change[], now: number): Mark {
+  changes.push(...expiredBy(server, changes, now));
   const { local, offset, runId } = server;
   const last = local.find(({ replid }) => replid.startsWith(`${runId}@`));
   const mark = { replid: last?.replid ?? `${runId}@${now}`, offset, unheard: (last?.unheard ?? 0) + 1 };
