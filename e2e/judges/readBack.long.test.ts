@@ -156,6 +156,8 @@ test.each<[string, Partial<Config>, string[]]>([
       ...['n1', 'n2', 'n3'].map((name) => `node ${name} LPOP {b}q`),
     ],
   ],
+  ['a replica and its master each begin a list', writable, ['node n2 RPUSH {b}q a', ...push('b')]],
+  ['a replica hands out the last job', writable, [...push('a'), 'node n2 LPOP {b}q', 'kill n2']],
   ['an empty master', { ...alone, ...plain }, [...push('a', 'b', 'c'), ...crash]],
   ['a renamed list in a crash', alone, [...renamed, ...wait(3), ...crash]],
   ['a list that is renamed twice', alone, [...renamedTwice, ...crash]],

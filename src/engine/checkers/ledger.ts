@@ -26,7 +26,7 @@ import { addRow, createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
 import { senderOf } from './sender';
-import { byPlace, isDeletion, placeOf, rankOf, replaces, versionOf } from './write';
+import { byPlace, isDeletion, overwrites, placeOf, rankOf, replaces, versionOf } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serverNamed, serversOf, unixMsIn } from './world';
 import type { Observed, SeenServer } from './world';
@@ -251,16 +251,17 @@ export function isAmong({ histories, handed }: Ledger, extent: Extent, write: Wr
 const settledAt = ({ last, deletions }: Ledger, place: string): Write | undefined =>
   last.get(place) ?? deletions.get(place);
 
-/** The server that took `write` had `other` by then. A replica's own writes have no place in a history to tell by. */
+/** The server that took `write` had `other` by then. */
 const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
-  isLocalMark(write) ||
-  isLocalMark(other) ||
   isAmong(ledger, { ...NOTHING, replid: write.replid, offset: write.offset, unheard: write.unheard }, other);
 
 /** W5. `later` has replaced the whole value, on a server that had `write`. Two replies may overtake each other. */
-const supersedes = (ledger: Ledger, later: Write, write: Write): boolean =>
-  replaces(later, write) &&
-  (hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later)));
+function supersedes(ledger: Ledger, later: Write, write: Write): boolean {
+  if (!replaces(later, write)) return false;
+  // A replica's own writes have no place in a history to tell by.
+  if (isLocalMark(later) || isLocalMark(write)) return later.by === write.by || overwrites(later, write);
+  return hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later));
+}
 
 /** W5. Every server concerned has the write, so the writes that it supersedes no longer matter. */
 function settle(ledger: Ledger, world: Observed, write: Write): void {
@@ -285,9 +286,6 @@ function settle(ledger: Ledger, world: Observed, write: Write): void {
 
 export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
   [ledger.earlier.writes.get(place) ?? [], settledAt(ledger, place) ?? []].flat();
-
-const overwrites = (later: Write, write: Write): boolean =>
-  replaces(later, write) && !later.creates && !later.empties;
 
 /** W11. Whether a known write supersedes it, or would have left the same value with or without it. Of unsettled ones only those that `count`. */
 export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Write) => boolean) => boolean {
@@ -361,7 +359,7 @@ function overwriting(ledger: Ledger, world: Observed): (write: Write) => boolean
   let extents: readonly Extent[] | undefined;
   return (write) => {
     const later = isLocalMark(write) ? settledAt(ledger, placeOf(write)) : undefined;
-    if (later === undefined || later.number < write.number) return false;
+    if (later === undefined || !overwrites(later, write)) return false;
     extents ??= serversOf(world).flatMap(({ server }) => extentsOf(server));
     return extents.every((extent) => !isAmong(ledger, extent, write) || isAmong(ledger, extent, later));
   };

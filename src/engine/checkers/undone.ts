@@ -74,7 +74,7 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): I
     known.set(place, turns);
     return remaining.stores.some((store) =>
       turns.draining.has(write)
-        ? areRelated(histories, store.extent, write)
+        ? isLocalMark(write) || areRelated(histories, store.extent, write)
         : !only &&
           write.number > turns.replacedBy &&
           hasRemoved(ledger, store, write, nowMs) &&

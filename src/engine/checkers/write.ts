@@ -65,6 +65,10 @@ export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>
 export const replaces = (later: Write, write: Write): boolean =>
   later.number > rankOf(write) && !later.adds && (!later.erases || isLocalMark(write));
 
+/** W11. It would have left the same value with or without `write`. */
+export const overwrites = (later: Write, write: Write): boolean =>
+  replaces(later, write) && !later.creates && !later.empties;
+
 /** The note to make for a write whose last copy is gone. */
 export interface LostWrite {
   readonly immutable: true;
