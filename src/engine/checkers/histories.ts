@@ -88,6 +88,13 @@ export function holds(histories: Histories, extent: Extent, write: Written): boo
   );
 }
 
+/** W2, W14. Whether the write has reached a data set, even if its key was dropped since. */
+export const hasHad = (
+  histories: Histories,
+  { replid, offset, unheard, local }: Extent,
+  write: Written,
+): boolean => holds(histories, { replid, offset, unheard, local, erased: [] }, write);
+
 /** W14. Where the write is in the history of each target that has taken over its slot with it. */
 function laterPlaces(histories: Histories, write: Written): readonly Written[] {
   const { slot, key = '' } = write;

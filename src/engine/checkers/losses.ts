@@ -6,7 +6,7 @@ import type { Circumstances, Gone } from './causes';
 import { extentsOf, memoryOf, storesOf } from './copies';
 import { allDrained, forgetDrained, writesBefore } from './drained';
 import { forgetEvictionsIn } from './evicted';
-import { holds, includes } from './histories';
+import { hasHad, holds } from './histories';
 import { dismiss, isAmong, isInMemory, watchAgain, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { countKeysAdrift, countLostKeys } from './preloaded';
@@ -98,7 +98,7 @@ function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
   const isLeftover = (memory: Extent | null, write: Write): boolean =>
     memory !== null &&
     memory.erased.some(({ told }) => told !== undefined) &&
-    includes(ledger.histories, memory, write) &&
+    hasHad(ledger.histories, memory, write) &&
     !isAmong(ledger, memory, write);
   return (write) =>
     copies.some(({ extent, memory }) => isAmong(ledger, extent, write) && !isLeftover(memory, write));

@@ -77,3 +77,12 @@ describe('under load', () => {
     expect(violationsOf(run.checkers)).toEqual([]);
   });
 });
+
+test('[W3] [W14] a file is no copy of a slot that was imported and then given up', () => {
+  const run = watched(create, { version: 'redis-8.8', replicas: 0, rate: 0 }, 2);
+  run.send('n1 SET b 1', 'n2 CLUSTER MIGRATION IMPORT 3300 3300');
+  run.forAnother(1);
+  run.send('n2 SAVE', 'n3 CLUSTER DELSLOTS 3300', 'n3 CLUSTER ADDSLOTS 3300', 'n3 CLUSTER BUMPEPOCH');
+  run.forAnother(3);
+  expect(run.said('writeLost')).toMatchObject([{ process: 'n2', key: 'b', why: 'slotGone' }]);
+});

@@ -9,7 +9,7 @@ import type { Gone } from './causes';
 import { extentsOf, memoryOf, storesOf } from './copies';
 import { wasEvicted } from './evicted';
 import type { Evicted } from './evicted';
-import { holds, includes, reaches, wasGoneFromSlot } from './histories';
+import { hasHad, holds, reaches, wasGoneFromSlot } from './histories';
 import type { Histories, Written } from './histories';
 import { underWay } from './underWay';
 import { ownersIn, serverAt, serversOf } from './world';
@@ -141,7 +141,7 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
     copies.some(
       ({ extent, memory }) =>
         holds(histories, extent, place) &&
-        (!memory || holds(histories, memory, place) || !includes(histories, memory, place)),
+        (!memory || holds(histories, memory, place) || !hasHad(histories, memory, place)),
     );
   const shows = (owner: SeenServer | null | undefined, key: string): boolean =>
     (owner ? storesOf(owner.server) : []).slice(0, 1).some(({ dataset }) => has(dataset, key));

@@ -238,7 +238,8 @@ function checkCount(
   const possible = serversOf(world).filter(
     ({ index, status, server }) =>
       index !== at.index &&
-      (status === 'dead' ||
+      (offset === 0 ||
+        status === 'dead' ||
         (server.bootedAt > 0 && world.now - server.bootedAt < UNNOTICED_US) ||
         contains(histories, server, { replid, offset, unheard: 0 })),
   );

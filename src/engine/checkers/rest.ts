@@ -11,7 +11,7 @@ import { wasEvicted } from './evicted';
 import { latestIn } from './ledger';
 import { versionOf } from './write';
 import type { Ledger } from './ledger';
-import { copiesOf, versionIn } from './survival';
+import { copiesOf, isComing, versionIn } from './survival';
 import { mastersIn, nodeAt, nodesOf, ownersIn, serversOf } from './world';
 import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
@@ -32,7 +32,7 @@ function missingWrite(world: Observed, ledger: Ledger): string | null {
     const entry = findEntry(databaseAt(owner.server.dataset, db), key);
     const found = entry === null ? null : versionOf(entry);
     const isOlder = version !== null && found !== null && found < version;
-    if ((entry !== null && !isOlder) || isStranded(world, owner, write)) continue;
+    if ((entry !== null && !isOlder) || isStranded(world, owner, write) || isComing(world, write)) continue;
     if (entry === null) return `P6: ${key}, acknowledged by ${by} at ${offset}, is not at ${owner.name}`;
     return `P6: ${owner.name} has ${key} as of write ${found}, although ${version} was acknowledged by ${by}`;
   }

@@ -169,7 +169,7 @@ export function copiesOf({ name, server }: SeenServer): Copy[] {
   ];
 }
 
-function isComing(world: Observed, write: Write): boolean {
+export function isComing(world: Observed, write: Write): boolean {
   for (const { message: sent } of arrivals(world)) {
     const message = sent as ServerMessage;
     if (sent.kind === 'slotSync' && (sent as SlotSync).commands.some((argv) => isWriting(argv, write)))

@@ -31,6 +31,8 @@ describe('hashslot swarm: once faults stop, everything recovers', () => {
     ['a lost write was also carried out by a thawed master', 261230297],
     ['a replica ends before it hears of an eviction', 261230416],
     ['a sentinel hears its former self', 261230817],
+    ['at rest, a write still waits for a retransmission', 261231112],
+    ['WAIT counts replicas without data at offset 0', 261231258],
   ] as const)('%s', ([, seed]) => {
     expect(runFaultPlan(seed)?.transcript).toBeUndefined();
   });
