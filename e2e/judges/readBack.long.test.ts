@@ -94,6 +94,11 @@ test.each<[string, Partial<Config>, string[]]>([
     ['node n2 SET a 1', 'node n2 SAVE', 'node n1 SET a 2'],
   ],
   [
+    'a master overwrites all that its replica has flushed',
+    writable,
+    ['node n1 SET a 1', 'node n2 FLUSHALL', 'node n1 SET a 2'],
+  ],
+  [
     'a master sets a key again that its replica has renamed',
     writable,
     [
@@ -154,6 +159,16 @@ test.each<[string, Partial<Config>, string[]]>([
       'node n2 REPLICAOF NO ONE',
       'node n3 REPLICAOF NO ONE',
       ...['n1', 'n2', 'n3'].map((name) => `node ${name} LPOP {b}q`),
+    ],
+  ],
+  [
+    'two masters hand out the same job, and an empty one takes over',
+    plain,
+    [
+      ...push('a'),
+      'kill n1',
+      ...['n2', 'n3'].flatMap((name) => [`node ${name} REPLICAOF NO ONE`, `node ${name} LPOP {b}q`]),
+      'restart n1',
     ],
   ],
   ['a replica and its master each begin a list', writable, ['node n2 RPUSH {b}q a', ...push('b')]],

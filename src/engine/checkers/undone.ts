@@ -13,7 +13,7 @@ import { settledOf } from './ledger';
 import type { Ledger } from './ledger';
 import { unixMsIn } from './world';
 import type { Observed } from './world';
-import { byPlace, placeOf } from './write';
+import { byPlace, overwrites, placeOf } from './write';
 import type { Write } from './write';
 
 /** The key of the write exists there, and has not expired. */
@@ -30,8 +30,16 @@ export function hasRemoved(
   nowMs: number,
 ): boolean {
   if (write.leaves !== 'noKeys') return hasKey(dataset, write, nowMs);
-  if (keysIn(databaseAt(dataset, write.db)) === 0) return false;
-  if (isLocalMark(write) || areRelated(histories, extent, write)) return true;
+  const keys = keysIn(databaseAt(dataset, write.db));
+  if (keys === 0) return false;
+  const isNew = (other: Write): boolean =>
+    other.db === write.db &&
+    overwrites(other, write) &&
+    holds(histories, extent, other) &&
+    hasKey(dataset, other, nowMs);
+  // A replica's flush no longer matters once its master has replaced every value.
+  if (isLocalMark(write)) return keys > last.size || keys > [...last.values()].filter(isNew).length;
+  if (areRelated(histories, extent, write)) return true;
   for (const other of last.values())
     if (other.by === write.by && other.number < write.number && reaches(histories, extent, other))
       return true;
@@ -72,6 +80,7 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): I
         nowMs,
       );
     known.set(place, turns);
+    if (turns.repeated.has(write)) return true;
     return remaining.stores.some((store) =>
       turns.draining.has(write)
         ? isLocalMark(write) || areRelated(histories, store.extent, write)
@@ -89,6 +98,8 @@ interface Turns {
   readonly replacedBy: number;
   /** Missing writes that have emptied a collection which the remaining copies had, even if those have emptied it again. */
   readonly draining: ReadonlySet<Write>;
+  /** Missing writes that have emptied a collection which another master had emptied before, whatever copies remain. */
+  readonly repeated: ReadonlySet<Write>;
 }
 
 /** A folded write may stand for one that has replaced the value. */
@@ -120,11 +131,22 @@ function turnsOf(
   const all = [...settled, ...pending];
   const missing = all.filter((write) => !remaining.holds(write)).sort(byExecution);
   // Several masters may each have emptied the same collection.
-  const ends = new Map(missing.map((write) => [write.replid, write]));
-  const runs = [...ends.values()].flatMap((end) => {
+  const ends = [...new Map(missing.map((write) => [write.replid, write])).values()];
+  const runs = ends.flatMap((end) => {
     const branch = missing.filter((write) => isLocalMark(end) || reaches(histories, end, write));
     return drainingIn(branch, pending, nowMs);
   });
+  const drainingApart = (end: Write, other: Write): readonly Write[] => {
+    const own = missing.filter(
+      (write) => reaches(histories, end, write) && !reaches(histories, other, write),
+    );
+    return drainingIn(own, pending, nowMs);
+  };
+  const repeated = ends.flatMap((end) =>
+    ends
+      .filter((other) => other.number < end.number && areRelated(histories, end, other))
+      .flatMap((other) => (drainingApart(other, end).length > 0 ? drainingApart(end, other) : [])),
+  );
   const cameBack = ({ before }: Drained): boolean =>
     before.some((write) => remaining.holds(write)) && (before.at(-1)?.expiresAt ?? Infinity) > nowMs;
   const older = drained.filter(cameBack).flatMap((each) => [...each.before, each.last]);
@@ -134,6 +156,7 @@ function turnsOf(
         write.number > last && isWhole(write) && remaining.holds(write) ? write.number : last,
       0,
     ),
+    repeated: new Set(repeated),
     draining: new Set([...runs, ...older.filter((write) => !remaining.holds(write))]),
   };
 }
