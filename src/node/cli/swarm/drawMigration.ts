@@ -18,6 +18,12 @@ export interface DrawnMigration {
   readonly cancel: Command;
 }
 
+const setSaveDelay = (id: string, delayUs: string): Command => ({
+  type: 'command',
+  id,
+  argv: ['CONFIG', 'SET', 'rdb-key-save-delay', delayUs],
+});
+
 export function drawMigration({ nodes }: Pick<Survey, 'nodes'>, chance: Chance): DrawnMigration | null {
   const masters = nodes.filter(({ slots }) => slots.length > 0);
   const source = pick(chance, masters);
@@ -33,25 +39,25 @@ export function drawMigration({ nodes }: Pick<Survey, 'nodes'>, chance: Chance):
   return {
     source: source.name,
     target: target.name,
-    begin: [
-      { type: 'command', id: source.name, argv: ['CONFIG', 'SET', 'rdb-key-save-delay', delay] },
-      { type: 'command', ...migrationOrder(source, target, ranges) },
-    ],
+    begin: [setSaveDelay(source.name, delay), { type: 'command', ...migrationOrder(source, target, ranges) }],
     cancel: { type: 'command', ...cancelOrder(source, target) },
   };
 }
 
 const STREAM = 0x51a7_0000;
 
-/** Some of the plan's actions get a migration shortly before them. */
+/** Some of the plan's actions get a migration shortly before them. Slow snapshots end with the other faults. */
 export function withMigrations(plan: FaultPlan): FaultPlan {
   if (!plan.peopleAtWork || (plan.config.deployment ?? 'cluster') !== 'cluster') return plan;
   const chance = chanceFrom(plan.seed + STREAM);
   const survey = create(plan.config, plan.seed).survey();
+  const slowed = new Set<string>();
   const added = plan.timeline.flatMap(({ at }): TimedAction[] => {
     const drawn = at < plan.quietAt && chance(4) === 0 ? drawMigration(survey, chance) : null;
     const begins = Math.max(0, at - chance(chance(2) === 0 ? 3000 : 1_000_000)) as Instant;
+    if (drawn) slowed.add(drawn.source);
     return drawn?.begin.map((action) => ({ at: begins, action })) ?? [];
   });
-  return { ...plan, timeline: [...plan.timeline, ...added].toSorted((a, b) => a.at - b.at) };
+  const restored = [...slowed].map((id) => ({ at: plan.quietAt, action: setSaveDelay(id, '0') }));
+  return { ...plan, timeline: [...plan.timeline, ...added, ...restored].toSorted((a, b) => a.at - b.at) };
 }
