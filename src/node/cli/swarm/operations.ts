@@ -7,6 +7,8 @@ type Staff = Pick<Scene, 'chance' | 'nodes' | 'dead'>;
 
 const pick = <T>({ chance }: Staff, from: readonly T[]): T => from[chance(from.length)] as T;
 const anyNode = (staff: Staff): string => pick(staff, staff.nodes);
+/** Any node but the spare one. */
+const anyMember = (staff: Staff): string => pick(staff, staff.nodes.slice(0, -1));
 
 const operate = (...argv: string[]): Action => ({ type: 'operate', argv, answers: ['yes', 'yes', 'yes'] });
 
@@ -14,13 +16,14 @@ const operations: readonly ((staff: Staff) => Action)[] = [
   (staff) => operate('check', anyNode(staff)),
   (staff) => operate('info', anyNode(staff)),
   // Never at the spare node: it knows no other node, so it would take every slot for uncovered and claim it.
-  (staff) => operate('fix', pick(staff, staff.nodes.slice(0, -1))),
+  (staff) => operate('fix', anyMember(staff)),
   (staff) => operate('call', anyNode(staff), 'DBSIZE'),
   (staff) => operate('set-timeout', anyNode(staff), String(1000 + 500 * staff.chance(6))),
   (staff) => operate('rebalance', anyNode(staff), '--cluster-threshold', '20'),
   (staff) => operate('add-node', staff.nodes.at(-1) ?? 'n1', anyNode(staff)),
   (staff) => operate('add-node', staff.nodes.at(-1) ?? 'n1', anyNode(staff), '--cluster-slave'),
-  (staff) => operate('create', anyNode(staff), anyNode(staff), anyNode(staff), '--cluster-yes'),
+  // The spare node, named three times, would become a second cluster.
+  (staff) => operate('create', anyNode(staff), anyNode(staff), anyMember(staff), '--cluster-yes'),
   reshard,
   reshard,
   reshard,

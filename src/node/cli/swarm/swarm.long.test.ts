@@ -34,6 +34,7 @@ describe('hashslot swarm: once faults stop, everything recovers', () => {
     ['at rest, a write still waits for a retransmission', 261231112],
     ['WAIT counts replicas without data at offset 0', 261231258],
     ['a master whose snapshots were slowed owes two full copies', 270101806],
+    ['the spare node does not become a second cluster', 270101960],
   ] as const)('%s', ([, seed]) => {
     expect(runFaultPlan(seed)?.transcript).toBeUndefined();
   });
