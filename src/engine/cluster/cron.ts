@@ -1,20 +1,19 @@
 // What a node does ten times a second on the bus: links, pings, suspicions, election, state. Source: SPEC G11; clusterCron.
 // It looks only at rows in which something can be due. The outcome is the same as if it looked at all rows.
 import type { Outbox } from '../kernel/process';
-import { isReplica } from '../server';
+import { isReplica, replicateFrom } from '../server';
 import { ownAddress } from './announce';
 import type { NodeState } from './cluster';
 import { clock, iAmMaster, myMaster } from './cluster';
 import { stepElection } from './election';
 import { suspectIfSilent } from './failure';
 import { sendPing } from './gossip';
-import { addressText, connectTo, dropLink, reconnectLimit } from './links';
+import { addressText, connectTo, dropLink, peerAddress, reconnectLimit } from './links';
 import { expireManualFailover, stepManualFailover } from './manual';
 import { expireHandshakes, meetMyself } from './meet';
 import { stepReplicaMigration } from './orphans';
 import { NOBODY } from './slots';
 import { updateState } from './state';
-import { becomeReplicaOf } from './takeover';
 import {
   HANDSHAKE,
   LINKED,
@@ -138,11 +137,12 @@ function pingWaitingReplica(node: NodeState, out: Outbox): void {
   if (attempt !== null && attempt.replica !== NOBODY) sendPing(node, attempt.replica, out);
 }
 
-/** R6. A replica that does not copy its master yet (after a restart) begins to. */
+/** R6. A replica that does not copy its master yet (after a restart) begins to. A manual failover goes on (replicationSetMaster). */
 function startReplication(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   if (isReplica(server) || iAmMaster(cluster)) return;
   const master = myMaster(cluster);
   if (master === NOBODY || hasFlag(cluster.table, master, NOADDR)) return;
-  becomeReplicaOf(node, master, cluster.why.relief, out);
+  const { ip, port } = peerAddress(cluster.table, master, out);
+  replicateFrom(server, { ip, port }, cluster.why.relief, out);
 }
