@@ -23,8 +23,15 @@ const DELAY_PER_RANK = 1_100_000;
 const earliest = (all: readonly Countdown[]): Countdown | null =>
   all.reduce<Countdown | null>((first, each) => (first && first.until <= each.until ? first : each), null);
 
-const silence = ({ now }: RunState, from: number, length: number): Countdown[] =>
-  now - from < UNANSWERED ? [] : [{ kind: 'silence', from, until: from + length }];
+/** An observer that does not wait yet may begin now. With a shorter timeout, it could still be the first. */
+const silence = (from: number, length: number): Countdown[] => [
+  { kind: 'silence', from, until: from + length },
+];
+
+function firstSilence({ now }: RunState, all: readonly Countdown[]): Countdown | null {
+  const first = earliest(all);
+  return first && now - first.from >= UNANSWERED ? first : null;
+}
 
 /** F1. Only the suspicions of masters with slots count. */
 function nodeTimeout(run: RunState, { cluster: { id } }: SeenNode, nodes: readonly SeenNode[]): Countdown[] {
@@ -32,8 +39,8 @@ function nodeTimeout(run: RunState, { cluster: { id } }: SeenNode, nodes: readon
     const { table, id: own } = observer.cluster;
     if (observer.status !== 'up' || !isVoter(table, own) || !knows(table, id)) return [];
     const [ping = 0, data = 0] = [table.pingSent[id], table.dataReceived[id]];
-    if (ping === 0 || hasFlag(table, id, FAILING)) return [];
-    return silence(run, toInstant(Math.max(ping, data)), nodeTimeoutUs(observer));
+    if (hasFlag(table, id, FAILING)) return [];
+    return silence(ping === 0 ? run.now : toInstant(Math.max(ping, data)), nodeTimeoutUs(observer));
   });
 }
 
@@ -56,7 +63,7 @@ function inCluster(run: RunState, { outlook }: Survey): (view: ServerView) => Co
     const due = retries.get(name);
     if (due && !election) return { kind: 'retry', from: toInstant(cluster.election.startsAt), until: due };
     const isUnnoticed = suspicions === 0 && !failed && (process !== 'up' || missed.has(name));
-    return isUnnoticed ? earliest(nodeTimeout(run, seen, nodes)) : null;
+    return isUnnoticed ? firstSilence(run, nodeTimeout(run, seen, nodes)) : null;
   };
 }
 
@@ -68,8 +75,9 @@ function downAfter(run: RunState, index: number, watcher: Watcher): Countdown[] 
   );
   if (!instance) return [];
   const { waitingSince } = linkOf(sentinel, instance);
-  if (waitingSince === 0) return []; // after a closed link, the ping of the next attempt starts the count
-  return silence(run, bySentinelClock(watcher, waitingSince), Number(instance.downAfter) * 1000);
+  // After a closed link, the ping of the next attempt starts the count.
+  const from = waitingSince === 0 ? run.now : bySentinelClock(watcher, waitingSince);
+  return silence(from, Number(instance.downAfter) * 1000);
 }
 
 /** Q10. A sentinel acts at the first INFO after the server has called itself a master for four hello periods. */
@@ -89,7 +97,10 @@ function bySentinels(run: RunState): (view: ServerView) => Countdown | null {
   return ({ index, process, suspicions, prospects, sentinelOutlook: outlook }) => {
     if (prospects?.willFollow) return earliest(watchers.flatMap((each) => demotion(run, index, each)));
     if (suspicions === 0 && (process !== 'up' || (outlook && outlook.obstacle?.type !== 'answers')))
-      return earliest(watchers.flatMap((each) => downAfter(run, index, each)));
+      return firstSilence(
+        run,
+        watchers.flatMap((each) => downAfter(run, index, each)),
+      );
     if (outlook?.delay?.why !== 'retry' || outlook.step !== 'odown') return null;
     const { until } = outlook.delay;
     const began = watchers.map((each) => bySentinelClock(each, each.group.failoverStartAt));
