@@ -24,11 +24,18 @@ export function writersIn(run: RunState): (view: NodeView) => Relations['writers
   const written = [...pastOf(run).writtenAt].flatMap(([name, at]) => (run.now - at < JUST_NOW ? name : []));
   const masters = serversOf(run).filter(({ status, server }) => status !== 'dead' && !server.master);
   const isServed = attempts.every(({ blocker }) => blocker === null);
-  return ({ index, name }) => {
+  return (view) => {
+    const { index, name } = view;
     const isAlone = isServed && written.every((each) => each === name);
-    // Nobody knows where a person will write next, unless there is only one master.
+    // Nobody knows where a person will write next, unless there is only one master, and it is still in use.
+    const isInUse =
+      !pastOf(run).replaced.has(name) ||
+      (view.role === 'master' && view.slots.length > 0) ||
+      written.includes(name);
     if (steady.length === 0)
-      return isAlone && masters.length === 1 && attempts.every(({ at }) => at === index) ? 'all' : null;
+      return isAlone && isInUse && masters.length === 1 && attempts.every(({ at }) => at === index)
+        ? 'all'
+        : null;
     const { length } = steady.filter(({ at, blocker }) => at === index && blocker === null);
     if (length === 0 && !written.includes(name)) return 'none';
     return isAlone && length === steady.length ? 'all' : 'some';

@@ -26,7 +26,7 @@ export function failover(group: MasterGroup): SlotlessSituation | null {
     return led(group, outlook);
   const node = outlook.master;
   if (node !== master.name || master.role === 'replica')
-    return { type: 'misdirected', node, served, readable };
+    return group.sentinels.some(isUp) ? { type: 'misdirected', node, served, readable } : null;
   const isEarly = step === 'unnoticed' || step === 'sdown';
   if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
   const shutOut = noPassword(group, outlook);

@@ -55,7 +55,9 @@ export function withEnd(key: string, given: KeyRecord, run: Run): KeyRecord {
   const end = write && !write.isExpiryTold && (evictionOf(key, write, run) ?? expiryOf(write, run.now));
   if (!end) return record;
   const told = end.type === 'evicted' ? { evictedBy: end.node } : { isExpiryTold: true };
-  return { ...record, write: { ...write, ...told }, fates: [...fates, end].slice(-MOST_FATES) };
+  // A key that ends in the instant of its load has not survived.
+  const earlier = fates.filter(({ type, at }) => type !== 'loaded' || at !== end.at);
+  return { ...record, write: { ...write, ...told }, fates: [...earlier, end].slice(-MOST_FATES) };
 }
 
 function recordEnds(all: OwnWrites, run: Run): void {

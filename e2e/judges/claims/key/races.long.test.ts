@@ -47,6 +47,14 @@ test('a key has not survived if a waiting write replaces it as soon as it is loa
   expect(followed(`standalone ${slow}`, sent('SET owner Ada'), start)).toEqual({ fates: [], news: 'set' });
 });
 
+test('a key has not survived if it is evicted as soon as it is loaded', () => {
+  const evict = ['1 maxmemory-policy allkeys-lru', '0'].map(
+    (limit) => `node n1 CONFIG SET maxmemory ${limit} wait=no`,
+  );
+  const lines = [sent('SET owner Ada'), 'kill n1\nrestart n1', ...evict, 'run for=1s'];
+  expect(followed(`standalone appendonly=yes ${slow}`, ...lines).fates).toEqual(['evicted']);
+});
+
 test('a key has not survived if its server loads it and drops its slot at once', () => {
   const world = `cluster masters=3 replicas=0 ${slow.replace('30000', '300000')}`;
   const { nodes } = runOf(world).simulation.survey();
