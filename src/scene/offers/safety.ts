@@ -363,7 +363,6 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   unlock: isSafeToAllowWrites,
   processor: isSafeToAllowWrites,
   reboot: isSafeToReboot,
-  moveBack: isSafeToReboot,
   // R29. Its memory is empty, and the new version loads the copy that it could not read.
   upgrade: about((node, context, offer) =>
     (node.relations.refusedCopy && node.keys === 0 ? isSafeToReconnect : isSafeToReboot)(offer, context),
