@@ -55,6 +55,7 @@ test('half way through an upgrade, the advice leaves no replica empty', () => {
 test.each([
   [6, 'plain'],
   [268, 'versions'],
+  [261_230_036, 'versions'],
 ] as const)('no empty or stale replica is promoted, seed %i of %s', (seed, profile) => {
   const counts = new Map<string, number>();
   expect(checkRestartedReplica(seed, counts, profile).map(({ kind }) => kind)).toEqual([]);

@@ -189,7 +189,7 @@ const deeds: readonly (readonly [RegExp, Deed])[] = [
     /cluster-replica-no-failover yes on their replicas/,
     (scene, _, advice) => {
       for (const { replicas } of compared(scene, { ...advice, commands: [] }))
-        for (const { name } of replicas.slice(1))
+        for (const { name } of replicas.filter(({ keys }, rank) => rank > 0 || keys === 0))
           send(scene, name, 'CONFIG SET cluster-replica-no-failover yes');
     },
   ],

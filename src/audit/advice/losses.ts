@@ -100,7 +100,7 @@ function beforeStart(audit: Audit, cases: Cases): Steps {
   const [check, force] = ['checkDeadAndReplicas' as const, forceBySentinel(audit)];
   const promotions: Readonly<Record<Promotion, Steps>> = {
     automatic: ['startAfterFailover'],
-    takeover: [check, 'takeOverEach', 'startWhenListed'],
+    takeover: ['barStaleReplicas', check, 'takeOverEach', 'startWhenListed'],
     force: [check, 'forceEach', 'startWhenListed'],
     sentinel: [check, ...force, 'waitIfInProgress', 'startWhenNamed'],
     priority: [check, 'raisePriority', ...force, 'waitIfInProgress', 'priorityMayBeUnseen', 'startWhenNamed'],
@@ -139,7 +139,8 @@ function usual(audit: Audit, ruling: Ruling): Steps {
     case 'open':
       return ['startForNextLoss'];
     case 'noMajority':
-      if (ruling.voters === 'masters') return ['startLost', 'checkReplicasIfNotBack', 'thenTakeOver'];
+      if (ruling.voters === 'masters')
+        return ['barStaleReplicas', 'startLost', 'checkReplicasIfNotBack', 'thenTakeOver'];
       return ruling.voters === 'sentinels' && ruling.have > 0 && canForceLate(layout)
         ? ['startLost', 'checkReplicasIfNotBack', ...forceBySentinel(audit)]
         : ['startLost', 'checkReplicasIfNotBack', 'thenPromoteAndPoint'];

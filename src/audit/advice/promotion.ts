@@ -27,6 +27,7 @@ function beforeAsking(finding: LostMaster, { command, needsVotes }: PromotionChe
 function withEmptyReplicas(finding: LostMaster, { command, replicas, mayHoldCopy }: PromotionCheck): Advice {
   const { master, commands } = finding;
   const recovery = steps(
+    command.endsWith('TAKEOVER') && 'barStaleReplicas',
     mayHoldCopy && ['copyDump', mayHoldCopy],
     mayHoldCopy ? 'otherwiseFirst' : 'first',
     restore(finding, false),
@@ -53,10 +54,10 @@ export function checkedPromotion(finding: LostMaster, check: PromotionCheck): Ad
   return {
     todo: [...beforeAsking(finding, check), ['askReplicas', replicas]],
     afterwards: steps(
+      command.endsWith('TAKEOVER') && 'barStaleReplicas',
       mayHoldCopy && ['copyDump', mayHoldCopy],
       ['ifBehind', master, replicas, masterOffset],
       restore(finding, true),
-      command.endsWith('TAKEOVER') && 'barStaleReplicas',
       ...promotion,
       type === 'masterDown' && isManual && finding.recovery?.promotion === 'monitor' && 'tellSentinels',
       type === 'lostAddress'

@@ -17,7 +17,7 @@ test.each(['en', 'ko'] as const)(
     const { todo, afterwards = [] } = adviceOn(finding);
     const steps = [...todo, ...afterwards];
     expect(steps.map((step) => (typeof step === 'string' ? step : step[0])).join(' ')).toBe(
-      'keepStopped mayWipeReplicas checkDead next askReplicas ifBehind startWithFiles barStaleReplicas promoteBest startWhenReplaced',
+      'keepStopped mayWipeReplicas checkDead next askReplicas barStaleReplicas ifBehind startWithFiles promoteBest startWhenReplaced',
     );
     expect(findingText(findings, finding).todo).toBe(steps.map((step) => findings.say([step])).join(' '));
   },

@@ -54,7 +54,7 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
     `The node that was asked may itself be cut off, so check from another host. Only if ${master} is dead for good, this makes ${heir} the master without a vote. If ${master} still runs somewhere, writes to it are lost.`,
   takeOverFirst: (heir) => `${checkDead} Then promote first: this makes ${heir} the master without a vote.`,
   barStaleReplicas:
-    'A takeover can restore the majority, and other shards then elect at once: if other masters are dead, too, first set cluster-replica-no-failover yes on their replicas that are empty or behind, until all are replaced.',
+    'A start or a takeover can restore the majority, and replicas are then elected at once. So if several masters are dead, first set cluster-replica-no-failover yes on their replicas that are empty or behind, until those are in sync again.',
   promote: (heir) => `This makes ${heir} the master.`,
   promoteIfDead: (heir) => `If it is dead for good, this makes ${heir} the master, however old its data is.`,
   promoteFirst: (heir, isOtherwise) =>

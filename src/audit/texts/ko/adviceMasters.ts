@@ -54,7 +54,7 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
   takeOverFirst: (heir) =>
     `${checkDead} 장애가 맞다면 먼저 아래 명령으로 ${josa(heir, '을/를')} 투표 없이 승격하세요.`,
   barStaleReplicas:
-    'TAKEOVER로 과반수가 회복되면 다른 샤드에서 곧바로 선거가 열립니다. 종료된 마스터가 더 있다면, 비어 있거나 뒤처진 레플리카에 먼저 cluster-replica-no-failover yes를 설정하고 모두 교체된 뒤 되돌리세요.',
+    '마스터 시작이나 TAKEOVER로 과반수가 회복되면 곧바로 선거가 열립니다. 종료된 마스터가 여러 대라면, 비어 있거나 뒤처진 레플리카에 먼저 cluster-replica-no-failover yes를 설정하고 동기화가 끝난 뒤 되돌리세요.',
   promote: (heir) => `아래 명령으로 ${josa(heir, '을/를')} 승격하세요.`,
   promoteIfDead: (heir) =>
     `복구할 수 없다면 아래 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다. 데이터가 오래됐어도 승격됩니다.`,
