@@ -1,11 +1,13 @@
 // The seeds of random tests. Before a merge they are fixed. `npm run test:nightly` takes them from the date.
 const night = process.env['NIGHTLY_SEED'];
 
+export const isNight = night !== undefined;
+
 /** For fast-check. */
 export const SEED = Number(night ?? 7);
 
 /** So many new seeds at night, and the first few from 1 on before a merge. */
 export function sweep(atNight: number, beforeMerge = 2): number[] {
-  const [first, length] = night === undefined ? [1, beforeMerge] : [SEED * 1000, atNight];
+  const [first, length] = isNight ? [SEED * 1000, atNight] : [1, beforeMerge];
   return Array.from({ length }, (_, index) => first + index);
 }

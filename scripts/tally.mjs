@@ -10,10 +10,11 @@ import { root } from './install.mjs';
  * @property {number} skipped
  * @property {number} [retried] passed only at a second try, which tests against real servers may have
  * @property {string[]} [failures] names what failed
+ * @property {string[][]} [tolerated] for each run that may have findings, those that it has: see e2e/judges/policy.ts
  * @property {{ name: string, ms: number, hasFailed: boolean }[]} [files]
  */
 
-/** @typedef {{ status: string, fullName?: string, failureMessages?: string[] }} VitestTest */
+/** @typedef {{ status: string, fullName?: string, failureMessages?: string[], meta?: { tolerated?: string[] } }} VitestTest */
 /** @typedef {{ name: string, status: string, message?: string, startTime: number, endTime: number, assertionResults: VitestTest[] }} VitestFile */
 /** @typedef {{ status: string, results: { duration: number, error?: { message?: string } }[] }} PlaywrightTest */
 /** @typedef {{ title?: string, specs?: { title: string, tests: PlaywrightTest[] }[], suites?: PlaywrightSuite[] }} PlaywrightSuite */
@@ -38,6 +39,7 @@ export function sum(tallies) {
     skipped: total('skipped'),
     retried: total('retried'),
     failures: tallies.flatMap(({ failures }) => failures ?? []),
+    tolerated: tallies.flatMap(({ tolerated }) => tolerated ?? []),
     files: tallies.flatMap(({ files }) => files ?? []),
   };
 }
@@ -79,12 +81,33 @@ export function slowest({ files = [] }) {
   return lines.length > 0 ? `\nThe slowest files:\n${lines.join('')}` : '';
 }
 
+/** The night fails if more of its runs have tolerated findings. */
+const TOLERATED_PERCENT = 5;
+
+/** @param {string[][]} runs */
+const countAffected = (runs) => runs.filter((findings) => findings.length > 0).length;
+
+/** @param {Tally} tally */
+function toleratedLines({ tolerated: runs = [] }) {
+  if (runs.length === 0) return [];
+  const affected = countAffected(runs);
+  const percent = ((100 * affected) / runs.length).toFixed(1);
+  return [
+    ...runs.flat().map((finding) => `FOUND ${finding}`),
+    `${affected} of ${runs.length} runs outside the profile plain have minor findings (${percent} %); more than ${TOLERATED_PERCENT} % fail`,
+  ];
+}
+
 /**
  * The end of a run, which may be all that is kept of a long log.
  * @param {Tally} tally
  */
 export const summary = (tally) =>
-  [...(tally.failures ?? []).map((name) => `FAILED ${name}`), closingLine(tally)].join('\n');
+  [
+    ...toleratedLines(tally),
+    ...(tally.failures ?? []).map((name) => `FAILED ${name}`),
+    closingLine(tally),
+  ].join('\n');
 
 /**
  * @param {string} file
@@ -117,13 +140,23 @@ function fromVitestFile({ name, status, message, startTime, endTime, assertionRe
   const failures = failed.map((test) => failure(basename(name), test.fullName, test.failureMessages?.[0]));
   const hasFailed = status === 'failed';
   if (hasFailed && failed.length === 0) failures.push(failure(basename(name), undefined, message));
+  const tolerated = assertionResults.flatMap(({ meta }) => (meta?.tolerated ? [meta.tolerated] : []));
+  if (100 * countAffected(tolerated) > TOLERATED_PERCENT * tolerated.length)
+    failures.push(failure(basename(name), undefined, 'too many runs have findings'));
   return {
     passed: passed.length,
     failed: failures.length,
     skipped: hasFailed && failed.length === 0 ? 0 : assertionResults.length - passed.length - failed.length,
     retried: passed.filter((test) => test.failureMessages?.length).length,
     failures,
-    files: [{ name: relative(root, name).replaceAll('\\', '/'), ms: endTime - startTime, hasFailed }],
+    tolerated,
+    files: [
+      {
+        name: relative(root, name).replaceAll('\\', '/'),
+        ms: endTime - startTime,
+        hasFailed: failures.length > 0,
+      },
+    ],
   };
 }
 

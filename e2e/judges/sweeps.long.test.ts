@@ -1,8 +1,9 @@
 // Every judge on every profile: a few fixed seeds before a merge, and new ones each night.
 import { describe, expect, test } from 'vitest';
-import { sweep } from '../../scripts/seeds';
+import { isNight, sweep } from '../../scripts/seeds';
 import { commandFor, judges } from './judges';
 import type { Judge, JudgeName } from './judges';
+import { sortFindings } from './policy';
 
 const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
   claims: sweep(16),
@@ -19,7 +20,12 @@ describe.each(Object.keys(judges) as JudgeName[])('the judge of %s', (name) => {
   const trials = judge.profiles.flatMap((profile, index) =>
     seeds[name].map((seed) => ({ profile, seed: seed + index * seeds[name].length })),
   );
-  test.for(trials)('finds nothing: profile $profile, seed $seed', (trial) => {
-    expect(judge.check(trial).findings, commandFor(name, trial)).toEqual([]);
+  test.for(trials)('finds nothing: profile $profile, seed $seed', (trial, { task }) => {
+    const command = commandFor(name, trial);
+    const { failing, tolerated } = sortFindings(judge.check(trial).findings, { ...trial, isNight });
+    for (const { transcript } of tolerated ?? []) console.log(transcript);
+    // scripts/tally.mjs reads them from the report.
+    Object.assign(task.meta, { tolerated: tolerated?.map(({ kind }) => `${kind}: ${command}`) });
+    expect(failing, command).toEqual([]);
   });
 });

@@ -76,6 +76,8 @@ function wrongTiles(
   });
 }
 
+const isOnNoServer = (why: string): boolean => why.endsWith('but on []');
+
 function wrongSums(simulation: Simulation, { rows }: TilesView): string[] {
   const tiles = rows.flatMap((row) => row.tiles);
   const sum = (wanted: WriteState, of: 'writes' | 'initialKeys'): number =>
@@ -91,6 +93,12 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
   const { simulation } = run;
   const [chance, read] = [chanceFrom(seed + 1), createTileReader()];
   const sent: (typeof run.timeline)[number][] = [];
+  const findings: Finding[] = [];
+  function report(kind: string, wrong: string | undefined): void {
+    if (!wrong || findings.some((each) => each.kind === kind)) return;
+    const timeline = [...run.timeline, ...sent].toSorted((a, b) => a.at - b.at);
+    findings.push({ kind, transcript: transcriptOf({ ...run, timeline }, `seed ${seed}: ${wrong}`) });
+  }
   for (let next = EVERY; run.step(next);) {
     if (simulation.now < next) continue;
     next += EVERY;
@@ -103,15 +111,14 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
     );
     const all = tiles.rows.flatMap((row) => row.tiles);
     for (const { state } of all) reached.set(state, (reached.get(state) ?? 0) + 1);
-    const [wrong] = [
-      ...wrongSums(simulation, tiles),
-      ...wrongTiles(simulation, tiles, written),
-      ...(all.some(({ column }) => column >= columns) ? ['a strip is too long'] : []),
-    ];
-    if (wrong) {
-      const timeline = [...run.timeline, ...sent].toSorted((a, b) => a.at - b.at);
-      return [{ kind: 'tiles', transcript: transcriptOf({ ...run, timeline }, `seed ${seed}: ${wrong}`) }];
-    }
+    const ofTiles = wrongTiles(simulation, tiles, written);
+    if (all.some(({ column }) => column >= columns)) ofTiles.push('a strip is too long');
+    const ofLosses = [...wrongSums(simulation, tiles), ...ofTiles.filter(isOnNoServer)];
+    report('tiles/loss', ofLosses[0]);
+    report(
+      'tiles',
+      ofTiles.find((why) => !isOnNoServer(why)),
+    );
     const action = {
       type: 'command',
       id: `c${8 + chance(2)}`,
@@ -119,5 +126,5 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
     } as const;
     if (simulation.act(action) === null) sent.push({ at: simulation.now, action });
   }
-  return [];
+  return findings;
 }

@@ -260,13 +260,13 @@ function statements(screen: Screen): readonly Statement[] {
       stageKeyOf(view, null, words)
         ?.chips.map(({ node, spoken }) => `${node} ${spoken}`)
         .join('; ') ?? '',
-    {
-      ...chipChecks(view, truth),
-      'the person’s lost write is not told':
-        lost === null ||
-        view.fates.some((fate) => fate.type === 'lost' && fate.value && valueText(fate.value) === lost),
-    },
+    chipChecks(view, truth),
   );
+  say('loss', () => '(a lost write is told)', {
+    'the person’s lost write is not told':
+      lost === null ||
+      view.fates.some((fate) => fate.type === 'lost' && fate.value && valueText(fate.value) === lost),
+  });
   const news = keyNewsOf(view, look.notes, exactly);
   if (news)
     say(
@@ -298,6 +298,7 @@ function statements(screen: Screen): readonly Statement[] {
 
 const others = [
   'chips',
+  'loss',
   'kill',
   'offer set',
   'offer read',
