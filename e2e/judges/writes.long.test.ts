@@ -52,3 +52,10 @@ test('[W7] a write on a second master is on a running master', () => {
   const { places } = after('replication seed=3 rate=0', 'kill n1', 'node n2 REPLICAOF NO ONE', 'restart n1');
   expect(places).toEqual({ otherMaster: 1 });
 });
+
+test('[W7] a master stays in charge when every node is frozen', () => {
+  expect(
+    after('cluster masters=1 replicas=0 rate=0', 'run for=2s', 'client c1 SET Minji again', 'freeze n1')
+      .places,
+  ).toEqual({ masterOnly: 2 });
+});

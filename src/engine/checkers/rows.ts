@@ -164,7 +164,8 @@ interface Lookup {
 export function lookup(kept: Kept, world: Observed, master?: SeenServer): Lookup {
   const { histories, last, deletions, earlier, pending } = kept;
   const servers = serversOf(world);
-  const owners = ownersIn(world);
+  // If all nodes are stopped, their last tables still say who is in charge.
+  const owners = ownersIn(world, servers.some(({ status }) => status === 'up') ? 'running' : 'all');
   const durable = new Map(servers.map((seen) => [seen.index, durableMark(seen.server)]));
   const masterOf = mastersIn(servers);
   const running = servers.filter(({ status }) => status !== 'dead');
