@@ -8,7 +8,7 @@ import type { Model } from './model';
 export const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 
 /** The lines below a comment that says what they stand for. Nothing without lines. */
-const explained = (comment: string, lines: Names): Names =>
+export const explained = (comment: string, lines: Names): Names =>
   lines.length > 0 ? [`# ${comment}`, ...lines] : [];
 
 /** `later` are dead, but left running here. */

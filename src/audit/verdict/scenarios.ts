@@ -4,8 +4,8 @@ import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import { isMixed, obstaclesOf } from './copying';
-import { damageOf, wait } from './damage';
-import { judge, stops } from './judge';
+import { damageOf, explained, wait } from './damage';
+import { donorsIn, judge, stops } from './judge';
 import type { Ruling } from './judge';
 import { canTakeOver, directiveOf, layoutOf, traitsIn } from './layout';
 import type { Layout } from './layout';
@@ -77,6 +77,22 @@ function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, 
   return left.length > behind.length && !behind.some((replica) => canTakeOver(replica, config));
 }
 
+/** S25. The loss meets a master whose replicas are dead as it is now. While the run waits, a spare replica could move to it. */
+function holdSpares(layout: Layout, lost: Names): Names {
+  const { replicas, serving } = layout;
+  const dead = new Set(layout.dead);
+  const isOrphaned = (master: string) =>
+    serving.has(master) && replicas.get(master)?.every(({ name }) => dead.has(name));
+  if (!lost.some(isOrphaned)) return [];
+  return explained(
+    'In the text, no spare replica has moved to the master that has none. This keeps it so.',
+    donorsIn(layout, dead)
+      .flatMap((master) => replicas.get(master) ?? [])
+      .filter(({ name }) => !dead.has(name))
+      .map(({ name }) => `node ${name} CONFIG SET cluster-allow-replica-migration no`),
+  );
+}
+
 export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = 'crash'): Scenario {
   const { config, rate, lagMs } = model;
   const pending = pendingIn(model);
@@ -90,6 +106,7 @@ export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = '
     ruling.rule === 'noMajority' || (ruling.rule === 'noReplica' && ruling.barred.length === 0);
   const lines = [
     ...damageOf(model, pending),
+    ...holdSpares(layout, lost),
     ...lagging.map(({ name, master }) => `link ${master} ${name} latency=${lagMs}ms`),
     untilLoss(config),
     ...pending.map((name) => `kill ${name}`),
