@@ -151,3 +151,11 @@ test('real programs have a lane of their own, and times after a minute are writt
   );
   expect(text).toContain('1:02.0, programs to n1: SET a 1');
 });
+
+test('the line of a slow server ends, also if the diagram was drawn during its shutdown', () => {
+  const tracer = createTracer();
+  const lines = 'standalone rate=0; cpu n1 command-time=250ms; run until=1s; at 1s node n1 SHUTDOWN';
+  drawn(`${lines}; run until=1100ms`, { tracer });
+  const { lanes } = drawn(`${lines}; run until=2s`, { tracer }).layout;
+  expect(lanes.find(({ lane }) => lane.id === 'n1')?.parts.at(-1)?.state).toBe('dead');
+});

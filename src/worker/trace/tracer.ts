@@ -31,10 +31,12 @@ function fits({ done, simulation }: Replay, { timeline, end }: Triple, goesOn = 
 /** Chaos and the end of a process come without an input, so the processes are looked at after each note. */
 function runUntil({ simulation, lookAtAll }: Replay, until: Instant): void {
   const { state } = simulation;
-  for (let seen = state.notes, isEnding = false; simulation.step(until); seen = state.notes) {
+  const isAnyEnding = (): boolean =>
+    state.processes.some(({ busyUntil, status }) => busyUntil === Infinity && status !== 'dead');
+  for (let seen = state.notes, isEnding = isAnyEnding(); simulation.step(until); seen = state.notes) {
     if (state.notes === seen && !isEnding) continue;
     if (state.chaos !== null || isEnding) lookAtAll();
-    isEnding = state.processes.some(({ busyUntil, status }) => busyUntil === Infinity && status !== 'dead');
+    isEnding = isAnyEnding();
   }
   simulation.runUntil(until);
 }
