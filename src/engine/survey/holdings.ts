@@ -5,12 +5,13 @@ import { holds } from '../checkers/histories';
 import { hasLastCopy } from '../checkers/lastCopy';
 import { isInMemory } from '../checkers/ledger';
 import { underWay } from '../checkers/underWay';
-import { serverAt } from '../checkers/world';
+import { serverAt, serversOf } from '../checkers/world';
 import type { Write } from '../checkers/write';
 import { isCut } from '../kernel/paths';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { hasLocalWrites } from '../server/replication/localWrites';
+import type { ServerState } from '../server/state';
 import { ledgerOf } from './observers';
 import type { NodeView, ServerView, Survey } from './view';
 
@@ -30,6 +31,17 @@ export function awaitedWritesIn(run: RunState): Awaited {
     if (writes.length > 0) awaited.set(index, writes);
   }
   return awaited;
+}
+
+const awaitsRewrite = ({ master, persistence }: ServerState): boolean =>
+  master !== null && persistence.aof.state === 'waitRewrite';
+
+/** After a full copy, a replica's append-only file has the old data until it is rewritten. */
+export function rewritesLastCopy(run: RunState, index: number): boolean {
+  const server = serverAt(run, index)?.server;
+  if (!server || !awaitsRewrite(server)) return false;
+  const others = serversOf(run).flatMap((seen) => (awaitsRewrite(seen.server) ? [] : seen.server));
+  return hasLastCopy(ledgerOf(run), server, others);
 }
 
 /**

@@ -25,6 +25,7 @@ export const noRelations: Relations = {
   hasLastCopy: false,
   outweighsEndpoint: false,
   lacksWritesOf: [],
+  rewritesLastCopy: false,
   awaitsWrites: false,
   priority: 100,
   startsAsReplicaOf: null,

@@ -19,7 +19,7 @@ import { countClients } from '../server/clients/client';
 import { pausedNow } from '../server/clients/pause';
 import type { Request } from '../server/messages';
 import { traitsOf } from '../versions';
-import { awaitedWritesIn, lackedWritesIn } from './holdings';
+import { awaitedWritesIn, lackedWritesIn, rewritesLastCopy } from './holdings';
 import { membershipIn } from './membership';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { noRelations } from './noRelations';
@@ -265,6 +265,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       hasLastCopy: keepsLastCopy(view),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),
+      rewritesLastCopy: rewritesLastCopy(run, view.index),
       awaitsWrites: awaited.has(view.index),
       stranded: stranded(view.index),
       priority: serverOf(process).parameters['replica-priority'],

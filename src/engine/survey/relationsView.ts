@@ -50,6 +50,8 @@ export interface Relations {
   readonly outweighsEndpoint: boolean;
   /** The servers of its shard that have acknowledged writes that it lacks. A replica that keeps up always names its master. */
   readonly lacksWritesOf: readonly string[];
+  /** A replica whose append-only file is about to be rewritten, and has data that will then be gone. */
+  readonly rewritesLastCopy: boolean;
   /** Acknowledged writes that their master no longer has are on their way to it. It drops them if it leaves that master. */
   readonly awaitsWrites: boolean;
   /** Its replica-priority. Sentinels prefer the lowest, and never promote a replica with 0. */

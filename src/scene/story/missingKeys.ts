@@ -31,7 +31,8 @@ function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string |
     const holder = relations.lacksWritesOf.find((other) => !isNewcomer(other, name, known));
     if (holder) return texts.lacks(name, holder);
   }
-  return null;
+  const last = nodes.find(({ process, relations }) => process === 'up' && relations.rewritesLastCopy);
+  return last?.master ? texts.lacks(last.master, last.name) : null;
 }
 
 /** Null if the sentence stands as it is. */

@@ -50,3 +50,22 @@ test.each([
   const offer = allOffers(context).find(({ kind, who }) => kind === 'restart' && who === name);
   expect(offer && offerText(offer, context, en.offers)).toContain('may lose');
 });
+
+test('[W12] keys that only the old append-only file of a replica has are not called readable', () => {
+  const lines = [
+    'sentinel replicas=2 zones=3 sentinels=2 quorum=2 down-after-milliseconds=2000 failover-timeout=5000 keys=100 preload=100 reads=50% read-from=replica enable-debug-command=yes min-replicas-to-write=1 min-replicas-max-lag=2 appendonly=yes seed=270101058',
+    'at 0s node s1 SENTINEL SET mymaster quorum 3',
+    'at 1538.996ms kill n2',
+    'at 1839.421ms unplug n3',
+    'at 2078.331ms unplug n1',
+    'at 2228.473ms restart n1 disk=no',
+    'at 2249.7ms restart n2',
+    'at 2430.325ms restart n3',
+    'at 4494.383ms cut n2 | s2',
+    'at 4494.383ms workload rate=60 distribution=zipf',
+    'run until=7272.986ms',
+  ];
+  const screen = screenAfter(lines.join('; '));
+  expect(initialKeysJudge.statements(screen).flatMap((each) => each.check() ?? [])).toEqual([]);
+  expect(screen.run.simulation.survey().totals.keysLost).toBe(0);
+});
