@@ -45,6 +45,20 @@ export interface Departure {
   readonly unread?: RdbFile;
 }
 
+/** By value: a checkpoint shares the files, but copies the extents that were seen of them. */
+export const isAmong = (
+  extents: readonly Extent[],
+  { replid, offset, unheard, erased, local }: Extent,
+): boolean =>
+  extents.some(
+    (each) =>
+      each.replid === replid &&
+      each.offset === offset &&
+      each.unheard === unheard &&
+      each.erased.length === erased.length &&
+      each.local.length === local.length,
+  );
+
 /** Every copy that a server has. */
 export function extentsOf(server: ServerState): readonly Extent[] {
   const memory = memoryOf(server);
@@ -175,7 +189,9 @@ function departure(histories: Histories, { index, before, server }: Change): Dep
   const had = [...memory, ...files].filter(isGone);
   if (had.length === 0) return null;
   const { rdb } = before.disk;
-  const unread = rdb && had.includes(rdb.aside) && !readsFormat(server, rdb.format) && { unread: rdb };
+  const unread = rdb &&
+    isAmong(files.filter(isGone), rdb.aside) &&
+    !readsFormat(server, rdb.format) && { unread: rdb };
   return {
     index,
     way: wayOf(before, server),

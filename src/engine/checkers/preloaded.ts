@@ -6,7 +6,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { countKeys, markOf } from '../server/persistence/rdbFile';
 import type { Extent, Mark } from '../server/persistence/shapes';
 import type { Gone } from './causes';
-import { extentsOf, memoryOf, storesOf } from './copies';
+import { extentsOf, isAmong, memoryOf, storesOf } from './copies';
 import { wasEvicted } from './evicted';
 import type { Evicted } from './evicted';
 import { hasHad, holds, reaches, wasGoneFromSlot } from './histories';
@@ -174,7 +174,7 @@ function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: G
   const { world, memories, isWritten } = looking;
   const { disk, index, had, way } = gone;
   if (disk !== null)
-    return untouchedIn([disk.rdb, disk.aof].find((file) => file && had.includes(file.aside))?.dataset);
+    return untouchedIn([disk.rdb, disk.aof].find((file) => file && isAmong(had, file.aside))?.dataset);
   const server = serverAt(world, index)?.server;
   if (!server || way === 'deleted') return [];
   if (way !== 'slots') return untouchedIn(memories[index]);

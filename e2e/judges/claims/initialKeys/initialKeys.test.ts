@@ -1,7 +1,9 @@
 // Lost initial keys, in the runs that lose them.
 import { expect, test } from 'vitest';
+import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { offerText } from '../../../../src/scene/offers/offerText';
+import { fork } from '../../screens';
 import { screenAfter } from '../labels/screenAfter';
 import { allOffers, contextOf } from '../offers/press';
 import { initialKeysJudge } from '.';
@@ -68,4 +70,13 @@ test('[W12] keys that only the old append-only file of a replica has are not cal
   const screen = screenAfter(lines.join('; '));
   expect(initialKeysJudge.statements(screen).flatMap((each) => each.check() ?? [])).toEqual([]);
   expect(screen.run.simulation.survey().totals.keysLost).toBe(0);
+});
+
+test('[W12] keys that only a file has are counted when it goes, also after a checkpoint', () => {
+  const { simulation } = fork(
+    screenAfter(`standalone appendonly=yes ${data}; run for=1s; kill n1; run for=1s`),
+  );
+  simulation.act({ type: 'restart', id: 'n1', disk: false });
+  simulation.runUntil(3_000_000 as Instant);
+  expect(simulation.survey().totals.keysLost).toBe(300);
 });
