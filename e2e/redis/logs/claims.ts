@@ -133,6 +133,9 @@ export const claims: Readonly<Record<string, Claim>> = {
   'The logs show (\\d+) failovers': (it, count) => Number(count) <= it.failovers.length,
   'The first was logged at T, and the last at T': (it, first, last) =>
     it.failovers.some(({ from }) => it.timeOf(first) < from + FAILOVER_MS && from < it.timeOf(last)),
+  'This failover was logged at T': (it, time) =>
+    it.failovers.some(({ from }) => from <= it.timeOf(time)) &&
+    it.lines.some(({ at }) => at === it.timeOf(time)),
   'N took over from N': (it, name, old) => it.failovers.some((one) => one.name === name && one.old === old),
   'N became master': isPromoted,
   'N became master: promoted by a sentinel': (it, ...words) => !it.isCluster && isPromoted(it, ...words),
@@ -154,6 +157,13 @@ export const claims: Readonly<Record<string, Claim>> = {
   'N (?:began to replicate|began a full copy from|finished a full copy from) N': isPair,
   'N caught up with N by a partial resync': isPair,
   'N synced with N again': isPair,
+  'N became a replica of N': (it, name, master, ...rest) =>
+    isPair(it, name, master, ...rest) && it.failovers.some((one) => one.name === master),
+  'No line after T shows that N synced again': (it, time, name) =>
+    !it.logs
+      .get(name)
+      ?.some(({ at, text }) => at > it.timeOf(time) && /with success|Successful partial/.test(text)) &&
+    it.wasBroken(name, it.timeOf(time)),
   'N has no link to N at the end': (it, name) => it.wasBroken(name, it.end),
   'N (?:lost the link to|lost the connection to) N': (it, name) => it.wasBroken(name, it.beganAt),
   'N could not reach N(?:: [A-Z][a-z ]+)?': (it, name, master) =>

@@ -30,7 +30,7 @@ function meaningsOf({ processes }: Case, word: string): string[] {
 /** A sentence with lists must be true of each name in them. */
 function isTrue(it: Case, sentence: string): boolean {
   return rows.some(({ pattern, claim }) => {
-    const match = pattern.exec(sentence.replace(/ \([\d,]+ times\)/, ''));
+    const match = pattern.exec(sentence.replace(/ \((?:up to )?[\d,]+ times(?: each)?\)/, ''));
     if (!match) return false;
     const [, first = '', second = '', third = '', fourth = ''] = match;
     const holds = (list: string, of: (name: string) => boolean): boolean =>

@@ -4,6 +4,7 @@ import { addressOf, hostOf, isAddress, portOf } from './run';
 import type { Ref, Run } from './run';
 
 const MOST_HANDSHAKES = 100;
+const AT_ONCE_MS = 1000;
 
 export function noteClues(run: Run, event: LogEvent, at: number): void {
   noteNames(run, event);
@@ -134,6 +135,8 @@ function noteElection(run: Run, event: LogEvent, at: number): void {
       run.won.add(run.epoch);
       run.isManual = false;
       break;
+    case 'clusterOk':
+      return findReplacedMaster(run, at);
     case 'voteGranted':
       run.votes.set(event.epoch, event.node);
       run.involved.add(event.node);
@@ -144,10 +147,28 @@ function noteElection(run: Run, event: LogEvent, at: number): void {
     case '+try-failover':
       if (run.id) mark(run, `vote ${run.id} ${run.epoch}`, at, true);
       break;
+    case 'leaderVoteReceived':
+      run.votes.set(event.epoch, event.leader);
+      break;
     case '+vote-for-leader':
+      findOwnId(run, event);
       return mark(run, `vote ${event.leader} ${event.epoch}`, at, false);
     default:
   }
+}
+
+/** A sentinel that starts an election votes for itself, unless it knows of a vote in that epoch. */
+function findOwnId(run: Run, { leader, epoch }: LogEvent<'+vote-for-leader'>): void {
+  if (run.latest?.type === '+try-failover' && epoch === run.epoch && !run.votes.has(epoch)) run.id ??= leader;
+}
+
+/** If a promotion ends the outage, the only failed node is the master that it replaced. */
+function findReplacedMaster(run: Run, at: number): void {
+  const [failed] = run.failed;
+  if (run.failed.size !== 1 || failed === undefined) return;
+  const last = run.facts.findLast(({ kind }) => kind !== 'namesMaster');
+  if (last?.kind !== 'promoted' || at - last.at > AT_ONCE_MS) return;
+  if (run.facts.some(({ kind }) => kind === 'clusterDown')) pair(run, failed, addressOf(last.old ?? ''));
 }
 
 /** Unless it was asked to, a replica starts an election only when its own master has failed. */

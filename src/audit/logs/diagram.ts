@@ -40,10 +40,14 @@ export function diagramOf(story: Story, most: number): Diagram {
     const own = lanes.findIndex((lane) => lane.name === name);
     return own < 0 ? lanes.length - 1 : own;
   };
-  const roles = firstRoles(story);
+  const roles = new Map<string, LaneState>(story.firstMasters.map((name) => [name, 'master']));
+  const unlogged = new Set(story.processes.flatMap(({ name, hasLog }) => (hasLog ? [] : name)));
   const dead = new Set<string>();
   const rows = story.events.flatMap((event, index): Row[] => {
     follow(event, roles, dead);
+    // Without its log, nothing else may show that it was promoted.
+    if (event.kind === 'follows' && event.about !== null && unlogged.has(event.about))
+      roles.set(event.about, 'master');
     if (index < omitted) return [];
     const states = lanes.map(({ name }): LaneState => (dead.has(name) ? 'dead' : (roles.get(name) ?? 'up')));
     const [by, about] = [
@@ -78,17 +82,6 @@ function lanesOf({ processes, outcomes }: Story, events: readonly StoryEvent[]):
   return [...shown.filter((one) => busiest.has(one)), OTHERS];
 }
 
-/** From the last roles, backwards through the changes. */
-function firstRoles({ processes, events, outcomes }: Story): Map<string, LaneState> {
-  const roles = new Map(processes.map(({ name, role }): [string, LaneState] => [name, stateOf(role)]));
-  for (const { kind, other } of outcomes)
-    if (kind === 'tookOver' && other !== null) roles.set(other, 'master');
-  for (const event of events) for (const name of promotedIn(event)) roles.set(name, 'up');
-  return roles;
-}
-
-const stateOf = (role: Process['role']): LaneState => (role === 'master' ? role : 'up');
-
 const promotedIn = ({ kind, by, about }: StoryEvent): readonly string[] =>
   kind === 'promoted' ? by : kind === 'namesMaster' && about !== null ? [about] : [];
 
@@ -98,7 +91,7 @@ function follow(event: StoryEvent, roles: Map<string, LaneState>, dead: Set<stri
   if (cause === 'port' || cause === 'inUse') return;
   for (const name of promotedIn(event)) roles.set(name, 'master');
   for (const name of by) {
-    if (kind === 'follows') roles.set(name, 'up');
+    if (kind === 'follows' || kind === 'copyDone' || kind === 'caughtUp') roles.set(name, 'up');
     if (kind === 'stopped' || kind === 'crashed' || kind === 'startFailed') dead.add(name);
     else dead.delete(name);
   }

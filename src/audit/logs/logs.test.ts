@@ -150,9 +150,7 @@ test('a signal gets the time of the next line', () => {
     '1:signal-handler (1772557805) Received SIGTERM scheduling shutdown...\n' +
     line('10:05.000', 'User requested shutdown...') +
     line('10:05.001', 'Redis is now ready to exit, bye bye...');
-  expect(saidOf(pasted(text))).toBe(
-    'pid 1 was shut down. pid 1 got a signal to stop: SIGTERM. pid 1 shut down.',
-  );
+  expect(saidOf(pasted(text))).toBe('pid 1 was shut down. pid 1 got a signal to stop: SIGTERM.');
 });
 
 test('unknown lines are counted, and the INFO of a crash report is not the present state', () => {

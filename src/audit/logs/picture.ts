@@ -154,8 +154,8 @@ export function withoutNames(story: Story): Story {
     story.processes.map(({ name, role }) => [name, (role === 'sentinel' ? sentinel : server)(name)]),
   );
   const alias = (name: string): string => aliases.get(name) ?? '';
-  const told = ({ kind, by, about, cause, count }: Told): Told => {
-    return { kind, by: by.map(alias), about: about && alias(about), cause, detail: '', count };
+  const told = ({ kind, by, about, cause, count, isUneven }: Told): Told => {
+    return { kind, by: by.map(alias), about: about && alias(about), cause, detail: '', count, isUneven };
   };
   const outcome = (one: Outcome): Outcome => ({
     ...one,
@@ -173,6 +173,7 @@ export function withoutNames(story: Story): Story {
     events: story.events.map((event) => ({ ...event, ...told(event), lines: [] })),
     outcomes: [outcome(first), ...others.map(outcome)],
     skew: skew && { ...skew, ahead: alias(skew.ahead), behind: alias(skew.behind) },
+    firstMasters: story.firstMasters.map(alias),
     unplaced: story.unplaced.map(alias),
     missing: story.missing.map(alias),
     unknown: [],

@@ -46,7 +46,12 @@ export function identify(given: readonly Run[]): { all: readonly Someone[]; byRe
   followPairs();
 
   const all = [...writers];
-  const named = runs.flatMap(({ facts }) => facts.flatMap(({ about, actor, old }) => [about, actor, old]));
+  // The bare id of a sentinel tells nobody who that is, and is often one of the writers.
+  const named = runs.flatMap(({ facts, role }) =>
+    facts
+      .flatMap(({ about, actor, old }) => [about, actor, old])
+      .filter((ref) => role !== 'sentinel' || isAddress(ref ?? '')),
+  );
   const idOf = new Map(pairs.map(([id, address]) => [address, id]));
   const addressById = new Map(pairs);
   for (const ref of [...mentions.map(([one]) => one), ...named]) {

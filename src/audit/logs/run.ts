@@ -34,6 +34,8 @@ export const NO_TIME = 0;
 
 export interface Fact extends Draft {
   readonly at: number;
+  /** The type of its first line. */
+  readonly type: string;
   until: number;
   count: number;
   /** The place of its last line, which orders facts of the same millisecond. */
@@ -88,7 +90,7 @@ export function createRun(input: object, label: string, pid: number, at: number)
     /** When it asked its master to sync, and when a replica asked it. */
     asked: [] as { readonly at: number; readonly other: Ref }[],
     wasAsked: [] as { readonly at: number; readonly other: Ref }[],
-    /** The elections that it won, and its vote in each. */
+    /** The elections that it won, and a vote that it knows of in each. */
     won: new Set<number>(),
     votes: new Map<number, Ref>(),
 
@@ -142,11 +144,12 @@ export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quot
   let fact = isEcho ? latest.fact : twin && isRepeat(run, twin, at) ? twin : null;
   if (!fact) {
     if (kind === 'promoted' || kind === 'follows' || kind === 'namesMaster') twins.clear();
-    fact = { ...draft, at, until: at, count: 0, order: 0, lines: [], known: 0 };
+    fact = { ...draft, type, at, until: at, count: 0, order: 0, lines: [], known: 0 };
     facts.push(fact);
     twins.set(key, fact);
   }
-  if (!isEcho) fact.count++;
+  // Trouble ends once, even if lines of several types tell of that.
+  if (!isEcho && (type === fact.type || toneOf(kind) !== 'agreed')) fact.count++;
   fact.until = at;
   fact.order = lines.at(-1)?.order ?? 0;
   fact.known = facts.length;
@@ -158,5 +161,6 @@ function isRepeat({ facts }: Run, twin: Fact, at: number): boolean {
   if (twin.known === facts.length) return true;
   const gap = at - twin.until;
   if (toneOf(twin.kind) === 'agreed' || gap >= REPEAT_MS) return false;
-  return gap < FLAP_MS || facts.slice(twin.known).every(({ kind }) => toneOf(kind) !== 'agreed');
+  const isFlap = gap < FLAP_MS && twin.kind !== 'copyBegins';
+  return isFlap || facts.slice(twin.known).every(({ kind }) => toneOf(kind) !== 'agreed');
 }

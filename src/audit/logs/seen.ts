@@ -73,11 +73,16 @@ export const keyOf = ({ kind, about, cause, detail }: Seen): string =>
 /** Facts with the same key, as one sentence. Several logs tell of the same thing, but each attempt at a failover is one more. */
 export function toldOf(facts: readonly Seen[]): Told {
   const { kind, about, cause, detail } = facts[0] as Seen;
-  const groups = grouped(facts, ({ writer, by }) => (kind === 'givesUp' ? '' : `${writer}\n${by}`));
-  const counts = [...groups.values()].map((own) => own.reduce((sum, { count }) => sum + count, 0));
+  const sumOf = (some: readonly Seen[]): number => some.reduce((sum, { count }) => sum + count, 0);
+  const countOf = (own: readonly Seen[]): number =>
+    largest([...grouped(own, ({ writer }) => writer).values()].map(sumOf));
+  const counts =
+    kind === 'givesUp' ? [sumOf(facts)] : [...grouped(facts, ({ by }) => by).values()].map(countOf);
   const by = [...new Set(facts.map((fact) => fact.by))];
-  return { kind, by, about, cause, detail, count: counts.reduce((a, b) => Math.max(a, b)) };
+  return { kind, by, about, cause, detail, count: largest(counts), isUneven: new Set(counts).size > 1 };
 }
+
+const largest = (all: readonly number[]): number => all.reduce((a, b) => Math.max(a, b));
 
 const MOST_SENTENCES = 6;
 

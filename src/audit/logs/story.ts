@@ -5,6 +5,7 @@ import { namesOf } from './names';
 import { outcomesOf } from './outcomes';
 import { identify } from './processes';
 import type { Someone } from './processes';
+import { firstMastersOf } from './roles';
 import { isAddress, isFailedStart, MOST_QUOTED, NO_TIME, WRITER } from './run';
 import type { Ref, Run } from './run';
 import { MOST_UNKNOWN } from './scan';
@@ -47,7 +48,7 @@ export function storyOf(logs: readonly Scanned[]): Story {
     span,
     mayHaveLog: (name) => doubles.named.has(name),
   });
-  const events = eventsOf(facts, deployment);
+  const events = eventsOf(facts, deployment, doubles);
   const lineCount = logs.reduce((sum, log) => sum + log.lineCount, 0);
   const [first, ...others] = outcomesOf(questions, lineCount, events.length);
   const isDated = Math.floor(span.from / DAY_MS) !== Math.floor(span.to / DAY_MS);
@@ -55,6 +56,7 @@ export function storyOf(logs: readonly Scanned[]): Story {
   return {
     deployment,
     processes: processes.toSorted(inOrder),
+    firstMasters: firstMastersOf(processes, facts),
     events,
     outcomes: [dated(first), ...others.map(dated)],
     isOpen: isOpen(first),
@@ -131,8 +133,9 @@ function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string 
     const facts = isBlocked(run) ? run.facts.filter(({ kind }) => kind !== 'started') : run.facts;
     return facts.flatMap((fact): Seen[] => {
       const { at, until, order, count, lines, cause = null, detail = '' } = fact;
-      const by = named(fact.actor) ?? writer;
-      const other = named(fact.about) ?? (fact.actor ? writer : null);
+      const by = fact.actor ? named(fact.actor) : writer;
+      if (by === null) return [];
+      const other = fact.actor && !fact.about ? writer : named(fact.about);
       if (other === by && (fact.kind === 'votes' || fact.kind === 'namesMaster')) return [];
       const kind = fact.kind === 'started' && isSudden ? 'restarted' : fact.kind;
       const [about, old] = [other === by ? null : other, named(fact.old)];
@@ -141,7 +144,16 @@ function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string 
   });
 }
 
-function eventsOf(facts: readonly Seen[], deployment: Story['deployment']): StoryEvent[] {
+type Doubles = ReturnType<typeof doublesIn>;
+
+/** What one log says of others is left out if they may be the ones who say it themselves. */
+function withoutDoubles(group: readonly Seen[], { writers, named }: Doubles): readonly Seen[] {
+  const countIn = (names: ReadonlySet<string>): number =>
+    new Set(group.map(({ by }) => by).filter((by) => names.has(by))).size;
+  return countIn(named) > countIn(writers) ? group : group.filter(({ by }) => !named.has(by));
+}
+
+function eventsOf(facts: readonly Seen[], deployment: Story['deployment'], doubles: Doubles): StoryEvent[] {
   const groups: [Seen, ...Seen[]][] = [];
   const open = new Map<string, [Seen, ...Seen[]]>();
   for (const fact of facts) {
@@ -156,7 +168,7 @@ function eventsOf(facts: readonly Seen[], deployment: Story['deployment']): Stor
     }
   }
   return groups.map((group) => ({
-    ...toldOf(group),
+    ...toldOf(withoutDoubles(group, doubles)),
     at: group[0].at,
     until: group.reduce((last, { until }) => Math.max(last, until), group[0].at),
     lines: group.flatMap(({ lines }) => lines).slice(0, 3 * MOST_QUOTED),

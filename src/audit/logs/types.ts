@@ -34,6 +34,8 @@ export interface Told {
   /** An error of the system, the code of a reply, a signal or a host name. */
   readonly detail: string;
   readonly count: number;
+  /** The processes have different counts, and `count` is the largest. */
+  readonly isUneven: boolean;
 }
 
 export interface StoryEvent extends Told {
@@ -53,6 +55,8 @@ export interface Finding {
     | 'noLog'
     | 'noSuccessor'
     | 'notBack'
+    | 'notSynced'
+    | 'loggedAt'
     | 'noAllClear'
     | 'stillWrites'
     | 'outage'
@@ -107,6 +111,8 @@ export interface Skew {
 export interface Story {
   readonly deployment: 'cluster' | 'sentinel' | 'replication';
   readonly processes: readonly Process[];
+  /** The masters before the first event. */
+  readonly firstMasters: readonly string[];
   readonly events: readonly StoryEvent[];
   /** The gravest first. It is the headline. */
   readonly outcomes: readonly [Outcome, ...Outcome[]];

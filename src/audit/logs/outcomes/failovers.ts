@@ -1,4 +1,4 @@
-// How many failovers the logs show, and the steps of each one that still holds.
+// How many failovers the logs show, and the steps of each one that still holds and of the last one after a failure.
 import { grouped, isLater, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Finding, Outcome } from '../types';
@@ -15,12 +15,25 @@ import {
 } from './ending';
 import type { Ending, Failover } from './ending';
 
-export const ofFailovers = (ending: Ending): Outcome[] => [
-  ...ofCount(ending),
-  ...[...ending.promotions.values()]
-    .toSorted((a, b) => b.first.at - a.first.at)
-    .map((one) => ofFailover(ending, one)),
-];
+/** Keeps the search linear in a log with very many failovers. */
+const MOST_SEARCHED = 50;
+
+export function ofFailovers(ending: Ending): Outcome[] {
+  const count = ofCount(ending);
+  const holding = [...ending.promotions.values()].toSorted((a, b) => b.first.at - a.first.at);
+  const failure = ending.failovers
+    .slice(-MOST_SEARCHED)
+    .findLast((one) => isAfterFailure(ofFailover(ending, one)));
+  const undone = failure && !holding.includes(failure) ? [failure] : [];
+  // It comes before the failover that undid it, but is never the headline.
+  const told =
+    count.length > 0 ? [...undone, ...holding] : [...holding, ...(holding.length > 0 ? undone : [])];
+  return [...count, ...told.map((one) => ofFailover(ending, one))];
+}
+
+const isAfterFailure = ({ evidence, findings }: Outcome): boolean =>
+  evidence.some(({ kind }) => kind === 'declares' || kind === 'suspects' || ENDS.includes(kind)) ||
+  (findings.some(({ kind }) => kind === 'failover') && !evidence.some(({ kind }) => kind === 'ordered'));
 
 /** Two logs may call one new master by two names. So this counts what a single log saw, or the servers' own promotions. */
 function ofCount({ facts, all }: Ending): Outcome[] {
@@ -64,6 +77,7 @@ function ofFailover(ending: Ending, { name, old, first }: Failover): Outcome {
     lost.until < first.at &&
     isLater(lost, latest(before(did(name, 'copyDone', 'caughtUp', ...STARTS))));
   const findings: Finding[] = isTimed ? [{ kind: 'failover', from: lost.until, to: first.at }] : [];
+  if (!isTimed && failovers.length > 1) findings.push({ kind: 'loggedAt', from: first.at });
   if (old === null) return outcome('tookOver', [name], [...orders, first], { findings });
   const marks = strongest(
     since(before(marksOf(ending, old)), latest(got(old, 'answers').filter(({ until }) => until <= first.at))),
@@ -71,7 +85,14 @@ function ofFailover(ending: Ending, { name, old, first }: Failover): Outcome {
   const ends = since(before(did(old, ...ENDS)), latest(before(did(old, ...STARTS))));
   const rejoin = did(old, 'follows').find(({ about, at }) => about === name && at >= first.at);
   if (marks.length > 0) findings.push(...silenceOf(ending, old));
-  if (isGone(old) && !ending.mayHaveLog(old)) findings.push({ kind: 'notBack', name: old });
-  const facts = [...withSignal(ending, old, ends), ...marks, ...orders, { ...first, count: 1 }, rejoin];
+  const wasBack = failovers.some((one) => one.name === old && one.first.at > first.at);
+  if (isGone(old) && !wasBack && !ending.mayHaveLog(old)) findings.push({ kind: 'notBack', name: old });
+  const facts = [
+    ...withSignal(ending, old, ends),
+    ...marks,
+    ...orders,
+    { ...first, count: 1 },
+    rejoin === first ? undefined : rejoin,
+  ];
   return outcome('tookOver', [name], facts, { other: old, findings });
 }

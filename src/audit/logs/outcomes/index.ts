@@ -24,7 +24,7 @@ export function outcomesOf(
   const ending = endingOf(questions);
   const emptied = ofKeys(ending);
   const isEmptied = ({ kind, names, other }: Outcome): boolean =>
-    kind === 'resynced' &&
+    (kind === 'resynced' || kind === 'newMaster') &&
     emptied.some((one) => one.names.some((name) => name === other || names.includes(name)));
   const found = [
     ...emptied,

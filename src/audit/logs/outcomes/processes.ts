@@ -23,7 +23,15 @@ export function ofAbsent(ending: Ending): Outcome[] {
         kind === 'marked'
           ? names.map((name): Finding => ({ kind: 'stillWrites', name, from: life(name).wroteAt }))
           : [];
-      return [outcome(kind, names, facts, { findings })];
+      // The title tells of a shutdown.
+      return [
+        outcome(
+          kind,
+          names,
+          facts.filter((fact) => fact.kind !== 'stopped'),
+          { findings },
+        ),
+      ];
     },
   );
 }

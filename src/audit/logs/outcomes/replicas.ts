@@ -12,7 +12,7 @@ export function ofReplica(ending: Ending, { name, role, hasLog }: Process): Outc
   const drops = got(name, 'dropsReplica');
   const own = did(name, 'linkLost', 'unreachable', 'refused', 'copyBroke');
   const last = latest(since(own, fresh)) ?? latest(since(drops, fresh).filter(({ by }) => !replaced.has(by)));
-  if (!last) return ofResync(ending, name, latest(own), drops);
+  if (!last) return [...ofLoss(ending, name, fresh), ...ofResync(ending, name, latest(own), drops)];
   const isDropped = last.kind === 'dropsReplica';
   const master = isDropped ? last.by : last.about;
   const isCopy = last.kind === 'copyBroke';
@@ -34,6 +34,19 @@ export function ofReplica(ending: Ending, { name, role, hasLog }: Process): Outc
   return [outcome(isCopy && copy ? 'cannotCopy' : 'unlinked', [name], facts, { other: master, findings })];
 }
 
+/** Only its master tells of it. The replica may have been given another master, so this is no lasting trouble. */
+function ofLoss(
+  { did, got, life, replaced, isGone }: Ending,
+  name: string,
+  fresh: Seen | undefined,
+): Outcome[] {
+  const loss = latest(since(got(name, 'replicaLost'), fresh));
+  if (!loss || life(name).wroteAt > loss.until || replaced.has(loss.by) || isGone(loss.by)) return [];
+  if (since(did(loss.by, 'follows'), loss).length > 0) return [];
+  const findings = [{ kind: 'notSynced', name, from: loss.until } as const];
+  return [outcome('replicaLost', [name], [], { other: loss.by, findings })];
+}
+
 function ofResync(
   { did, got, promotions }: Ending,
   name: string,
@@ -42,8 +55,17 @@ function ofResync(
 ): Outcome[] {
   const trouble = own ?? latest(drops) ?? latest(got(name, 'replicaLost'));
   const synced = latest(since(did(name, 'copyDone', 'caughtUp'), trouble));
-  if (!trouble || !synced || promotions.has(synced.about ?? '')) return [];
+  if (!synced || promotions.has(synced.about ?? '')) return [];
   if (since(got(name, 'replicaLost'), synced).length > 0) return [];
+  const move = latest(since(did(name, 'follows'), trouble));
+  const served = [...got(name, 'copyDone', 'caughtUp'), ...did(name, 'replicaLost')];
+  // Who was the master before: another server, or this one.
+  const old = own ? own.about : (trouble?.by ?? (served.some((one) => isLater(move, one)) ? name : null));
+  if (old === null ? trouble && move : old !== (synced.about ?? old))
+    return isLater(move, synced)
+      ? []
+      : [outcome('newMaster', [name], [trouble, synced], { other: synced.about })];
+  if (!trouble) return [];
   const drop = latest(drops.filter(({ until }) => Math.abs(until - trouble.until) < NEAR_MS));
   return [outcome('resynced', [name], [drop, trouble, synced], { other: synced.about })];
 }

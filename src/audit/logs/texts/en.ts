@@ -80,8 +80,8 @@ export const english: LogTexts = {
     sentinel: 'promoted by a sentinel',
     command: 'by a command',
   },
-  sentence: (event, [first, second], times) =>
-    `${event}${times > 1 ? ` (${number(times)} times)` : ''}${first ? `: ${first}` : ''}${second ? ` (${second})` : ''}.`,
+  sentence: (event, [first, second], times, isUneven) =>
+    `${event}${times > 1 ? ` (${isUneven ? `up to ${number(times)} times each` : `${number(times)} times`})` : ''}${first ? `: ${first}` : ''}${second ? ` (${second})` : ''}.`,
   titles: {
     backEmpty: (all) => `The master ${names(all)} came back with no keys`,
     emptied: emptyCopy,
@@ -110,6 +110,8 @@ export const english: LogTexts = {
     clusterBack: () => 'The cluster was down, and came up again',
     tiltOver: (all) => `${names(all)} was in TILT mode for a while`,
     answersAgain: (all) => `${they(all, 'was', 'were')} reported as silent, then as back`,
+    replicaLost: (all, other = 'The master') => `${other} lost the connection to ${names(all)}`,
+    newMaster: (all, other = 'another master') => `${names(all)} became a replica of ${other}`,
     resynced: (all, other = MASTER) => `${names(all)} synced with ${other} again`,
     shutDown: (all) => `${they(all, 'was', 'were')} shut down`,
     unclear: () => 'The logs do not say how it ended',
@@ -121,6 +123,8 @@ export const english: LogTexts = {
     noLog: ({ name }) => `No log of ${name} was found, so its side is unknown.`,
     noSuccessor: () => 'No log names a successor.',
     notBack: ({ name }) => `No log shows that ${name} came back.`,
+    notSynced: ({ name, from }) => `No line after ${from} shows that ${name} synced again.`,
+    loggedAt: ({ from }) => `This failover was logged at ${from}.`,
     noAllClear: () => 'A process that is killed or frozen writes nothing, so this is no all-clear.',
     stillWrites: ({ name, from }) => `${name} still wrote to its log at ${from}.`,
     outage: ({ name, from, to, ms }) =>

@@ -16,9 +16,17 @@ export const dayOf = (at: number): string => (at === NO_TIME ? '' : new Date(at)
 export const timeOf = (at: number): string =>
   at === NO_TIME ? '' : new Date(at).toISOString().slice(-13, -1);
 
-export function sentenceOf({ kind, by, about, cause, detail, count }: Told, texts: LogTexts): string {
+export function sentenceOf(
+  { kind, by, about, cause, detail, count, isUneven }: Told,
+  texts: LogTexts,
+): string {
   const reasons = [cause === null ? '' : texts.causes[cause], detail].filter((text) => text !== '');
-  return texts.sentence(texts.events[kind](texts.names(inOrder(by)), about ?? undefined), reasons, count);
+  return texts.sentence(
+    texts.events[kind](texts.names(inOrder(by)), about ?? undefined),
+    reasons,
+    count,
+    isUneven,
+  );
 }
 
 export function titleOf(outcome: Outcome, texts: LogTexts): string {

@@ -83,8 +83,8 @@ export const korean: LogTexts = {
     sentinel: '센티널의 페일오버',
     command: '명령으로 승격',
   },
-  sentence(event, reasons, count) {
-    const more = [...reasons, ...(count > 1 ? [`${number(count)}회`] : [])];
+  sentence(event, reasons, count, isUneven) {
+    const more = [...reasons, ...(count > 1 ? [`${isUneven ? '각각 최대 ' : ''}${number(count)}회`] : [])];
     return more.length > 0 ? `${event}(${more.join(', ')}).` : `${event}.`;
   },
   titles: {
@@ -115,6 +115,8 @@ export const korean: LogTexts = {
     clusterBack: () => '클러스터가 중단됐다가 복구됐습니다',
     tiltOver: (all) => `${who(names(all))} 한동안 TILT 모드였습니다`,
     answersAgain: (all) => `${names(all)}에 대한 장애 의심이 해제됐습니다`,
+    replicaLost: (all, other = MASTER) => `${other}에서 레플리카 ${along(names(all))}의 연결이 끊겼습니다`,
+    newMaster: (all, other = '다른 마스터') => `${who(names(all))} ${other}의 레플리카가 됐습니다`,
     resynced: (all, other = MASTER) => `${who(names(all))} ${along(other)} 다시 동기화됐습니다`,
     shutDown: (all) => `${who(names(all))} 정상 종료됐습니다`,
     unclear: () => '로그만으로는 결과를 알 수 없습니다',
@@ -126,6 +128,8 @@ export const korean: LogTexts = {
     noLog: ({ name }) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
     noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
     notBack: ({ name }) => `${who(name)} 복귀했다는 기록은 없습니다.`,
+    notSynced: ({ name, from }) => `${from} 이후 ${who(name)} 다시 동기화됐다는 기록은 없습니다.`,
+    loggedAt: ({ from }) => `이 페일오버는 ${from}에 기록됐습니다.`,
     noAllClear: () =>
       '강제 종료되거나 정지된 프로세스는 로그를 남기지 않으므로, 문제가 없다는 뜻은 아닙니다.',
     stillWrites: ({ name, from }) => `${who(name)} ${from}에도 로그를 남겼습니다.`,

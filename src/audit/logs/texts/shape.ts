@@ -20,7 +20,7 @@ export interface LogTexts {
   readonly events: Readonly<Record<Kind, (by: string, about?: string) => string>>;
   readonly causes: Readonly<Record<Cause, string>>;
   /** Puts an event together with its cause, its detail and its count. */
-  readonly sentence: (event: string, reasons: readonly string[], count: number) => string;
+  readonly sentence: (event: string, reasons: readonly string[], count: number, isUneven: boolean) => string;
   readonly titles: Readonly<
     Record<OutcomeKind, (names: Names, other: string | undefined, outcome: Outcome) => string>
   >;

@@ -138,7 +138,7 @@ function Told({ story, texts }: Props) {
       <h3 className="logs-headline">{titleOf(first, texts)}</h3>
       <p>{textOf(first, texts)}</p>
       {others.slice(0, MOST_OUTCOMES).map((one) => (
-        <p key={titleOf(one, texts)}>
+        <p key={titleOf(one, texts) + textOf(one, texts)}>
           <strong>{titleOf(one, texts)}.</strong> {textOf(one, texts)}
         </p>
       ))}

@@ -1,0 +1,36 @@
+// Who was a master when the logs begin. Boundary: the first line that implies a role decides; diagram.ts follows the changes.
+import type { Kind } from './kinds';
+import type { Seen } from './seen';
+import type { Process } from './types';
+
+/** What only a replica does, with its master. */
+const OF_REPLICA: readonly Kind[] = [
+  'linkLost',
+  'unreachable',
+  'refused',
+  'copyBegins',
+  'copyBroke',
+  'copyDone',
+  'caughtUp',
+];
+
+export function firstMastersOf(processes: readonly Process[], facts: readonly Seen[]): string[] {
+  const wasMaster = new Map<string | null, boolean>();
+  const note = (name: string | null, isMaster: boolean) =>
+    wasMaster.set(name, wasMaster.get(name) ?? isMaster);
+  const logged = processes.filter(({ hasLog }) => hasLog);
+  const writers = new Set<string | null>(logged.map(({ name }) => name));
+  const changed = new Set(facts.flatMap(({ kind, by, old }) => (kind === 'follows' ? by : (old ?? []))));
+  // A replica can have replicas of its own.
+  for (const { name, role } of logged) if (role === 'replica' && !changed.has(name)) note(name, false);
+  for (const { kind, by, about, old } of facts) {
+    note(old, true);
+    if (kind === 'promoted' || OF_REPLICA.includes(kind)) note(by, false);
+    if (OF_REPLICA.includes(kind)) note(about, true);
+    if (kind === 'replicaLost' || kind === 'dropsReplica') note(by, true);
+    if (kind === 'namesMaster' || (kind === 'follows' && !writers.has(about))) note(about, false);
+  }
+  return processes
+    .filter(({ name, role }) => wasMaster.get(name) ?? role === 'master')
+    .map(({ name }) => name);
+}
