@@ -53,11 +53,6 @@ export async function figure(args: Arguments): Promise<number> {
     );
   const moves = flags.has('animate');
   const view = choice(values, 'view', viewNames) ?? (isMermaid ? 'sequence' : 'ring');
-  if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
-  if (values.has('from') && !moves && view !== 'sequence')
-    throw new UsageError('--from needs --animate or --view sequence');
-  if (moves && view === 'sequence')
-    throw new UsageError('--animate draws the ring or Flow; a sequence diagram is still');
   const theme = choice(values, 'theme', figureThemes);
   const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
   const site = siteIn(values.get('site'));
@@ -66,6 +61,11 @@ export async function figure(args: Arguments): Promise<number> {
   mustBeWritable(out);
   const input = await inputOf(args);
   if ('outcomes' in input) return figureOfLogs(input, out, args);
+  if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
+  if (values.has('from') && !moves && view !== 'sequence')
+    throw new UsageError('--from needs --animate or --view sequence');
+  if (moves && view === 'sequence')
+    throw new UsageError('--animate draws the ring or Flow; a sequence diagram is still');
   const { run, marks = [] } = input;
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
@@ -123,7 +123,8 @@ async function inputOf({ files, values }: Arguments): Promise<FigureInput | Stor
 function figureOfLogs(story: Story, out: string, { flags, values }: Arguments): number {
   const known = ['out', 'lang', 'theme', 'width', 'headline', 'encoding'];
   const other = [...flags, ...values.keys()].find((name) => !known.includes(name));
-  if (other !== undefined) throw new UsageError(`--${other} needs a run; logs become one sequence diagram`);
+  if (other !== undefined)
+    throw new UsageError(`--${other} does not apply to logs, which become one sequence diagram`);
   if (!/\.svg$/i.test(out)) throw new UsageError('the picture of logs needs an .svg');
   const language = choice(values, 'lang', languageCodes) ?? 'en';
   const [theme, width] = [choice(values, 'theme', figureThemes), widthIn(values.get('width'))];

@@ -36,7 +36,8 @@ function contentOf(file: string, mostBytes: number): Uint8Array {
       if (file !== '-') closeSync(descriptor);
     }
   } catch (error) {
-    throw new UsageError(`cannot read ${withoutSecret(file)}: ${reasonOf(error)}`);
+    const reason = codeOf(error) === 'EISDIR' ? 'it is a folder; name the files in it' : reasonOf(error);
+    throw new UsageError(`cannot read ${withoutSecret(file)}: ${reason}`);
   }
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { MOST_LOG_BYTES } from '../../audit/read';
+import { headsOf } from './audit/logs';
 import { logsIn, readerOf } from './logs';
 import { hashslot, tempFolder } from './testdata/program';
 
@@ -39,6 +40,20 @@ test('logs become a picture, also without a headline', async () => {
   expect((await hashslot(['figure', ...logs, '--out', file, '--headline', 'none'])).code).toBe(0);
   expect(readFileSync(file, 'utf8')).toContain('<title>22101 cannot finish a copy from 22106</title>');
   expect(readFileSync(file, 'utf8')).not.toContain('font-size="24"');
+});
+
+test('an option for runs and a folder are refused in plain words', async () => {
+  const { err } = await hashslot(['figure', ...logs, '--out', join(folder, 'part.svg'), '--from', '1s']);
+  expect(err).toContain('--from does not apply to logs');
+  expect(() => readerOf([folder])(folder)).toThrow('it is a folder');
+});
+
+test.each([
+  ['db1.prod.example db2.prod.example', 'db1 db2'],
+  ['192.0.2.11:6379 192.0.2.12:6379', '….11:6379 ….12:6379'],
+  ['redis.zone-a.example redis.zone-b.example', 'redis.zone-a.example redis.zone-b.example'],
+])('the heads of the lanes %s differ', (names, heads) => {
+  expect(headsOf(names.split(' ')).join(' ')).toBe(heads);
 });
 
 function read(bytes: Uint8Array) {

@@ -64,11 +64,24 @@ function lanesOf({ dots, tips, span, states }: Row, pitch: number): string {
   return cells.join('');
 }
 
+/** A long name keeps the first of these that no other name has: its part before a dot, its end, its start. Or it stays whole. */
+export function headsOf(names: readonly string[]): string[] {
+  const endOf = (name: string): string =>
+    name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;
+  const cuts = [
+    (name: string) => endOf(/^[a-z][^.]*/i.exec(name)?.[0] ?? name),
+    endOf,
+    (name: string) => `${name.slice(0, LONGEST_NAME - 1)}…`,
+  ];
+  return names.map((name) => {
+    const cut = cuts.find((one) => names.every((other) => other === name || one(other) !== one(name)));
+    return cut && name.length > LONGEST_NAME ? cut(name) : name;
+  });
+}
+
 function eventLines(story: Story): string[] {
   const { lanes, rows, omitted } = diagramOf(story, MOST_ROWS);
-  const names = lanes.map(({ name }) =>
-    name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name,
-  );
+  const names = headsOf(lanes.map(({ name }) => name));
   const pitch = Math.max(2, ...names.map(({ length }) => length)) + 1;
   const heads = names.map((name) => name.padEnd(pitch)).join('');
   return [
