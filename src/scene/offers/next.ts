@@ -87,6 +87,14 @@ function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContex
   return repairs.filter((offer) => !idle.some(fits(offer)));
 }
 
+/** A master that returns during a failover moves its replicas past the heir. They need a full copy, which ends their own writes. */
+function withoutEarlyHealing(repairs: readonly Offer[], context: OfferContext): readonly Offer[] {
+  const step = actingMaster(context)?.sentinelOutlook?.step;
+  const isFailingOver = step === 'election' || step === 'selection' || step === 'promotion';
+  if (!isFailingOver || context.servers.every(({ unmeasured }) => unmeasured !== 'ownWrites')) return repairs;
+  return repairs.filter(({ kind }) => kind !== 'heal' && kind !== 'healLink' && kind !== 'healAll');
+}
+
 /** The offer only brings back a replica of a working master, and clients wait for something else. */
 function isBesideOutage({ kind, who }: Offer, context: OfferContext): boolean {
   const { blockers, cuts } = context;
@@ -136,7 +144,7 @@ export function nextOffers(
   ).slice(0, mostExamined);
   const isRisky = repairs.some((offer) => !isHarmless(offer, context));
   const saving = isRisky ? precautions(context) : [];
-  const all = [...repairs, ...saving];
+  const all = [...withoutEarlyHealing(repairs, context), ...saving];
   const relevant = all.filter((offer) => !isBesideOutage(offer, context));
   const helpful = relevant.filter((offer) => isHarmless(offer, context));
   const mayKill =
