@@ -133,7 +133,7 @@ export const claims: Readonly<Record<string, Claim>> = {
   'The logs show (\\d+) failovers': (it, count) => Number(count) <= it.failovers.length,
   'The first was logged at T, and the last at T': (it, first, last) =>
     it.failovers.some(({ from }) => it.timeOf(first) < from + FAILOVER_MS && from < it.timeOf(last)),
-  'This failover was logged at T': (it, time) =>
+  'This failover had happened by T': (it, time) =>
     it.failovers.some(({ from }) => from <= it.timeOf(time)) &&
     it.lines.some(({ at }) => at === it.timeOf(time)),
   'N took over from N': (it, name, old) => it.failovers.some((one) => one.name === name && one.old === old),
@@ -188,7 +188,7 @@ export const claims: Readonly<Record<string, Claim>> = {
   'The lines go from T to T': (it, from, to) => it.timeOf(from) <= it.timeOf(to) && it.timeOf(to) <= it.end,
   'No log (?:of|was found for) N(?: was found, so its side is unknown)?': (it, name) =>
     !it.logs.get(name)?.some(({ text }) => /Running mode=s/.test(text)),
-  'No line says who N (?:is|are), so a process may appear twice': isCaveat,
+  'No line ties N to a port or id, so a process may appear twice: by name, and by port or id': isCaveat,
   'The logs do not say how it ended': isCaveat,
   'Requests can fail long before such a report': isCaveat,
   'A process that is killed or frozen writes nothing, so this is no all-clear': isCaveat,

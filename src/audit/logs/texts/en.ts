@@ -124,7 +124,7 @@ export const english: LogTexts = {
     noSuccessor: () => 'No log names a successor.',
     notBack: ({ name }) => `No log shows that ${name} came back.`,
     notSynced: ({ name, from }) => `No line after ${from} shows that ${name} synced again.`,
-    loggedAt: ({ from }) => `This failover was logged at ${from}.`,
+    loggedAt: ({ from }) => `This failover had happened by ${from}.`,
     noAllClear: () => 'A process that is killed or frozen writes nothing, so this is no all-clear.',
     stillWrites: ({ name, from }) => `${name} still wrote to its log at ${from}.`,
     outage: ({ name, from, to, ms }) =>
@@ -139,7 +139,8 @@ export const english: LogTexts = {
   },
   warning: (name, time, gist) => `${name} at ${time}: “${gist.replace(/\.$/, '')}”.`,
   missing: (all) => `No log was found for ${few(all, 8)}.`,
-  unplaced: (all) => `No line says who ${they(all, 'is', 'are')}, so a process may appear twice.`,
+  unplaced: (all) =>
+    `No line ties ${names(all)} to a port or id, so a process may appear twice: by name, and by port or id.`,
   skew: ({ ahead, behind, ms }) =>
     `The clocks disagree: that of ${ahead} is about ${length(1000 * ms)} or more ahead of that of ${behind}. The order of events and the ending may be wrong.`,
   flaws: flawSentences('en'),

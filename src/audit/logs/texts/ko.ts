@@ -129,7 +129,7 @@ export const korean: LogTexts = {
     noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
     notBack: ({ name }) => `${who(name)} 복귀했다는 기록은 없습니다.`,
     notSynced: ({ name, from }) => `${from} 이후 ${who(name)} 다시 동기화됐다는 기록은 없습니다.`,
-    loggedAt: ({ from }) => `이 페일오버는 ${from}에 기록됐습니다.`,
+    loggedAt: ({ from }) => `이 페일오버의 첫 기록은 ${from}입니다.`,
     noAllClear: () =>
       '강제 종료되거나 정지된 프로세스는 로그를 남기지 않으므로, 문제가 없다는 뜻은 아닙니다.',
     stillWrites: ({ name, from }) => `${who(name)} ${from}에도 로그를 남겼습니다.`,
