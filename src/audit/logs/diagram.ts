@@ -63,7 +63,15 @@ export function diagramOf(story: Story, most: number): Diagram {
     const span = tips.length > 0 ? ([Math.min(...dots, ...ends), Math.max(...dots, ...ends)] as const) : null;
     return [{ event, tone: toneOf(event.kind), dots, tips, span, states }];
   });
-  return { lanes, rows, omitted };
+  return { lanes: withoutDomains(lanes), rows, omitted };
+}
+
+const withoutDomain = (name: string): string => name.replace(/^([a-z][\w-]*)(?:\.[a-z][\w-]*){2,}/i, '$1');
+
+/** A lane is narrow, and the sentences have the whole names. */
+function withoutDomains(lanes: Diagram['lanes']): Diagram['lanes'] {
+  const short = lanes.map(({ name, hasLog }) => ({ name: withoutDomain(name), hasLog }));
+  return new Set(short.map(({ name }) => name)).size === lanes.length ? short : lanes;
 }
 
 /** If there are too many, those with the least to do share the last lane. */

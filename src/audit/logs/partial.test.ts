@@ -105,3 +105,10 @@ test('the count of one process is not given as that of all', () => {
 test('a shutdown is told once', () => {
   expect(saidOf(told({ db: ['M Redis is now ready to exit, bye bye...'] })).trim()).toBe('db was shut down.');
 });
+
+test('a lane leaves out the domain, unless that tells the hosts apart', () => {
+  const lanes = (...hosts: string[]): string[] =>
+    lanesOf(told(Object.fromEntries(hosts.map((host) => [`${host}.log`, [LOST]]))));
+  expect(lanes('a.eu.example', 'b.eu.example')).toEqual(['a', 'b']);
+  expect(lanes('a.eu.example', 'a.us.example')).toEqual(['a.eu.example', 'a.us.example']);
+});

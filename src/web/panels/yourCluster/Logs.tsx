@@ -80,7 +80,11 @@ function Events({ story, texts }: Props) {
       <div className="logs-heads" aria-hidden="true">
         {lanes.map(({ name, hasLog }) => (
           <span key={name} data-log={hasLog}>
-            <b>{piecesOf(name).join('\u200b')}</b>
+            <b>
+              {[...name.matchAll(/.[^.:_-]*(?:-\d{1,2}$|[.:_-])?/g)].map((word) => (
+                <bdi key={word.index}>{piecesOf(word[0]).join('\u200b')}</bdi>
+              ))}
+            </b>
           </span>
         ))}
       </div>
