@@ -46,7 +46,10 @@ const dangersIn = (context: OfferContext): readonly Danger[] =>
     .toSorted((a, b) => a.shard - b.shard || Number(isUp(b)) - Number(isUp(a)) || b.offset - a.offset)
     .flatMap((keeper) => {
       const master = serverNamed(context, keeper.master);
-      return master && hasSlots(master) && !isKeptByHeir(keeper, context) ? [{ keeper, master }] : [];
+      const isChained = context.deployment === 'replication' && !!master && isReplica(master);
+      return master && (hasSlots(master) || isChained) && !isKeptByHeir(keeper, context)
+        ? [{ keeper, master }]
+        : [];
     });
 
 /** A stopped replica cannot be promoted, and would copy its master as soon as it runs. So the master stops first. */
