@@ -9,8 +9,10 @@ export function unsaidLoss(known: Known, writesLost: number, say: (known: Known)
   const unsaid = (count: 'lost' | 'keysLost' | 'atRisk', all = known[count]): number =>
     all > 0 && JSON.stringify(say({ ...known, [count]: known[count] + 1 })) === said ? all : 0;
   // A sentence about writes at risk or initial keys is silent about the writes that an earlier incident lost.
-  const lost =
-    known.lost === 0 && known.atRisk + known.keysLost > 0 ? writesLost : unsaid('lost', writesLost);
+  // So is one that would be the same without them.
+  const isSilent = (): boolean =>
+    known.atRisk + known.keysLost > 0 || JSON.stringify(say({ ...known, earlierLoss: false })) === said;
+  const lost = known.lost === 0 && writesLost > 0 && isSilent() ? writesLost : unsaid('lost', writesLost);
   const [keysLost, atRisk] = [unsaid('keysLost'), unsaid('atRisk')];
   if (lost + keysLost + atRisk === 0) return null;
   return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
