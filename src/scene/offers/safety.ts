@@ -345,7 +345,9 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   restoreLink: isSafeToReconnect,
   masterauth: isSafeToReconnect,
   meetAll: isSafeToReconnect,
-  monitor: isSafeToReconnect,
+  // The sentinel sends clients to that server, so no other may have more.
+  monitor: (offer, context) =>
+    !serverNamed(context, offer.whom)?.relations.lacksWritesOf.length && isSafeToReconnect(offer, context),
   promote: isSafeToPromote,
   promoteUnasked: isSafeToPromote,
   promoteUnvoted: isSafeToPromote,
