@@ -62,11 +62,11 @@ export async function serve(args: Arguments): Promise<number> {
 
 function warnOfUnused(args: Arguments, { deployment, servers }: Config): void {
   if (deployment !== 'cluster') warnIgnored(args, ['node-timeout'], 'only a cluster has a node timeout');
-  if (servers.length > 0)
-    warnIgnored(args, ['masters', 'replicas', 'spares', 'zones'], '--servers lists the servers');
+  if (!args.values.has('servers') || servers.length === 0) return;
+  warnIgnored(args, ['masters', 'replicas', 'spares', 'zones'], '--servers lists the servers');
   if (servers.some(({ name }) => isSentinelName(name)))
     warnIgnored(args, ['sentinels'], '--servers lists the sentinels');
-  if (servers.length > 0 && servers.every(({ version }) => version))
+  if (servers.every(({ version }) => version))
     warnIgnored(args, ['version'], 'each of these servers has its own version');
 }
 
