@@ -192,3 +192,15 @@ test.describe('in motion', () => {
     await next(page, 'play');
   });
 });
+
+test('after a seek to its end, the first play goes on from there', async ({ page, show }) => {
+  await show('<hashslot-player seed="7" speed="1" until="60s"></hashslot-player>');
+  await player(page).evaluate(async (element: Player) => {
+    await element.play();
+    element.pause();
+    element.currentTime = 60;
+  });
+  await expect(player(page)).toHaveJSProperty('ended', true);
+  await player(page).evaluate((element: Player) => void element.play());
+  await expect.poll(() => timeOf(page)).toBeGreaterThan(60);
+});

@@ -133,6 +133,8 @@ function onFrame(watch: Watch, latest: Latest): void {
     (isScripted() && watch.own.length > 0) ||
     (watch.isPassed && playing && at > end && !controls.isSeeking());
   const known = ending.getState();
+  // A seek to the end does not use up the worker's pause there, which would swallow the next Play.
+  if (isEnd && !known.isEnd && !glide) controls.pauseAt(Infinity);
   if (known.isEnd !== isEnd || known.goesOn !== goesOn) ending.setState({ isEnd, goesOn });
 }
 
