@@ -79,6 +79,7 @@ test.describe('a small manual', () => {
         await page.goto('docs/one.html');
         await expect(page.getByRole('button')).toHaveCount(0);
         await page.getByRole('link', { name: 'Manual' }).click();
+        await page.waitForURL('**/index.html'); // until its styles are there, the side bar has the same links
         await page.getByRole('link', { name: 'Two' }).click();
         await expect(page.getByRole('img')).toBeVisible();
       });

@@ -115,7 +115,7 @@ test('its element fits a page without styles, on a phone and in print', async ({
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${host}?src=about:blank`);
   await page.setContent(body);
-  await expect(page.frameLocator('iframe').getByText(line)).toBeVisible();
+  await expect(page.frameLocator('iframe').locator('.sentence').getByText(line)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   await page.emulateMedia({ media: 'print' });
   const image = page.getByRole('img', { name: `${headline}. ${line}` });
