@@ -1,4 +1,4 @@
-// Finds output limits for normal and pubsub clients. They are accepted, and only real programs are held to them. Source: SPEC C88.
+// Warns of output limits and buffers of normal and pubsub clients, which only real programs have. Source: SPEC C88.
 // Boundary: a typed line and a saved file are searched as text, whatever the shell then does with them.
 import type { Config } from '../../engine/config';
 import type { Action, Flight, Listener } from '../../engine/record';
