@@ -3,6 +3,7 @@
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../run';
+import type { Subject } from '../subject';
 import type { Box } from './geometry';
 
 export type {
@@ -55,6 +56,8 @@ export interface StageInput {
   readonly flights: Float64Array;
   readonly exchanges: readonly Exchange[];
   readonly cuts: readonly Cut[];
+  /** What the headline is about. The same object while it does not change. */
+  readonly subject?: Subject;
   readonly selection: string | null;
   /** The processes of the note that a person is reading. */
   readonly highlight: readonly string[];

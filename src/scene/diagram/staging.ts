@@ -89,6 +89,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
   return (
     now.nodes !== drawn.nodes ||
     now.ring !== drawn.ring ||
+    now.subject !== drawn.subject ||
     now.selection !== drawn.selection ||
     now.highlight.join() !== drawn.highlight.join() ||
     now.disputed !== drawn.disputed ||

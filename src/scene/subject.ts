@@ -1,0 +1,22 @@
+// What a headline is about. The story names it, and every view gives it room, labels and contrast first.
+export interface Subject {
+  /** Servers and sentinels, the most important first. The first `LABELLED` have a label at every size. */
+  readonly nodes: readonly string[];
+  /** The two ends of a replication link or of a cut. */
+  readonly link?: readonly [from: string, to: string];
+  readonly key?: string;
+  /** `request` is a client's command with its answers, such as a redirect. */
+  readonly message?: 'request' | 'vote' | 'sync' | 'migration';
+  /** A zone or host that is lost as a whole. */
+  readonly place?: string;
+}
+
+/** A phone has room for so many labels. */
+export const LABELLED = 3;
+
+/** The subject of a headline that only describes the world. Nothing recedes. */
+export const wholeWorld: Subject = { nodes: [] };
+
+/** Whether background requests move without text. */
+export const mutesRequests = ({ nodes, message }: Subject = wholeWorld): boolean =>
+  nodes.length > 0 && message !== 'request';
