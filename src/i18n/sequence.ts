@@ -1,6 +1,7 @@
 // The words of the sequence diagram: on its arrows, beside its events, and for screen readers.
 import type { Note } from '../engine/record';
 import type { Says } from '../worker/trace/types';
+import type { StageViewName } from '../runs/share/query';
 
 type Labelled<S extends Says> = Exclude<S['type'], 'command' | 'reply' | 'error' | 'packet' | 'redirect'>;
 
@@ -38,7 +39,7 @@ export type SequenceEvent =
   | 'keyLost';
 
 export interface SequenceTexts {
-  readonly views: Readonly<Record<'name' | 'ring' | 'flow' | 'sequence', string>>;
+  readonly views: Readonly<Record<'name' | StageViewName | 'sequence', string>>;
   readonly name: string;
   readonly empty: string;
   readonly computing: string;

@@ -3,7 +3,6 @@ import { create } from '../../../src/engine';
 import { catalogue } from '../../../src/i18n/en';
 import { advance, isCarried } from '../../../src/scene/diagram/motion';
 import { pointAt } from '../../../src/scene/diagram/paths';
-import type { Scene } from '../../../src/scene/diagram/shapes';
 import { createStaging, updateStaging } from '../../../src/scene/diagram/staging';
 import { roughly, typeScale } from '../../../src/scene/diagram/type';
 import { stageKeyOf } from '../../../src/scene/key/stageKey';
@@ -16,6 +15,8 @@ import { captionsOf } from '../../../src/scene/draw/captions';
 import type { Caption } from '../../../src/scene/draw/captions';
 import { createHost } from '../../../src/worker/host';
 import type { FromWorker, RunSoFar, ToWorker } from '../../../src/worker/protocol';
+import type { RingScene } from '../../../src/scene/ring/shapes';
+import { ring } from '../../../src/scene/ring';
 
 export type Triple = Omit<RunSoFar, 'end'>;
 export type Page = ReturnType<typeof openPage>;
@@ -26,7 +27,7 @@ const TICK_MS = 100;
 const size = { width: 1092, height: 768 };
 
 function watchStage({ frames, state }: RunStores) {
-  const staging = createStaging(size, roughly);
+  const staging = createStaging(size, roughly, ring);
   const { motion } = staging;
   let [generation, wall, captions] = [0, 0, [] as Caption[]];
   frames.subscribe((latest) => {
@@ -47,7 +48,7 @@ function watchStage({ frames, state }: RunStores) {
     });
   });
   return () => ({
-    scene: staging.scene as Scene,
+    scene: staging.scene as RingScene,
     request: staging.showcase.shown,
     captions: captions.map(({ text, at }) => ({ text, at })),
     routine: motion.routine,

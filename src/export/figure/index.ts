@@ -1,11 +1,13 @@
 // A run as a picture that stands alone, made without a browser: for the command line, Share and Markdown plugins.
 // Boundary: the same run and options give the same bytes; nothing is read or saved here.
-import { flow } from '../../scene/flow';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { stillSequence } from './sequence';
 import { figuresOf } from './stage';
 import { carryOut } from './work';
 import type { Work } from './work';
+import { stageViewIn, stageViewNames } from '../../runs/share/query';
+import type { StageViewName } from '../../runs/share/query';
+import { stageViews } from '../../scene/views';
 
 export { figureThemes, isTooMuch, movingLimits } from './figure';
 export type {
@@ -29,8 +31,10 @@ interface View {
 
 /** The ways to draw a run. A page carries out their work with `carryOutOn`. */
 export const views = {
-  ring: figuresOf(),
-  flow: figuresOf(flow),
+  ...(Object.fromEntries(stageViewNames.map((name) => [name, figuresOf(stageViews[name])])) as Record<
+    StageViewName,
+    Required<View>
+  >),
   sequence: { still: stillSequence },
 } as const satisfies Readonly<Record<string, View>>;
 
@@ -38,13 +42,13 @@ export type ViewName = keyof typeof views;
 export const viewNames = Object.keys(views) as ViewName[];
 
 /** A sequence diagram does not move. */
-export const movingView = (view?: ViewName) => views[view === 'flow' ? view : 'ring'];
+export const movingView = (view?: ViewName) => views[stageViewIn(view)];
 
 /** The run, paused at an instant. */
 export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
   carryOut<Figure>(views[options.view ?? 'ring'].still(run, options));
 
-/** The ring or Flow from `from` to `at`, as an SVG that moves without scripts. */
+/** The run from `from` to `at`, as an SVG that moves without scripts. */
 export const movingFigureOf = (
   run: FigureRun,
   options: FigureOptions & { readonly view?: ViewName },

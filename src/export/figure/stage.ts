@@ -1,14 +1,13 @@
-// The ring or Flow as a figure, still or moving. Each frame of a moving one is the still of its instant.
+// A view of the stage as a figure, still or moving. Each frame of a moving one is the still of its instant.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
-import type { StageView } from '../../scene/draw/drawScene';
+import type { StageView } from '../../scene/diagram/view';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';
 import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
-import { stageHeight } from './height';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
 import { beatsOf, startOf } from './pace';
 import { watch } from './watch';
@@ -24,8 +23,18 @@ interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
   readonly versions: string;
 }
 
+const USUAL_HEIGHT = 440;
+
+/** px. `last` is the moment at which the picture ends. */
+function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions, view: StageView): number {
+  if (!bare) return USUAL_HEIGHT;
+  const nodes = last.nodes.filter(({ name }) => only?.includes(name) ?? true);
+  const isParted = run.timeline.some(({ action }) => action.type === 'cut' && !action.oneWay);
+  return view.bareHeight({ nodes, data: last.data, isParted });
+}
+
 /** `height` is that of the stage, px. */
-function createStudio(options: FigureOptions, watcher: Watcher, height: number, view?: StageView) {
+function createStudio(options: FigureOptions, watcher: Watcher, height: number, view: StageView) {
   const { words, theme = 'light', only } = options;
   const [width, isBare] = [widthOf(options), options.bare === true];
   const printer = stagePrinter(theme);
@@ -38,7 +47,7 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
     if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
     const input = { ...inputFrom(moment, words), only, isBare };
     const first = draw(input);
-    const { tiles } = first.scene.layout;
+    const tiles = view.tiles?.(first.scene.layout);
     const { layers, scene } = tiles ? draw({ ...input, data: yield* watcher.dataWith(tiles) }) : first;
     return { at, hash, said, versions, layers, seen: seenIn(scene, input) };
   }
@@ -66,15 +75,10 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
 
 const stamped = ({ at, said }: Shot): string => `${clock(at)} ${said.headline}`;
 
-function* stillOf(run: FigureRun, options: FigureOptions, view?: StageView): Work<Figure> {
+function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work<Figure> {
   const watcher = watch(run, options.follow ?? null);
   const moment = yield* watcher.momentAt(options.at ?? run.at);
-  const { shoot, sheet } = createStudio(
-    options,
-    watcher,
-    stageHeight(run, moment, options, Boolean(view)),
-    view,
-  );
+  const { shoot, sheet } = createStudio(options, watcher, stageHeight(run, moment, options, view), view);
   const shot = yield* shoot(moment);
   const { size, still } = sheet(headHeight(shot.said, options));
   const { headline, line } = shot.said;
@@ -88,24 +92,19 @@ function turnsIn(shots: readonly Shot[]): readonly Shot[] {
   return turns.filter((_, i) => i < MOST_HEADLINES - 1 || i === turns.length - 1);
 }
 
-function* movingOf(run: FigureRun, options: FigureOptions, view?: StageView): Work<MovingFigure | TooMuch> {
+function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Work<MovingFigure | TooMuch> {
   const until = options.at ?? run.at;
   const from = Math.min(until, options.from ?? startOf(run, until));
   const watcher = watch(run, options.follow ?? null);
   const end = yield* watcher.momentAt(until);
-  const { shoot, sheet } = createStudio(
-    options,
-    watcher,
-    stageHeight(run, end, options, Boolean(view)),
-    view,
-  );
+  const { shoot, sheet } = createStudio(options, watcher, stageHeight(run, end, options, view), view);
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
   const beats = yield* beatsOf(watcher, { from, until });
   if (!beats) return { exceeds: 'seconds' };
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)
     shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === until)), ms });
-  const last = yield* shoot(view ? yield* watcher.momentAt(until) : end);
+  const last = yield* shoot(view.tiles ? yield* watcher.momentAt(until) : end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said, options))));
   const book = createFlipbook(beats.map(({ ms }) => ms));
   const turns = turnsIn(shots);
@@ -126,8 +125,7 @@ function* movingOf(run: FigureRun, options: FigureOptions, view?: StageView): Wo
   };
 }
 
-/** The ring by default. */
-export const figuresOf = (view?: StageView) => ({
+export const figuresOf = (view: StageView) => ({
   still: (run: FigureRun, options: FigureOptions) => stillOf(run, options, view),
   moving: (run: FigureRun, options: FigureOptions) => movingOf(run, options, view),
 });

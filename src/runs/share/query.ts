@@ -21,7 +21,13 @@ const deployments = Object.keys(firstPresets) as Deployment[];
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
 export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
-export const views = ['ring', 'flow', 'sequence', 'terminal', 'key'] as const;
+/** The views of one instant. scene/views.ts has a row for each. */
+export const stageViewNames = ['ring', 'flow'] as const;
+export type StageViewName = (typeof stageViewNames)[number];
+/** The ring stands in for any other view. */
+export const stageViewIn = (view?: string | null): StageViewName =>
+  stageViewNames.find((name) => name === view) ?? 'ring';
+export const views = [...stageViewNames, 'sequence', 'terminal', 'key'] as const;
 export type View = (typeof views)[number];
 /** The name of a lesson, and the short form of its address: `?tour`. */
 export const TOUR = 'tour';

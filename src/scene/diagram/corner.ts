@@ -9,7 +9,7 @@ interface Size {
 }
 
 interface Placed extends Size {
-  readonly geometry: Geometry;
+  readonly geometry?: Geometry;
   readonly seats: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box }>;
 }
@@ -42,7 +42,7 @@ export function freeCorner(layout: Placed): number {
   const { geometry, seats, labels } = layout;
   const taken = [...[...seats.values()].map(boxAround), ...[...labels.values()].map(({ box }) => box)];
   const isFree = (box: Box): boolean =>
-    !touchesCircle(box, { ...geometry, r: geometry.road + geometry.lane }) &&
+    !(geometry && touchesCircle(box, { ...geometry, r: geometry.road + geometry.lane })) &&
     !taken.some((other) => overlaps(box, grown(other, 2)));
   let right = WIDEST;
   while (right > NARROWEST && !isFree(cornerBox(layout, right))) right -= STEP;

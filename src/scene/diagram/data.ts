@@ -1,46 +1,107 @@
-// All that the picture shows of data, as shapes and in words. Boundary: pure; nothing where the input has no data.
-import type { DataShapes } from './dataShapes';
-import { boxesOf } from './gaps';
-import type { Box } from './geometry';
-import { histogramShape, hotShape } from './histogram';
+// What is said of a server's data: endangered and lost writes, memory and disk. Boundary: words only; each view places them.
+import type { Wordings } from '../../i18n/data';
+import type { DataView } from '../run';
 import { keyCountOf } from './keyCounts';
-import { pileShapes, pileText, pilesIn } from './piles';
-import type { Drawn } from './pill';
-import type { NodeShape, Scene } from './shapes';
-import type { NodeView, StageInput } from './stage';
-import { storeShapes, storeText, storesIn } from './stores';
-import { borderBoxes, wallBoxes } from './wallBoxes';
+import { shownName } from './marks';
+import { keysOf } from './metrics';
+import { isServer } from './servers';
+import type { NodeView, StageInput, StageTexts } from './stage';
 
-/** The place that is kept for a label does not change with its words. */
-function takenBy(nodes: readonly NodeShape[], drawn: Drawn): Box[] {
-  return nodes.flatMap(({ name, label }) =>
-    label ? [label.kept ?? boxesOf(label, drawn), drawn.layout.labels.get(name)?.box ?? []].flat() : [],
+export interface Pile {
+  readonly kind: 'unreplicated' | 'atRisk' | 'lost';
+  readonly name: string;
+  readonly writes: number;
+  /** Lost initial keys. */
+  readonly keys: number;
+  /** The servers whose writes it adds to its own. */
+  readonly sharers?: readonly string[];
+  /** It counts the losses of all servers, so it may stand anywhere without a name. */
+  readonly isTotal?: boolean;
+  /** It takes fewer words rather than lie across the track. Only a pile that need not leave room for others does. */
+  readonly avoidsTrack?: boolean;
+  wordings(writes: number): Wordings;
+}
+
+/** At a server with writes at risk, a second count of mostly the same writes is left out. */
+const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: StageTexts): Pile[] => [
+  ...lost.map((each): Pile => ({
+    ...each,
+    kind: 'lost',
+    wordings: (writes) => texts.lost(each.writes && writes, each.keys),
+  })),
+  ...atRisk.map(({ name, writes, isOnDisk }): Pile => ({
+    kind: 'atRisk',
+    name,
+    writes,
+    keys: 0,
+    wordings: (some) => texts.atRisk(some, shownName(name), isOnDisk),
+  })),
+  ...unreplicated
+    .filter(({ name }) => atRisk.every((other) => other.name !== name))
+    .map(({ name, writes, isPartial }): Pile => ({
+      kind: 'unreplicated',
+      name,
+      writes,
+      keys: 0,
+      wordings: (some) => texts.unreplicated(some, shownName(name), isPartial ? '+' : ''),
+    })),
+];
+
+/** The headline counts the last loss alone, so the only red pile says when it counts more. */
+export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
+  const isSum = data.hasLostAgain && data.lost.length === 1;
+  return eachPile(data, texts).map((pile) =>
+    isSum && pile.kind === 'lost'
+      ? { ...pile, wordings: (writes) => pile.wordings(writes).map((lines) => texts.data.inAll(lines)) }
+      : pile,
   );
 }
 
-export function dataShapes(
-  input: StageInput,
-  { nodes, walls }: Pick<Scene, 'nodes' | 'walls'>,
-  drawn: Drawn,
-): DataShapes | null {
-  const { data } = input;
-  if (!data) return null;
-  const isPlain = !data.disk && data.lost.length + data.atRisk.length + data.unreplicated.length === 0;
-  const labels = isPlain ? [] : [...takenBy(nodes, drawn), ...wallBoxes(walls, drawn)];
-  const stores = storeShapes(input, labels, drawn);
-  return {
-    histogram: histogramShape(input, drawn),
-    hot: hotShape(input, drawn),
-    piles: pileShapes(
-      data,
-      nodes,
-      [...labels, ...stores.map(({ box }) => box)],
-      drawn,
-      borderBoxes(walls, drawn),
-    ),
-    stores,
-  };
+export const pileText = (pile: Pile): string => pile.wordings(pile.writes)[0]?.join(' ') ?? '';
+
+/** The memory or the disk of a single server. */
+export interface Store {
+  readonly kind: 'memory' | 'disk';
+  readonly title: string;
+  readonly keys: string;
+  /** What is not safe yet, or empty. */
+  readonly pending: string;
+  /** Its keys, as a share of those in the fuller of the two. */
+  readonly filled: number;
 }
+
+export function storesIn({
+  data,
+  nodes,
+  metrics,
+  texts: { data: texts },
+}: Pick<StageInput, 'data' | 'nodes' | 'metrics' | 'texts'>): Store[] {
+  const node = nodes.find(({ name }) => name === data?.disk?.name);
+  if (!data?.disk || !node || !isServer(node)) return [];
+  const { file, keys, pending } = data.disk;
+  const inMemory = keysOf(node, metrics);
+  const holding = (held: number) => ({
+    keys: held === 0 ? texts.empty : texts.keys(held),
+    filled: held / Math.max(1, keys, inMemory),
+  });
+  return [
+    {
+      kind: 'memory',
+      title: texts.memory,
+      ...holding(inMemory),
+      pending: pending > 0 && file !== 'aof' ? texts.unsaved(pending) : '',
+    },
+    {
+      kind: 'disk',
+      title: file ? `${texts.disk} · ${texts.file[file]}` : texts.disk,
+      ...holding(keys),
+      pending: pending > 0 && file === 'aof' ? texts.unsynced(pending) : '',
+    },
+  ];
+}
+
+export const storeText = ({ title, keys, pending }: Store): string =>
+  `${title}: ${keys}${pending && `, ${pending}`}`;
 
 /** What the picture shows at a server besides its label. */
 export function dataBeside(name: string, input: StageInput): string[] {

@@ -1,20 +1,9 @@
 // The client's request as rays: out to the node that it asks, and back on the same ray, with the last answer in the one pill.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
-import { isClientName, isTrafficName } from '../../engine/names';
-import { cutTest, isCutFromClients } from './cuts';
-import { fenceRadius, towards } from './geometry';
 import type { Point } from './geometry';
 import { straight } from './paths';
-import { pillOf } from './pill';
-import type { Drawn } from './pill';
-import type { PillShape, RayKind, RayShape, Tone } from './shapes';
-import type { Cut, Exchange, Hop } from './stage';
-
-interface Rays {
-  readonly rays: RayShape[];
-  /** One at most. */
-  readonly pills: PillShape[];
-}
+import type { RayKind, RayShape, Tone } from './shapes';
+import type { Exchange, Hop, StageTexts } from './stage';
 
 export const toneOf: Readonly<Record<RayKind, Tone>> = {
   request: 'quiet',
@@ -52,7 +41,7 @@ function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
 export const isShutDown = ({ text, hops }: Pick<Exchange, 'text' | 'hops'>): boolean =>
   /^SHUTDOWN\b/i.test(text) && hops.at(-1)?.how === 'disconnected';
 
-const isOutward = (kind: RayKind) => kind === 'request' || kind === 'again' || kind === 'lost';
+export const isOutward = (kind: RayKind) => kind === 'request' || kind === 'again' || kind === 'lost';
 const isSentOn = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
 
 /** The distance between two rays of one node, px. */
@@ -85,26 +74,59 @@ export function raysAlong(
   });
 }
 
-export function raysOf(exchange: Exchange | null, drawn: Drawn, cuts: readonly Cut[]): Rays {
-  if (!exchange) return { rays: [], pills: [] };
-  const { geometry, seats } = drawn.layout;
-  const last = exchange.hops.at(-1);
-  const swallowedAt = last?.answer === '' && cutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
-  const rays = raysAlong(exchange, (server) => {
-    const seat = seats.get(server);
-    return seat && [towards(geometry, seat, geometry.client + 5), towards(seat, geometry, seat.r + 5)];
-  }).map((ray, at, all) =>
-    swallowedAt && at === all.length - 1
-      ? { ...ray, to: towards(geometry, swallowedAt, fenceRadius(geometry) - 3) }
-      : ray,
-  );
-  const said = answeredHop(exchange);
-  const ray = said && rays.findLast(({ server, kind }) => server === said.to && !isOutward(kind));
-  const pill = ray && pillOf(said, { ...ray, tone: toneOf[ray.kind] }, drawn);
-  // A terminal or a node's own redis-cli is not in the middle: its command has crossed no cut on the way from there.
-  const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
-  return {
-    rays: rays.filter(({ server }) => isInMiddle || !isCutFromClients(server, cuts)),
-    pills: pill ? [pill] : [],
-  };
+export const seeksMaster = /^(SENTINEL) get-master-addr-by-name.*/i;
+
+export type DetailKind =
+  | 'timeout'
+  | 'refused'
+  | 'disconnected'
+  | 'error'
+  | 'script'
+  | 'wrote'
+  | 'stale'
+  | 'seeks'
+  | 'program'
+  | 'slot'
+  | 'none';
+
+interface Detail {
+  readonly text: string;
+  readonly tone: Tone;
+  readonly kind: DetailKind;
+}
+
+/** What became of the request, if it failed or was stale; else the real program that sent it, or the key's slot. */
+export function detailOf({ text, slot, hops, program }: Exchange, texts: StageTexts): Detail {
+  if (isShutDown({ text, hops })) return { kind: 'none', text: '', tone: 'quiet' };
+  const last = hops.at(-1);
+  switch (last?.how) {
+    case 'timeout':
+    case 'refused':
+    case 'disconnected':
+      return { kind: last.how, text: texts.hop(last.how), tone: 'failed' };
+    case 'error':
+      if (last.hasWritten) return { kind: 'wrote', text: texts.wroteAndFailed, tone: 'failed' };
+      if (last.isScriptError) return { kind: 'script', text: texts.scriptFailed, tone: 'failed' };
+      return { kind: 'error', text: texts.refused, tone: 'failed' };
+    case 'stale':
+      return { kind: 'stale', text: texts.stale(last.to), tone: 'quiet' };
+    default:
+      if (seeksMaster.test(text)) return { kind: 'seeks', text: texts.seeks, tone: 'quiet' };
+      if (program) return { kind: 'program', text: program, tone: 'quiet' };
+      if (slot === null) return { kind: 'none', text: '', tone: 'quiet' };
+      return { kind: 'slot', text: texts.slot(slot), tone: 'quiet' };
+  }
+}
+
+/** The client that has sent the request in the middle, or without one the first client. A command to a node has none until it is sent. */
+export const clientIn = (processes: readonly string[], exchange: Exchange | null): string | null =>
+  (exchange ? exchange.client : processes.find((process) => /^(?:[cw]\d+|clients)$/.test(process))) || null;
+
+/** The wordings of an answer, the longest first: a redirect on one line, on two, or without the address, which its ray shows. */
+export function wordingsOf({ answer, how }: Hop): readonly (readonly string[])[] {
+  const [code = ''] = answer.split(' ');
+  if (how === 'error' && /^[A-Z]+$/.test(code) && code !== 'ERR') return [[code]];
+  if (how !== 'moved' && how !== 'ask') return [[answer]];
+  const at = answer.lastIndexOf(' ');
+  return [[answer], [answer.slice(0, at), answer.slice(at + 1)], [answer.slice(0, at)]];
 }

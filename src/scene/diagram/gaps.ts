@@ -1,14 +1,11 @@
 // A line that leaves gaps for the labels in its way. Boundary: pure.
 import { pathThrough, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
-import type { Drawn } from './pill';
 import type { NodeLabel } from './shapes';
+import type { Letters } from './type';
 
 /** The room that each line of a label takes, as it is written. */
-export const boxesOf = (
-  { anchor, x, y, lines, isWrapped }: NodeLabel,
-  { type, measure }: Pick<Drawn, 'type' | 'measure'>,
-): Box[] =>
+export const boxesOf = ({ anchor, x, y, lines, isWrapped }: NodeLabel, { type, measure }: Letters): Box[] =>
   lines.map(({ text, aside = '' }, index) => {
     const [strong, plain] = index === 0 || isWrapped ? [text.replace(aside, ''), aside] : ['', text];
     const width = measure(strong, 'strong', type.title) + measure(plain, 'plain', type.facts);

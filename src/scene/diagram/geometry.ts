@@ -36,9 +36,6 @@ export interface Geometry extends Point {
   readonly client: number;
 }
 
-/** What the sizes of dots and arrow heads follow: the ring, or without one the ring that nodes of this size would have. */
-export const extentOf = ({ ring, masterRadius }: Geometry): number => ring || masterRadius * 6.75;
-
 /** Where a cut between the client and a server is drawn. */
 export const fenceRadius = ({ client, ringInner }: Geometry): number => client + (ringInner - client) * 0.45;
 

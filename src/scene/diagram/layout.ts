@@ -1,18 +1,16 @@
-// The place of everything: a pure function of the processes and the size of the stage. A promotion, a failure or a selection
-// changes the size of one node only and moves nothing.
-import { isLabName } from '../../engine/names';
-import type { TilesWanted } from '../run';
-import { clearOfCorner, reservedCorner, takenCorner } from './corner';
-import { TURN, normal, polar } from './geometry';
+// What the layouts of all views have: the places of nodes and labels, and the lines between them.
 import type { Box, Circle, Geometry, Point } from './geometry';
-import { placeLabels } from './labels';
-import type { Label, Space, Surroundings } from './labels';
-import { isLong } from './marks';
+import type { Label } from './labels';
 import type { Path } from './paths';
-import { spaceOf, seatsOf } from './seating';
-import type { Angles, Seat, Sizes } from './seating';
-import { isServer, shardOf } from './servers';
-import type { Deployment, NodeView } from './stage';
+
+export interface Seat extends Circle {
+  readonly name: string;
+  readonly shard: number;
+  /** It is drawn large: it has slots, is a living master, or is the master of a shard without any. */
+  readonly front: boolean;
+  /** Its neighbours on both sides. */
+  readonly beside: readonly string[];
+}
 
 /** What there is room for: labels at all nodes, labels at the important ones, or bands of nodes on a canvas. */
 type Detail = 'labels' | 'nodes' | 'bands';
@@ -20,167 +18,52 @@ type Detail = 'labels' | 'nodes' | 'bands';
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  readonly geometry: Geometry;
   readonly seats: ReadonlyMap<string, Seat>;
   readonly labels: ReadonlyMap<string, Label>;
   readonly detail: Detail;
-  /** Only Flow has these, and no ring: the line between two nodes, what else takes room, and the tiles that it has room for. */
-  readonly route?: (from: Seat, to: Seat) => Path;
+  /** The length of arrow heads, px, and the scale of the dots of messages. */
+  readonly head: number;
+  readonly dotScale: number;
+  /** The line of a replication link. Without a track, all messages take it. */
+  route(from: Seat, to: Seat, layout: this): Path;
+  readonly track?: Track;
+  /** What buttons and captions should leave in sight besides nodes and labels: boxes, arrows as rows of dots, a ring. */
   readonly taken?: readonly Box[];
-  readonly tiles?: TilesWanted;
+  readonly arrows?: readonly Circle[];
+  readonly geometry?: Geometry;
 }
 
-export interface LayoutRequest {
-  readonly deployment: Deployment;
-  readonly nodes: readonly NodeView[];
-  readonly angles: Angles;
-  readonly width: number;
-  readonly height: number;
-  /** The room that a label of two lines needs, and one of one line. */
-  readonly spaces: readonly Space[];
-  /** The nodes that have a label when not all can have one. */
-  readonly notable: readonly string[];
-  /** On a slide, nodes and the client grow for letters of this size, px. */
-  readonly letters?: number;
+/** The places where cuts cross the track. */
+export type Crossings = readonly {
+  readonly names: readonly string[];
+  readonly crossings: readonly number[];
+}[];
+
+/** One line that all bus messages share. A place on a path is a share of its length. */
+export interface Track {
+  path(from: Seat, to: Seat, layout: Layout): Path;
+  isForward(from: Seat, to: Seat): boolean;
+  /** Where a message leaves the track. */
+  exit(to: Seat, path: Path, layout: Layout): number;
+  /** Where the first cut lies, if one is known. */
+  cut(ends: readonly [Seat, Seat], path: Path, layout: Layout, walls: Crossings): number | null;
+  /** Places for the caption of a message, the nearest first. */
+  beside(dot: Point, width: number, height: number, layout: Layout): Point[];
 }
 
-/** From so many nodes on, only some have labels; replicas are dots; nodes are cells of a band. */
+/** Arrow heads and dots that suit a master of this radius. */
+export const scalesFor = (r: number): Pick<Layout, 'head' | 'dotScale'> => ({
+  head: Math.min(13, Math.max(6.5, r * 0.405)),
+  dotScale: r / 32.6,
+});
+
+/** From so many nodes on, only some have labels; replicas are dots. */
 export const crowdFrom = 20;
+
 export const dotsFrom = 100;
-const bandsFrom = 300;
 
-/** In radii of the ring, as the first design of the page has them. */
-const inner = 0.83;
-const track = { middle: 1.19, half: 0.023 };
-const usual: Sizes = { nodes: 1.484, master: 0.148, replica: 0.11 };
-const dots: Sizes = { ...usual, replica: 0.05 };
-/** The depth of a band of replicas, in radii of the ring. */
-const leastEdge = 0.07;
-/** The smallest master that has room for its name, px. */
-const leastMaster = 12.5;
-/** The largest ring, on any stage: that of six nodes, and at most so many px. */
-const mostOfHeight = 1 / 2.9;
-const largest = 380;
-
-/** How far the drawing reaches at least, in radii of the ring: up to the track, or up to the arrows between servers. */
-const edges: Readonly<Record<Deployment, number>> = {
-  standalone: 1.02,
-  replication: usual.nodes + 0.03,
-  sentinel: track.middle + 0.04,
-  cluster: track.middle + 0.04,
-};
-
-/** Of right, down and left, the directions that lie between two servers side by side. Their arrow runs on the circle of the nodes. */
-function bulgesOf({ nodes, angles }: LayoutRequest): number[] {
-  const round = nodes
-    .map((node) => ({ node, angle: angles.get(node.name) ?? 0 }))
-    .toSorted((a, b) => a.angle - b.angle);
-  return [TURN / 4, TURN / 2, (TURN * 3) / 4].filter((direction) =>
-    [
-      round.findLast(({ angle }) => angle < direction),
-      round.find(({ angle }) => angle >= direction) ?? round[0],
-    ].every((seat) => seat && isServer(seat.node)),
-  );
-}
-
-/** The largest ring that leaves all nodes on the stage, each as large as a master with its crown. */
-function fit(request: LayoutRequest, master: number, pad: number) {
-  const { angles, width, height, deployment } = request;
-  const edge = edges[deployment];
-  const box = { left: -edge, top: -edge, right: edge, bottom: edge };
-  for (const angle of angles.values()) {
-    const { x, y } = polar({ x: 0, y: 0 }, angle, usual.nodes);
-    box.left = Math.min(box.left, x - master);
-    box.right = Math.max(box.right, x + master);
-    box.top = Math.min(box.top, y - master * 1.6);
-    box.bottom = Math.max(box.bottom, y + master);
-  }
-  for (const angle of deployment === 'sentinel' ? bulgesOf(request) : []) {
-    const { x, y } = polar({ x: 0, y: 0 }, angle, edges.replication);
-    [box.left, box.right] = [Math.min(box.left, x), Math.max(box.right, x)];
-    [box.top, box.bottom] = [Math.min(box.top, y), Math.max(box.bottom, y)];
-  }
-  const [across, down] = [width - 2 * pad, height - 2 * pad];
-  const ring = Math.min(
-    across / (box.right - box.left),
-    down / (box.bottom - box.top),
-    down * mostOfHeight,
-    largest,
-  );
-  return { ring, shift: { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 } };
-}
-
-const sizesOf = (nodes: readonly NodeView[]): Sizes => (nodes.length >= dotsFrom ? dots : usual);
-
-/** On a small stage, nodes keep the size that their names need, if their neighbours leave room. */
-const shareOf = (extent: number, master: number, { letters = 0 }: LayoutRequest): number =>
-  Math.min(extent, Math.max(1, Math.max(leastMaster, letters * 1.6) / master));
-
-function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
-  const { nodes, angles } = request;
-  const sizes = sizesOf(nodes);
-  const extent = spaceOf(nodes, angles, sizes);
-  const wanted = fit(request, sizes.master * Math.min(1, extent), pad).ring;
-  const share = shareOf(extent, wanted * shrunk * sizes.master, request);
-  const { ring: most, shift } = fit(request, Math.max(leastEdge, sizes.master * share), pad);
-  return geometryAt(request, most * shrunk, share, shift);
-}
-
-/** `share` scales the nodes, and `shift` is the middle of the drawing, in radii of the ring. */
-function geometryAt(request: LayoutRequest, ring: number, share: number, shift: Point): Geometry {
-  const { nodes, width, height } = request;
-  const sizes = sizesOf(nodes);
-  return {
-    x: width / 2 - shift.x * ring,
-    y: height / 2 - shift.y * ring,
-    ring,
-    ringInner: ring * inner,
-    road: ring * track.middle,
-    lane: Math.max(2, ring * track.half),
-    nodes: ring * usual.nodes,
-    masterRadius: ring * sizes.master * share,
-    replicaRadius: ring * sizes.replica * share,
-    client: Math.max(
-      ring * 0.273,
-      Math.min(46, ring * 0.405),
-      Math.min((request.letters ?? 0) * 4.2, ring * 0.52),
-    ),
-  };
-}
-
-/** The same picture with a ring of at most this radius. Nodes keep the size that their names need. */
-export function limited(request: LayoutRequest, sized: Sized, ring: number): Sized {
-  const { nodes, angles, width, height } = request;
-  const { x, y, ring: own } = sized.geometry;
-  if (own <= ring) return sized;
-  const share = shareOf(spaceOf(nodes, angles, sizesOf(nodes)), ring * sizesOf(nodes).master, request);
-  const shift = { x: (width / 2 - x) / own, y: (height / 2 - y) / own };
-  return { ...sized, geometry: geometryAt(request, ring, share, shift) };
-}
-
-/** The circles that a node covers, with its crown if there are crowns. */
-const footprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => [
-  { x, y, r: r * 1.15 },
-  ...(isCrowned ? [{ x, y: y - r * 1.3, r: r * 0.4 }] : []),
-];
-
-/** The radius of the dots that stand for an arrow, px. */
-export const ARROW_DOT = 4;
-
-/** The ways of replication arrows between neighbours, as rows of dots. */
-function arrowsIn(seats: readonly Seat[], { x, y, nodes }: Geometry): Circle[] {
-  const round = seats.toSorted((a, b) => a.angle - b.angle);
-  return round.flatMap((seat, place) => {
-    const next = round[(place + 1) % round.length] ?? seat;
-    if (next === seat || next.shard !== seat.shard || seats.length >= crowdFrom) return [];
-    const turn = normal(next.angle - seat.angle);
-    const count = Math.floor((turn * nodes) / 16);
-    return Array.from({ length: count }, (_, dot) => ({
-      ...polar({ x, y }, seat.angle + (turn * (dot + 0.5)) / count, nodes),
-      r: ARROW_DOT,
-    }));
-  });
-}
+/** A stage of this size, such as half a laptop, has a ring that can give up more. A phone does not. */
+export const roomyFrom = 460;
 
 /** The page's "+" in the bottom right corner. Labels keep clear of it also where it is not shown, so that none moves when it is. */
 export function addButtonOn({ width, height }: Pick<Layout, 'width' | 'height'>): Circle {
@@ -188,125 +71,11 @@ export function addButtonOn({ width, height }: Pick<Layout, 'width' | 'height'>)
   return { x: width - inset, y: height - inset, r: 16 };
 }
 
-export function surroundingsOf(
-  seats: readonly Seat[],
-  geometry: Geometry,
-  { width, height }: Pick<Layout, 'width' | 'height'>,
-): Surroundings {
-  const { x, y, road, lane } = geometry;
-  const isCrowned = seats.length < crowdFrom;
-  return {
-    width,
-    height,
-    circles: [
-      ...seats.flatMap((seat) => footprint(seat, isCrowned)),
-      ...arrowsIn(seats, geometry),
-      addButtonOn({ width, height }),
-    ],
-    reserved: reservedCorner({ width, height }),
-    disc: { x, y, r: road + lane + 2 },
-    top: isCrowned ? 1.75 : 1.2,
-  };
-}
+/** The circles that a node covers, with its crown if there are crowns. */
+export const footprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => [
+  { x, y, r: r * 1.15 },
+  ...(isCrowned ? [{ x, y: y - r * 1.3, r: r * 0.4 }] : []),
+];
 
-/** For what is placed after the labels. The field in the corner has taken all that they have left free. */
-export const surroundingsOn = (layout: Layout): Surroundings => ({
-  ...surroundingsOf([...layout.seats.values()], layout.geometry, layout),
-  reserved: takenCorner(layout),
-});
-
-/**
- * Places labels as if all nodes were masters, or as deep as a band, so that no label moves at a promotion. `names`
- * choose in order.
- */
-function labelsOf(
-  request: LayoutRequest,
-  { geometry, space }: Sized,
-  names: readonly string[],
-): Layout['labels'] {
-  const { nodes, angles } = request;
-  const r = Math.max(geometry.masterRadius, nodes.length < bandsFrom ? 0 : geometry.ring * leastEdge);
-  const seats = seatsOf(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
-  const some = names.flatMap((name) => seats.find((seat) => seat.name === name) ?? []);
-  return space ? placeLabels(some, space, surroundingsOf(seats, geometry, request)) : new Map();
-}
-
-interface Sized {
-  readonly geometry: Geometry;
-  readonly space: Space | null;
-  /** All nodes have labels, or only the important ones. */
-  readonly everybody: boolean;
-}
-
-/** With more nodes than this, labels would repeat themselves. */
-const mostLabels = 12;
-/** How much smaller the ring may get, in steps of a fiftieth, so that these labels have room. */
-const bargains = [
-  { everybody: true, lines: 2, loss: 5 },
-  { everybody: true, lines: 1, loss: 8 },
-  { everybody: false, lines: 2, loss: 8 },
-] as const;
-/** A stage of this size, such as half a laptop, has a ring that can give up more. A phone does not. */
-const roomyFrom = 460;
-const lastBargain = { everybody: true, lines: 1, loss: 15 } as const;
-
-/** Names that do not fit into their nodes are worth a smaller ring, also beyond `mostLabels`. */
-const forNames = [
-  { everybody: true, lines: 2, loss: 8 },
-  { everybody: true, lines: 1, loss: 12 },
-] as const;
-
-type Bargain = { readonly everybody: boolean; readonly lines: number; readonly loss: number };
-
-function bargainsFor({ nodes, width, height }: LayoutRequest): readonly Bargain[] {
-  if (nodes.length >= crowdFrom) return [];
-  const hasNames = nodes.some(({ name }) => isLong(name));
-  const others = Math.min(width, height) >= roomyFrom ? [...bargains, lastBargain] : bargains;
-  return [
-    ...(hasNames ? forNames : []),
-    ...others.filter(({ everybody }) => !everybody || nodes.length <= mostLabels),
-  ];
-}
-
-/** Without labels, a port may have to stand below its node, px. */
-const portPad = 21;
-
-/** The largest ring that leaves room for labels: at all nodes, at one of each shard, or at none. */
-export function sizing(request: LayoutRequest): Sized {
-  const { nodes, spaces, width, height } = request;
-  const pad = Math.min(18, Math.max(5, Math.min(width, height) / 45));
-  const heads = new Map(nodes.toReversed().map((node) => [shardOf(node), node]));
-  for (const { everybody, lines, loss } of bargainsFor(request)) {
-    const space = spaces.find((some) => some.lines === lines) ?? null;
-    const named = nodes
-      .filter((node) => everybody || heads.get(shardOf(node)) === node)
-      .map(({ name }) => name);
-    for (let step = 0; step <= loss; step++) {
-      const sized = { geometry: geometryOf(request, pad, 1 - step / 50), space, everybody };
-      if (labelsOf(request, sized, named).size === named.length) return sized;
-    }
-  }
-  const [words] = spaces;
-  const isWide = words && nodes.length >= crowdFrom && Math.min(width, height) > 12 * words.height;
-  const hasPorts = nodes.length < crowdFrom && nodes.some(({ name }) => isLabName(name));
-  const geometry = geometryOf(request, isWide ? words.height + 14 : hasPorts ? portPad : pad);
-  return { geometry, space: isWide ? words : null, everybody: false };
-}
-
-export function layout(request: LayoutRequest, sized: Sized = sizing(request)): Layout {
-  const { nodes, angles, width, height, notable } = request;
-  const placed: Layout = {
-    width,
-    height,
-    geometry: sized.geometry,
-    seats: new Map(seatsOf(nodes, angles, sized.geometry).map((seat) => [seat.name, seat])),
-    labels: labelsOf(request, sized, sized.everybody ? nodes.map(({ name }) => name) : notable),
-    detail: nodes.length >= bandsFrom ? 'bands' : nodes.length >= crowdFrom ? 'nodes' : 'labels',
-  };
-  const [field] = takenCorner(placed);
-  if (!field) return placed;
-  return {
-    ...placed,
-    labels: new Map([...placed.labels].map(([name, label]) => [name, clearOfCorner(label, field)])),
-  };
-}
+/** Between the dot of a message and its caption, px. */
+export const CAPTION_GAP = 13;

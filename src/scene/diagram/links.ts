@@ -1,42 +1,18 @@
-// Replication arrows: along the circle of the nodes to a neighbour, inside it past the others. A dotted line follows, a gap with
+// Replication arrows. A dotted line follows, a gap with
 // a mark is behind, a solid part has been copied, a bar across the line is a broken link. Boundary: pure.
-import { pathThrough, polar, turnTo } from './geometry';
-import type { Geometry } from './geometry';
 import { isStale } from '../../i18n/stage';
+import { cutTest } from './cuts';
+import { pathThrough } from './geometry';
+import type { Point } from './geometry';
 import { statedLag } from './lag';
-import { metricsOf } from './metrics';
 import type { Layout } from './layout';
-import { arrowHead, lengthOf, pathBetween, pointAt, stretch } from './paths';
+import { metricsOf } from './metrics';
+import { pathOf } from './motion';
+import { arrowHead, lengthOf, pointAt, stretch } from './paths';
 import type { Path } from './paths';
-import { linkName } from './picked';
-import type { Seat } from './seating';
+import { linkName, readPicked } from './picked';
 import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './stage';
-import { cutTest } from './cuts';
-
-const smooth = (share: number) => share * share * (3 - 2 * share);
-
-/** The gap between an arrow and the nodes at both ends, px. */
-const inset = 6;
-/** And the least one to the nodes that it passes. */
-const clearance = 3;
-
-/** The link between two nodes; the same in both directions. */
-export function linkPath(from: Seat, to: Seat, geometry: Geometry): Path {
-  const shorter = turnTo(from.angle, to.angle);
-  const turn = Math.abs(shorter) < Math.PI - 1e-6 ? shorter : from.angle < to.angle ? Math.PI : -Math.PI;
-  const { nodes, road, lane, masterRadius } = geometry;
-  const passing = Math.min((road + lane + nodes - masterRadius) / 2, nodes - masterRadius - clearance);
-  const inside = from.beside.includes(to.name) ? nodes : passing;
-  const ramp = Math.min(Math.abs(turn) / 2, (2 * masterRadius) / nodes);
-  const steps = Math.ceil(12 + Math.abs(turn) * (inside === nodes ? 20 : 60));
-  const points = Array.from({ length: steps + 1 }, (_, step) => {
-    const along = (Math.abs(turn) * step) / steps;
-    const sunk = smooth(Math.min(1, along / ramp, (Math.abs(turn) - along) / ramp));
-    return polar(geometry, from.angle + Math.sign(turn) * along, nodes + (inside - nodes) * sunk);
-  });
-  return pathBetween({ ...from, r: from.r + inset }, points, { ...to, r: to.r + inset });
-}
 
 /** The part of a line between two shares of its length. */
 const partOf = (path: Path, from: number, to: number): string =>
@@ -51,9 +27,9 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
 /** A dead master or a dead replica has no arrow. */
 export function linkShapes(
   { nodes, cuts, metrics, selection, texts }: StageInput,
-  { seats, geometry, route }: Layout,
-  head: number,
+  layout: Layout,
 ): LinkShape[] {
+  const { seats, head } = layout;
   const isCut = cutTest(cuts);
   const running = new Set(nodes.filter(({ process }) => process !== 'dead').map(({ name }) => name));
   const byName = new Map(nodes.map((node) => [node.name, node]));
@@ -63,7 +39,7 @@ export function linkShapes(
     const [from, to] = [seats.get(master), seats.get(name)];
     if (!from || !to) return [];
     if (!running.has(name) || !running.has(master)) return [];
-    const path = route?.(from, to) ?? linkPath(from, to, geometry);
+    const path = layout.route(from, to, layout);
     const length = lengthOf(path);
     const size = Math.min(head, length * 0.5);
     const end = Math.max(0, 1 - (size * 0.8) / length);
@@ -91,4 +67,16 @@ export function linkShapes(
       },
     ];
   });
+}
+
+/** The link between the ends of a selected link: its arrow, the track, or the ray of a client. */
+export function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Point[] | null {
+  const link = readPicked(selection);
+  if (!link || link.arrivesAt !== null) return null;
+  const { from, to } = link;
+  const copies = (name: string, other: string): boolean =>
+    nodes.some((node) => node.name === name && node.role === 'replica' && node.master === other);
+  const kind = copies(from, to) || copies(to, from) ? 'stream' : 'ping';
+  const [first, last] = copies(from, to) ? [to, from] : [from, to];
+  return pathOf(first, last, kind, layout)?.points ?? null;
 }

@@ -2,12 +2,9 @@
 // Boundary: no DOM; its clock are the wall milliseconds that the diagram hands in.
 import { groupOf, isRoutine, isVoting, leastTime, mostOf, readFlights } from './flights';
 import type { FlightRecord, MoverKind } from './flights';
-import { distance, normal, turnTo } from './geometry';
-import type { Layout } from './layout';
-import { linkPath } from './links';
-import { lengthOf, trackPath } from './paths';
+import type { Crossings, Layout } from './layout';
+import { lengthOf } from './paths';
 import type { Path } from './paths';
-import type { WallShape } from './shapes';
 import type { StageInput } from './stage';
 
 export interface Mover {
@@ -37,9 +34,6 @@ export interface Mover {
   gone: boolean;
 }
 
-/** The places where a cut crosses the track. */
-type Walls = readonly Pick<WallShape, 'names' | 'crossings'>[];
-
 export interface Motion {
   movers: Mover[];
   /** The messages of the last two inputs, so that none is sent twice. */
@@ -50,7 +44,7 @@ export interface Motion {
   playing: boolean;
   generation: number;
   layout: Layout | null;
-  walls: Walls;
+  walls: Crossings;
   /** The opacity of routine messages, 0 … 1: they fade while there is a vote. */
   routine: number;
   voting: boolean;
@@ -83,12 +77,11 @@ export const createMotion = (): Motion => ({
 
 /** Bus messages run on the track, data along its arrow. */
 export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout): Path | null {
-  const { geometry, seats, route } = layout;
+  const { seats, track } = layout;
   const a = seats.get(from);
   const b = seats.get(to);
   if (!a || !b) return null;
-  if (route) return route(a, b);
-  return groupOf(kind) === 'data' ? linkPath(a, b, geometry) : trackPath(a, b, geometry);
+  return track && groupOf(kind) !== 'data' ? track.path(a, b, layout) : layout.route(a, b, layout);
 }
 
 export const isLost = ({ arrivesAt }: Pick<Mover, 'arrivesAt'>): boolean => Number.isNaN(arrivesAt);
@@ -98,7 +91,7 @@ function limitOf(mover: Mover, { at, layout }: Motion): number {
   const { sentAt, arrivesAt, path } = mover;
   if (isLost(mover)) return mover.end;
   if (arrivesAt <= at) return 1;
-  const clear = Math.min(0.5, (clearOf * (layout?.geometry.road ?? 0)) / Math.max(1, lengthOf(path)));
+  const clear = Math.min(0.5, (clearOf * (layout?.geometry?.road ?? 0)) / Math.max(1, lengthOf(path)));
   return Math.max(clear, Math.min(0.95, (at - sentAt) / (arrivesAt - sentAt)));
 }
 
@@ -157,31 +150,25 @@ function setOut(
   };
 }
 
-function footOf(to: string, path: Path, { seats, geometry }: Layout): number {
-  const seat = seats.get(to);
-  const stub = seat ? Math.abs(distance(seat, geometry) - geometry.road) - seat.r + geometry.lane : 0;
-  return Math.min(1, Math.max(0, 1 - stub / Math.max(1, lengthOf(path))));
+function footOf(to: string, path: Path, layout: Layout): number {
+  const seat = layout.seats.get(to);
+  return (seat && layout.track?.exit(seat, path, layout)) ?? 1;
 }
 
 /** The share at which a lost message stops: at the first cut on its way, or half way if no cut is known. */
-function endOf(from: string, to: string, path: Path, { seats, geometry }: Layout, walls: Walls): number {
-  const [a, b] = [seats.get(from), seats.get(to)];
-  if (!a || !b) return 0.5;
-  const turn = turnTo(a.angle, b.angle);
-  const ahead = walls
-    .flatMap(({ names, crossings }) => (names.includes(from) === names.includes(to) ? [] : crossings))
-    .map((angle) => normal((angle - a.angle) * Math.sign(turn)))
-    .filter((away) => away < Math.abs(turn));
-  if (ahead.length === 0) return 0.5;
-  const stub = Math.abs(distance(a, geometry) - geometry.road) - a.r;
-  return Math.min(0.95, (stub + Math.min(...ahead) * geometry.road) / Math.max(1, lengthOf(path)));
+function endOf(from: string, to: string, path: Path, layout: Layout, walls: Crossings): number {
+  const [a, b] = [layout.seats.get(from), layout.seats.get(to)];
+  return (a && b && layout.track?.cut([a, b], path, layout, walls)) ?? 0.5;
 }
 
 /** Messages that one node sends to many at once run as one dot in each direction, from which they turn off one by one. */
-function gather(fresh: readonly Mover[], { seats }: Layout): void {
+function gather(fresh: readonly Mover[], { seats, track }: Layout): void {
+  if (!track) return;
   const leads = new Map<string, Mover>();
-  const wayOf = ({ kind, from, to }: Mover): string =>
-    `${kind} ${from} ${turnTo(seats.get(from)?.angle ?? 0, seats.get(to)?.angle ?? 0) < 0}`;
+  const wayOf = ({ kind, from, to }: Mover): string => {
+    const [a, b] = [seats.get(from), seats.get(to)];
+    return `${kind} ${from} ${a && b && track.isForward(a, b)}`;
+  };
   const heavy = fresh.filter((mover) => groupOf(mover.kind) === 'weight' && !isLost(mover));
   for (const mover of heavy) {
     const lead = leads.get(wayOf(mover));
@@ -196,7 +183,7 @@ function gather(fresh: readonly Mover[], { seats }: Layout): void {
 }
 
 /** Takes in the new messages. A paused picture keeps none from before. */
-export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls: Walls = []): void {
+export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls: Crossings = []): void {
   const voting = isVoting(input);
   if (!input.playing || motion.generation !== input.generation)
     Object.assign(motion, createMotion(), { generation: input.generation, routine: voting ? 0 : 1 });
@@ -231,7 +218,7 @@ function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {
     fresh.push(mover);
     motion.movers.push(mover);
   }
-  if (!layout.route) gather(fresh, layout);
+  gather(fresh, layout);
   if (!input.playing || input.settings.reducedMotion) for (const mover of fresh) stand(mover, motion);
 }
 

@@ -2,40 +2,44 @@
 // Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
 import { isLabName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
-import { withBareNames } from './bareNames';
-import { withBareRoles } from './bareRoles';
 import { spokenData } from './data';
+import { bandHue } from './hues';
 import { keyCountOf, withKeyCount } from './keyCounts';
 import type { KeyCount } from './keyCounts';
-import { metricsOf } from './metrics';
-import { bandHue } from './hues';
 import { nearest } from './labels';
 import type { Label } from './labels';
 import { dotsFrom } from './layout';
-import type { Layout } from './layout';
+import type { Layout, Seat } from './layout';
 import { isLong, marksOf, shownName } from './marks';
-import type { Seat } from './seating';
-import type { Line, NodeLabel, NodeShape } from './shapes';
+import { metricsOf } from './metrics';
 import { conditionOf, isPromoted, isServer, shardOf } from './servers';
-import type { NodeView, Range, SentinelView, ServerView, StageInput, Status, WatchStatus } from './stage';
+import type { Line, NodeLabel, NodeShape } from './shapes';
+import type {
+  NodeView,
+  Range,
+  SentinelView,
+  ServerView,
+  StageInput,
+  StageKey,
+  Status,
+  WatchStatus,
+} from './stage';
 import {
   doubtOf,
   isStanding,
+  isUsual,
   lookOf,
   standingOf,
+  statusContextOf,
   statusOf,
-  isUsual,
   timerOf,
   toneOf,
   votesOf,
   watchOf,
-  statusContextOf,
 } from './status';
 import type { StatusContext } from './status';
 import type { Measure, TypeScale } from './type';
-import { urgentLabels } from './urgent';
-import type { Worded } from './urgent';
-import { rolesWithVersion, withBareVersions } from './versionLabels';
+import { rolesWithVersion } from './versionLabels';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
@@ -206,11 +210,6 @@ function withVersion(said: Said, node: NodeView, { labels, height }: Layout): Sa
   };
 }
 
-const asLost = (label: NodeLabel): NodeLabel => ({
-  ...label,
-  lines: label.lines.map((line, at) => (at === label.lines.length - 1 ? { ...line, tone: 'failed' } : line)),
-});
-
 function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Marked): Worded {
   const { input, layout } = request;
   const { name, role, process, state, needed, suspectedBy } = node;
@@ -266,24 +265,32 @@ const isNotable = (node: NodeView, { selection, highlight, whatIf, key }: StageI
   highlight.includes(node.name) ||
   (whatIf?.names.includes(node.name) ?? false);
 
-export function nodeShapes(request: NodesRequest): NodeShape[] {
+export function wordedNodes(request: NodesRequest, world: StatusContext): Worded[] {
   const { input, layout } = request;
-  const world = statusContextOf(input, input.deployment);
   const names = input.nodes.length < dotsFrom ? input.nodes.map(({ name }) => name) : [];
   const marked = { ...request, marks: marksOf(names) };
-  const all = input.nodes.flatMap((node) => {
+  return input.nodes.flatMap((node) => {
     const seat = layout.seats.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);
     return seat && isShown ? [shapeOf(node, seat, world, marked)] : [];
   });
-  if (layout.route) return all.map(({ shape }) => shape); // in Flow, each label has room in its row
-  const changed = urgentLabels(layout.detail === 'bands' ? [] : all, { ...request, texts: input.texts });
-  const shapes = all.map(({ shape }) => {
-    const label = changed.has(shape.name) ? (changed.get(shape.name) ?? null) : shape.label;
-    return { ...shape, label: label && shape.lost ? asLost(label) : label };
-  });
-  const drawn = { ...request, texts: input.texts };
-  const well = all.flatMap(({ shape, status }) => (toneOf(status) === 'quiet' ? shape.name : []));
-  const named = withBareNames(shapes, new Set(well), drawn);
-  return withBareRoles(world.isMixed ? withBareVersions(named, world, drawn) : named, all, input, drawn);
 }
+
+/** A screen reader hears each chip with its node. */
+export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | null | undefined): NodeShape[] =>
+  nodes.map((node) => {
+    const chip = key?.chips.find((each) => each.node === node.name);
+    return chip ? { ...node, spoken: `${node.spoken}, ${chip.spoken}` } : node;
+  });
+
+/** A node with its label so far, and all that the label could say, the longest wording first. */
+export interface Worded {
+  readonly shape: NodeShape;
+  readonly status: Status | WatchStatus;
+  readonly titles: readonly string[];
+  readonly states: readonly string[];
+}
+
+/** For a view in which each label has room in its place. */
+export const nodeShapes = (request: NodesRequest): NodeShape[] =>
+  wordedNodes(request, statusContextOf(request.input, request.input.deployment)).map(({ shape }) => shape);

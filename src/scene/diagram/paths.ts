@@ -1,7 +1,7 @@
-// The lines along which messages run: the track outside the slots for the bus, beside it for data, across the middle for clients.
+// The lines along which messages run and arrows point.
 // Boundary: points only; motion.ts and the scene know who sends what.
-import { between, distance, polar, rounded, towards, turnTo } from './geometry';
-import type { Circle, Geometry, Point } from './geometry';
+import { between, distance, rounded, towards } from './geometry';
+import type { Circle, Point } from './geometry';
 
 export interface Path {
   readonly points: readonly Point[];
@@ -9,12 +9,7 @@ export interface Path {
   readonly lengths: readonly number[];
 }
 
-/** What a line along the track needs to know of a node's place. */
-export interface Stop extends Circle {
-  readonly angle: number;
-}
-
-function measured(points: readonly Point[]): Path {
+export function measured(points: readonly Point[]): Path {
   const lengths = [0];
   points.forEach((point, index) => {
     const before = points[index - 1];
@@ -30,39 +25,6 @@ export function pathBetween(from: Circle, points: readonly Point[], to: Circle):
   const last = outside.at(-1);
   if (!first || !last) return measured([towards(from, to, from.r), towards(to, from, to.r)]);
   return measured([towards(from, first, from.r), ...outside, towards(to, last, to.r)]);
-}
-
-/** The angle of one step along the track, so small that no corner is seen. */
-const stepTurn = 0.05;
-
-/** From one node to the track, along it in the shorter direction, and to the other node. */
-export function trackPath(from: Stop, to: Stop, geometry: Geometry): Path {
-  const { road, lane } = geometry;
-  const turn = turnTo(from.angle, to.angle);
-  const bend = Math.min(Math.abs(turn) / 2, lane / road) * Math.sign(turn); // where a stub meets the track
-  const steps = Math.max(1, Math.ceil(Math.abs(turn - 2 * bend) / stepTurn));
-  const along = Array.from({ length: steps + 1 }, (_, index) =>
-    polar(geometry, from.angle + bend + ((turn - 2 * bend) * index) / steps, road),
-  );
-  return measured([
-    towards(from, geometry, from.r),
-    ...cornerOf(from, from.angle + bend, geometry),
-    ...along,
-    ...cornerOf(to, to.angle - bend, geometry).toReversed(),
-    towards(to, geometry, to.r),
-  ]);
-}
-
-/** A smooth curve from a node's stub into the track. */
-function cornerOf(stop: Stop, angle: number, geometry: Geometry): Point[] {
-  const { road, lane } = geometry;
-  const away = distance(stop, geometry);
-  const onStub = polar(geometry, stop.angle, road + Math.sign(away - road) * lane);
-  const foot = polar(geometry, stop.angle, road);
-  const onTrack = polar(geometry, angle, road);
-  return [0, 0.25, 0.5, 0.75].map((share) =>
-    between(between(onStub, foot, share), between(foot, onTrack, share), share),
-  );
 }
 
 /** A straight line, `aside` pixels to the right of the middle line in the direction of travel. */

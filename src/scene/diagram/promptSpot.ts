@@ -1,8 +1,8 @@
 // The place of the page's suggestion: beside its node; or, if it would lie on the ring there, or nearer to another node, at the nearest
 // place that is free. Pure.
-import { boxAround, distance, gapTo, grown, overlaps } from './geometry';
-import type { Box, Circle } from './geometry';
-import { surroundingsOf } from './layout';
+import { boxAround, distance, gapTo, grown, overlaps, touchesCircle } from './geometry';
+import type { Box } from './geometry';
+import { addButtonOn, crowdFrom, footprint } from './layout';
 import type { Layout } from './layout';
 import { boxAt, spot } from './spot';
 import type { Places, Size, Spot } from './spot';
@@ -11,12 +11,6 @@ import type { Places, Size, Spot } from './spot';
 const step = 4;
 /** On a lower stage the button is nearly as large as the ring, and near several nodes wherever it stands. Px. */
 const tiny = 160;
-
-const touches = ({ left, top, right, bottom }: Box, circle: Circle): boolean =>
-  distance(circle, {
-    x: Math.min(Math.max(circle.x, left), right),
-    y: Math.min(Math.max(circle.y, top), bottom),
-  }) < circle.r;
 
 const upTo = (end: number): number[] =>
   Array.from({ length: Math.max(0, Math.floor(end / step) - 1) }, (_, at) => (at + 1) * step);
@@ -27,15 +21,21 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   const { geometry, seats, labels, shown = [] } = layout;
   const seat = seats.get(name);
   if (!seat) return beside;
-  const ring = { ...geometry, r: geometry.ring };
+  const { ring = 0, ringInner = 0, client = 0, road = 0, lane = 0 } = geometry ?? {};
+  const touches = (box: Box, r: number): boolean =>
+    geometry !== undefined && touchesCircle(box, { ...geometry, r });
   const isAtOwn = (at: Spot): boolean =>
     [...seats.values()].every((other) => gapTo(boxAt(at, size), other) >= gapTo(boxAt(at, size), seat));
   if (!touches(boxAt(beside, size), ring) && isAtOwn(beside)) return beside;
-  const { circles, disc } = surroundingsOf([...seats.values()], geometry, layout);
+  const circles = [
+    ...[...seats.values()].flatMap((each) => footprint(each, seats.size < crowdFrom)),
+    ...(layout.arrows ?? []),
+    addButtonOn(layout),
+  ];
   const boxes = [...labels.values(), ...shown].map(({ box }) => box);
   const isFree = (box: Box): boolean =>
     !touches(box, ring) &&
-    !circles.some((circle) => touches(box, circle)) &&
+    !circles.some((circle) => touchesCircle(box, circle)) &&
     ![grown(boxAround(seat), step), ...boxes].some((other) => overlaps(box, other));
   const away = ({ left, top }: Spot): number =>
     distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
@@ -45,14 +45,13 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   const nearest = (isFit: (box: Box) => boolean): Spot[] =>
     places.filter((at) => isFit(boxAt(at, size))).toSorted((a, b) => away(a) - away(b));
   const free = nearest(isFree);
-  const offTrack = free.filter((at) => !touches(boxAt(at, size), disc));
+  const offTrack = free.filter((at) => !touches(boxAt(at, size), road + lane + 2));
   const nodes = [...seats.values()].map((each) => grown(boxAround(each), step));
   /** Replies are read inside the ring, so it reaches in there as little as it can. */
   const onRing = (r: number): Spot | undefined =>
-    nearest(
-      (box) =>
-        !touches(box, { ...geometry, r }) && ![...nodes, ...boxes].some((other) => overlaps(box, other)),
-    ).find(isAtOwn);
+    nearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other))).find(
+      isAtOwn,
+    );
   const gapToOwn = (at: Spot): number => gapTo(boxAt(at, size), seat);
   const closest = (): Spot | undefined =>
     free.filter((at) => gapToOwn(at) <= 2 * size.height).toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
@@ -60,8 +59,8 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   return (
     offTrack.find(isAtOwn) ??
     free.find(isAtOwn) ??
-    onRing(geometry.ringInner) ??
-    onRing(geometry.client + step) ??
+    onRing(ringInner) ??
+    onRing(client + step) ??
     (layout.height < tiny ? closest() : undefined) ??
     (isAtOwn(beside) ? beside : null)
   );

@@ -1,10 +1,9 @@
 // The picture as data: what is drawn, where, and what it means.
 // Boundary: types only. Tones and classes become colours in colors.css.
 import type { ServerCondition } from '../run';
-import type { DataShapes } from './dataShapes';
 import type { Box, Point } from './geometry';
-import type { Layout } from './layout';
 import type { Anchor } from './labels';
+import type { Layout } from './layout';
 import type { Doubt, NodeView, Timer } from './stage';
 
 /** Each tone has one meaning. */
@@ -95,36 +94,6 @@ export interface NodeShape {
   readonly label: NodeLabel | null;
 }
 
-export interface SegmentShape {
-  readonly key: string;
-  /** Its name in a selection. */
-  readonly name: string;
-  /** -1: the slots have no owner. */
-  readonly shard: number;
-  /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
-  readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
-  /** It is down only until its owner hears of a promotion. */
-  readonly resumes: boolean;
-  readonly from: number;
-  readonly to: number;
-  readonly spoken: string;
-  readonly selected: boolean;
-}
-
-/** Slots that migrate atomically, in the colour of their target. The part up to `copied` has been sent. */
-export interface MigrationShape extends Pick<SegmentShape, 'key' | 'shard' | 'from' | 'to'> {
-  readonly copied: number;
-}
-
-/** A line from the ring to the node that serves the slots; or a stub from the track to any other node. */
-export interface SpokeShape {
-  readonly key: string;
-  readonly kind: 'spoke' | 'stub';
-  readonly shard: number;
-  readonly from: Point;
-  readonly to: Point;
-}
-
 export interface LinkShape {
   /** The replica's name. */
   readonly key: string;
@@ -192,19 +161,6 @@ export interface PillShape {
   readonly height: number;
 }
 
-/** The zone or host of a node, around its middle. */
-export interface TagShape extends Point {
-  /** The node's name; '' for the example in the legend, which has its meaning beside it. */
-  readonly name: string;
-  readonly legend: string;
-  readonly text: string;
-  readonly size: number;
-  readonly width: number;
-  readonly height: number;
-  readonly framed: boolean;
-  readonly lost: boolean;
-}
-
 /** The value of the followed key at a server. */
 export interface ChipShape {
   readonly node: string;
@@ -216,52 +172,17 @@ export interface ChipShape {
   readonly box: Box;
 }
 
-export interface CentreLine {
-  readonly kind: 'command' | 'detail';
-  readonly text: string;
-  readonly size: number;
-  /** Px from the middle. */
-  readonly y: number;
-}
-
-export interface CentreShape {
-  /** There is no request. */
-  readonly idle: boolean;
-  /** Px, if the circle is larger than that of the client. */
-  readonly radius?: number;
-  readonly lines: readonly CentreLine[];
-  readonly tone: Tone;
-}
-
-/** A thick line behind the nodes of a zone. */
-export interface ZoneShape {
-  readonly zone: string;
-  readonly points: readonly Point[];
-  readonly width: number;
-}
-
-export interface Scene {
-  readonly layout: Layout;
-  readonly segments: readonly SegmentShape[];
-  readonly migrations: readonly MigrationShape[];
-  readonly zones: readonly ZoneShape[];
-  readonly spokes: readonly SpokeShape[];
-  readonly links: readonly LinkShape[];
-  /** The link between the ends of the selected link. */
-  readonly thread: readonly Point[] | null;
+/** What the scenes of all views have. */
+export interface Scene<L extends Layout = Layout> {
+  readonly layout: L;
   readonly nodes: readonly NodeShape[];
-  readonly tags: readonly TagShape[];
+  readonly links: readonly LinkShape[];
+  /** The line between the ends of the selected link. */
+  readonly thread: readonly Point[] | null;
   readonly walls: readonly WallShape[];
-  readonly data: DataShapes | null;
   readonly rays: readonly RayShape[];
-  /** One at most. */
   readonly pills: readonly PillShape[];
-  /** Angle of the key's slot. */
-  readonly mark: { readonly key: string; readonly angle: number } | null;
-  /** Angle of the followed key's slot, and its value at each server. */
-  readonly pin: number | null;
   readonly chips: readonly ChipShape[];
-  readonly centre: CentreShape;
-  /** The process in the middle, with its name in a selection. */
-  readonly client: { readonly name: string; readonly spoken: string; readonly selected: boolean } | null;
+  /** The view's own shapes that buttons should leave in sight, if the layout does not know them. */
+  readonly taken?: readonly Box[];
 }

@@ -1,5 +1,6 @@
 // The client's request is shown step by step, each long enough to be read; in a still, all at once.
 import { describe, expect, test } from 'vitest';
+import { ring } from '../ring';
 import { choose, emptyShowcase, isAtRest } from './showcase';
 import type { Showcase } from './showcase';
 import type { Exchange, Hop, StageInput } from './stage';
@@ -99,7 +100,7 @@ test('the command of a program leaves the middle when the worker drops it', () =
 });
 
 test('a live run takes its steps by its own clock, however few frames it has', () => {
-  const staging = createStaging({ width: 1092, height: 768 }, roughly);
+  const staging = createStaging({ width: 1092, height: 768 }, roughly, ring);
   const input = { ...latest(asks('w1', 1, hop('n1', 'ok'))), isLive: true };
   updateStaging(staging, input, 1);
   updateStaging(staging, { ...input, at: input.at + 500_000 }, 501);

@@ -3,15 +3,15 @@
 import { boxesOf } from './gaps';
 import { boxAround, distance, gapTo, grown, overlaps } from './geometry';
 import type { Box, Circle, Point } from './geometry';
-import type { Drawn } from './pill';
 import type { Scene } from './shapes';
+import type { Letters } from './type';
 import { wallBoxes } from './wallBoxes';
 
 /** The part of a layout that is needed here. */
 export interface Places {
   readonly width: number;
   readonly height: number;
-  readonly geometry: Point & { readonly road: number; readonly client: number };
+  readonly geometry?: Point & { readonly road: number; readonly client: number };
   readonly seats: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' }>;
   /** Data that must stay in sight: the chip of a node, piles, memory and disk, cuts, tags, and labels that have left their place. */
@@ -23,20 +23,14 @@ const isWithin = (box: Box, outer: Box): boolean =>
 
 /** What a scene shows outside the places of its layout. */
 export function shownIn(
-  { layout, nodes, chips, data, walls, tags }: Scene,
-  letters: Pick<Drawn, 'type' | 'measure'>,
+  { layout, nodes, chips, walls, taken = [] }: Scene,
+  letters: Letters,
 ): NonNullable<Places['shown']> {
   const strays = nodes.flatMap(({ name, label }) => {
     const place = layout.labels.get(name)?.box;
     return label ? boxesOf(label, letters).filter((box) => !place || !isWithin(box, grown(place, 1))) : [];
   });
-  const others = [
-    ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
-    ...strays,
-    ...tags.map((tag) => boxAt({ left: tag.x - tag.width / 2, top: tag.y - tag.height / 2 }, tag)),
-    ...(layout.taken ?? []),
-    ...wallBoxes(walls, letters),
-  ];
+  const others = [...taken, ...strays, ...(layout.taken ?? []), ...wallBoxes(walls, letters)];
   return [...chips.map(({ node, box }) => ({ node, box })), ...others.map((box) => ({ node: null, box }))];
 }
 
@@ -86,6 +80,7 @@ const shares = [0, 0.25, 0.5, 0.75, 1];
 
 /** How much of a box covers the ring, its track or the inside, px². */
 function onRing(box: Box, { geometry }: Places): number {
+  if (!geometry) return 0;
   const points = shares.flatMap((across) =>
     shares.map((down) => ({
       x: box.left + across * (box.right - box.left),
@@ -96,9 +91,12 @@ function onRing(box: Box, { geometry }: Places): number {
   return (inside / points.length) * (box.right - box.left) * (box.bottom - box.top);
 }
 
+const clientBox = ({ geometry }: Places): Box[] =>
+  geometry ? [boxAround({ ...geometry, r: geometry.client })] : [];
+
 function covered(box: Box, name: string, places: Places): number {
-  const client = boxAround({ ...places.geometry, r: places.geometry.client });
-  let sum = onRing(box, places) * prices.ring + shared(box, client) * prices.label;
+  let sum = onRing(box, places) * prices.ring;
+  for (const client of clientBox(places)) sum += shared(box, client) * prices.label;
   for (const [other, seat] of places.seats)
     if (other !== name) sum += shared(box, withCrown(seat)) * prices.node;
   for (const [other, label] of places.labels) {
@@ -112,6 +110,7 @@ function covered(box: Box, name: string, places: Places): number {
 
 /** The box lies on the way between the client and the node, where requests and replies are read. */
 function isInWay(box: Box, seat: Circle, { geometry }: Places): boolean {
+  if (!geometry) return false;
   const length = distance(seat, geometry);
   return shares.some((share) => {
     const along = (geometry.client + share * (length - seat.r - geometry.client)) / length;
@@ -155,11 +154,11 @@ const step = 8;
 
 /** The place itself, or if that covers something, the one nearest to the node that does not. */
 function clearOf(at: Spot, size: Size, seat: Circle, places: Places): Spot {
-  const { seats, labels, shown = [], geometry, width, height } = places;
+  const { seats, labels, shown = [], width, height } = places;
   const taken = [
     ...[...seats.values()].map(withCrown),
     ...[...labels.values(), ...shown].map(({ box }) => box),
-    boxAround({ ...geometry, r: geometry.client }),
+    ...clientBox(places),
   ];
   const isClear = (box: Box): boolean => !taken.some((other) => overlaps(box, other));
   if (isClear(boxAt(at, size))) return at;

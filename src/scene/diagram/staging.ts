@@ -1,45 +1,26 @@
 // What the stage keeps from one input to the next: places, the request in the middle, moving messages and the last scene.
 // While the run is paused, all of it follows from the input alone. Boundary: no DOM; wall time is handed in.
 import { isTrafficName } from '../../engine/names';
-import { clientShapes } from './client';
 import { isVoting } from './flights';
-import { extentOf } from './geometry';
 import { crowdFrom } from './layout';
 import type { Layout } from './layout';
 import { createMotion, takeIn } from './motion';
 import type { Motion } from './motion';
-import { createPlacing, place } from './placing';
-import type { Placing } from './placing';
-import { scene } from './scene';
-import type { SceneRequest } from './scene';
 import type { Scene } from './shapes';
 import { choose, emptyShowcase, isAtRest, isOldNews } from './showcase';
 import type { Showcase } from './showcase';
 import type { StageInput } from './stage';
 import { typeScale } from './type';
-import type { Measure, TypeScale } from './type';
+import type { Measure } from './type';
+import type { Arranging, StageView } from './view';
 
-export interface Arranging {
-  readonly placing: Placing;
-  readonly input: StageInput;
-  readonly size: { readonly width: number; readonly height: number };
-  readonly type: TypeScale;
-  readonly measure: Measure;
-}
-
-/** A view other than the ring. Its scene gets the layout that it has made. */
-export interface Arrangement {
-  place(request: Arranging): Layout;
-  scene(request: Required<SceneRequest>): Scene;
-}
-
-export interface Staging {
-  readonly arrangement: Arrangement | undefined;
+export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
+  readonly view: StageView<L, S>;
   readonly measure: Measure;
   readonly motion: Motion;
-  readonly placing: Placing;
+  readonly place: (request: Arranging) => L;
   size: { readonly width: number; readonly height: number };
-  scene: Scene | null;
+  scene: S | null;
   /** The input from which the scene was made. */
   drawn: StageInput | null;
   showcase: Showcase;
@@ -50,15 +31,15 @@ export interface Staging {
   updatedAt: number;
 }
 
-export const createStaging = (
+export const createStaging = <L extends Layout, S extends Scene<L>>(
   size: Staging['size'],
   measure: Measure,
-  arrangement?: Arrangement,
-): Staging => ({
-  arrangement,
+  view: StageView<L, S>,
+): Staging<L, S> => ({
+  view,
   measure,
   motion: createMotion(),
-  placing: createPlacing(),
+  place: view.createLayout(),
   size,
   scene: null,
   drawn: null,
@@ -108,10 +89,6 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
   );
 }
 
-/** The length of arrow heads, px. */
-export const headOn = ({ geometry }: Layout): number =>
-  Math.min(13, Math.max(6.5, extentOf(geometry) * (geometry.ring ? 0.13 : 0.06)));
-
 function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   const { shown } = showcase;
   if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
@@ -121,42 +98,38 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   return isVoting(input) || isAtRest(showcase) || (quiet && isOldNews(showcase));
 }
 
-interface Staged {
-  readonly scene: Scene;
+interface Staged<S> {
+  readonly scene: S;
   /** The client's part changes far more often than the rest. */
   readonly changed: 'all' | 'client' | 'nothing';
 }
 
-export function updateStaging(staging: Staging, input: StageInput, wall: number): Staged {
-  const { size, measure, placing, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
+export function updateStaging<L extends Layout, S extends Scene<L>>(
+  staging: Staging<L, S>,
+  input: StageInput,
+  wall: number,
+): Staged<S> {
+  const { size, measure, view, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
   staging.updatedAt = wall;
   const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wall - updatedAt);
   staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
   const exchange = staging.showcase.shown;
   const quiet = (staging.quiet = isQuiet(staging, input));
   const type = typeScale(size.width, input.settings.theme);
-  const { arrangement } = staging;
-  const layout =
-    arrangement?.place({ placing, input, size, type, measure }) ?? place(placing, input, size, measure);
+  const layout = staging.place({ input, size, type, measure });
+  const request = { input, layout, type, exchange, quiet, measure };
   const isOtherRequest = exchange !== showcase.shown || quiet !== wasQuiet;
-  let staged: Staged;
+  let staged: Staged<S>;
   if (
     layout !== before?.layout ||
     exchange?.client !== showcase.shown?.client ||
-    (arrangement && isOtherRequest) ||
+    (!view.request && isOtherRequest) ||
     isStale(staging, input, wall)
   ) {
     Object.assign(staging, { drawn: input, drawnAt: wall });
-    const request = { input, layout, type, head: headOn(layout), exchange, quiet, measure };
-    staged = { changed: 'all', scene: arrangement?.scene(request) ?? scene(request) };
-  } else if (!input.whatIf && isOtherRequest) {
-    const client = clientShapes(
-      exchange,
-      quiet,
-      { layout, texts: input.texts, type, measure, chips: before.chips, covered: input.covered },
-      input.cuts,
-    );
-    staged = { changed: 'client', scene: { ...before, ...client } };
+    staged = { changed: 'all', scene: view.scene(request) };
+  } else if (view.request && !input.whatIf && isOtherRequest) {
+    staged = { changed: 'client', scene: view.request.scene(request, before) };
   } else staged = { changed: 'nothing', scene: before };
   staging.scene = staged.scene;
   takeIn(motion, input, layout, staged.scene.walls);

@@ -56,3 +56,8 @@ export function shortened(text: string, width: number, face: Face, size: number,
   while (end > 1 && measure(`${text.slice(0, end).trimEnd()}…`, face, size) > width) end--;
   return withEllipsis(text.slice(0, end).trimEnd());
 }
+
+export interface Letters {
+  readonly type: TypeScale;
+  readonly measure: Measure;
+}

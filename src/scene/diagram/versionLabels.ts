@@ -1,18 +1,8 @@
-// The version of each node in a world that has several: behind its role, or alone beside a node without a label.
-// Boundary: pure. Only where the name has no room does its number stand alone; the simulated versions all differ in that.
+// The version in the label of a node, in a world that has several. Pure.
 import { versionName } from '../../engine/versions';
-import { boxesOf } from './gaps';
-import { surroundingsOn } from './layout';
-import type { Drawn } from './pill';
-import { roomNear } from './room';
-import type { NodeShape } from './shapes';
 import type { NodeView } from './stage';
-import type { StatusContext } from './status';
 
-/** Px from a node's edge. Further away, the name would seem to belong to another. */
-const NEAR = 18;
-
-const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
+export const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 
 /** On a lower stage (px), a long label would reach the buttons in its corners. */
 const LOW = 300;
@@ -23,29 +13,3 @@ export const rolesWithVersion = (role: string, node: NodeView, height: number): 
   versionName(node.version),
   numberOf(node),
 ];
-
-export function withBareVersions(shapes: NodeShape[], { nodes }: StatusContext, drawn: Drawn): NodeShape[] {
-  const { layout, type, measure } = drawn;
-  if (layout.detail !== 'labels' || shapes.every(({ label }) => label)) return shapes;
-  const taken = shapes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : []));
-  const outside = surroundingsOn(layout);
-  const onTrack = { ...outside, disc: { ...outside.disc, r: layout.geometry.ring } };
-  return shapes.map((shape) => {
-    const node = nodes.get(shape.name);
-    if (shape.label || !node) return shape;
-    const name = versionName(node.version);
-    for (const texts of [[name], name.split(' '), [numberOf(node)]]) {
-      const width = Math.max(...texts.map((text) => measure(text, 'strong', type.title)));
-      const size = { width, height: type.title + (texts.length - 1) * type.line };
-      const near = (around: typeof outside) =>
-        roomNear(shape, size, { taken, around, reach: shape.r + NEAR });
-      const box = near(outside) ?? near(onTrack);
-      if (!box) continue;
-      taken.push(box);
-      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
-      const lines = texts.map((text) => ({ text, tone: 'ink' as const }));
-      return { ...shape, label: { anchor: 'middle', x, y, lines } };
-    }
-    return shape;
-  });
-}

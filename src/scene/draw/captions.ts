@@ -1,11 +1,10 @@
 // The words beside messages, one or two for each. At most two messages have words at a time, so that they can be read.
 // Boundary: text only; the messages themselves are dots on a canvas.
-import { setAttribute, write } from './brush';
-import type { Layer } from './brush';
 import { isCrowd } from '../diagram/flights';
 import { boxesOf } from '../diagram/gaps';
-import { gapTo, overlaps, polar, touchesCircle } from '../diagram/geometry';
+import { gapTo, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point } from '../diagram/geometry';
+import { CAPTION_GAP } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
 import type { Motion, Mover } from '../diagram/motion';
 import { lengthOf, pointAt } from '../diagram/paths';
@@ -13,6 +12,8 @@ import { saidIn } from '../diagram/said';
 import type { NodeShape, Tone } from '../diagram/shapes';
 import type { SaidKind, StageInput } from '../diagram/stage';
 import type { Measure, TypeScale } from '../diagram/type';
+import { setAttribute, write } from './brush';
+import type { Layer } from './brush';
 
 export interface Caption {
   readonly key: string;
@@ -65,14 +66,6 @@ function speakers(
     .slice(0, crowded ? 1 : most);
 }
 
-/** The distance between track and word, so that the dot does not touch it, px. */
-const clear = 13;
-/** The places to try along the track, in radians from the best one, the nearest first. */
-const asides = Array.from(
-  { length: 29 },
-  (_, step) => Math.ceil(step / 2) * 0.06 * (step % 2 === 0 ? 1 : -1),
-);
-
 const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   left: x - width / 2,
   right: x + width / 2,
@@ -80,19 +73,11 @@ const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   bottom: y + height / 2,
 });
 
-/** Beside the track, the nearest first. */
-const alongTrack = (dot: Point, width: number, height: number, { geometry }: Layout): Point[] =>
-  asides.map((aside) => {
-    const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y) + aside;
-    const on = polar(geometry, angle, geometry.road + geometry.lane + clear);
-    return { x: on.x + (Math.sin(angle) * width) / 2, y: on.y - (Math.cos(angle) * height) / 2 };
-  });
-
 /** Without a track: to the left or right of the dot, or a little above or below that. */
 const aroundDot = ({ x, y }: Point, width: number, height: number): Point[] =>
   [0, -1, 1, -2, 2].flatMap((down) =>
     [-1, 1, 0].flatMap((side) =>
-      side || down ? { x: x + side * (width / 2 + clear), y: y + down * height } : [],
+      side || down ? { x: x + side * (width / 2 + CAPTION_GAP), y: y + down * height } : [],
     ),
   );
 
@@ -105,8 +90,8 @@ function placeFor(
   taken: readonly Box[],
   sender: Circle | undefined,
 ): Point | null {
-  const { seats, labels, route } = layout;
-  for (const at of route ? aroundDot(dot, width, height) : alongTrack(dot, width, height, layout)) {
+  const { seats, labels, track } = layout;
+  for (const at of track?.beside(dot, width, height, layout) ?? aroundDot(dot, width, height)) {
     const box = boxOf(at, width, height);
     const isFree =
       box.left > 0 &&

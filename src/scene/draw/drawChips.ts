@@ -1,21 +1,11 @@
-// Draws the followed key: its pin on the ring, and its chips. A key that reaches a replica fades in there: on a way from the
+// Draws the chips of the followed key. A key that reaches a replica fades in there: on a way from the
 // master's chip it would cover labels. A new value does not, or the chip of a busy key would never be seen.
-import { pinPath } from '../diagram/geometry';
 import type { ChipShape, Scene } from '../diagram/shapes';
 import { mend, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { stopTween, tween } from './tween';
 
 const copyTempo = { delay: 250, duration: 400 };
-
-/** The pin comes first in its layer, so that the mark of any other key can step back. */
-export function drawPin(layer: Layer, { pin, layout: { geometry } }: Scene): void {
-  layer
-    .selectAll<SVGPathElement, number>('path.hs-pin')
-    .data(pin === null ? [] : [pin])
-    .join((enter) => enter.insert('path', ':first-child').attr('class', 'hs-pin'))
-    .attr('d', (angle) => pinPath(geometry, angle));
-}
 
 const drawn = new WeakSet<Element>();
 

@@ -1,13 +1,13 @@
-// Draws the client, its rays and the pill as SVG.
+// Draws the rays and pills of requests as SVG.
 // Boundary: draws shapes as they come; a new ray grows from its sender.
-import { arriving, fade, stopTween, tween } from './tween';
-import { mend, setAttribute, setLine, write } from './brush';
-import type { Brush, Layer } from './brush';
 import { toneOf } from '../diagram/exchange';
 import { between } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
-import type { CentreLine, PillShape, RayShape, Scene } from '../diagram/shapes';
+import type { PillShape, RayShape, Scene } from '../diagram/shapes';
 import { rayMs } from '../diagram/showcase';
+import { mend, setAttribute, setLine, write } from './brush';
+import type { Brush, Layer } from './brush';
+import { arriving, fade, stopTween, tween } from './tween';
 
 /** Draws part of a ray, with the head at its end. */
 function reach(group: SVGGElement, { from, to }: RayShape, share: number, size: number): void {
@@ -95,25 +95,4 @@ function writePill(
     setAttribute(text, 'font-size', `${type.mono}`);
     setAttribute(text, 'y', ((index - (lines.length - 1) / 2) * type.mono * 1.3).toFixed(1));
   });
-}
-
-export function drawClient(layer: Layer, { centre, layout }: Pick<Scene, 'centre' | 'layout'>): void {
-  const { x, y, client } = layout.geometry;
-  const element = layer.node();
-  if (!element) return;
-  setAttribute(element, 'class', `hs-client hs-tone-${centre.tone}`);
-  setAttribute(element, 'data-idle', `${centre.idle}`);
-  setAttribute(element, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
-  if (!element.firstChild) layer.append('circle');
-  setAttribute(element.querySelector('circle'), 'r', (centre.radius ?? client).toFixed(1));
-  layer
-    .selectAll<SVGTextElement, CentreLine>('text')
-    .data(centre.lines)
-    .join('text')
-    .each(function place({ kind, text, size, y }) {
-      setAttribute(this, 'class', kind === 'command' ? 'hs-client-command hs-mono' : 'hs-client-detail');
-      setAttribute(this, 'font-size', size.toFixed(1));
-      setAttribute(this, 'y', y.toFixed(1));
-      write(this, text);
-    });
 }

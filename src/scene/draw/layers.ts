@@ -8,6 +8,7 @@ const below = [
     'ground',
     'spokes',
     'segments',
+    'strips',
     'keys',
     'links',
     'walls',
@@ -23,7 +24,7 @@ const above = ['tags', 'data', 'sayings', 'labels', 'chips', 'client', 'pills'] 
 export type Layers = Readonly<Record<(typeof below)[number] | (typeof above)[number], Layer>>;
 
 /** Layers with elements that can be selected. */
-const spoken: ReadonlySet<string> = new Set(['nodes', 'segments', 'links', 'client-button']);
+const spoken: ReadonlySet<string> = new Set(['nodes', 'segments', 'strips', 'links', 'client-button']);
 
 type Svg = Selection<SVGSVGElement, unknown, null, undefined>;
 

@@ -2,13 +2,13 @@
 // Boundary: paints the messages that motion.ts holds, all of them with each frame.
 import { groupOf, isRoutine } from '../diagram/flights';
 import type { MoverKind } from '../diagram/flights';
-import { extentOf } from '../diagram/geometry';
-import type { Geometry, Point } from '../diagram/geometry';
+import type { Point } from '../diagram/geometry';
+import type { Layout } from '../diagram/layout';
 import { isCarried, isLost } from '../diagram/motion';
 import type { Motion, Mover } from '../diagram/motion';
 import { lengthOf, pointAt, stretch } from '../diagram/paths';
-import type { Palette } from './palette';
 import { messageName } from '../diagram/picked';
+import type { Palette } from './palette';
 
 type Pen = CanvasRenderingContext2D;
 type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check' | 'cross';
@@ -45,7 +45,7 @@ const tail = 0.35;
 interface Brush {
   readonly pen: Pen;
   readonly palette: Palette;
-  readonly geometry: Geometry;
+  readonly layout: Layout;
   readonly scale: number;
 }
 
@@ -80,8 +80,8 @@ function sign(pen: Pen, outline: 'check' | 'cross', { x, y }: Point, r: number, 
   pen.stroke();
 }
 
-function paintTail({ path, progress }: Mover, color: string, { pen, geometry, scale }: Brush): void {
-  const from = Math.max(0, progress - (tail * geometry.road) / Math.max(1, lengthOf(path)));
+function paintTail({ path, progress }: Mover, color: string, { pen, layout, scale }: Brush): void {
+  const from = Math.max(0, progress - (tail * (layout.geometry?.road ?? 0)) / Math.max(1, lengthOf(path)));
   pen.beginPath();
   stretch(path, from, progress).forEach(({ x, y }, index) =>
     index === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y),
@@ -148,11 +148,11 @@ const faded = ({ fading, kind }: Mover, routine: number): number =>
   (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routine : 1);
 
 /** In a crowd, each dot is small. */
-const scaleOf = (geometry: Geometry, { weight }: Palette, crowded: boolean): number =>
-  Math.min(1.3, Math.max(0.6, extentOf(geometry) / 220)) * weight * (crowded ? 0.6 : 1);
+const scaleOf = (layout: Layout, { weight }: Palette, crowded: boolean): number =>
+  Math.min(1.3, Math.max(0.6, layout.dotScale)) * weight * (crowded ? 0.6 : 1);
 
 export interface Stage {
-  readonly geometry: Geometry;
+  readonly layout: Layout;
   readonly crowded: boolean;
   /** The selection, which may be a message. */
   readonly picked: string | null;
@@ -162,9 +162,9 @@ export function paintDots(
   pen: Pen,
   { movers, routine }: Motion,
   palette: Palette,
-  { geometry, crowded, picked }: Stage,
+  { layout, crowded, picked }: Stage,
 ): void {
-  const brush = { pen, palette, geometry, scale: scaleOf(geometry, palette, crowded) };
+  const brush = { pen, palette, layout, scale: scaleOf(layout, palette, crowded) };
   for (const mover of movers) {
     const alpha = faded(mover, routine);
     if (alpha <= 0 || !isSeen(mover)) continue;

@@ -2,26 +2,26 @@
 // Boundary: the stage alone; export/figure puts the headline and the time around it.
 import { select } from 'd3';
 import { isCrowd } from '../diagram/flights';
+import type { Layout } from '../diagram/layout';
 import type { Scene } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
-import { createStaging, headOn, updateStaging } from '../diagram/staging';
+import { createStaging, updateStaging } from '../diagram/staging';
 import type { Staging } from '../diagram/staging';
 import { roughly, typeScale } from '../diagram/type';
+import type { StageView } from '../diagram/view';
+import { ring } from '../ring';
+import type { RingScene } from '../ring/shapes';
 import { captionsOf, drawCaptions } from './captions';
-import data from './data.css?raw';
-import { drawGround } from './drawRing';
-import { drawScene } from './drawScene';
-import type { StageView } from './drawScene';
-import flow from './flow.css?raw';
 import { addLayers } from './layers';
-import nodes from './nodes.css?raw';
-import { paintBands } from './paintBands';
 import { paintDots } from './paintDots';
 import { paletteOf } from './palette';
 import { createPrinter } from './print';
 import type { Printer, Scheme } from './print';
 import { SheetElement } from './sheet';
 import { penOn } from './sheetPen';
+import data from './data.css?raw';
+import flow from './flow.css?raw';
+import nodes from './nodes.css?raw';
 import stage from './stage.css?raw';
 
 interface StillSize {
@@ -31,69 +31,64 @@ interface StillSize {
 
 export interface Still {
   readonly svg: string;
-  readonly scene: Scene;
+  readonly scene: RingScene;
 }
 
 export type Draw = (input: StageInput, title: string) => Still;
 
-export interface Drawing {
+export interface Drawing<S = Scene> {
   /** The printed elements of each layer, from back to front. Every drawing has the same layers. */
   readonly layers: readonly (readonly string[])[];
-  readonly scene: Scene;
+  readonly scene: S;
 }
 
 /** With the page's own style sheets, in the page's order. */
 export const stagePrinter = (scheme: Scheme): Printer => createPrinter(nodes + data + flow + stage, scheme);
 
-/** Draws whole files. */
+/** Draws the ring as whole files. */
 export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
   const printer = stagePrinter(scheme);
-  const draw = createDrawer(size, printer);
+  const draw = createDrawer(size, printer, ring);
   return (input, title) => {
     const { layers, scene } = draw(input);
     return { scene, svg: printer.file({ ...size, title, body: layers.flat().join('') }) };
   };
 }
 
-export function createDrawer(
+export function createDrawer<L extends Layout, S extends Scene<L>>(
   size: StillSize,
   printer: Printer,
-  view?: StageView,
-): (input: StageInput) => Drawing {
+  view: StageView<L, S>,
+): (input: StageInput) => Drawing<S> {
   const staging = createStaging(size, roughly, view);
   return (input) => {
-    const { root, scene } = drawSheet(size, input, staging, view);
+    const { root, scene } = drawSheet(staging, input);
     return { scene, layers: root.children.map((layer) => printer.children(layer, [root])) };
   };
 }
 
-export function drawSheet(
-  size: StillSize,
-  input: StageInput,
-  staging = createStaging(size, roughly),
-  view?: StageView,
-) {
+export function drawSheet<L extends Layout, S extends Scene<L>>(staging: Staging<L, S>, input: StageInput) {
   const root = new SheetElement('g');
   root.setAttribute('class', 'hs-stage');
   root.setAttribute('data-deployment', input.deployment);
-  if (view) root.setAttribute('data-view', view.name);
-  return { root, scene: drawOn(root, staging, input, view) };
+  root.setAttribute('data-view', staging.view.name);
+  const { scene } = updateStaging(staging, input, 0);
+  drawOn(root, staging, input, scene);
+  return { root, scene };
 }
 
 const palette = paletteOf((name) => `var(--hs-${name})`, 1);
 
-function drawOn(root: SheetElement, staging: Staging, input: StageInput, view?: StageView): Scene {
-  const { scene } = updateStaging(staging, input, 0);
+function drawOn(root: SheetElement, staging: Staging, input: StageInput, scene: Scene): void {
   const { layout } = scene;
-  const { motion, measure, size } = staging;
+  const { motion, measure, size, view } = staging;
   const type = typeScale(size.width, input.settings.theme);
   const [bands, picture, dots, words] = [group(), group(), group(), group()];
   const layers = addLayers(selected(picture), selected(words));
-  paintBands(penOn(bands), scene, palette);
-  if (!view) drawGround(layers.ground, layout.geometry, type);
-  (view?.draw ?? drawScene)(layers, scene, { type, head: headOn(layout), still: true });
+  view.backdrop?.paint(penOn(bands), scene, palette);
+  view.draw(layers, scene, { type, head: layout.head, still: true });
   paintDots(penOn(dots), motion, palette, {
-    geometry: layout.geometry,
+    layout,
     crowded: isCrowd(input),
     picked: null,
   });
@@ -102,7 +97,6 @@ function drawOn(root: SheetElement, staging: Staging, input: StageInput, view?: 
     captionsOf(motion, { input, layout, type, measure, nodes: scene.nodes, before: [] }),
   );
   root.children.push(bands, ...picture.children, dots, ...words.children);
-  return scene;
 }
 
 const group = (): SheetElement => new SheetElement('g');

@@ -1,24 +1,21 @@
 // The clients of Flow: one box on each island that has some, with an arrow to each master that they write to. A request is drawn
 // only if it says more than that arrow: a person's command, a redirect, an error, a read from a replica. Pure.
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
-import { detailOf } from '../diagram/centre';
 import { cutTest } from '../diagram/cuts';
-import { answeredHop, raysAlong, toneOf } from '../diagram/exchange';
+import { answeredHop, detailOf, raysAlong, toneOf, wordingsOf } from '../diagram/exchange';
 import { towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import { wordingsOf } from '../diagram/pill';
-import type { SceneRequest } from '../diagram/scene';
-import type { Seat } from '../diagram/seating';
+import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
 import type { PillShape, RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
-import type { Arranging } from '../diagram/staging';
 import { shortened } from '../diagram/type';
+import type { Arranging, SceneRequest } from '../diagram/view';
 import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
 import type { ClientShape } from './shapes';
 import type { Sizes } from './sizes';
 
-export type FlowRequest = Required<SceneRequest> & { readonly layout: FlowLayout };
+export type FlowRequest = SceneRequest<FlowLayout>;
 
 const isWritten = ({ relations: { writers } }: ServerView): boolean =>
   writers === 'all' || writers === 'some';

@@ -1,4 +1,4 @@
-// Draws Flow into the layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn by the ring's functions.
+// Draws Flow into the layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as in every view.
 import { rounded } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { mend, setAttribute, write } from '../draw/brush';
@@ -100,7 +100,7 @@ function drawClients(layers: Layers, clients: readonly ClientShape[], { type }: 
 
 export function drawFlow(layers: Layers, scene: FlowScene, brush: Brush): void {
   drawGround(layers.ground, scene, brush);
-  drawStrips(layers.segments, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
+  drawStrips(layers.strips, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
   drawWalls(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
   drawRays(layers.rays, scene, brush);

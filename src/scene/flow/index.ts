@@ -1,7 +1,29 @@
 // Flow, the view that answers "who has this write?": a row for each server, with its latest writes as tiles.
-import type { StageView } from '../draw/drawScene';
+import { isSentinel, isServer } from '../diagram/servers';
+import type { StageView } from '../diagram/view';
 import { drawFlow } from './draw';
-import { place } from './layout';
+import { createLayout } from './layout';
+import type { FlowLayout } from './places';
+import { MOST_SERVERS } from './rows';
 import { flowScene } from './scene';
+import type { FlowScene } from './shapes';
 
-export const flow: StageView = { name: 'flow', place, scene: flowScene, draw: drawFlow };
+/** px. */
+const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
+
+export const flow: StageView<FlowLayout, FlowScene> = {
+  name: 'flow',
+  tiles: ({ tiles }) => tiles,
+  createLayout,
+  scene: flowScene,
+  draw: drawFlow,
+  bareHeight({ nodes, data, isParted }) {
+    const rows = Math.min(MOST_SERVERS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);
+    return (
+      heights.margin +
+      heights.row * Math.max(1, rows) +
+      (nodes.some(isSentinel) ? heights.sentinels : 0) +
+      (isParted ? heights.partition : 0)
+    );
+  },
+};

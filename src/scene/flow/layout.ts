@@ -2,12 +2,11 @@
 import { hasCorner } from '../diagram/corner';
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
-import { addButtonOn } from '../diagram/layout';
-import type { Layout } from '../diagram/layout';
-import type { Arranging } from '../diagram/staging';
-import type { Seat } from '../diagram/seating';
+import { addButtonOn, scalesFor } from '../diagram/layout';
+import type { Layout, Seat } from '../diagram/layout';
 import { hasSlots, isSentinel, shardOf } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
+import type { Arranging } from '../diagram/view';
 import { clientsOn } from './clients';
 import type { FlowLayout, PlacedIsland, PlacedRow } from './places';
 import { route } from './routes';
@@ -72,7 +71,6 @@ function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging):
   return nodes.map((node, at) => ({
     name: node.name,
     shard: shardOf(node),
-    angle: 0,
     front: isFront(node),
     x: sizes.node + at * small * SPACING,
     y,
@@ -128,9 +126,9 @@ function roomForServers({ input, size, type }: Arranging): number {
   return Math.max(2, Math.min(MOST_SERVERS, Math.floor(rows - (input.nodes.some(isSentinel) ? SHORT : 0))));
 }
 
-export function layoutOf(request: Arranging, before: Layout | null): FlowLayout {
+export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLayout {
   const { input, size, type, measure } = request;
-  const shown = shownServers(input, roomForServers(request), before?.tiles?.servers ?? []);
+  const shown = shownServers(input, roomForServers(request), before?.tiles.servers ?? []);
   const { pitch, stacked } = stack(islandsOf(input, shown), request);
   const usual = sizesOf(size.width, pitch, type, measure(input.texts.flow.clients, 'strong', type.facts));
   // A text counts the tiles of a bare figure, so a phone gets as many as a laptop.
@@ -157,11 +155,9 @@ export function layoutOf(request: Arranging, before: Layout | null): FlowLayout 
   const keyWidth = input.isBare ? 0 : type.mono * (sizes.isWide ? 5.6 : 4);
   const named = Math.min(columns, Math.floor(length / (keyWidth + sizes.gap)));
   const share = (input.isBare || type.least) && sizes.lines === 1 ? 0.82 : 1; // on one line, a state is bold
-  const middle = { x: (sizes.strip + sizes.right) / 2, y: size.height / 2 };
-  const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
   return {
     ...size,
-    geometry: { ...middle, ...noRing, masterRadius: sizes.master, replicaRadius: sizes.replica },
+    ...scalesFor(sizes.master),
     seats,
     labels: new Map(
       rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row, share)]] : [])),
@@ -188,13 +184,18 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
 
 const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats]]);
 
-/** The same object for as long as nothing moves. */
-export function place(request: Arranging): Layout {
-  const { placing, input, size, type } = request;
-  const { layout: before, input: last } = placing;
-  const stage = `${size.width}x${size.height} ${type.facts}`;
-  if (before && last && placing.stage === stage && sameInput(last, input)) return before;
-  const layout = layoutOf(request, before);
-  Object.assign(placing, { input, stage });
-  return (placing.layout = before && printed(before) === printed(layout) ? before : layout);
+/** The layout before, if nothing has moved. */
+export const keptIfSame = <L extends Layout>(before: L | null, layout: L): L =>
+  before && printed(before) === printed(layout) ? before : layout;
+
+export function createLayout(): (request: Arranging) => FlowLayout {
+  let last: { stage: string; input: StageInput; layout: FlowLayout } | null = null;
+  return (request) => {
+    const { input, size, type } = request;
+    const stage = `${size.width}x${size.height} ${type.facts}`;
+    if (last?.stage === stage && sameInput(last.input, input)) return last.layout;
+    const before = last?.layout ?? null;
+    last = { stage, input, layout: keptIfSame(before, layoutOf(request, before)) };
+    return last.layout;
+  };
 }

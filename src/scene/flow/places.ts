@@ -2,6 +2,7 @@
 import type { Border } from '../diagram/cuts';
 import type { Box } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
+import type { TilesWanted } from '../run';
 import type { Row } from './rows';
 import type { Sizes } from './sizes';
 
@@ -29,6 +30,8 @@ export interface PlacedClients {
 }
 
 export interface FlowLayout extends Layout {
+  /** The tiles that it has room for. */
+  readonly tiles: TilesWanted;
   readonly sizes: Sizes;
   readonly islands: readonly PlacedIsland[];
   readonly clients: readonly PlacedClients[];

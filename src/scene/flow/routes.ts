@@ -1,9 +1,9 @@
 // The lines between two nodes of Flow, for arrows and for messages. Boundary: points only.
 import { between } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
+import type { Seat } from '../diagram/layout';
 import { pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
-import type { Seat } from '../diagram/seating';
 
 const STEPS = 10;
 /** A shorter arrow could not be read, px. */

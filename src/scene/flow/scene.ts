@@ -1,9 +1,7 @@
-// Flow as data: the ring's nodes, arrows and chips on another layout, with strips of tiles. Pure.
-import { withSpokenChips } from '../diagram/chips';
+// Flow as data: nodes, arrows and chips in rows, with strips of tiles. Pure.
 import { rounded } from '../diagram/geometry';
-import { linkShapes } from '../diagram/links';
-import { nodeShapes } from '../diagram/nodes';
-import { threadOf } from '../diagram/scene';
+import { linkShapes, threadOf } from '../diagram/links';
+import { nodeShapes, withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeShape } from '../diagram/shapes';
 import { shortened } from '../diagram/type';
 import { clientShapes } from './clients';
@@ -76,26 +74,13 @@ function withCrown(node: NodeShape, { input }: FlowRequest): NodeShape {
   return isActing ? { ...node, crowned: true } : node;
 }
 
-const noRing = {
-  segments: [],
-  migrations: [],
-  zones: [],
-  spokes: [],
-  tags: [],
-  data: null,
-  mark: null,
-  pin: null,
-  client: null,
-  centre: { idle: true, lines: [], tone: 'quiet' },
-} as const;
-
 export function flowScene(request: FlowRequest): FlowScene {
-  const { input, layout, head } = request;
+  const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
   const nodes = withSpokenChips(nodeShapes(request), input.key).map((node) =>
     onOneLine(withCrown(node, request), request),
   );
-  const links = linkShapes(input, layout, head);
+  const links = linkShapes(input, layout);
   const filled = rows.flatMap((row) =>
     [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
   );
@@ -106,7 +91,6 @@ export function flowScene(request: FlowRequest): FlowScene {
   ];
   const { clients, rays, pills } = clientShapes(request);
   return {
-    ...noRing,
     layout,
     nodes,
     links,

@@ -2,6 +2,7 @@
 import type { Box, Point } from '../diagram/geometry';
 import type { Scene, Tone } from '../diagram/shapes';
 import type { WriteState } from '../run';
+import type { FlowLayout } from './places';
 
 export interface TileShape extends Point {
   /** It stays the same while the tile moves, and while other servers get its writes. */
@@ -63,7 +64,7 @@ export interface ClientShape {
   readonly tone: Tone;
 }
 
-export interface FlowScene extends Scene {
+export interface FlowScene extends Scene<FlowLayout> {
   /** Empty unless the network is partitioned. */
   readonly islands: readonly Box[];
   readonly strips: readonly StripShape[];

@@ -1,4 +1,5 @@
 // The words of Flow besides the labels of servers: the scale, a note at a strip, and the label of a disk or of a shared row. Pure.
+import { storesIn } from '../diagram/data';
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
@@ -6,7 +7,6 @@ import { isSentinel } from '../diagram/servers';
 import type { Line, NodeShape, Tone } from '../diagram/shapes';
 import type { SentinelView, WatchKind } from '../diagram/stage';
 import { statusContextOf, toneOf, watchOf } from '../diagram/status';
-import { storesIn } from '../diagram/stores';
 import { shortened } from '../diagram/type';
 import type { WriteState } from '../run';
 import type { FlowRequest } from './clients';

@@ -4,13 +4,14 @@ import { catalogue as en } from '../../i18n/en';
 import { parseQuery, printQuery } from '../../runs/share/query';
 import { toBytes } from '../../runs/transcript/bytes';
 import type { KeyView } from '../../worker/key/keyView';
-import { labelBox } from '../diagram/chips';
 import { overlaps, touchesCircle } from '../diagram/geometry';
 import { isServer, shardOf } from '../diagram/servers';
-import { createStaging, updateStaging } from '../diagram/staging';
 import type { StageInput } from '../diagram/stage';
+import { createStaging, updateStaging } from '../diagram/staging';
 import { moments } from '../diagram/testdata/moments';
 import { roughly, typeScale } from '../diagram/type';
+import { ring } from '../ring';
+import { labelBox } from '../ring/chips';
 import { stageKeyOf } from './stageKey';
 import { keyText, valueText } from './text';
 import { questionOf, readTyped } from './typed';
@@ -113,7 +114,7 @@ test.each([
   for (const [name, input] of Object.entries(moments)) {
     const view = viewIn(input);
     const key = stageKeyOf(view, null, en);
-    const { scene } = updateStaging(createStaging({ width, height }, roughly), { ...input, key }, 1);
+    const { scene } = updateStaging(createStaging({ width, height }, roughly, ring), { ...input, key }, 1);
     const labels = scene.nodes.flatMap(({ label }) => (label ? labelBox(label, drawn) : []));
     expect(scene.chips.length, name).toBe(Math.min(12, view.copies.length));
     for (const { box, node } of scene.chips) {
@@ -135,7 +136,7 @@ test('the chips and the answer of a command are drawn at once, as headline and f
   const [input] = Object.values(moments);
   if (!input) throw new Error('no moment');
   const key = stageKeyOf(viewIn(input), null, en);
-  const staging = createStaging({ width: 1060, height: 670 }, roughly);
+  const staging = createStaging({ width: 1060, height: 670 }, roughly, ring);
   const playing = { ...input, playing: true, settings: { ...input.settings, reducedMotion: false } };
   updateStaging(staging, { ...playing, exchanges: [], key: key && { ...key, chips: [] } }, 1);
   const hops = [{ to: 'n1', how: 'ok', answer: 'OK', askedAt: 0, answeredAt: 1 }] as const;

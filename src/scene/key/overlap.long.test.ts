@@ -7,15 +7,15 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { presets } from '../../runs/share/presets';
 import { keyViewOf } from '../../worker/key/keyView';
+import { pilesIn } from '../diagram/data';
 import { boxesOf } from '../diagram/gaps';
 import { gapTo, overlaps, touchesCircle } from '../diagram/geometry';
-import { pilesIn } from '../diagram/piles';
 import { promptSpot } from '../diagram/promptSpot';
-import { scene as sceneOf } from '../diagram/scene';
-import type { Scene } from '../diagram/shapes';
 import { boxAt, shownIn, spot } from '../diagram/spot';
 import { inputOf, sceneOn } from '../diagram/testdata/played';
 import { roughly, typeScale } from '../diagram/type';
+import { scene as sceneOf } from '../ring/scene';
+import type { RingScene } from '../ring/shapes';
 import { stageKeyOf } from './stageKey';
 
 const sizes = [
@@ -26,7 +26,7 @@ const sizes = [
 ];
 const button = { width: 84, height: 34 };
 
-function faultsIn(scene: Scene, master: string | null): string[] {
+function faultsIn(scene: RingScene, master: string | null): string[] {
   const { layout, nodes, chips, data } = scene;
   const drawn = { type: typeScale(layout.width, 'light'), measure: roughly };
   const piles = data?.piles ?? [];

@@ -1,10 +1,11 @@
 // The place of everything in the tour's Flow: the app on top, and the rows below it. A new row moves none of the others. Pure.
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
-import type { Seat } from '../diagram/seating';
+import { scalesFor } from '../diagram/layout';
+import type { Seat } from '../diagram/layout';
 import { hasSlots, isSentinel, isServer, shardOf } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { Arranging } from '../diagram/staging';
+import type { Arranging } from '../diagram/view';
 import type { FlowLayout, PlacedRow } from '../flow/places';
 import { route } from '../flow/routes';
 import { sizesOf } from '../flow/sizes';
@@ -24,9 +25,6 @@ const INSET = { node: 54, strip: 96 };
 const FIRST_SERVERS = ['n1', 'n2'];
 const TILE = { height: 30, gap: 4, columns: 4 };
 
-const noRing = { ring: 0, ringInner: 0, road: 0, lane: 0, nodes: 0, client: 0 };
-const radii = { masterRadius: RADIUS.master, replicaRadius: RADIUS.replica };
-
 /** It has room for two servers and three sentinels, and cannot show a partition among them. */
 export function fitsPlain({ nodes, cuts }: StageInput): boolean {
   const [servers, sentinels] = [nodes.filter(isServer).length, nodes.filter(isSentinel).length];
@@ -39,7 +37,7 @@ const isFront = (node: NodeView): boolean =>
 function seatOf(node: NodeView, x: number, y: number, beside: readonly string[]): Seat {
   const front = isFront(node);
   const r = isSentinel(node) ? RADIUS.sentinel : front ? RADIUS.master : RADIUS.replica;
-  return { name: node.name, shard: shardOf(node), angle: 0, front, x, y, r, beside };
+  return { name: node.name, shard: shardOf(node), front, x, y, r, beside };
 }
 
 function labelOf({ label: box }: PlacedRow): Label {
@@ -76,7 +74,7 @@ export function plainLayout({ input, size, type }: Arranging): PlainLayout {
   return {
     ...size,
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },
-    geometry: { x: size.width / 2, y: size.height / 2, ...noRing, ...radii },
+    ...scalesFor(RADIUS.master),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
     labels: new Map(rows.map((row) => [row.names[0] ?? '', labelOf(row)])),
     detail: 'labels',

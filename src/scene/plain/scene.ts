@@ -1,6 +1,6 @@
 // The tour's Flow as data: the usual rows, with one app above them and its arrow to the master. Pure.
 import { rounded } from '../diagram/geometry';
-import type { Seat } from '../diagram/seating';
+import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
 import type { PillShape, Tone } from '../diagram/shapes';
 import { shortened } from '../diagram/type';

@@ -2,7 +2,7 @@
 // has the focus.
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
-import { NO_HEADLINE, parseQuery } from '../../runs/share/query';
+import { NO_HEADLINE, parseQuery, stageViewIn } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { checkedFields, selectedIn } from '../../scene/figureMistakes';
 import { Announcer } from '../app/Announcer';
@@ -22,7 +22,7 @@ import { followDirection, takeColours } from './direction';
 import { isScripted, watchEnd } from './ending';
 import { WrongAttributes, WrongTranscript } from './Mistakes';
 import { hasTranscript } from './transcript';
-import { inPlaceOfRing, KeyRow } from './views';
+import { KeyRow, inPlaceOfRing } from './views';
 
 const moreKeys = { f: toggleFullScreen };
 const noActions: readonly string[] = [];
@@ -85,7 +85,7 @@ function Layout(props: Props) {
           </>
         }
         view={inPlaceOfRing[view]}
-        picture={view === 'flow' ? view : 'ring'}
+        picture={stageViewIn(view)}
         acts={query.actions ?? (isWatched ? noActions : true)}
         field={query.field ?? (view === 'key' && !hasSlots)}
         isEnd={isEnd}

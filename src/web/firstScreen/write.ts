@@ -18,6 +18,8 @@ import { roughly, typeScale } from '../../scene/diagram/type';
 import type { SheetElement } from '../../scene/draw/sheet';
 import { drawSheet } from '../../scene/draw/still';
 import type { BootOptions } from './boot';
+import { createStaging } from '../../scene/diagram/staging';
+import { ring } from '../../scene/ring';
 
 export { boot, fit } from './boot';
 
@@ -68,7 +70,7 @@ function markup({ name, attributes, children, textContent }: SheetElement): stri
 }
 
 function picture(input: StageInput, size: (typeof sizes)[number], kill: string, language: string): string {
-  const { root, scene } = drawSheet(size, input);
+  const { root, scene } = drawSheet(createStaging(size, roughly, ring), input);
   const shown = shownIn(scene, { type: typeScale(size.width, 'auto'), measure: roughly });
   const button = { width: Math.round(roughly(kill, 'plain', 13)) + 24, height: 32 };
   const { left = 0, top = 0 } = promptSpot({ ...scene.layout, shown }, TARGET, button) ?? {};

@@ -4,7 +4,7 @@ import type { Labels } from '../../i18n/labels';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { ConfigError } from '../../engine/config';
 import type { Note } from '../../engine/record';
-import type { DataView, ClientView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';
+import type { ClientView, DataView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';
 import type { Idle } from '../../runs/share/idle';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
@@ -12,7 +12,7 @@ import type { BranchList } from '../../worker/protocol';
 import type { Exchange } from '../../worker/wording';
 import type { Opening } from './session';
 import type { Language } from '../../runs/share/languages';
-import type { Theme } from '../../runs/share/query';
+import type { StageViewName, Theme } from '../../runs/share/query';
 import type { Catalogue } from '../../i18n';
 import type { WhatIf } from '../../scene/diagram/stage';
 import type { RunInfo, RunView } from '../../scene/run';
@@ -138,7 +138,7 @@ export interface State extends RunView {
   readonly problem: Problem | null;
   readonly shared: Shared | null;
   /** What stands on the stage. Null: the usual view of the deployment. */
-  readonly view: 'ring' | 'flow' | 'sequence' | null;
+  readonly view: StageViewName | 'sequence' | null;
   /** The page is a slide: only sentence, scene and track. */
   readonly presenting: boolean;
   /** Another run stands beside this one. */

@@ -1,18 +1,18 @@
 // The two canvases of a stage: bands behind the picture, and dots above it. Boundary: sizes and clears them; scene/draw paints.
 import type { Motion } from '../../scene/diagram/motion';
 import type { Scene } from '../../scene/diagram/shapes';
-import { hasBands, hasSameBands, paintBands } from '../../scene/draw/paintBands';
 import { paintDots } from '../../scene/draw/paintDots';
 import type { Stage } from '../../scene/draw/paintDots';
 import type { Palette } from '../../scene/draw/palette';
 import { fitCanvas } from './surface';
+import type { Backdrop } from '../../scene/diagram/view';
 
 export interface Bands {
   readonly resize: (width: number, height: number) => void;
   readonly paint: (scene: Scene, palette: Palette) => void;
 }
 
-export function createBands(canvas: HTMLCanvasElement): Bands {
+export function createBands(canvas: HTMLCanvasElement, backdrop?: Backdrop): Bands {
   const pen = canvas.getContext('2d');
   let size = { width: 0, height: 0 };
   let painted: { readonly scene: Scene; readonly palette: Palette } | null = null;
@@ -23,11 +23,12 @@ export function createBands(canvas: HTMLCanvasElement): Bands {
       painted = null;
     },
     paint(scene, palette) {
-      const isPainted = hasBands(scene);
+      if (!backdrop) return;
+      const isPainted = backdrop.isUsed(scene);
       if (!pen || (!painted && !isPainted)) return;
-      if (painted?.palette === palette && hasSameBands(painted.scene, scene)) return;
+      if (painted?.palette === palette && backdrop.isSame(painted.scene, scene)) return;
       pen.clearRect(0, 0, size.width, size.height);
-      paintBands(pen, scene, palette);
+      backdrop.paint(pen, scene, palette);
       painted = isPainted ? { scene, palette } : null;
     },
   };

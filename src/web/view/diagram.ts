@@ -3,14 +3,11 @@
 import { pointer, select } from 'd3';
 import { createBands, createDots } from './canvases';
 import type { Bands, Dots } from './canvases';
-import { nodeAt } from '../../scene/draw/paintBands';
 import type { Brush } from '../../scene/draw/brush';
 import { captionsOf, drawCaptions } from '../../scene/draw/captions';
 import type { Caption } from '../../scene/draw/captions';
 import { moverAt } from '../../scene/draw/paintDots';
-import { drawGround, drawMark } from '../../scene/draw/drawRing';
-import { drawExchange, drawScene } from '../../scene/draw/drawScene';
-import type { StageView } from '../../scene/draw/drawScene';
+import type { StageView } from '../../scene/diagram/view';
 import { isCrowd } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
@@ -24,24 +21,23 @@ import type { Scene } from '../../scene/diagram/shapes';
 import { shownIn } from '../../scene/diagram/spot';
 import type { Places } from '../../scene/diagram/spot';
 import type { PickedTile, StageInput } from '../../scene/diagram/stage';
-import { createStaging, headOn, sameSettings, updateStaging } from '../../scene/diagram/staging';
+import { createStaging, sameSettings, updateStaging } from '../../scene/diagram/staging';
 import type { Staging } from '../../scene/diagram/staging';
 import { createSurface } from './surface';
 import type { Surface } from './surface';
 import { tileAt } from './tiles';
 import { faces, typeScale } from '../../scene/diagram/type';
+import type { TilesWanted } from '../../scene/run';
 
 interface DiagramOptions {
-  /** The ring by default. */
-  readonly view?: StageView;
+  readonly view: StageView;
   /** A node was selected by mouse, touch, Enter or Space; null: the empty stage was. */
   readonly onSelect: (name: string | null) => void;
   /** A message was selected, while it moves or where it is drawn after its arrival. */
   readonly onMessage?: (message: PickedMessage) => void;
   /** Nodes and labels have moved, so boxes beside them have to follow (see spot.ts). */
-  readonly onLayout?: (layout: Layout & Pick<Places, 'shown'>) => void;
-  /** The radius that the ring would have without `largestRing`, px. */
-  readonly onFit?: (ring: number, input: StageInput) => void;
+  readonly onLayout?: (layout: Layout & Pick<Places, 'shown'>, input: StageInput) => void;
+  readonly onTiles: (wanted: TilesWanted | null) => void;
 }
 
 interface Diagram {
@@ -66,7 +62,7 @@ interface Running extends Staging {
 
 /** Draws the part of the picture that is out of date. */
 function draw(running: Running, now: StageInput): void {
-  const { size, surface, drawn, scene: before } = running;
+  const { size, surface, drawn, view, scene: before } = running;
   if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
   const { scene, changed } = updateStaging(running, now, performance.now());
   if (changed === 'nothing') return;
@@ -74,28 +70,24 @@ function draw(running: Running, now: StageInput): void {
   const resized = before?.layout.width !== size.width || before.layout.height !== size.height;
   const brush: Brush = {
     type: typeScale(size.width, now.settings.theme),
-    head: headOn(layout),
+    head: layout.head,
     still: resized || now.generation !== drawn?.generation || now.settings.reducedMotion,
   };
-  if (changed === 'client') {
-    drawMark(surface.layers.mark, scene, brush);
-    return drawExchange(surface.layers, scene, brush);
-  }
+  if (changed === 'client') return view.request?.draw(surface.layers, scene, brush);
   const moved = layout !== before?.layout;
   if (!drawn || !sameSettings(now, drawn)) running.palette = null;
-  if (moved && !running.options.view) drawGround(surface.layers.ground, layout.geometry, brush.type);
+  if (moved) running.options.onTiles(view.tiles?.(layout) ?? null);
   surface.picture.setAttribute('aria-label', now.texts.stage);
   surface.root.dataset['deployment'] = now.deployment;
   drawPicture(running, scene, brush);
   const letters = { type: brush.type, measure: running.measure };
   const shown = shownIn(scene, letters);
   if (moved || JSON.stringify(shown) !== JSON.stringify(before && shownIn(before, letters)))
-    running.options.onLayout?.({ ...layout, shown });
-  if (moved && running.placing.sized) running.options.onFit?.(running.placing.sized.geometry.ring, now);
+    running.options.onLayout?.({ ...layout, shown }, now);
 }
 
 function drawPicture(running: Running, picture: Scene, brush: Brush): void {
-  (running.options.view?.draw ?? drawScene)(running.surface.layers, picture, brush);
+  running.view.draw(running.surface.layers, picture, brush);
   keepOneStop(running.surface.picture);
   running.bands.paint(picture, paletteOf(running));
 }
@@ -119,8 +111,8 @@ function move(running: Running, wall: number): void {
   if (moves) wake(running);
 }
 
-const stageOf = (input: StageInput, { geometry }: Layout) => ({
-  geometry,
+const stageOf = (input: StageInput, layout: Layout) => ({
+  layout,
   crowded: isCrowd(input),
   picked: input.selection,
 });
@@ -180,7 +172,7 @@ function onStageClick(running: Running, event: MouseEvent): void {
   const message = !isLinkFirst && messageAt(running, event);
   if (message) return options.onMessage?.(message);
   options.onSelect(
-    pressed(running, target) ?? (scene?.layout.detail === 'bands' ? nodeAt({ x, y }, scene.layout) : null),
+    pressed(running, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null,
   );
 }
 
@@ -195,7 +187,7 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
     options,
     ...createStaging({ width: 0, height: 0 }, canvasMeasure(surface.root), options.view),
     dots: createDots(surface.dots),
-    bands: createBands(surface.bands),
+    bands: createBands(surface.bands, options.view.backdrop),
     input: null,
     pickedTile: null,
     captions: [],
@@ -216,7 +208,7 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
   const { surface } = running;
   const early = setTimeout(prepare, 0, running);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
-  surface.root.dataset['view'] = options.view?.name ?? 'ring';
+  surface.root.dataset['view'] = options.view.name;
   rememberSeats(surface.root, () => [...(running.scene?.layout.seats.values() ?? [])]);
   const observer = new ResizeObserver(() => resize(running));
   observer.observe(surface.root);

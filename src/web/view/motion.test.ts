@@ -1,15 +1,16 @@
 // A message is drawn once, long enough to be seen, in the order of cause and effect; and it stands still when time does.
 import { describe, expect, test } from 'vitest';
-import { METRIC_STRIDE, FLIGHT_STRIDE, flightKinds } from '../../worker/protocol';
+import { FLIGHT_STRIDE, METRIC_STRIDE, flightKinds } from '../../worker/protocol';
 import { captionsOf } from '../../scene/draw/captions';
 import { metricStride } from '../../scene/diagram/metrics';
 import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
 import { distance, gapTo } from '../../scene/diagram/geometry';
 import { advance, createMotion, isCarried, takeIn } from '../../scene/diagram/motion';
 import type { Motion } from '../../scene/diagram/motion';
-import { pointAt, trackPath } from '../../scene/diagram/paths';
-import { createPlacing, place } from '../../scene/diagram/placing';
-import { boxAt } from '../../scene/diagram/room';
+import { pointAt } from '../../scene/diagram/paths';
+import { trackPath } from '../../scene/ring/routes';
+import { createPlacing, place } from '../../scene/ring/placing';
+import { boxAt } from '../../scene/ring/room';
 import type { StageInput } from '../../scene/diagram/stage';
 import { clusterOf, flightsOf, moment } from '../../scene/diagram/testdata/cluster';
 import type { Sent } from '../../scene/diagram/testdata/cluster';

@@ -1,5 +1,5 @@
 // Where the nodes of a stage are, also those that are only painted on its canvas. Boundary: finds a stage by its element.
-import type { Seat } from '../../scene/diagram/seating';
+import type { Seat } from '../../scene/diagram/layout';
 
 const known = new WeakMap<Element, () => readonly Seat[]>();
 

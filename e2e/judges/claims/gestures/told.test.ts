@@ -1,7 +1,7 @@
 // What the story and the picture tell while a deployment grows and shrinks.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { groupAngles } from '../../../../src/scene/diagram/seating';
+import { groupAngles } from '../../../../src/scene/ring/seating';
 import { serverNamed } from '../../../../src/scene/offers/offer';
 import { replicaText } from '../../../../src/scene/offers/progress';
 import { situationOf } from '../../../../src/worker/situation';

@@ -3,7 +3,7 @@
 import { totals } from '../../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { pileText, pilesIn } from '../../../../src/scene/diagram/piles';
+import { pileText, pilesIn } from '../../../../src/scene/diagram/data';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
 import { headlineOf } from '../../../../src/scene/story/headline';
 import type { Screen } from '../../screens';

@@ -2,9 +2,9 @@
 import { create } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
-import { createPlacing, place } from '../placing';
-import { scene } from '../scene';
-import type { Scene } from '../shapes';
+import { createPlacing, place } from '../../ring/placing';
+import { scene } from '../../ring/scene';
+import type { RingScene } from '../../ring/shapes';
 import type { StageInput } from '../stage';
 import { roughly, typeScale } from '../type';
 import { moment } from './cluster';
@@ -30,10 +30,10 @@ export function inputOf(simulation: Simulation): StageInput {
   };
 }
 
-export function sceneOn(input: StageInput, size: { width: number; height: number }): Scene {
+export function sceneOn(input: StageInput, size: { width: number; height: number }): RingScene {
   const layout = place(createPlacing(), input, size, roughly);
   return scene({ input, layout, type: typeScale(layout.width, 'light'), exchange: null });
 }
 
-export const sceneAfter = (...lines: readonly string[]): Scene =>
+export const sceneAfter = (...lines: readonly string[]): RingScene =>
   sceneOn(inputAfter(...lines), { width: 985, height: 538 });

@@ -1,5 +1,5 @@
 // A scene as text, a line a shape, so that a test reads like the picture.
-import type { Scene } from '../shapes';
+import type { RingScene } from '../../ring/shapes';
 
 const degrees = (angle: number) => `${Math.round((angle * 180) / Math.PI)}°`;
 
@@ -13,7 +13,7 @@ export function sceneText({
   centre,
   mark,
   walls,
-}: Scene): string[] {
+}: RingScene): string[] {
   return [
     ...segments.map(
       ({ shard, service, from, to }) => `ring ${degrees(from)}–${degrees(to)} shard ${shard} ${service}`,

@@ -6,7 +6,7 @@ import type { NodeView } from '../../store';
 import { setDrawer } from '../../store/drawer';
 import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../scene/diagram/servers';
-import { doubtOf, standingOf, statusOf, isUsual, watchOf, noMetrics } from '../../../scene/diagram/status';
+import { doubtOf, isUsual, noMetrics, standingOf, statusOf, watchOf } from '../../../scene/diagram/status';
 import type { StatusContext } from '../../../scene/diagram/status';
 import { useStatusContext } from '../../ui/useStatusContext';
 import { useWords } from '../../ui/words';

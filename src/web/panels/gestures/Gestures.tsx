@@ -1,8 +1,8 @@
 // The layer above the stage on which slots and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { boundariesOf, isSameBoundary } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
+import { boundariesOf, isSameBoundary } from '../../../scene/ring/boundaries';
+import type { Boundary } from '../../../scene/ring/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { readSlots } from '../../../scene/diagram/picked';
@@ -13,6 +13,7 @@ import { Handle } from './Handle';
 import { BoundaryPreview, Centre, HalfPreview, Pin, ReplicaPreview } from './Preview';
 import { moveBoundary, outcome, tell, whyFixed } from '../act/gesturing';
 import { cancel, useDrag } from './useDrag';
+import { isRingLayout } from '../../../scene/ring';
 
 /** On a ring with more boundaries, only those of the selection are tab stops. */
 const mostHandles = 8;
@@ -52,7 +53,7 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   const selection = useStore((state) => state.selection);
   const [overlay, help] = [useRef<HTMLDivElement>(null), useId()];
   const { ring, deployment } = context;
-  const hasSlots = deployment === 'cluster' && layout.geometry.ring > 0;
+  const hasSlots = deployment === 'cluster' && isRingLayout(layout);
   const boundaries = useMemo(() => (hasSlots ? boundariesOf(ring) : []), [hasSlots, ring]);
   const selected = selectedIn(boundaries, selection);
   const handles = boundaries.length > mostHandles ? selected : boundaries;
@@ -75,22 +76,23 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   }
   return (
     <div ref={overlay} className="gestures" data-dragging={drag !== null}>
-      {moved && <BoundaryPreview drag={moved} layout={layout} context={context} />}
-      {drag?.kind === 'half' && <HalfPreview drag={drag} layout={layout} context={context} />}
+      {hasSlots && moved && <BoundaryPreview drag={moved} layout={layout} context={context} />}
+      {hasSlots && drag?.kind === 'half' && <HalfPreview drag={drag} layout={layout} context={context} />}
       {drag?.kind === 'replica' && <ReplicaPreview drag={drag} layout={layout} context={context} />}
-      {shown.map((boundary) => (
-        <Handle
-          key={boundaries.indexOf(boundary)}
-          boundary={boundary}
-          geometry={layout.geometry}
-          by={byOf(boundary)}
-          isShown={selected.includes(boundary) || (boundary.at === hovered && !drag)}
-          help={help}
-          onMove={(by) => step(boundary, by)}
-          onEnd={end}
-        />
-      ))}
-      {drag && <Pin layout={layout} />}
+      {hasSlots &&
+        shown.map((boundary) => (
+          <Handle
+            key={boundaries.indexOf(boundary)}
+            boundary={boundary}
+            geometry={layout.geometry}
+            by={byOf(boundary)}
+            isShown={selected.includes(boundary) || (boundary.at === hovered && !drag)}
+            help={help}
+            onMove={(by) => step(boundary, by)}
+            onEnd={end}
+          />
+        ))}
+      {hasSlots && drag && <Pin layout={layout} />}
       <span id={help} hidden>
         {texts.keys}
       </span>

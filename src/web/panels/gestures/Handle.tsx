@@ -1,7 +1,7 @@
 // The handle of a boundary: a slider whose value is the number of slots that it has moved clockwise.
 import type { KeyboardEvent } from 'react';
-import { clamped, moveOf } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
+import { clamped, moveOf } from '../../../scene/ring/boundaries';
+import type { Boundary } from '../../../scene/ring/boundaries';
 import { SLOTS, polar, slotAngle } from '../../../scene/diagram/geometry';
 import type { Geometry } from '../../../scene/diagram/geometry';
 import { useWords } from '../../ui/words';

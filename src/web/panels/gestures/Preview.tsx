@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
-import { moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
-import type { SlotMove } from '../../../scene/diagram/boundaries';
+import { moveOf, moveOfHalf } from '../../../scene/ring/boundaries';
+import type { SlotMove } from '../../../scene/ring/boundaries';
 import { pinPath, polar, ringSlice, slotAngle } from '../../../scene/diagram/geometry';
 import { bandHue, hueClass } from '../../../scene/diagram/hues';
 import type { Layout } from '../../../scene/diagram/layout';
@@ -23,15 +23,16 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { whyFixed } from '../act/gesturing';
 import type { BoundaryDrag, HalfDrag, ReplicaDrag } from './useDrag';
+import type { RingLayout } from '../../../scene/ring/shapes';
 
-interface Props<D> {
+interface Props<D, L = RingLayout> {
   readonly drag: D;
-  readonly layout: Layout;
+  readonly layout: L;
   readonly context: OfferContext;
 }
 
 export function Centre({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
-  const { x, y, ringInner, client } = layout.geometry;
+  const { x = layout.width * 0.7, y = layout.height / 2, ringInner = 0, client = 0 } = layout.geometry ?? {};
   const size = {
     minWidth: 2 * client + 4,
     minHeight: 2 * client + 4,
@@ -45,7 +46,7 @@ export function Centre({ layout, children }: { readonly layout: Layout; readonly
 }
 
 /** The followed key's pin once more, above the preview: it shows whether the key will move. */
-export function Pin({ layout }: { readonly layout: Layout }) {
+export function Pin({ layout }: { readonly layout: RingLayout }) {
   const slot = useStore(({ foundSlot, keyView }) => foundSlot ?? keyView?.slot ?? null);
   if (slot === null) return null;
   return (
@@ -66,7 +67,7 @@ function Slice({
 }: {
   readonly first: number;
   readonly end: number;
-  readonly layout: Layout;
+  readonly layout: RingLayout;
 }) {
   const { x, y, ring, ringInner } = layout.geometry;
   const span = { from: slotAngle(first), to: slotAngle(end) };
@@ -142,7 +143,11 @@ export function HalfPreview({ drag: { half, at, over }, layout, context }: Props
   );
 }
 
-export function ReplicaPreview({ drag: { node: name, at, over }, layout, context }: Props<ReplicaDrag>) {
+export function ReplicaPreview({
+  drag: { node: name, at, over },
+  layout,
+  context,
+}: Props<ReplicaDrag, Layout>) {
   const words = useWords();
   const node = serverNamed(context, name);
   const offers = useMemo(() => (node ? newMastersOf(node, context) : []), [node, context]);

@@ -9,8 +9,8 @@ import {
   isSameBoundary,
   slotNear,
   slotsIn,
-} from '../../../scene/diagram/boundaries';
-import type { Boundary, Half } from '../../../scene/diagram/boundaries';
+} from '../../../scene/ring/boundaries';
+import type { Boundary, Half } from '../../../scene/ring/boundaries';
 import { distance, slotAngle, turnTo } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
@@ -67,6 +67,7 @@ function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | 
   let turn = 0;
   function slotsTo(point: Point): number {
     const { geometry } = seen().layout;
+    if (!geometry) return 0;
     turn += turnTo(slotAngle(boundary.at) + turn, angleAt(geometry, point));
     return Math.abs(turn) * geometry.ring < snap ? 0 : clamped(boundary, slotsIn(turn));
   }
@@ -105,7 +106,7 @@ function grabHalf(
 }
 
 function halfNear(at: Point, { layout, context }: Seen, near: number): Half | null {
-  const slot = slotNear(at, layout.geometry, near);
+  const slot = layout.geometry ? slotNear(at, layout.geometry, near) : null;
   return slot === null || emptyMastersIn(context).length === 0 ? null : halfAt(slot, context.ring);
 }
 
@@ -146,7 +147,9 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
       grab(at, isFinger) {
         const { layout, context, boundaries, handles } = seen();
         const near = reach[isFinger ? 'finger' : 'mouse'];
-        const boundary = boundaryNear(at, isFinger ? handles : boundaries, layout.geometry, near);
+        const boundary = layout.geometry
+          ? boundaryNear(at, isFinger ? handles : boundaries, layout.geometry, near)
+          : null;
         const [along, half] = [boundary && grabBoundary(boundary, seen, show), halfNear(at, seen(), near)];
         if (half) return grabHalf(half, along, seen, show);
         if (along) return along;
@@ -155,7 +158,8 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
       },
       hover(at) {
         const { layout, boundaries } = seen();
-        const boundary = at && boundaryNear(at, boundaries, layout.geometry, reach.mouse);
+        const boundary =
+          at && layout.geometry ? boundaryNear(at, boundaries, layout.geometry, reach.mouse) : null;
         stage.toggleAttribute(
           'data-grab',
           boundary !== null || (at !== null && halfNear(at, seen(), reach.mouse) !== null),

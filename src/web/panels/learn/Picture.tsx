@@ -4,6 +4,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { PLAIN_SIZE } from '../../../scene/plain/layout';
 import { controls, nodeByName, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
+import { viewFor } from '../../store/views';
 import { ErrorBoundary } from '../../ui/part';
 import { NodeMenu } from '../act/NodeMenu';
 import { Stage } from '../scene/Stage';
@@ -13,6 +14,7 @@ import { MoveMenu, useTap } from './MoveMenu';
 import { TourStage } from './TourStage';
 import { useRange } from './useLesson';
 import { useTourPace } from './useTourPace';
+import type { StageViewName } from '../../../runs/share/query';
 
 /** The least stages on which a tour's ring, and any picture of a lesson, have all their labels, px. */
 const RING_SIZE = { width: 380, height: 400 };
@@ -47,7 +49,7 @@ interface Props extends StepProps {
 }
 
 /** In a task, a server has its usual menu. In a puzzle, it has its moves. */
-function LessonStage({ isFlow, isAdmitted, ...props }: Props & { readonly isFlow: boolean }) {
+function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: StageViewName }) {
   const { challenge } = props.located.step;
   const [layout, setLayout] = useState<Layout | null>(null);
   const [pressed, setPressed] = useState<string | null>(null);
@@ -69,7 +71,7 @@ function LessonStage({ isFlow, isAdmitted, ...props }: Props & { readonly isFlow
   const onPress = useCallback((name: string | null) => latest.current(name), []);
   return (
     <>
-      <Stage looks={false} hasField={false} isFlow={isFlow} onLayout={setLayout} onPress={onPress} />
+      <Stage looks={false} hasField={false} name={view} onLayout={setLayout} onPress={onPress} />
       {layout && node && isTask && <NodeMenu key={node.name} {...{ layout, node, close }} />}
       {layout && node && challenge?.puzzle && (
         <MoveMenu key={node.name} {...props} layout={layout} server={node.name} />
@@ -87,7 +89,7 @@ export function Picture(props: Props) {
   const { isTour = false, step } = located;
   const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
-  const usual = deployment === 'cluster' ? 'ring' : 'flow';
+  const usual = viewFor(deployment);
   // A question or a task needs the servers, and a case must not be explained.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   const frame = useZoom(isTour ? (usual === 'ring' ? RING_SIZE : PLAIN_SIZE) : FULL_SIZE);
@@ -102,7 +104,7 @@ export function Picture(props: Props) {
           ) : isSequence ? (
             <Sequence looks={false} />
           ) : (
-            <LessonStage {...props} isFlow={(chosen === 'sequence' ? usual : (chosen ?? usual)) === 'flow'} />
+            <LessonStage {...props} view={chosen === 'sequence' ? usual : (chosen ?? usual)} />
           )}
         </ErrorBoundary>
       </div>

@@ -10,6 +10,7 @@ import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
+import { ring } from '../../../scene/ring';
 
 export function TourStage({ deployment }: { readonly deployment: string }) {
   const words = useWords();
@@ -22,9 +23,9 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
   useEffect(() => {
     if (!place.current) return;
     const diagram = createDiagram(place.current, {
-      view: isRing ? undefined : plainFlow,
+      view: isRing ? ring : plainFlow,
       onSelect: () => undefined,
-      onLayout: (layout) => wantTiles(front, layout.tiles ?? null),
+      onTiles: (wanted) => wantTiles(front, wanted),
     });
     let generation = 0;
     const stop = frames.subscribe((latest) => {

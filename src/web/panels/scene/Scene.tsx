@@ -1,7 +1,7 @@
 // The scene with the sentence above it, error messages, and offers beside their node.
 import { useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { QueryProblem } from '../../../runs/share/query';
+import type { QueryProblem, StageViewName } from '../../../runs/share/query';
 import { cornerBox, freeCorner, hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { Places } from '../../../scene/diagram/spot';
@@ -41,7 +41,7 @@ interface Props {
   /** Another view of the run, in the place of the ring. */
   readonly view?: ReactNode;
   /** What the stage draws, if the person has no choice. */
-  readonly picture?: 'ring' | 'flow';
+  readonly picture?: StageViewName;
   /** A figure's own, in place of those about a run that a person has brought. */
   readonly notices?: ReactNode;
   /** A figure stands at its end, so the sentence names what was lost. */
@@ -67,9 +67,9 @@ function useView({ view, looks = true }: Props): ReactNode {
 }
 
 /** A verdict is drawn on the ring only. */
-function useIsFlow({ picture }: Props): boolean {
+function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
-  return useRunState((state) => state.verdict === null && (picture ?? chosen ?? usualView(state)) === 'flow');
+  return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usualView(state)) : 'ring'));
 }
 
 /** The node whose menu is open. */
@@ -103,7 +103,7 @@ function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layou
 
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
-  const [view, isFlow] = [useView(props), useIsFlow(props)];
+  const [view, shown] = [useView(props), useStageView(props)];
   const { isStoryHidden } = useStepScene();
   const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
@@ -115,7 +115,7 @@ export function Scene(props: Props) {
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const hasField = field && !isJudged && !isEmpty;
-  const stage = { looks, isFlow, onPress, onLayout: setLayout, hasField: hasField || isBeside };
+  const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasField || isBeside };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
     <div

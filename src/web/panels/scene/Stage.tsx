@@ -9,7 +9,7 @@ import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
 import { wantTiles } from '../../store/tiles';
 import { useLater } from '../../ui/part';
-import type { StageView } from '../../../scene/draw/drawScene';
+import type { StageView } from '../../../scene/diagram/view';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
@@ -20,6 +20,8 @@ import { lookAt } from '../../store/lookAt';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
 import { useStepScene } from '../../store/stepScene';
 import { stageKeyOf } from '../../../scene/key/stageKey';
+import { isRingLayout, ring } from '../../../scene/ring';
+import type { StageViewName } from '../../../runs/share/query';
 
 const calmer = matchMedia('(prefers-reduced-motion: reduce)');
 
@@ -54,7 +56,7 @@ const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'fou
 
 interface Props {
   readonly looks: boolean;
-  readonly isFlow: boolean;
+  readonly name: StageViewName;
   readonly hasField: boolean;
   /** Boxes beside nodes need the layout, and the node that was pressed. */
   readonly onLayout: (layout: Layout) => void;
@@ -73,7 +75,7 @@ function useIsSlotted(): boolean {
 const isOnItsWay = ({ state }: RunStores): boolean =>
   useDirection.getState().isBare && state.getState().isJumping;
 
-function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly view?: StageView }) {
+function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly view: StageView }) {
   const field = useRef(hasField);
   useEffect(() => void (field.current = hasField));
   const words = useWords();
@@ -91,11 +93,11 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
         controls.select(name);
         onPress(name);
       },
-      onLayout(layout) {
-        wantTiles(stores, layout.tiles ?? null);
+      onTiles: (wanted) => wantTiles(stores, wanted),
+      onLayout(layout, { deployment }) {
         onLayout(layout);
+        if (isRingLayout(layout)) setRing(stores, { ring: layout.fullRadius, deployment });
       },
-      onFit: (ring, { deployment }) => setRing(stores, { ring, deployment }),
       ...(looks && { onMessage: lookAt }),
     });
     const { frames, state } = stores;
@@ -129,15 +131,16 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
   return <div ref={place} className="stage" />;
 }
 
-let flow: StageView | null = null;
-const loadFlow = () => import('../../../scene/flow').then((parts) => (flow = parts.flow));
+let views: Readonly<Record<StageViewName, StageView>> | null = null;
+const loadViews = () => import('../../../scene/views').then(({ stageViews }) => (views = stageViews));
 
-/** Flow is loaded when it is first shown. While it cannot be, the ring stands in. */
-function Flow(props: Props) {
+/** The other views are loaded when one is first shown. While they cannot be, the ring stands in. */
+function Loaded(props: Props) {
   const stores = useRunStores();
-  const { value, isMissing } = useLater(loadFlow, flow);
+  const { value, isMissing } = useLater(loadViews, views);
   useEffect(() => () => wantTiles(stores, null), [stores]);
-  return value || isMissing ? <Drawn {...props} view={value ?? undefined} /> : null;
+  return value || isMissing ? <Drawn {...props} view={value?.[props.name] ?? ring} /> : null;
 }
 
-export const Stage = (props: Props) => (props.isFlow ? <Flow {...props} /> : <Drawn {...props} />);
+export const Stage = (props: Props) =>
+  props.name === ring.name ? <Drawn {...props} view={ring} /> : <Loaded {...props} />;

@@ -4,6 +4,7 @@ import { controls, useStore } from '../../store';
 import type { State } from '../../store';
 import { shownView, usualView } from '../../store/views';
 import { useWords } from '../../ui/words';
+import { stageViewNames } from '../../../runs/share/query';
 
 /** A narrow scene shows only the other views' buttons, the first of which then takes the focus. */
 function show(view: State['view'], button: HTMLElement): void {
@@ -15,7 +16,7 @@ function show(view: State['view'], button: HTMLElement): void {
 export function ViewSwitch() {
   const { views } = useWords().sequence;
   const [shown, usual] = [useStore(shownView), useStore(usualView)];
-  const offered = (['ring', 'flow', 'sequence'] as const).filter(
+  const offered = ([...stageViewNames, 'sequence'] as const).filter(
     (view) => view !== 'ring' || view === usual || view === shown,
   );
   return (

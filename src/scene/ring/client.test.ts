@@ -1,0 +1,133 @@
+// The client in the middle as text: rays, the one pill, and what the circle says.
+import { describe, expect, test } from 'vitest';
+import { clientShapes } from './client';
+import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
+import { createPlacing, place } from './placing';
+import type { Exchange, Hop } from '../diagram/stage';
+import { answered, redirect, suspicion } from '../diagram/testdata/moments';
+import { plainTexts } from '../diagram/testdata/texts';
+import { roughly, typeScale } from '../diagram/type';
+
+const drawnAt = (width: number, height: number) => ({
+  layout: place(createPlacing(), redirect, { width, height }, roughly),
+  texts: plainTexts,
+  type: typeScale(width, 'light'),
+  measure: roughly,
+});
+const drawn = drawnAt(1060, 730);
+
+function told(exchange: Exchange | null | undefined, quiet = false): string[] {
+  const { rays, pills, mark, centre } = clientShapes(exchange ?? null, quiet, drawn);
+  return [
+    ...rays.map(({ kind, past }) => `ray ${kind}${past ? ', past' : ''}`),
+    ...pills.map(({ tone, lines }) => `pill ${tone} "${lines.join(' ')}"`),
+    ...(mark ? ['mark'] : []),
+    `client ${centre.lines.map(({ text }) => `"${text}"`).join(' ')} ${centre.tone}`,
+  ];
+}
+
+const [asked] = answered.exchanges;
+const answer = (how: Hop['how'], text: string): Exchange | undefined =>
+  asked && { ...asked, hops: [{ to: 'n3', how, answer: text, askedAt: 1, answeredAt: 2 }] };
+
+describe('a redirect', () => {
+  test('is the way to the wrong server, its answer with the text, and the way to the right one', () => {
+    expect(told(redirect.exchanges[0])).toEqual([
+      'ray request',
+      'ray moved',
+      'ray again',
+      'pill redirected "MOVED 12182 127.0.0.1:7002"',
+      'mark',
+      'client "SET foo bar" "slot 12182" quiet',
+    ]);
+  });
+  test('is past once the right one has answered', () => {
+    expect(told(asked)).toEqual([
+      'ray request, past',
+      'ray moved, past',
+      'ray answer',
+      'pill agreed "OK"',
+      'mark',
+      'client "SET foo bar" "slot 12182" quiet',
+    ]);
+  });
+  test('for this once looks different', () => {
+    expect(told(answer('ask', 'ASK 12182 127.0.0.1:7000')).slice(0, 2)).toEqual(['ray request', 'ray ask']);
+  });
+});
+
+test('says in one quiet line what became of a request', () => {
+  const lastOf = (exchange: Exchange | undefined) => told(exchange).at(-1);
+  expect(lastOf(answer('error', 'CLUSTERDOWN The cluster is down'))).toBe(
+    'client "SET foo bar" "refused" failed',
+  );
+  expect(lastOf(answer('stale', '"old"'))).toBe('client "SET foo bar" "from n3: old" quiet');
+  expect(lastOf(suspicion.exchanges[0])).toBe('client "GET user:7" "no answer" failed');
+});
+
+test("a program's long key keeps both its ends, in letters that can be read", () => {
+  const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:mail:stalled-check:4711' };
+  const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
+  expect(key?.text).toMatch(/^bull.*….*4711$/);
+  expect(key?.size).toBeGreaterThanOrEqual(10);
+});
+
+test.each([
+  ['bull:{mail}:stalled-check:4711', /^…\{mail\}….*4711$/],
+  ['bull:{mail}:wait', /^…\{mail\}:wait$/],
+  ['bull:{a-very-long-name-of-a-queue}:wait', /^bull.*….*wait$/],
+])("a program's long key keeps its hash tag if that fits: %s", (name, shown) => {
+  const long = asked && { ...asked, program: 'mail', text: `evalsha ${name}` };
+  const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
+  expect(key?.text).toMatch(shown);
+  expect(key?.size).toBeGreaterThanOrEqual(10);
+});
+
+test('keeps the number of the slot whole on a phone held sideways', () => {
+  const { centre } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274));
+  expect(centre.lines.at(-1)?.text).toBe('slot 12182');
+});
+
+test('steps back while something else speaks', () => {
+  expect(told(asked, true)).toEqual(['mark', 'client "SET foo bar" "slot 12182" quiet']);
+});
+
+describe.each([
+  [1060, 730],
+  [820, 900],
+  [390, 420],
+])('the pill at %i × %i', (width, height) => {
+  const here = drawnAt(width, height);
+  const { geometry, seats } = here.layout;
+  test.each([...seats.keys()])('covers neither the client nor a node when %s answers', (to) => {
+    const exchange = answer('moved', 'MOVED 12182 127.0.0.1:7002');
+    const hops = exchange?.hops.map((hop) => ({ ...hop, to })) ?? [];
+    const { pills } = clientShapes(exchange ? { ...exchange, hops } : null, false, here);
+    expect(pills.length).toBeLessThanOrEqual(1);
+    for (const { x, y, width: wide, height: high } of pills) {
+      const box = { left: x - wide / 2, right: x + wide / 2, top: y - high / 2, bottom: y + high / 2 };
+      expect(touchesCircle(box, { ...geometry, r: geometry.client })).toBe(false);
+      expect([...seats.values()].some((seat) => overlaps(box, boxAround(seat)))).toBe(false);
+      expect(distance({ x, y }, geometry)).toBeLessThan(geometry.ring);
+    }
+  });
+});
+
+test('only a client that asks a sentinel for the master is said to', () => {
+  const centre = (text: string) => told(asked && { ...asked, text, slot: null }).at(-1);
+  expect(centre('SENTINEL get-master-addr-by-name mymaster')).toContain('who is master?');
+  expect(centre('SENTINEL FAILOVER mymaster')).not.toContain('who is master?');
+});
+
+test.each([
+  ['p3', 'w1', 0],
+  ['t1', 'w1', 0],
+  ['p3', 'c1', 0],
+  ['p3', 'n6', 1],
+  ['c2', 'w1', 1],
+])('the answer to %s, with n3 cut from %s, has %i rays to the middle', (client, other, count) => {
+  const exchange = answer('ok', '"Ada"');
+  const cuts = [{ from: ['n3'], to: [other], oneWay: false }];
+  const { rays, pills } = clientShapes(exchange ? { ...exchange, client } : null, false, drawn, cuts);
+  expect([rays.length, pills.length]).toEqual([count, 1]);
+});

@@ -1,0 +1,211 @@
+// Draws the slot ring, its numbers, the track, spokes and the mark of a key's slot as SVG.
+// Boundary: draws shapes as they come; decides nothing.
+import { pathThrough, pinPath, polar, ringNumbers, ringSlice } from '../diagram/geometry';
+import type { Geometry, Point } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import type { TypeScale } from '../diagram/type';
+import { mend, setLine, settle } from '../draw/brush';
+import type { Brush, Layer } from '../draw/brush';
+import { fade } from '../draw/tween';
+import type { MigrationShape, RingScene, SegmentShape, SpokeShape, ZoneShape } from './shapes';
+
+/** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
+export const mostSegments = 500;
+
+const centre: Point = { x: 0, y: 0 };
+
+/** Track and numbers change only with the size of the stage. */
+export function drawGround(layer: Layer, geometry: Geometry, type: TypeScale): void {
+  if (layer.datum() === geometry) return;
+  layer.datum(geometry);
+  layer
+    .selectAll('circle.hs-road')
+    .data([geometry])
+    .join('circle')
+    .attr('class', 'hs-road')
+    .attr('cx', ({ x }) => x)
+    .attr('cy', ({ y }) => y)
+    .attr('r', ({ road }) => road)
+    .attr('stroke-width', ({ lane }) => lane * 2);
+  layer
+    .selectAll('text.hs-number')
+    .data(ringNumbers(geometry, type.mono))
+    .join('text')
+    .attr('class', 'hs-number')
+    .attr('font-size', type.mono)
+    .attr('x', ({ x }) => x)
+    .attr('y', ({ y }) => y)
+    .text(({ slot }) => `${slot}`);
+}
+
+// ── Segments ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** The gap between two pieces of the ring, px at the outer edge. */
+const gap = 5;
+/** The distance between two strokes, px. */
+const strokeEvery = 9;
+
+type Radii = readonly [inner: number, outer: number];
+
+/** The inner half of the ring stands for reads, the outer half for writes. What fails has strokes. */
+export function bandsOf(
+  service: SegmentShape['service'],
+  { ring, ringInner }: Geometry,
+): { filled: Radii; failing: Radii | null } {
+  const middle = (ring + ringInner) / 2;
+  if (service === 'readOnly') return { filled: [ringInner, middle], failing: [middle, ring] };
+  if (service === 'writeOnly') return { filled: [middle, ring], failing: [ringInner, middle] };
+  return { filled: [ringInner, ring], failing: service === 'unserved' ? [ringInner, ring] : null };
+}
+
+/** Short radial strokes inside the edges, for slots that are not served. */
+function strokes(from: number, to: number, [ringInner, ring]: Radii): string {
+  const count = Math.max(1, Math.floor(((to - from) * ring) / strokeEvery));
+  const inset = (ring - ringInner) * 0.12;
+  return Array.from({ length: count }, (_, index) => {
+    const angle = from + ((to - from) * (index + 0.5)) / count;
+    return pathThrough([polar(centre, angle, ringInner + inset), polar(centre, angle, ring - inset)]);
+  }).join('');
+}
+
+export function drawSegments(layer: Layer, { segments, layout }: RingScene): void {
+  const { geometry } = layout;
+  const { ring, x, y } = geometry;
+  layer.attr('transform', `translate(${x},${y})`);
+  const groups = layer
+    .selectAll<SVGGElement, SegmentShape>('g.hs-segment')
+    .data(segments.length > mostSegments ? [] : segments, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
+      group.append('path').attr('class', 'hs-fill');
+      group.append('path').attr('class', 'hs-strokes');
+      return group;
+    });
+  mend(
+    groups,
+    (segment) => `${ring} ${segments.length} ${JSON.stringify(segment)}`,
+    (group, { from, to, shard, service, resumes, spoken, selected }) => {
+      const inset = segments.length === 1 ? 0 : Math.min(gap / 2 / ring, (to - from) * 0.12);
+      const span = { from: from + inset, to: to - inset };
+      group
+        .attr('class', `hs-segment ${hueClass(shard)}`)
+        .attr('data-service', service)
+        .attr('data-resumes', resumes ? 'true' : null)
+        .attr('aria-label', spoken)
+        .attr('aria-pressed', `${selected}`);
+      const { filled, failing } = bandsOf(service, geometry);
+      group.select('.hs-fill').attr('d', ringSlice(span, ...filled));
+      group.select('.hs-strokes').attr('d', failing && strokes(span.from, span.to, failing));
+    },
+  );
+}
+
+/** A range is at least so wide, px, so that a single slot can be seen. */
+const leastWidth = 6;
+
+/** A dashed outline on the ring, which fills with the target's colour. */
+export function drawMigrations(layer: Layer, { migrations, layout }: RingScene): void {
+  const { ring, ringInner } = layout.geometry;
+  const inset = (ring - ringInner) * 0.2;
+  const slice = ({ from, to }: MigrationShape, share: number): string => {
+    const width = Math.max(to - from, leastWidth / ring);
+    const start = (from + to - width) / 2;
+    return ringSlice({ from: start, to: start + width * share }, ringInner + inset, ring - inset);
+  };
+  layer
+    .selectAll<SVGGElement, MigrationShape>('g.hs-migration')
+    .data(migrations, ({ key }) => key)
+    .join((enter) => {
+      const group = enter.append('g').attr('aria-hidden', 'true');
+      for (const part of ['hs-to-copy', 'hs-copied']) group.append('path').attr('class', part);
+      return group;
+    })
+    .attr('class', ({ shard }) => `hs-migration ${hueClass(shard)}`)
+    .raise()
+    .call((groups) => groups.select('.hs-to-copy').attr('d', (shape) => slice(shape, 1)))
+    .select('.hs-copied')
+    .attr('d', (shape) => slice(shape, (shape.copied - shape.from) / (shape.to - shape.from)));
+}
+
+// ── Zones ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+export function drawZones(layer: Layer, { zones }: RingScene): void {
+  layer
+    .selectAll<SVGPathElement, ZoneShape>('path')
+    .data(zones, ({ zone }) => zone)
+    .join('path')
+    .attr('class', 'hs-zone')
+    .attr('stroke-width', ({ width }) => width)
+    .attr('d', ({ points }) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`);
+}
+
+// ── Spokes ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+export function drawSpokes(layer: Layer, { spokes, layout }: RingScene, brush: Brush): void {
+  const { masterRadius } = layout.geometry;
+  layer
+    .selectAll<SVGLineElement, SpokeShape>('line')
+    .data(spokes, ({ key, kind }) => `${kind} ${key}`)
+    .join((enter) =>
+      enter
+        .append('line')
+        .attr('x1', ({ from }) => from.x)
+        .attr('y1', ({ from }) => from.y)
+        .attr('x2', ({ from }) => from.x)
+        .attr('y2', ({ from }) => from.y),
+    )
+    .attr('class', ({ kind, shard }) => `hs-${kind} ${hueClass(shard)}`)
+    .attr('stroke-width', ({ kind }) => (kind === 'spoke' ? masterRadius * 0.42 : null))
+    .call(settle, brush, ({ from, to }) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }));
+}
+
+// ── The middle ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** The invisible button on the client; motion draws the client itself. */
+export function drawClientButton(layer: Layer, { client, layout }: RingScene): void {
+  const { x, y, client: r } = layout.geometry;
+  layer
+    .selectAll<SVGCircleElement, NonNullable<RingScene['client']>>('circle')
+    .data(client ? [client] : [])
+    .join('circle')
+    .attr('class', 'hs-client-button')
+    .attr('role', 'button')
+    .attr('tabindex', function stop() {
+      return this.getAttribute('tabindex') ?? -1;
+    })
+    .attr('aria-label', ({ spoken }) => spoken)
+    .attr('aria-pressed', ({ selected }) => `${selected}`)
+    .attr('cx', x)
+    .attr('cy', y)
+    .attr('r', r + 4);
+}
+
+// ── The key's slot ─────────────────────────────────────────────────────────────────────────────────────────────
+
+export function drawMark(layer: Layer, { mark, layout }: RingScene, brush: Brush): void {
+  const { geometry } = layout;
+  const { ring, ringInner } = geometry;
+  const marks = layer
+    .selectAll<SVGLineElement, NonNullable<RingScene['mark']>>('line')
+    .data(mark ? [mark] : [], ({ key, angle }) => `${key} ${angle}`)
+    .join((enter) => {
+      const line = enter.append('line').attr('class', 'hs-mark');
+      if (brush.still) return line;
+      line.attr('opacity', 0);
+      return line.each(function appear() {
+        fade(this, 'appear', { duration: 260 }, 1);
+      });
+    });
+  marks.each(function put({ angle }) {
+    setLine(this, polar(geometry, angle, ringInner - 4), polar(geometry, angle, ring + 4));
+  });
+}
+
+/** The pin comes first in its layer, so that the mark of any other key can step back. */
+export function drawPin(layer: Layer, { pin, layout: { geometry } }: RingScene): void {
+  layer
+    .selectAll<SVGPathElement, number>('path.hs-pin')
+    .data(pin === null ? [] : [pin])
+    .join((enter) => enter.insert('path', ':first-child').attr('class', 'hs-pin'))
+    .attr('d', (angle) => pinPath(geometry, angle));
+}

@@ -1,0 +1,133 @@
+// Places the label of each node: on its outer side; above or below it if its neighbours are in the way; or nowhere.
+// Boundary: boxes only; the scene knows the words.
+import { grown, overlaps, touchesCircle } from '../diagram/geometry';
+import type { Box, Circle, Point } from '../diagram/geometry';
+import { gapOf } from '../diagram/labels';
+import type { Anchor, Label } from '../diagram/labels';
+import type { RingSeat } from './shapes';
+
+export interface Space {
+  readonly width: number;
+  readonly height: number;
+  readonly lines: number;
+  /** The label has the node's name, so it must not seem to belong to a neighbour. */
+  readonly hasName?: boolean;
+  readonly isCrowd?: boolean;
+}
+
+export interface Surroundings {
+  readonly width: number;
+  readonly height: number;
+  /** Nodes with their crowns, at their largest size, and the arrows between them. */
+  readonly circles: readonly Circle[];
+  /** The room of the page's controls. */
+  readonly reserved: readonly Box[];
+  /** The ring with its track. */
+  readonly disc: Circle;
+  /** The height of a node with its crown above its middle, in radii. */
+  readonly top: number;
+}
+
+const edge = 4;
+
+export const isFree = (
+  box: Box,
+  taken: readonly Box[],
+  { width, height, circles, disc, reserved }: Surroundings,
+): boolean =>
+  box.left >= edge &&
+  box.top >= edge &&
+  box.right <= width - edge &&
+  box.bottom <= height - edge &&
+  !touchesCircle(box, disc) &&
+  !taken.some((other) => overlaps(box, other)) &&
+  !reserved.some((other) => overlaps(box, other)) &&
+  !circles.some((circle) => touchesCircle(box, circle));
+
+const boxAt = (anchor: Anchor, { x, y }: Point, { width, height }: Space): Box => {
+  const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
+  return { left, right: left + width, top: y - height / 2, bottom: y + height / 2 };
+};
+
+/** Widens a box away from its node until it touches something; returns its width. */
+function spaceOf(anchor: Anchor, box: Box, taken: readonly Box[], around: Surroundings): number {
+  const step = 8;
+  let grownBox = box;
+  for (;;) {
+    const next = {
+      ...grownBox,
+      left: grownBox.left - (anchor === 'start' ? 0 : step),
+      right: grownBox.right + (anchor === 'end' ? 0 : step),
+    };
+    if (!isFree(next, taken, around)) return grownBox.right - grownBox.left;
+    grownBox = next;
+  }
+}
+
+interface Place {
+  readonly anchor: Anchor;
+  readonly beside: boolean;
+  readonly at: Point;
+}
+
+/** Places to try: beside the node on its outer side, level with it or a little further out; then above or below it. */
+function placesOf(
+  { x, y, r, angle }: RingSeat,
+  { width, height, hasName, isCrowd }: Space,
+  stage: Surroundings,
+): Place[] {
+  const right = Math.sin(angle) > -0.01;
+  const up = Math.cos(angle) > 0 ? -1 : 1;
+  const beside = (outward: boolean, shift: number): Place => ({
+    anchor: outward === right ? 'start' : 'end',
+    beside: true,
+    at: { x: x + (outward === right ? 1 : -1) * (r + gapOf(r)), y: y + shift * up },
+  });
+  const above = y - r * stage.top - height / 2 - 3;
+  const below = y + r * 1.15 + height / 2 + 3;
+  const outmost = right ? stage.width - edge - 3 : edge + 3;
+  const isNear = Math.abs(outmost - x) < width;
+  const stacked = (at: number): Place[] => [
+    { anchor: 'middle', beside: false, at: { x, y: at } },
+    ...(isNear
+      ? [{ anchor: right ? 'end' : 'start', beside: false, at: { x: outmost, y: at } } as const]
+      : []),
+  ];
+  const further = beside(true, height / 2 + r + 5);
+  const others = [
+    ...(Math.cos(angle) > 0.5 ? [above, below] : [below, above]).flatMap(stacked),
+    beside(false, 0),
+  ];
+  // In a crowd, a place further away is above or beside another node.
+  if (hasName && isCrowd)
+    return [beside(true, 0), ...stacked(up < 0 ? above : below), ...stacked(up < 0 ? above - r : below + r)];
+  return [
+    beside(true, 0),
+    beside(true, height / 2 + 5),
+    ...(hasName ? [...others, further] : [further, ...others]),
+    beside(false, height / 2 + 2 * r + 5),
+  ];
+}
+
+/** Places as many labels as there is room for. `seats` are in the order in which they choose. */
+export function placeLabels(
+  seats: readonly RingSeat[],
+  space: Space,
+  around: Surroundings,
+): ReadonlyMap<string, Label> {
+  const chosen: (Place & { readonly name: string; readonly box: Box })[] = [];
+  for (const seat of seats) {
+    const taken = chosen.map(({ box }) => box);
+    const place = placesOf(seat, space, around)
+      .map((some) => ({ ...some, name: seat.name, box: boxAt(some.anchor, some.at, space) }))
+      .find(({ box }) => isFree(grown(box, 2), taken, around));
+    if (place) chosen.push(place);
+  }
+  return new Map(
+    chosen.map(({ name, anchor, beside, at, box }) => {
+      const others = chosen.filter((other) => other.name !== name).map((other) => other.box);
+      const extent = spaceOf(anchor, box, others, around);
+      return [name, { anchor, beside, ...at, lines: space.lines, box, extent }];
+    }),
+  );
+}

@@ -1,0 +1,252 @@
+// Nothing overlaps, in any world and on any stage, and nothing moves without need.
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { cornerBox, freeCorner, takenCorner } from '../diagram/corner';
+import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
+import { addButtonOn } from '../diagram/layout';
+import type { Deployment, NodeView, Segment, StageInput } from '../diagram/stage';
+import { clusterOf, moment, ringOf, servers, watchers } from '../diagram/testdata/cluster';
+import { roughly } from '../diagram/type';
+import { createPlacing, place } from './placing';
+import { linkPath } from './routes';
+import type { RingLayout } from './shapes';
+
+const laid = (input: StageInput, width = 1060, height = 690): RingLayout =>
+  place(createPlacing(), input, { width, height }, roughly);
+
+function collisions({ seats, labels, geometry, width, height }: RingLayout): string[] {
+  const all = [...seats.values()];
+  const found: string[] = [];
+  const { x, y, ring, road, lane } = geometry;
+  if (Math.min(x, y, width - x, height - y) < ring) found.push('the ring leaves the stage');
+  const plus = addButtonOn({ width, height });
+  if ([...all, { x, y, r: road + lane }].some((circle) => distance(circle, plus) < circle.r + plus.r))
+    found.push('the "+" covers a node or the track');
+  if ([...labels.values()].some(({ box }) => touchesCircle(box, plus))) found.push('the "+" covers a label');
+  all.forEach((a, index) => {
+    const { left, top, right, bottom } = boxAround(a);
+    if (left < 0 || top < 0 || right > width || bottom > height) found.push(`${a.name} leaves the stage`);
+    if (distance(a, geometry) - a.r < road + lane) found.push(`${a.name} stands on the track`);
+    for (const b of all.slice(index + 1))
+      if (distance(a, b) < a.r + b.r) found.push(`${a.name} and ${b.name} touch`);
+  });
+  [...labels].forEach(([name, { box }], index, both) => {
+    if (box.left < 0 || box.right > width || box.top < 0 || box.bottom > height)
+      found.push(`label ${name} leaves the stage`);
+    for (const seat of all)
+      if (overlaps(box, boxAround(seat))) found.push(`label ${name} covers ${seat.name}`);
+    for (const [other, { box: second }] of both.slice(index + 1))
+      if (overlaps(box, second)) found.push(`labels ${name} and ${other} touch`);
+  });
+  return found;
+}
+
+const stages = fc.constantFrom<[number, number]>(
+  [1060, 690],
+  [1440, 700],
+  [820, 700],
+  [560, 480],
+  [390, 420],
+  [320, 200],
+);
+
+describe('places', () => {
+  test('of clusters of every size are apart, on the stage, and off the track', () => {
+    const clusters = fc.record({
+      masters: fc.integer({ min: 1, max: 24 }),
+      replicas: fc.integer({ min: 0, max: 4 }),
+      stage: stages,
+    });
+    fc.assert(
+      fc.property(clusters, ({ masters, replicas, stage: [width, height] }) => {
+        expect(collisions(laid(moment({ nodes: clusterOf({ masters, replicas }) }), width, height))).toEqual(
+          [],
+        );
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  test('stay apart when slots are dealt out unevenly and any member of a shard is its master', () => {
+    const worlds = fc.record({
+      masters: fc.integer({ min: 2, max: 9 }),
+      replicas: fc.integer({ min: 1, max: 3 }),
+      cuts: fc.array(fc.integer({ min: 1, max: 16382 }), { minLength: 8, maxLength: 8 }),
+      promoted: fc.array(fc.nat(3), { minLength: 9, maxLength: 9 }),
+      stage: stages,
+    });
+    fc.assert(
+      fc.property(worlds, ({ masters, replicas, cuts, promoted, stage: [width, height] }) => {
+        const plain = clusterOf({ masters, replicas });
+        const bounds = [0, ...[...new Set(cuts)].toSorted((a, b) => a - b).slice(0, masters - 1)];
+        const ring = bounds.map((first, shard): Segment => {
+          const members = plain.filter((node) => node.shard === shard);
+          const owner = members[(promoted[shard] ?? 0) % members.length]?.name ?? null;
+          return { first, last: (bounds[shard + 1] ?? 16384) - 1, owner, shard, served: true };
+        });
+        const nodes = plain.map((node): NodeView => {
+          const slots = ring
+            .filter(({ owner }) => owner === node.name)
+            .map(({ first, last }) => [first, last] as const);
+          return { ...node, slots, role: slots.length > 0 ? 'master' : 'replica' };
+        });
+        expect(collisions(laid(moment({ nodes, ring }), width, height))).toEqual([]);
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  test.each([50, 150, 500])('of %i masters with a replica each do not touch', (masters) => {
+    const { seats } = laid(moment({ nodes: clusterOf({ masters, replicas: 1 }) }));
+    const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+    round.forEach((seat, index) => {
+      const next = round[(index + 1) % round.length] ?? seat;
+      expect(distance(seat, next)).toBeGreaterThan(seat.r + next.r);
+    });
+  });
+});
+
+describe('the ring', () => {
+  const nodes = clusterOf({ masters: 3, replicas: 1 });
+  const promoted = nodes.map((node): NodeView => {
+    if (node.name === 'n4') return { ...node, slots: [[0, 5460]], role: 'master', master: null };
+    return node.name === 'n1' ? { ...node, slots: [], process: 'dead', state: 'failed' } : node;
+  });
+  test('and all nodes stay where they are through a failover, with any selection', () => {
+    const placing = createPlacing();
+    const size = { width: 1060, height: 690 };
+    const before = place(placing, moment({ nodes }), size, roughly);
+    const input = { ...moment({ nodes: promoted, ring: ringOf(promoted) }), selection: 'n2' };
+    const after = place(placing, input, size, roughly);
+    expect(after.geometry).toEqual(before.geometry);
+    for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
+    expect(laid(input).geometry, 'also for those who come later').toEqual(before.geometry);
+  });
+  test('is in sight on the smallest stage, with names in all nodes', () => {
+    const { geometry } = laid(moment({ nodes }), 320, 200);
+    expect(geometry.ring).toBeGreaterThan(50);
+    expect(geometry.replicaRadius).toBeGreaterThan(8);
+  });
+  test.each([461, 2730, 5461])('and all nodes stay while n2 takes over %i slots of n1', (count) => {
+    const placing = createPlacing();
+    const size = { width: 1060, height: 690 };
+    const before = place(placing, moment({ nodes }), size, roughly);
+    const moved = ringOf(nodes).flatMap((segment, index, [, second]): Segment[] => {
+      if (index > 0 || !second) return [segment];
+      const taken = { ...second, first: 0, last: count - 1 };
+      return count > segment.last ? [taken] : [taken, { ...segment, first: count }];
+    });
+    const after = place(placing, { ...moment({ nodes, ring: moved }), playing: true }, size, roughly);
+    for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
+  });
+});
+
+describe('labels', () => {
+  const linesOn = (masters: number, replicas: number, width: number, height: number) =>
+    [...laid(moment({ nodes: clusterOf({ masters, replicas }) }), width, height).labels.values()].map(
+      ({ lines }) => lines,
+    );
+  test('have two lines on a desktop, lose the second where it is narrower, then go', () => {
+    expect(linesOn(3, 1, 1060, 690)).toEqual(Array(6).fill(2));
+    expect(linesOn(3, 1, 600, 460)).toEqual(Array(6).fill(1));
+    expect(linesOn(3, 1, 390, 420)).toEqual([]);
+  });
+  test('are left out from twenty nodes on, except at important ones', () => {
+    const crowd = moment({ nodes: clusterOf({ masters: 10, replicas: 1 }) });
+    expect([...laid(crowd).labels.keys()]).toEqual([]);
+    const killed = crowd.nodes.map((node) =>
+      node.name === 'n2' ? { ...node, process: 'dead' as const } : node,
+    );
+    expect([...laid({ ...crowd, nodes: killed, selection: 'n7' }).labels.keys()].toSorted()).toEqual([
+      'n2',
+      'n7',
+    ]);
+  });
+});
+
+describe('without slots', () => {
+  const laidOut = (nodes: NodeView[], deployment: Deployment, width?: number, height?: number) =>
+    laid({ ...moment({ nodes }), deployment }, width, height);
+
+  test.each([
+    ['one server', servers(1), 'standalone'],
+    ['a master and two replicas', servers(3), 'replication'],
+    ['nine replicas', servers(10), 'replication'],
+    ['three sentinels', [...servers(3), ...watchers(3, 3)], 'sentinel'],
+    ['seven sentinels and six servers', [...servers(6), ...watchers(7, 6)], 'sentinel'],
+  ] as const)('%s stand apart and on the stage', (_, nodes, deployment) => {
+    for (const [width, height] of [
+      [1060, 690],
+      [820, 700],
+      [390, 420],
+    ] as const)
+      expect(collisions(laidOut([...nodes], deployment, width, height))).toEqual([]);
+  });
+
+  test('the first server stands on top, sentinels between the servers', () => {
+    const { seats } = laidOut([...servers(3), ...watchers(3, 3)], 'sentinel');
+    const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+    expect(round.map(({ name }) => name)).toEqual(['n1', 's1', 'n2', 's2', 'n3', 's3']);
+    expect(seats.get('n1')?.angle).toBe(0);
+  });
+
+  test('an arrow runs past those who stand between', () => {
+    const { seats, geometry } = laidOut(servers(6, { n3: 'n2' }), 'replication');
+    const [from, to] = [seats.get('n1'), seats.get('n3')];
+    if (!from || !to) throw new Error('somebody has no seat');
+    for (const seat of seats.values())
+      for (const point of linkPath(from, to, geometry).points)
+        expect(distance(point, seat)).toBeGreaterThan(seat.r);
+  });
+
+  test.each([2, 3, 6])('of %i servers the line is the same in both directions', (count) => {
+    const { seats, geometry } = laidOut(servers(count), 'replication');
+    const [from, to] = [seats.get('n1'), seats.get('n2')];
+    if (!from || !to) throw new Error('somebody has no seat');
+    const back = linkPath(to, from, geometry).points.toReversed();
+    linkPath(from, to, geometry).points.forEach((point, index) =>
+      expect(distance(point, back[index] ?? from)).toBeLessThan(1),
+    );
+  });
+});
+
+test.each([
+  [760, 500],
+  [760, 760],
+  [800, 400],
+  [900, 570],
+  [986, 540],
+  [1060, 690],
+])('the field in the corner of a stage of %i × %i covers no node and no label', (width, height) => {
+  for (const masters of [1, 2, 3, 4, 5, 6, 9])
+    for (const replicas of [0, 1, 2]) {
+      const layout = laid(moment({ nodes: clusterOf({ masters, replicas }) }), width, height);
+      const field = cornerBox(layout, freeCorner(layout));
+      expect([...layout.labels.values()].filter(({ box }) => overlaps(box, field))).toEqual([]);
+      expect([...layout.seats.values()].filter((seat) => touchesCircle(field, seat))).toEqual([]);
+    }
+});
+
+test.each([
+  [493, 410],
+  [390, 300],
+  [986, 540],
+  [1060, 690],
+])('on a stage of %i × %i, no arrow between servers leaves it or runs under the field', (width, height) => {
+  for (const count of [2, 3, 4, 5])
+    for (const sentinels of [1, 2, 3, 5]) {
+      const nodes = [...servers(count), ...watchers(sentinels, count)];
+      const layout = laid({ ...moment({ nodes }), deployment: 'sentinel' }, width, height);
+      const seats = [...layout.seats.values()].filter(({ name }) => name.startsWith('n'));
+      const hidden = seats
+        .flatMap((from, at) =>
+          seats.slice(at + 1).flatMap((to) => linkPath(from, to, layout.geometry).points),
+        )
+        .filter(
+          ({ x, y }) =>
+            Math.min(x, y, width - x, height - y) < 2 ||
+            takenCorner(layout).some((field) => touchesCircle(field, { x, y, r: 0.1 })),
+        );
+      expect.soft(hidden.length, `${count} servers, ${sentinels} sentinels`).toBe(0);
+    }
+});

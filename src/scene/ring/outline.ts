@@ -1,0 +1,102 @@
+// One closed line around any set of nodes: a lobe for each row of neighbours, joined by a corridor between ring and track.
+// Boundary: geometry only.
+import { TURN, between, distance, normal, polar, towards } from '../diagram/geometry';
+import type { Circle, Geometry, Point } from '../diagram/geometry';
+import type { RingLayout } from './shapes';
+
+/** Neighbouring nodes, and the angles before the first and after the last of them. */
+export interface Row {
+  readonly names: readonly string[];
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Rows in clockwise order with growing angles, beginning after the widest gap. Each reaches up to `margin` past its nodes. */
+export function rowsOf(names: readonly string[], { seats }: RingLayout, margin: number): Row[] {
+  const members = new Set(names);
+  const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+  const start = round.findIndex(({ name }) => !members.has(name));
+  if (start < 0) return [{ names, from: 0, to: TURN }];
+  const angleAt = (place: number) => round[place % round.length]?.angle ?? 0;
+  const room = (place: number) => Math.min(margin, normal(angleAt(place + 1) - angleAt(place)) * 0.5);
+  const rows: { names: string[]; from: number; to: number }[] = [];
+  let open: (typeof rows)[number] | null = null;
+  for (let place = start + 1; place < start + round.length; place++) {
+    const name = round[place % round.length]?.name ?? '';
+    if (!members.has(name)) open = null;
+    else {
+      if (!open) rows.push((open = { names: [], from: angleAt(place) - room(place - 1), to: 0 }));
+      open.names.push(name);
+      open.to = angleAt(place) + room(place);
+    }
+  }
+  const gaps = rows.map(({ from }, index) => normal(from - (rows.at(index - 1)?.to ?? 0)));
+  const first = gaps.indexOf(Math.max(...gaps));
+  const origin = rows[first]?.from ?? 0;
+  return [...rows.slice(first), ...rows.slice(0, first)].map((row) => ({
+    names: row.names,
+    from: origin + normal(row.from - origin),
+    to: origin + normal(row.to - origin),
+  }));
+}
+
+/** The distance of an outline from the middle of its nodes, px. */
+export const marginOf = ({ masterRadius, ring }: Geometry): number =>
+  Math.max(masterRadius * 1.32, ring * 0.085);
+
+/** A corner of the outline, unrolled: x runs along the circle of the nodes and y outwards. `r` rounds it. */
+type Corner = Point & { readonly r: number };
+
+const stepPx = 6;
+
+function roundedThrough(corners: readonly Corner[]): Point[] {
+  const near = (corner: Corner, other: Point): Point =>
+    between(corner, other, Math.min(0.5, corner.r / Math.hypot(other.x - corner.x, other.y - corner.y)));
+  return corners.flatMap((corner, index) => {
+    const next = corners[(index + 1) % corners.length] ?? corner;
+    const [begin, end] = [near(corner, corners.at(index - 1) ?? corner), near(corner, next)];
+    const bends = Math.min(10, Math.ceil(Math.abs(begin.x - end.x) / 2) + 1);
+    const steps = Math.ceil(distance(corner, next) / stepPx);
+    return [
+      ...Array.from({ length: bends + 1 }, (_, i) =>
+        between(between(begin, corner, i / bends), between(corner, end, i / bends), i / bends),
+      ),
+      ...Array.from({ length: steps }, (_, i) => between(end, near(next, corner), (i + 1) / steps)),
+    ];
+  });
+}
+
+/** `lane` of `lanes` keeps the corridors of several outlines apart. */
+export function outlineOf(
+  rows: readonly Row[],
+  layout: RingLayout,
+  { lane, lanes }: { lane: number; lanes: number },
+): Point[] {
+  const { geometry, seats, detail } = layout;
+  const { ring, nodes } = geometry;
+  const width = (ring * 0.12) / lanes;
+  const floor = ring * 1.04 + width * lane;
+  const [ceiling, margin] = [floor + width * 0.65, marginOf(geometry)];
+  const corners = rows.flatMap(({ from, to }, index): Corner[] => [
+    { x: from * nodes, y: index === 0 ? floor : ceiling, r: margin / 3 },
+    { x: from * nodes, y: nodes + margin, r: margin * 1.2 },
+    { x: to * nodes, y: nodes + margin, r: margin * 1.2 },
+    { x: to * nodes, y: index === rows.length - 1 ? floor : ceiling, r: margin / 3 },
+  ]);
+  const members =
+    detail === 'labels' ? rows.flatMap(({ names }) => names.flatMap((name) => seats.get(name) ?? [])) : [];
+  const crowned = members.filter(({ front }) => front);
+  return roundedThrough(corners).map((unrolled) => {
+    const { x, y } = crowned.reduce(pastCrown, polar(geometry, unrolled.x / nodes, unrolled.y));
+    return { x: within(x, layout.width), y: within(y, layout.height) };
+  });
+}
+
+/** Between two distant nodes, their circle may leave the stage. */
+const within = (at: number, size: number): number => Math.min(size - 2, Math.max(2, at));
+
+function pastCrown(point: Point, node: Circle): Point {
+  const fromTop = Math.atan2(point.x - node.x, node.y - point.y);
+  const least = node.r * (1.1 + 0.8 * Math.exp(-(fromTop ** 2)));
+  return distance(node, point) < least ? towards(node, point, least) : point;
+}

@@ -1,0 +1,136 @@
+// Hundreds of nodes as bands on a canvas behind the picture: a cell for each shard's master inside, its replicas behind it.
+// Source: the same seats as everywhere. Boundary: paints; a node that stands out is an element of the picture.
+import { distance, normal, turnTo } from '../diagram/geometry';
+import type { Geometry, Point } from '../diagram/geometry';
+import { bandHue } from '../diagram/hues';
+import type { Palette } from '../draw/palette';
+import { bandsOf, mostSegments } from './drawRing';
+import type { RingLayout, RingScene, RingSeat, SegmentShape } from './shapes';
+
+function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScene, palette: Palette): void {
+  const { x, y } = layout.geometry;
+  const color = ({ shard }: SegmentShape) => palette.shards[shard % palette.shards.length] ?? palette.quiet;
+  const pixel = 1 / layout.geometry.ring;
+  /** Of the pieces within one pixel, the first stands for all that have its service. */
+  const paintedTo = new Map<SegmentShape['service'], number>();
+  for (const segment of segments) {
+    const from = Math.max(segment.from, paintedTo.get(segment.service) ?? -Infinity);
+    if (segment.to <= from) continue;
+    const to = Math.max(segment.to, from + pixel);
+    paintedTo.set(segment.service, to);
+    const [inner, outer] = bandsOf(segment.service, layout.geometry).filled;
+    pen.beginPath();
+    pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
+    pen.lineWidth = (outer - inner) * (segment.service === 'unserved' ? 0.25 : 1);
+    pen.strokeStyle = segment.service === 'unserved' ? palette.failed : color(segment);
+    pen.globalAlpha = segment.service === 'down' ? 0.42 : 0.95;
+    pen.stroke();
+  }
+  pen.globalAlpha = 1;
+}
+
+// ── Cells ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Cell {
+  readonly name: string;
+  readonly shard: number;
+  readonly front: boolean;
+  /** Radians, and px from the middle. */
+  readonly from: number;
+  readonly to: number;
+  readonly inner: number;
+  readonly outer: number;
+}
+
+/** The depth of the bands of masters and of replicas, in radii of the ring. */
+const deep = { master: 0.1, replica: 0.045, gap: 0.018 };
+
+/** The master's cell is as wide as its shard; its replicas share that width behind it. */
+function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: Geometry): Cell[] {
+  const [first] = members;
+  if (!first) return [];
+  const turns = members.map(({ angle }) => turnTo(first.angle, angle));
+  const middle = first.angle + (Math.min(...turns) + Math.max(...turns)) / 2;
+  const half = (members.length * width * 0.9) / 2;
+  const behind = members.filter(({ front }) => !front);
+  const edge = nodes + deep.gap * ring;
+  return members.map(({ name, shard, front }) => {
+    if (front)
+      return {
+        name,
+        shard,
+        front,
+        from: middle - half,
+        to: middle + half,
+        inner: nodes - deep.master * ring,
+        outer: nodes,
+      };
+    const part = (2 * half) / behind.length;
+    const from = middle - half + part * behind.findIndex((seat) => seat.name === name);
+    return {
+      name,
+      shard,
+      front,
+      from,
+      to: from + part * 0.85,
+      inner: edge,
+      outer: edge + deep.replica * ring,
+    };
+  });
+}
+
+function allCells({ seats, geometry }: RingLayout): Cell[] {
+  const families = new Map<number, RingSeat[]>();
+  for (const seat of seats.values()) {
+    const family = families.get(seat.shard);
+    if (family) family.push(seat);
+    else families.set(seat.shard, [seat]);
+  }
+  const width = (2 * Math.PI) / Math.max(1, seats.size);
+  return [...families.values()].flatMap((members) => cellsOf(members, width, geometry));
+}
+
+function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: RingScene, palette: Palette): void {
+  const { x, y } = layout.geometry;
+  const gone = new Set(nodes.filter(({ process }) => process === 'dead').map(({ name }) => name));
+  for (const { name, shard, front, from, to, inner, outer } of allCells(layout)) {
+    if (gone.has(name)) continue;
+    pen.beginPath();
+    pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
+    pen.lineWidth = outer - inner;
+    pen.strokeStyle = palette.shards[bandHue(shard)] ?? palette.quiet;
+    pen.globalAlpha = front ? 0.95 : 0.5;
+    pen.stroke();
+  }
+  pen.globalAlpha = 1;
+}
+
+/** The node whose cell is at or near a point. */
+export function nodeAt(point: Point, layout: RingLayout): string | null {
+  const { geometry } = layout;
+  const away = distance(point, geometry);
+  const angle = normal(Math.atan2(point.x - geometry.x, geometry.y - point.y));
+  let best: { readonly name: string; readonly off: number } | null = null;
+  for (const { name, from, to, inner, outer } of allCells(layout)) {
+    const aside = Math.max(0, Math.abs(turnTo((from + to) / 2, angle)) - (to - from) / 2) * away;
+    const off = aside + Math.max(0, inner - away, away - outer);
+    if (off < 8 && off < (best?.off ?? Infinity)) best = { name, off };
+  }
+  return best?.name ?? null;
+}
+
+// ── Both ───────────────────────────────────────────────────────────────────────────────────────────────────────
+
+const isPaintedRing = ({ segments }: RingScene): boolean => segments.length > mostSegments;
+
+export const hasBands = (scene: RingScene): boolean =>
+  isPaintedRing(scene) || scene.layout.detail === 'bands';
+
+/** Whether both scenes have the same bands. Cells count as changed. */
+export const hasSameBands = (a: RingScene, b: RingScene): boolean =>
+  a.segments === b.segments && a.layout === b.layout && a.layout.detail !== 'bands';
+
+export function paintBands(pen: CanvasRenderingContext2D, scene: RingScene, palette: Palette): void {
+  if (isPaintedRing(scene)) paintRing(pen, scene, palette);
+  if (scene.layout.detail === 'bands') paintNodes(pen, scene, palette);
+}

@@ -1,0 +1,180 @@
+// Remembers the layout, and computes it again only for another world, another stage or another master. Boundary: no DOM.
+import { crowdFrom } from '../diagram/layout';
+import { isLong, shownName } from '../diagram/marks';
+import { conditionOf, hasSlots, isServer, shardOf } from '../diagram/servers';
+import type { NodeView, StageInput } from '../diagram/stage';
+import { isStanding } from '../diagram/status';
+import { typeScale } from '../diagram/type';
+import type { Measure, TypeScale } from '../diagram/type';
+import type { Space } from './labels';
+import { layout, sizing } from './layout';
+import type { LayoutRequest } from './layout';
+import { clusterAngles, groupAngles, homesOf, reachTo } from './seating';
+import type { Angles, Homes } from './seating';
+import type { RingLayout } from './shapes';
+
+export interface Placing {
+  input: StageInput | null;
+  world: string;
+  angles: Angles;
+  stage: string;
+  sized: ReturnType<typeof sizing> | null;
+  seated: string;
+  layout: RingLayout | null;
+}
+
+interface StageSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+export const createPlacing = (): Placing => ({
+  input: null,
+  world: '',
+  angles: new Map(),
+  stage: '',
+  sized: null,
+  seated: '',
+  layout: null,
+});
+
+/** A spoke that reached further round the ring would cross it, radians. */
+const longestReach = 0.9;
+
+/**
+ * While slots move, nodes keep their places as long as each shard is near its slots. Otherwise they would wander round the ring.
+ * A paused picture has no such memory.
+ */
+const areNear = (nodes: readonly NodeView[], angles: Angles, homes: Homes): boolean =>
+  nodes.every((node) => {
+    const home = homes.get(shardOf(node));
+    return !home || reachTo(home, angles.get(node.name) ?? 0) < longestReach;
+  });
+
+/** The largest number of labels in a crowd. */
+const mostNotable = 9;
+
+/** The important nodes: candidates first, then the selected one, then failed and hindered ones; masters, too, while the world is small. */
+function notableIn({ nodes, selection, whatIf }: StageInput): string[] {
+  const isCrowd = nodes.length >= crowdFrom;
+  const weightOf = (node: NodeView): number =>
+    (isStanding(node) ? 8 : 0) +
+    (selection === node.name ? 4 : 0) +
+    (whatIf?.names.includes(node.name) && whatIf.names.length <= mostNotable ? 2 : 0) +
+    (node.process === 'dead' || node.state === 'failed' ? 2 : 0) +
+    (conditionOf(node) || (!isCrowd && hasSlots(node)) ? 1 : 0);
+  return nodes
+    .filter((node) => weightOf(node) > 0)
+    .toSorted((a, b) => weightOf(b) - weightOf(a))
+    .slice(0, mostNotable)
+    .map(({ name }) => name);
+}
+
+function takeSeats(placing: Placing, { deployment, nodes, ring, playing }: StageInput): void {
+  const world = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}:${node.zone}`).join()}`;
+  const homes = homesOf(ring);
+  const isSame = world === placing.world;
+  if (isSame && deployment === 'cluster' && playing && areNear(nodes, placing.angles, homes)) return;
+  const angles = deployment === 'cluster' ? clusterAngles(nodes, homes) : groupAngles(nodes);
+  if (isSame && [...angles].every(([name, angle]) => placing.angles.get(name) === angle)) return;
+  placing.world = world;
+  placing.angles = angles;
+  placing.sized = null;
+}
+
+/** The room for the widest label of a node while all is well. It does not depend on who is master. */
+function spacesFor(
+  { nodes, texts, deployment }: StageInput,
+  { title, facts, line }: TypeScale,
+  measure: Measure,
+): Space[] {
+  const server = nodes.find(isServer);
+  const long = nodes.filter(({ name }) => isLong(name));
+  const names = Math.max(0, ...long.map(({ name }) => measure(shownName(name), 'strong', title) + 2));
+  if (!server || nodes.length >= crowdFrom)
+    return [
+      {
+        width: Math.max(facts * 8, names),
+        height: line * 2,
+        lines: 2,
+        hasName: long.length > 0,
+        isCrowd: true,
+      },
+    ];
+  const calm = {
+    offset: 0,
+    lag: 0,
+    behind: 0,
+    doubt: null,
+    kind: deployment === 'cluster' ? 'serves' : 'allWrites',
+    blocker: null,
+    others: [],
+  } as const;
+  const roles = nodes.map(({ name, zone }) => {
+    const node = { ...server, zone, master: isLong(name) ? null : 'n1' };
+    if (!isLong(name)) return measure(texts.role(node, 'replica'), 'strong', title) + 2;
+    return (
+      Math.max(
+        ...(['replica', 'master'] as const).map((role) => measure(texts.role(node, role), 'plain', facts)),
+      ) + 2
+    );
+  });
+  const [state = ''] = texts.state({ ...server, role: 'master', slots: [[10_923, 16_383]] }, calm);
+  const hasName = long.length > 0;
+  const first = Math.max(names, ...roles.filter((_, at) => !isLong(nodes[at]?.name ?? '')));
+  return [
+    {
+      width: Math.max(first, ...roles, hasName ? facts * 6 : measure(state, 'plain', facts) + 2),
+      height: line * 2,
+      lines: 2,
+      hasName,
+    },
+    { width: first, height: line, lines: 1, hasName },
+  ];
+}
+
+export function place(
+  placing: Placing,
+  input: StageInput,
+  { width, height }: StageSize,
+  measure: Measure,
+): RingLayout {
+  const { nodes, ring, selection, settings, deployment, largestRing = Infinity } = input;
+  const before = placing.input;
+  const type = typeScale(width, settings.theme);
+  const stage = `${width}x${height} ${type.title} ${input.texts.stage}`;
+  const isSame =
+    before?.nodes === nodes &&
+    before.ring === ring &&
+    before.playing === input.playing &&
+    before.selection === selection &&
+    before.whatIf === input.whatIf &&
+    before.largestRing === input.largestRing &&
+    placing.stage === stage;
+  if (isSame && placing.layout) return placing.layout;
+  takeSeats(placing, input);
+  const request: LayoutRequest = {
+    deployment,
+    nodes,
+    angles: placing.angles,
+    width,
+    height,
+    spaces: spacesFor(input, type, measure),
+    letters: type.least ?? 0,
+    notable: notableIn(input),
+  };
+  if (placing.stage !== stage || !placing.sized) {
+    placing.stage = stage;
+    placing.sized = sizing(request);
+    placing.layout = null;
+  }
+  const masters = nodes.map((node) =>
+    hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
+  );
+  const radius = Math.min(largestRing, placing.sized.geometry.ring);
+  const seated = `${masters.join('')} ${request.notable.join()} ${radius}`;
+  if (seated !== placing.seated) placing.layout = null;
+  placing.seated = seated;
+  placing.input = input;
+  return (placing.layout ??= layout(request, placing.sized, radius));
+}

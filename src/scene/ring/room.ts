@@ -1,0 +1,51 @@
+// Finds a free place for a box near a point of the stage. Boundary: boxes only.
+import { TURN, grown, polar } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import { isFree } from './labels';
+import type { Surroundings } from './labels';
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+const DIRECTIONS = 16;
+const STEP_PX = 4;
+/** A box that would leave the stage at a side is pushed back so far. */
+const MARGIN_PX = 7.5;
+
+export const boxAt = ({ x, y }: Point, { width, height }: Size): Box => ({
+  left: x - width / 2,
+  right: x + width / 2,
+  top: y - height / 2,
+  bottom: y + height / 2,
+});
+
+interface Search {
+  readonly taken: readonly Box[];
+  readonly around: Surroundings;
+  readonly reach: number;
+  /** It is pushed back at the top and the bottom, too. */
+  readonly slides?: boolean;
+  readonly suits?: (box: Box) => boolean;
+}
+
+/** The nearest place whose edge is at most `reach` px from the point. */
+export function roomNear(
+  point: Point,
+  size: Size,
+  { taken, around, reach, slides, suits = () => true }: Search,
+): Box | null {
+  const least = size.width / 2 + MARGIN_PX;
+  const highest = slides ? size.height / 2 + MARGIN_PX : -Infinity;
+  for (let away = STEP_PX; away <= reach; away += STEP_PX)
+    for (let step = 0; step < DIRECTIONS; step++) {
+      const { x, y } = polar({ x: 0, y: 0 }, TURN * (0.25 + step / DIRECTIONS), 1);
+      const edge = Math.min(size.width / 2 / Math.abs(x), size.height / 2 / Math.abs(y));
+      const middle = Math.min(Math.max(point.x + x * (edge + away), least), around.width - least);
+      const level = Math.min(Math.max(point.y + y * (edge + away), highest), around.height - highest);
+      const box = boxAt({ x: middle, y: level }, size);
+      if (isFree(grown(box, 3), taken, around) && suits(box)) return box;
+    }
+  return null;
+}

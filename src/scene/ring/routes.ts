@@ -1,0 +1,111 @@
+// The lines of the ring: replication links along the circle of the nodes, and the track of the cluster bus. Pure.
+import { between, distance, normal, polar, towards, turnTo } from '../diagram/geometry';
+import type { Circle, Geometry, Point } from '../diagram/geometry';
+import { CAPTION_GAP } from '../diagram/layout';
+import type { Track } from '../diagram/layout';
+import { lengthOf, measured, pathBetween } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
+import type { RingLayout, RingSeat } from './shapes';
+
+const smooth = (share: number) => share * share * (3 - 2 * share);
+
+/** The gap between an arrow and the nodes at both ends, px. */
+const inset = 6;
+
+/** And the least one to the nodes that it passes. */
+const clearance = 3;
+
+/** The link between two nodes; the same in both directions. */
+export function linkPath(from: RingSeat, to: RingSeat, geometry: Geometry): Path {
+  const shorter = turnTo(from.angle, to.angle);
+  const turn = Math.abs(shorter) < Math.PI - 1e-6 ? shorter : from.angle < to.angle ? Math.PI : -Math.PI;
+  const { nodes, road, lane, masterRadius } = geometry;
+  const passing = Math.min((road + lane + nodes - masterRadius) / 2, nodes - masterRadius - clearance);
+  const inside = from.beside.includes(to.name) ? nodes : passing;
+  const ramp = Math.min(Math.abs(turn) / 2, (2 * masterRadius) / nodes);
+  const steps = Math.ceil(12 + Math.abs(turn) * (inside === nodes ? 20 : 60));
+  const points = Array.from({ length: steps + 1 }, (_, step) => {
+    const along = (Math.abs(turn) * step) / steps;
+    const sunk = smooth(Math.min(1, along / ramp, (Math.abs(turn) - along) / ramp));
+    return polar(geometry, from.angle + Math.sign(turn) * along, nodes + (inside - nodes) * sunk);
+  });
+  return pathBetween({ ...from, r: from.r + inset }, points, { ...to, r: to.r + inset });
+}
+
+/** What a line along the track needs to know of a node's place. */
+export interface Stop extends Circle {
+  readonly angle: number;
+}
+
+/** The angle of one step along the track, so small that no corner is seen. */
+const stepTurn = 0.05;
+
+/** From one node to the track, along it in the shorter direction, and to the other node. */
+export function trackPath(from: Stop, to: Stop, geometry: Geometry): Path {
+  const { road, lane } = geometry;
+  const turn = turnTo(from.angle, to.angle);
+  const bend = Math.min(Math.abs(turn) / 2, lane / road) * Math.sign(turn); // where a stub meets the track
+  const steps = Math.max(1, Math.ceil(Math.abs(turn - 2 * bend) / stepTurn));
+  const along = Array.from({ length: steps + 1 }, (_, index) =>
+    polar(geometry, from.angle + bend + ((turn - 2 * bend) * index) / steps, road),
+  );
+  return measured([
+    towards(from, geometry, from.r),
+    ...cornerOf(from, from.angle + bend, geometry),
+    ...along,
+    ...cornerOf(to, to.angle - bend, geometry).toReversed(),
+    towards(to, geometry, to.r),
+  ]);
+}
+
+/** A smooth curve from a node's stub into the track. */
+function cornerOf(stop: Stop, angle: number, geometry: Geometry): Point[] {
+  const { road, lane } = geometry;
+  const away = distance(stop, geometry);
+  const onStub = polar(geometry, stop.angle, road + Math.sign(away - road) * lane);
+  const foot = polar(geometry, stop.angle, road);
+  const onTrack = polar(geometry, angle, road);
+  return [0, 0.25, 0.5, 0.75].map((share) =>
+    between(between(onStub, foot, share), between(foot, onTrack, share), share),
+  );
+}
+
+/** The places to try along the track, in radians from the best one, the nearest first. */
+const asides = Array.from(
+  { length: 29 },
+  (_, step) => Math.ceil(step / 2) * 0.06 * (step % 2 === 0 ? 1 : -1),
+);
+
+/** Beside the track, the nearest first. */
+const alongTrack = (dot: Point, width: number, height: number, { geometry }: RingLayout): Point[] =>
+  asides.map((aside) => {
+    const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y) + aside;
+    const on = polar(geometry, angle, geometry.road + geometry.lane + CAPTION_GAP);
+    return { x: on.x + (Math.sin(angle) * width) / 2, y: on.y - (Math.cos(angle) * height) / 2 };
+  });
+
+export const route = (from: RingSeat, to: RingSeat, { geometry }: RingLayout): Path =>
+  linkPath(from, to, geometry);
+
+const stubOf = (seat: RingSeat, geometry: Geometry): number =>
+  Math.abs(distance(seat, geometry) - geometry.road) - seat.r;
+
+export const track: Track = {
+  path: (from: RingSeat, to: RingSeat, { geometry }: RingLayout) => trackPath(from, to, geometry),
+  isForward: (from: RingSeat, to: RingSeat) => turnTo(from.angle, to.angle) >= 0,
+  exit: (to: RingSeat, path, { geometry }: RingLayout) =>
+    Math.min(1, Math.max(0, 1 - (stubOf(to, geometry) + geometry.lane) / Math.max(1, lengthOf(path)))),
+  cut([a, b]: readonly [RingSeat, RingSeat], path, { geometry }: RingLayout, walls) {
+    const turn = turnTo(a.angle, b.angle);
+    const ahead = walls
+      .flatMap(({ names, crossings }) => (names.includes(a.name) === names.includes(b.name) ? [] : crossings))
+      .map((angle) => normal((angle - a.angle) * Math.sign(turn)))
+      .filter((away) => away < Math.abs(turn));
+    if (ahead.length === 0) return null;
+    return Math.min(
+      0.95,
+      (stubOf(a, geometry) + Math.min(...ahead) * geometry.road) / Math.max(1, lengthOf(path)),
+    );
+  },
+  beside: alongTrack,
+};

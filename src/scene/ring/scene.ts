@@ -1,0 +1,106 @@
+// The ring as data: scene(state) -> shapes. Pure, so that it is tested as text.
+// Boundary: no DOM and no time; motion.ts moves things between two scenes.
+import { clientIn } from '../diagram/exchange';
+import { normal, polar, slotAngle, turnTo } from '../diagram/geometry';
+import { dotsFrom } from '../diagram/layout';
+import { linkShapes, threadOf } from '../diagram/links';
+import { isServer, shardOf } from '../diagram/servers';
+import type { Exchange, ServerView, StageInput } from '../diagram/stage';
+import { withSymptomTexts } from '../diagram/symptomTexts';
+import { roughly } from '../diagram/type';
+import type { SceneRequest } from '../diagram/view';
+import { whatIfCentre } from './centre';
+import { keyShapes } from './chips';
+import { clientShapes } from './client';
+import { dataShapes } from './data';
+import { ringNodes } from './nodes';
+import { boxAt } from './room';
+import { migrationShapes, segmentShapes } from './segments';
+import type { RingLayout, RingScene, RingSeat, SpokeShape } from './shapes';
+import { tagShapes } from './tags';
+import { wallsOf, withGapsFor } from './walls';
+import { zoneShapes } from './zones';
+
+type Request = SceneRequest<RingLayout>;
+
+/** The angle at which a spoke leaves the ring: the node's own, or the nearest one within its largest range of slots. */
+function footAngle(seat: RingSeat, { slots }: ServerView): number {
+  const [first, last] = slots.reduce((a, b) => (b[1] - b[0] > a[1] - a[0] ? b : a), slots[0] ?? [0, 0]);
+  if (last - first > 16_000) return seat.angle; // almost the whole ring
+  const middle = slotAngle((first + last + 1) / 2);
+  const half = Math.max(0, slotAngle((last + 1 - first) / 2) - 0.05);
+  return normal(middle + Math.max(-half, Math.min(half, turnTo(middle, seat.angle))));
+}
+
+function spokeShapes(
+  { nodes, deployment }: StageInput,
+  { geometry, seats, detail }: RingLayout,
+): SpokeShape[] {
+  if (detail === 'bands') return [];
+  const isTracked = deployment === 'cluster' || deployment === 'sentinel';
+  return nodes.flatMap((node): SpokeShape[] => {
+    const seat = seats.get(node.name);
+    if (!seat) return [];
+    const key = node.name;
+    const shard = shardOf(node);
+    const end = (away: number) => polar(geometry, seat.angle, geometry.nodes - away);
+    if (isServer(node) && node.slots.length > 0 && node.process !== 'dead') {
+      const foot = polar(geometry, footAngle(seat, node), geometry.ring - 1);
+      return [{ key, kind: 'spoke', shard, from: foot, to: end(seat.r * 0.7) }];
+    }
+    const foot = polar(geometry, seat.angle, geometry.road + geometry.lane);
+    return isTracked && nodes.length < dotsFrom
+      ? [{ key, kind: 'stub', shard, from: foot, to: end(seat.r) }]
+      : [];
+  });
+}
+
+function clientOf({ processes, selection, texts }: StageInput, exchange: Exchange | null) {
+  const name = clientIn(processes, exchange);
+  return name === null ? null : { name, spoken: texts.client(name), selected: selection === name };
+}
+
+export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Request>): RingScene {
+  const { layout, type, exchange, quiet = false, measure = roughly } = request;
+  const input = withSymptomTexts(request.input);
+  const drawn = { layout, texts: input.texts, type, measure };
+  const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout);
+  const client = input.whatIf ? null : clientOf(input, exchange);
+  const nodes = ringNodes({ input, layout, type, measure });
+  const labels = nodes.flatMap(({ label }) => label ?? []);
+  const walls = wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn);
+  const data = dataShapes(input, { nodes, walls }, drawn);
+  const shapes = {
+    layout,
+    segments: segmentShapes(input, layout.detail === 'bands'),
+    migrations: migrationShapes(input, layout.detail === 'bands'),
+    zones: zoneShapes(input, layout),
+    spokes: spokeShapes(input, layout),
+    links,
+    thread: threadOf(input, layout),
+    nodes,
+    tags: tagShapes(input, drawn),
+    data,
+    walls: withGapsFor(data?.piles.map(({ box }) => box) ?? [], walls, labels, drawn),
+    client,
+  };
+  const key = keyShapes(input.key, shapes, drawn);
+  return {
+    ...shapes,
+    ...key,
+    taken: [
+      ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
+      ...shapes.tags.map((tag) => boxAt(tag, tag)),
+    ],
+    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: key.chips }, input.cuts),
+    ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
+  };
+}
+
+export function withRequest({ input, exchange, quiet, ...drawn }: Request, before: RingScene): RingScene {
+  const { texts, covered, cuts } = input;
+  return {
+    ...before,
+    ...clientShapes(exchange, quiet, { ...drawn, texts, covered, chips: before.chips }, cuts),
+  };
+}

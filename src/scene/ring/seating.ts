@@ -1,0 +1,213 @@
+// The place of each node: all on one circle around the track, the members of a shard side by side near most of its slots.
+// Boundary: angles depend on which nodes exist and on chains of replicas, so a promotion outside a chain moves no node.
+import { TURN, normal, polar, slotAngle, turnTo } from '../diagram/geometry';
+import type { Geometry } from '../diagram/geometry';
+import { hasSlots, isSentinel, isServer, ownedShards, shardOf } from '../diagram/servers';
+import type { NodeView, Segment, ServerView } from '../diagram/stage';
+import type { RingSeat } from './shapes';
+
+export type Angles = ReadonlyMap<string, number>;
+
+/** The largest part of the circle for one node: two members of a shard are 34° apart. */
+const mostSpace = 0.742;
+/** The share of it that is used within a shard; the rest is left between shards. */
+const close = 0.8;
+
+/** The place on the ring where a shard has most of its slots, radians. */
+export interface Home {
+  readonly middle: number;
+  /** From the middle to each end. */
+  readonly half: number;
+}
+
+export type Homes = ReadonlyMap<number, Home>;
+
+/** A range goes on past so many slots of other shards, so that moving a few slots moves no node. */
+const widestHole = 16;
+
+/** The largest range of each shard's slots. */
+export function homesOf(ring: readonly Segment[]): Map<number, Home> {
+  const largest = new Map<number, { first: number; length: number }>();
+  const latest: typeof largest = new Map();
+  for (const { shard, owner, first, last } of ring) {
+    if (owner === null) continue;
+    const before = latest.get(shard);
+    const from = before && first - before.first - before.length <= widestHole ? before.first : first;
+    const open = { first: from, length: last + 1 - from };
+    latest.set(shard, open);
+    if (open.length > (largest.get(shard)?.length ?? 0)) largest.set(shard, open);
+  }
+  return new Map(
+    [...largest].map(([shard, { first, length }]) => [
+      shard,
+      { middle: slotAngle(first + length / 2), half: slotAngle(length / 2) },
+    ]),
+  );
+}
+
+/** How far the spoke of a node at that angle reaches round the ring, radians. */
+export const reachTo = ({ middle, half }: Home, angle: number): number =>
+  Math.max(0, Math.abs(turnTo(middle, angle)) - half);
+
+/** The middle of the widest gap between angles. */
+function widestGap(angles: readonly number[]): number {
+  const sorted = angles.toSorted((a, b) => a - b);
+  let best = { middle: 0, width: 0 };
+  sorted.forEach((angle, index) => {
+    const width = (sorted[index + 1] ?? (sorted[0] ?? 0) + TURN) - angle;
+    if (width > best.width + 1e-9) best = { middle: normal(angle + width / 2), width };
+  });
+  return best.middle;
+}
+
+/** Moves angles apart until each is as far from the next as it needs, by as little as possible. They are in order. */
+function spread(wanted: readonly number[], needs: readonly number[]): number[] {
+  const angles = [...wanted];
+  const lackAfter = (at: number): number =>
+    (needs[at] ?? 0) - ((angles[at + 1] ?? (angles[0] ?? 0) + TURN) - (angles[at] ?? 0));
+  for (let round = 0; round < 80 && angles.length > 1; round++) {
+    let moved = 0;
+    needs.forEach((_, at) => {
+      const [lack, next] = [lackAfter(at), (at + 1) % angles.length];
+      if (lack <= 1e-6) return;
+      angles[at] = (angles[at] ?? 0) - lack / 2;
+      angles[next] = (angles[next] ?? 0) + lack / 2;
+      moved += lack;
+    });
+    if (moved < 1e-4) break;
+  }
+  return needs.some((need, at) => lackAfter(at) > need / 100) ? packed(wanted, needs) : angles;
+}
+
+/** For many shards with very uneven slots: one after the other round the circle, turned to where they want to be on average. */
+function packed(wanted: readonly number[], needs: readonly number[]): number[] {
+  const scale = TURN / sum(needs);
+  let next = 0;
+  const angles = needs.map((need) => (next += need * scale) - need * scale);
+  const turn = (sum(wanted) - sum(angles)) / angles.length;
+  return angles.map((angle) => angle + turn);
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);
+
+/**
+ * The distance between the middles of two neighbouring shards with so many members, in nodes. A small shard stays so far from a large
+ * one that each replica is nearest to its own master.
+ */
+function distanceOf(members: number, next: number): number {
+  const offCentre = (count: number): number => (count % 2 === 0 ? close / 2 : 0);
+  const reach = close * Math.max(Math.ceil((members - 1) / 2), Math.floor((next - 1) / 2));
+  return Math.max((members + next) / 2, 2 * reach + (1 - close) - offCentre(members) + offCentre(next));
+}
+
+/** Of three or more, the first master stands in the middle, so that its arrows are short. */
+function inOrder(members: readonly string[]): string[] {
+  const [first, ...others] = members;
+  const before = Math.floor((members.length - 1) / 2);
+  return first === undefined ? [] : [...others.slice(0, before), first, ...others.slice(before)];
+}
+
+/** The angles in a cluster. `homes` are the best places of the shards. */
+export function clusterAngles(nodes: readonly NodeView[], homes: Homes): Angles {
+  const families = new Map<number, NodeView[]>();
+  for (const node of nodes.toSorted((a, b) => a.index - b.index))
+    families.set(shardOf(node), [...(families.get(shardOf(node)) ?? []), node]);
+  const placed = new Map([...homes].map(([shard, { middle }]) => [shard, middle]));
+  for (const shard of families.keys())
+    if (!placed.has(shard)) placed.set(shard, widestGap([...placed.values()]));
+  const shards = [...families].toSorted(([a], [b]) => (placed.get(a) ?? 0) - (placed.get(b) ?? 0));
+  const sizes = shards.map(([, members]) => members.length);
+  const distances = sizes.map((size, at) => distanceOf(size, sizes[(at + 1) % sizes.length] ?? size));
+  const space = Math.min(mostSpace, TURN / sum(distances));
+  const middles = spread(
+    shards.map(([shard]) => placed.get(shard) ?? 0),
+    distances.map((distance) => distance * space),
+  );
+  return new Map(
+    shards.flatMap(([, members], index) =>
+      inOrder(members.map(({ name }) => name)).map((name, place) => {
+        const aside = (place - (members.length - 1) / 2) * space * close;
+        return [name, normal((middles[index] ?? 0) + aside)] as const;
+      }),
+    ),
+  );
+}
+
+/** A replica of a replica sits beyond it, as seen from the first server. Elsewhere, its arrow would run against another one. */
+function withChains(servers: readonly ServerView[]): readonly ServerView[] {
+  const replicas = new Set(servers.slice(1).flatMap(({ name, role }) => (role === 'replica' ? name : [])));
+  const chained = servers.slice(1).filter(({ master }) => master !== null && replicas.has(master));
+  const chainOf = (node: ServerView): ServerView[] => [
+    node,
+    ...chained.filter(({ master }) => master === node.name).flatMap(chainOf),
+  ];
+  const seated = servers.flatMap((node, at) => {
+    if (chained.includes(node)) return [];
+    return 2 * at < servers.length ? chainOf(node) : chainOf(node).toReversed();
+  });
+  return seated.length === servers.length ? seated : servers; // some copy each other
+}
+
+/** The angles in a world without slots: the first server on top, all at equal distances, sentinels between the servers. */
+export function groupAngles(nodes: readonly NodeView[]): Angles {
+  const ordered = nodes.toSorted((a, b) => a.index - b.index);
+  const servers = withChains(ordered.filter(isServer));
+  const places = new Map(
+    servers.map(({ name }, index) => [Math.round((index * nodes.length) / servers.length), name]),
+  );
+  const sentinels = ordered.filter(isSentinel).values();
+  return new Map(
+    ordered.map((_, place) => {
+      const name = places.get(place) ?? sentinels.next().value?.name ?? '';
+      return [name, (place * TURN) / nodes.length];
+    }),
+  );
+}
+
+/** Whether a node is drawn large: it has slots, or is the master of a shard without any. */
+function isFront(node: NodeView, owned: ReadonlySet<number>): boolean {
+  return hasSlots(node) || (node.role === 'master' && (node.process !== 'dead' || !owned.has(node.shard)));
+}
+
+export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Geometry): RingSeat[] {
+  const owned = ownedShards(nodes);
+  const round = [...angles].toSorted(([, a], [, b]) => a - b).map(([name]) => name);
+  const placeOf = new Map(round.map((name, place) => [name, place]));
+  return nodes.map((node) => {
+    const { name } = node;
+    const angle = angles.get(name) ?? 0;
+    const place = placeOf.get(name) ?? 0;
+    const front = isFront(node, owned);
+    return {
+      name,
+      shard: shardOf(node),
+      angle,
+      front,
+      beside: [round.at(place - 1) ?? '', round[(place + 1) % round.length] ?? ''],
+      ...polar(geometry, angle, geometry.nodes),
+      r: front ? geometry.masterRadius : geometry.replicaRadius,
+    };
+  });
+}
+
+/** The factor by which nodes may grow before two could touch, whoever is master. */
+export function spaceOf(nodes: readonly NodeView[], angles: Angles, sizes: Sizes): number {
+  const shards = new Map(nodes.map((node) => [node.name, shardOf(node)]));
+  const round = [...angles].toSorted(([, a], [, b]) => a - b);
+  return Math.min(
+    ...round.map(([name, angle], index) => {
+      const [next = name, after = 0] = round[(index + 1) % round.length] ?? [];
+      if (next === name) return Infinity;
+      const gap = 2 * sizes.nodes * Math.sin(Math.abs(turnTo(angle, after)) / 2);
+      const both = sizes.master + (shards.get(name) === shards.get(next) ? sizes.replica : sizes.master);
+      return gap / (both * 1.1);
+    }),
+  );
+}
+
+/** Sizes in radii of the ring. */
+export interface Sizes {
+  readonly nodes: number;
+  readonly master: number;
+  readonly replica: number;
+}

@@ -1,0 +1,112 @@
+// The ring as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
+import { slotAngle } from '../diagram/geometry';
+import { bandHue } from '../diagram/hues';
+import { slotsName } from '../diagram/picked';
+import { isPromoted, isServer } from '../diagram/servers';
+import type { NodeView, Segment, StageInput } from '../diagram/stage';
+import { ringFacts } from './histogram';
+import type { MigrationShape, SegmentShape } from './shapes';
+
+type Service = SegmentShape['service'];
+
+const isWell = (node: NodeView | undefined): boolean => node?.process === 'up' && node.state !== 'failed';
+
+/** A ring as one process believes it has no blockers. */
+function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | undefined): Service {
+  if (served) return readBlocker ? 'writeOnly' : 'served';
+  if (blocker && !readBlocker) return 'readOnly';
+  return isWell(owner) && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
+}
+
+interface Shaped extends Pick<StageInput, 'texts'> {
+  /** All else that the shapes depend on. */
+  readonly given: string;
+  readonly shapes: readonly SegmentShape[];
+}
+
+/** Scattered slots make ten thousand pieces, and the ring changes far less often than the rest of the scene. */
+const latest = new WeakMap<StageInput['ring'], Shaped>();
+
+/** The nodes that have not heard yet of a new master, which serves already. */
+function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
+  const unaware = nodes.filter(
+    ({ process, cutOff, relations }) => process === 'up' && !cutOff && !relations.agrees,
+  );
+  const isServing = (node: NodeView): boolean =>
+    isServer(node) && node.clusterState === 'ok' && isPromoted(node, nodes);
+  return new Set(unaware.length > 0 && nodes.some(isServing) ? unaware.map(({ name }) => name) : []);
+}
+
+export function segmentShapes(input: StageInput, isBand: boolean): readonly SegmentShape[] {
+  const { ring, nodes, selection, texts, data, playing } = input;
+  const facts = data && !playing ? ringFacts(data, texts) : [];
+  const unaware = unawareIn(nodes);
+  const given = JSON.stringify([
+    isBand,
+    selection,
+    facts,
+    [...unaware],
+    nodes.filter(isWell).map(({ name }) => name),
+  ]);
+  const known = latest.get(ring);
+  if (known?.given === given && known.texts === texts) return known.shapes;
+  const shapes = shapesOf(input, facts, unaware, isBand);
+  latest.set(ring, { given, texts, shapes });
+  return shapes;
+}
+
+/** Joins neighbouring slots with the same owner and service to one piece. */
+function shapesOf(
+  { ring, nodes, selection, texts }: StageInput,
+  facts: ReturnType<typeof ringFacts>,
+  unaware: ReadonlySet<string>,
+  isBand: boolean,
+): SegmentShape[] {
+  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const pieces: { segment: Segment; service: Service; last: number }[] = [];
+  for (const segment of ring) {
+    const open = pieces.at(-1);
+    const service = serviceOf(segment, byName.get(segment.owner ?? ''));
+    const same =
+      open?.segment.owner === segment.owner && open.service === service && open.last + 1 === segment.first;
+    if (same) open.last = segment.last;
+    else pieces.push({ segment, service, last: segment.last });
+  }
+  return pieces.map(({ segment: { first, owner, shard, served }, service, last }) => {
+    const name = slotsName(first, last);
+    const partly = service === 'readOnly' || service === 'writeOnly' ? [texts.partly[service]] : [];
+    const within = facts.flatMap(({ slot, text }) => (first <= slot && slot <= last ? text : []));
+    return {
+      key: `${first}`,
+      name,
+      shard: owner === null ? -1 : isBand ? bandHue(shard) : shard,
+      service,
+      resumes: service === 'down' && unaware.has(owner ?? ''),
+      from: slotAngle(first),
+      to: slotAngle(last + 1),
+      spoken: [texts.segment([first, last], owner, served || partly.length > 0), ...partly, ...within].join(
+        ', ',
+      ),
+      selected: selection === name,
+    };
+  });
+}
+
+/** The ranges that a running source is sending. */
+export function migrationShapes({ nodes }: StageInput, isBand: boolean): MigrationShape[] {
+  const servers = nodes.filter(isServer);
+  return servers.flatMap(({ name, process, migrations = [] }) =>
+    migrations.flatMap(({ end, peer, slots, share }) => {
+      const target = servers.find((node) => node.name === peer);
+      if (end !== 'source' || process === 'dead' || !target) return [];
+      let left = share * slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+      return slots.map(([first, last]) => {
+        const sent = Math.min(left, last - first + 1);
+        left -= sent;
+        const shard = isBand ? bandHue(target.shard) : target.shard;
+        const [from, to, copied] = [slotAngle(first), slotAngle(last + 1), slotAngle(first + sent)];
+        return { key: `${name} ${first}`, shard, from, to, copied };
+      });
+    }),
+  );
+}

@@ -1,0 +1,99 @@
+// The ring as data, besides the shapes that all views have. Boundary: types only.
+import type { Geometry, Point } from '../diagram/geometry';
+import type { Layout, Seat } from '../diagram/layout';
+import type { Scene, Tone } from '../diagram/shapes';
+import type { DataShapes } from './dataShapes';
+
+export interface RingSeat extends Seat {
+  readonly angle: number;
+}
+
+export interface RingLayout extends Layout {
+  readonly geometry: Geometry;
+  readonly seats: ReadonlyMap<string, RingSeat>;
+  /** The radius that the ring would have without `largestRing`, px. */
+  readonly fullRadius: number;
+}
+
+export interface SegmentShape {
+  readonly key: string;
+  /** Its name in a selection. */
+  readonly name: string;
+  /** -1: the slots have no owner. */
+  readonly shard: number;
+  /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
+  readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
+  /** It is down only until its owner hears of a promotion. */
+  readonly resumes: boolean;
+  readonly from: number;
+  readonly to: number;
+  readonly spoken: string;
+  readonly selected: boolean;
+}
+
+/** Slots that migrate atomically, in the colour of their target. The part up to `copied` has been sent. */
+export interface MigrationShape extends Pick<SegmentShape, 'key' | 'shard' | 'from' | 'to'> {
+  readonly copied: number;
+}
+
+/** A line from the ring to the node that serves the slots; or a stub from the track to any other node. */
+export interface SpokeShape {
+  readonly key: string;
+  readonly kind: 'spoke' | 'stub';
+  readonly shard: number;
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** The zone or host of a node, around its middle. */
+export interface TagShape extends Point {
+  /** The node's name; '' for the example in the legend, which has its meaning beside it. */
+  readonly name: string;
+  readonly legend: string;
+  readonly text: string;
+  readonly size: number;
+  readonly width: number;
+  readonly height: number;
+  readonly framed: boolean;
+  readonly lost: boolean;
+}
+
+export interface CentreLine {
+  readonly kind: 'command' | 'detail';
+  readonly text: string;
+  readonly size: number;
+  /** Px from the middle. */
+  readonly y: number;
+}
+
+export interface CentreShape {
+  /** There is no request. */
+  readonly idle: boolean;
+  /** Px, if the circle is larger than that of the client. */
+  readonly radius?: number;
+  readonly lines: readonly CentreLine[];
+  readonly tone: Tone;
+}
+
+/** A thick line behind the nodes of a zone. */
+export interface ZoneShape {
+  readonly zone: string;
+  readonly points: readonly Point[];
+  readonly width: number;
+}
+
+export interface RingScene extends Scene<RingLayout> {
+  readonly segments: readonly SegmentShape[];
+  readonly migrations: readonly MigrationShape[];
+  readonly zones: readonly ZoneShape[];
+  readonly spokes: readonly SpokeShape[];
+  readonly tags: readonly TagShape[];
+  readonly data: DataShapes | null;
+  /** Angle of the key's slot. */
+  readonly mark: { readonly key: string; readonly angle: number } | null;
+  /** Angle of the followed key's slot. */
+  readonly pin: number | null;
+  readonly centre: CentreShape;
+  /** The process in the middle, with its name in a selection. */
+  readonly client: { readonly name: string; readonly spoken: string; readonly selected: boolean } | null;
+}

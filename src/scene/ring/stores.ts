@@ -1,0 +1,57 @@
+// The memory and the disk of a single server, side by side near it. Boundary: pure; their size does not depend on what they hold.
+import { storesIn } from '../diagram/data';
+import type { Store } from '../diagram/data';
+import type { Box } from '../diagram/geometry';
+import type { StageInput } from '../diagram/stage';
+import type { StoreShape } from './dataShapes';
+import { surroundingsOf } from './layout';
+import type { Drawn } from './pill';
+import { roomNear } from './room';
+
+/** Px between the two. */
+const GAP = 14;
+
+/** In a row or a column near the server; on a small stage, in its first corner. */
+export function storeShapes(input: StageInput, taken: readonly Box[], drawn: Drawn): StoreShape[] {
+  const { layout, texts, type, measure } = drawn;
+  const stores = storesIn(input);
+  const seat = layout.seats.get(input.data?.disk?.name ?? '');
+  if (!seat || stores.length === 0) return [];
+  const widest = [texts.data.unsynced(999), `${texts.data.disk} · ${texts.data.file.aof}`];
+  const width = Math.max(...widest.map((text) => measure(text, 'plain', type.mono)));
+  const height = 3 * type.line + 8;
+  const all = surroundingsOf([seat], layout.geometry, layout);
+  const around = { ...all, disc: { ...all.disc, r: layout.geometry.ring + 6 } };
+  const room = { taken, around, reach: 4 * seat.r + width };
+  const row = roomNear(seat, { width: 2 * width + GAP, height }, room);
+  const corner = row ?? roomNear(seat, { width, height: 2 * height + GAP / 2 }, room);
+  if (!corner) return inFirstCorner(stores, { width, height }, input.data?.disk?.file === 'aof', drawn);
+  return stores.map((store, place) => {
+    const left = corner.left + (row ? place * (width + GAP) : 0);
+    const top = corner.top + (row ? 0 : place * (height + GAP / 2));
+    return { ...store, box: { left, top, right: left + width, bottom: top + height } };
+  });
+}
+
+/** Px. A thousand keys still fit into the bar. */
+const NARROWEST = 90;
+/** That of the page, px. */
+const MARGIN = 16;
+
+/** The bars end before the ring. With an append-only file the memory has no third line, so the disk moves up. */
+function inFirstCorner(
+  stores: readonly Store[],
+  { width, height }: { readonly width: number; readonly height: number },
+  isLogged: boolean,
+  { layout: { geometry }, type }: Drawn,
+): StoreShape[] {
+  const [left, first] = [MARGIN, isLogged ? height - type.line : height];
+  const tops = [4, 4 + first + GAP / 2];
+  const barEnd = (tops[1] ?? 0) + height - type.line;
+  const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - Math.max(0, geometry.y - barEnd) ** 2));
+  const right = Math.min(left + width, Math.max(left + NARROWEST, geometry.x - halfChord - GAP));
+  return stores.map((store, place) => {
+    const top = tops[place] ?? 0;
+    return { ...store, box: { left, top, right, bottom: top + (place === 0 ? first : height) } };
+  });
+}

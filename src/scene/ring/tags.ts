@@ -1,0 +1,168 @@
+// Where the servers of a world run: a small tag on the track before each node, and a legend in a corner of the stage.
+// Boundary: pure. Tags say only what the labels do not, and they move nothing else.
+import { zoneName } from '../../i18n/stage';
+import { boxAround, overlaps, polar, touchesCircle } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import { marksOf, shownName } from '../diagram/marks';
+import type { NodeView, StageInput } from '../diagram/stage';
+import type { Drawn } from './pill';
+import type { RingLayout, TagShape } from './shapes';
+
+/** Null: the tag does not say it. */
+interface Placed extends Pick<NodeView, 'name' | 'zone' | 'host'> {
+  readonly text: string;
+}
+
+/** Smaller letters cannot be read, px. */
+const LEAST_SIZE = 8;
+/** The name of a zone or host with more letters is shortened. */
+const LONGEST = 2;
+
+/** The hosts with several processes. If all run on one, there is nothing to tell apart. */
+function sharedHosts(nodes: readonly NodeView[]): ReadonlySet<string> {
+  const uses = new Map<string, number>();
+  for (const { host } of nodes) if (host !== null) uses.set(host, (uses.get(host) ?? 0) + 1);
+  return new Set(uses.size > 1 ? [...uses].flatMap(([host, count]) => (count > 1 ? host : [])) : []);
+}
+
+/** What the tags could say, the most first. In a crowd they say one thing: the zone, unless there is none or a host is lost. */
+function choicesOf(
+  { nodes, whatIf }: StageInput,
+  { labels, detail }: RingLayout,
+): readonly (readonly Placed[])[] {
+  const isSaid = labels.size === nodes.length && [...labels.values()].every(({ lines }) => lines > 1);
+  const shared = sharedHosts(nodes);
+  const all = nodes.map(({ name, zone, host }) => ({
+    name,
+    zone: isSaid || (host === null && detail !== 'labels') || zone === null ? null : zoneName(zone),
+    host: host !== null && shared.has(host) ? host : null,
+  }));
+  const zones = marksOf([...new Set(all.flatMap(({ zone }) => zone ?? []))], LONGEST);
+  const hosts = marksOf([...shared], LONGEST + 1);
+  const tagged = ({ name, zone, host }: Omit<Placed, 'text'>): Placed[] => {
+    const text = [zones.get(zone ?? ''), hosts.get(host ?? '')].filter(Boolean).join('·');
+    return text === '' ? [] : [{ name, zone, host, text }];
+  };
+  const [ofZones = [], ofHosts = []] = [{ host: null }, { zone: null }].map((without) =>
+    all.flatMap((one) => tagged({ ...one, ...without })),
+  );
+  const lost = all.filter(({ name }) => whatIf?.names.includes(name));
+  const isHostLost = lost.length > 1 && lost.every(({ host }) => host !== null && host === lost[0]?.host);
+  const single = isHostLost ? [ofHosts, ofZones] : [ofZones, ofHosts];
+  return detail === 'labels' ? [all.flatMap(tagged), ...single] : single;
+}
+
+type Sized = Pick<TagShape, 'width' | 'height'>;
+
+const boxOf = ({ x, y, width, height }: Point & Sized): Box => ({
+  left: x - width / 2,
+  right: x + width / 2,
+  top: y - height / 2,
+  bottom: y + height / 2,
+});
+
+/** In a crowd, tags are letters without a frame. */
+function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized & Pick<TagShape, 'framed'> {
+  const framed = layout.detail === 'labels';
+  const [width, height] = [measure(text, 'plain', size), size * (framed ? 1.25 : 1.05)];
+  return { framed, height, width: framed ? Math.max(height, width + size * 0.5) : width + size * 0.25 };
+}
+
+/** The distances from the track at which a tag may stand, in sizes of its letters. */
+type Lanes = (placed: Placed) => readonly number[];
+
+/** More tags of many kinds would be a cloud of numbers. */
+const MOST_SCATTERED = 60;
+const anyLane = [0, 1.2, -1.2, 2.4, -2.4, 0.6, -0.6, 1.8, -1.8, 3];
+
+/** The calmest first: all on the track; a lane for each of a few zones; wherever there is room. */
+function lanesFor(all: readonly Placed[]): readonly Lanes[] {
+  const texts = [...new Set(all.map(({ text }) => text))].toSorted();
+  const own: Lanes = ({ text }) => [(texts.indexOf(text) - (texts.length - 1) / 2) * 1.2 + 0.4];
+  if (texts.length <= 4) return [() => [0], own, () => anyLane];
+  return all.length > MOST_SCATTERED ? [() => [0]] : [() => [0], () => anyLane];
+}
+
+/** Null if some tags have no room. */
+function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Drawn): TagShape[] | null {
+  const { seats, geometry } = drawn.layout;
+  const angleOf = ({ name }: Placed): number => seats.get(name)?.angle ?? 0;
+  const tags: TagShape[] = [];
+  for (const placed of all.toSorted((a, b) => angleOf(a) - angleOf(b))) {
+    const { name, text } = placed;
+    const sized = sizeOf(text, size, drawn);
+    const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(boxOf);
+    const circles = [{ ...geometry, r: geometry.ring - 2 }, seats.get(name) ?? { ...geometry, r: 0 }];
+    const at = lanes(placed)
+      .map((lane) => polar(geometry, angleOf(placed), geometry.road + lane * size))
+      .find((point) => {
+        const box = boxOf({ ...point, ...sized });
+        return (
+          !circles.some((circle) => touchesCircle(box, circle)) && !near.some((other) => overlaps(box, other))
+        );
+      });
+    if (!at) return null;
+    tags.push({ name, text, size, ...at, ...sized, lost: false, legend: '' });
+  }
+  return tags;
+}
+
+/** One of the tags once more, with what it means, in the first corner that is free. */
+function legendOf({ text, zone, host }: Placed, drawn: Drawn): TagShape[] {
+  const { layout, texts, type, measure } = drawn;
+  const size = type.mono;
+  const sized = sizeOf(text, size, drawn);
+  const taken = [
+    ...[...layout.labels.values()].map(({ box }) => box),
+    ...[...layout.seats.values()].map(boxAround),
+  ];
+  const wordings = [
+    texts.place(zone && shownName(zone), host && shownName(host)),
+    texts.place(zone && '', host && ''),
+  ];
+  const margin = size * 0.7;
+  for (const legend of wordings) {
+    const width = sized.width + size / 2 + measure(legend, 'plain', size);
+    for (const y of [layout.height - margin - size / 2, margin + size / 2])
+      for (const left of [margin, layout.width - margin - width]) {
+        const box = boxOf({ x: left + width / 2, y, width, height: sized.height });
+        if (taken.some((other) => overlaps(box, other))) continue;
+        if (touchesCircle(box, { ...layout.geometry, r: layout.geometry.nodes })) continue;
+        return [{ name: '', text, size, x: left + sized.width / 2, y, ...sized, lost: false, legend }];
+      }
+  }
+  return [];
+}
+
+/** The largest letters with which all have room, in the calmest lanes. */
+function tagsFor(all: readonly Placed[], drawn: Drawn): TagShape[] | null {
+  const largest = all.length > MOST_SCATTERED ? LEAST_SIZE + 1.5 : drawn.type.mono;
+  for (const lanes of lanesFor(all))
+    for (let size = largest; size >= LEAST_SIZE; size -= 0.75) {
+      const tags = arrange(all, size, lanes, drawn);
+      if (tags) return tags;
+    }
+  return null;
+}
+
+/** Where not all have room: the nodes that share a tag with a lost one, or with the selected one. */
+function inFocus(all: readonly Placed[], { whatIf, selection }: StageInput): readonly Placed[] {
+  const wanted = all.filter(({ name }) => name === selection || whatIf?.names.includes(name));
+  return all.filter(({ text }) => wanted.some((one) => one.text === text));
+}
+
+export function tagShapes(input: StageInput, drawn: Drawn): readonly TagShape[] {
+  if (drawn.layout.detail === 'bands' || input.nodes.every(({ host, zone }) => (host ?? zone) === null))
+    return [];
+  const lost = new Set(input.whatIf?.names);
+  const choices = choicesOf(input, drawn.layout);
+  for (const choice of choices.flatMap((all) =>
+    drawn.layout.detail === 'labels' ? [all] : [all, inFocus(all, input)],
+  )) {
+    const example = choice.find(({ zone, host }) => zone !== null && host !== null) ?? choice[0];
+    const tags = example && tagsFor(choice, drawn);
+    if (tags)
+      return [...tags.map((tag) => ({ ...tag, lost: lost.has(tag.name) })), ...legendOf(example, drawn)];
+  }
+  return [];
+}

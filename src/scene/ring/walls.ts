@@ -1,0 +1,232 @@
+// Cuts as shapes: one border around a side, a crossed line for one link, and a fence between the client and the servers that it
+// cannot reach. An arrow shows the direction that still passes. Source: cuts.ts. Boundary: pure.
+import { cutTest, divisionOf } from '../diagram/cuts';
+import type { Border } from '../diagram/cuts';
+import { boxesOf, pathWithGaps } from '../diagram/gaps';
+import {
+  TURN,
+  boxAround,
+  fenceRadius,
+  overlaps,
+  pathThrough,
+  polar,
+  touchesCircle,
+} from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import { shownName } from '../diagram/marks';
+import { pointAt } from '../diagram/paths';
+import type { LinkShape, NodeLabel, WallShape, WallSign } from '../diagram/shapes';
+import type { NodeView, StageInput } from '../diagram/stage';
+import { marginOf, outlineOf, rowsOf } from './outline';
+import type { Drawn } from './pill';
+import { linkPath } from './routes';
+
+type Shape = Omit<WallShape, 'words'> & { readonly text: string };
+
+const degrees = (angle: number): number => (angle * 180) / Math.PI;
+const mostNames = 3;
+/** With more lobes than this, a border is drawn with a thin line. */
+const mostLobes = 8;
+
+/** The zone that consists of exactly these nodes. */
+function zoneOf(names: readonly string[], nodes: readonly NodeView[]): string | null {
+  const zone = nodes.find(({ name }) => name === names[0])?.zone ?? null;
+  const members = new Set(nodes.flatMap((node) => (node.zone === zone ? node.name : [])));
+  return members.size === names.length && names.every((name) => members.has(name)) ? zone : null;
+}
+
+function wordsOf({ inside, against, letsIn, letsOut }: Border, { nodes, texts }: StageInput): string {
+  const listed = (names: readonly string[]): string =>
+    names.slice(0, mostNames).map(shownName).join(' ') +
+    (names.length > mostNames ? ` +${names.length - mostNames}` : '');
+  const others = against && `× ${zoneOf(against, nodes) ?? listed(against)}`;
+  return [zoneOf(inside, nodes), others, texts.cut(letsIn || letsOut)].filter(Boolean).join(' ');
+}
+
+const closedPath = (outline: readonly Point[], gaps: readonly Box[]): string =>
+  pathWithGaps([...outline, ...outline.slice(0, 1)], gaps);
+
+function borderShapes(
+  borders: readonly Border[],
+  input: StageInput,
+  { layout }: Drawn,
+  gaps: readonly Box[],
+): Shape[] {
+  const { geometry } = layout;
+  return borders.map((border, lane) => {
+    const rows = rowsOf(border.inside, layout, marginOf(geometry) / geometry.nodes);
+    const [first, last] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0];
+    const arrow = (angle: number, isClockwise: boolean): WallSign => ({
+      ...polar(geometry, angle, geometry.road),
+      kind: 'passes',
+      turn: degrees(angle) + (isClockwise ? 0 : 180),
+    });
+    const { letsIn, letsOut } = border;
+    const outline = outlineOf(rows, layout, { lane, lanes: borders.length });
+    return {
+      kind: border.against ? 'partial' : 'border',
+      names: border.inside,
+      path: closedPath(outline, gaps),
+      area: `${pathThrough(outline)}Z`,
+      outline,
+      fine: rows.length > mostLobes,
+      crossings: rows.flatMap(({ from, to }) => [from, to]),
+      signs: letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [],
+      text: wordsOf(border, input),
+    };
+  });
+}
+
+function linkShape(
+  [a, b]: readonly [string, string],
+  { cuts, texts }: StageInput,
+  { layout }: Drawn,
+): Shape[] {
+  const isCut = cutTest(cuts);
+  const names = isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b];
+  const [from, to] = names.map((name) => layout.seats.get(name));
+  if (!from || !to) return [];
+  const kind = isCut(from.name, to.name) ? 'cut' : isCut(to.name, from.name) ? 'passes' : 'open';
+  const path = linkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
+  // Half way there may be another node, to which the sign would seem to belong.
+  const isClear = (share: number): boolean => {
+    const { x, y } = pointAt(path, share);
+    return [...layout.seats.values()].every((seat) => Math.hypot(seat.x - x, seat.y - y) > seat.r * 2.6);
+  };
+  const share = [0.5, 0.6, 0.4, 0.7, 0.3].find(isClear) ?? 0.5;
+  const [at, before] = [pointAt(path, share), pointAt(path, share - 0.02)];
+  const turn = kind === 'passes' ? degrees(Math.atan2(at.y - before.y, at.x - before.x)) : 0;
+  return [
+    {
+      kind: kind === 'open' ? 'open' : 'link',
+      names,
+      path: pathThrough(path.points),
+      fine: false,
+      crossings: [],
+      signs: [{ ...at, kind, turn }],
+      text: kind === 'passes' ? texts.cut(true) : '',
+    },
+  ];
+}
+
+/** Neighbouring servers share a stretch of the fence. */
+function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Drawn): Shape[] {
+  const { geometry } = layout;
+  const isCut = cutTest(cuts);
+  const names = nodes.flatMap(({ name }) => (isCut(client, name) || isCut(name, client) ? name : []));
+  if (names.length === 0) return [];
+  const radius = fenceRadius(geometry);
+  const rows = rowsOf(names, layout, 0.3);
+  const arcs = rows.map(({ from, to }) => {
+    const steps = Math.ceil((to - from) * 12);
+    return Array.from({ length: steps + 1 }, (_, i) =>
+      polar(geometry, from + ((to - from) * i) / steps, radius),
+    );
+  });
+  const signs = rows.slice(0, mostLobes).flatMap((row): WallSign[] => {
+    const name = row.names.find((each) => isCut(client, each) !== isCut(each, client));
+    if (name === undefined) return [];
+    const angle = layout.seats.get(name)?.angle ?? 0;
+    return [
+      {
+        ...polar(geometry, angle, radius),
+        kind: 'passes',
+        turn: degrees(angle) + (isCut(client, name) ? 90 : -90),
+      },
+    ];
+  });
+  const path = arcs.map(pathThrough).join('');
+  return [{ kind: 'fence', names, path, fine: rows.length > mostLobes, crossings: [], signs, text: '' }];
+}
+
+/** Beside a link's sign or a border's end, clear of nodes, labels and other words. Null where there is no room. */
+function placeWords(
+  { text, crossings, signs }: Shape,
+  taken: Box[],
+  { layout, type, measure }: Drawn,
+): Point | null {
+  const { geometry, width, height, seats } = layout;
+  const [across, down] = [measure(text, 'plain', type.facts) / 2 + 4, type.facts * 0.75];
+  const reach = (angle: number) => Math.abs(Math.sin(angle)) * across + Math.abs(Math.cos(angle)) * down;
+  const around = (sign: Point): Point[] =>
+    [0, 0.4, -0.4, 0.8, -0.8, 1.1, -1.1].map((turn) => {
+      const angle = Math.atan2(sign.x - geometry.x, geometry.y - sign.y) + turn;
+      return polar(sign, angle, type.facts + 1 + reach(angle));
+    });
+  const places = [
+    ...(crossings.length > 0 ? [] : signs.flatMap(around)),
+    ...crossings.map((angle, index) => {
+      const aside = (reach(angle + TURN / 4) + 4) / geometry.nodes;
+      return polar(geometry, angle + (index % 2 === 0 ? -aside : aside), geometry.ring * 1.34 + reach(angle));
+    }),
+    ...crossings.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
+    ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
+  ];
+  for (const { x, y } of places) {
+    const box = { left: x - across, right: x + across, top: y - down, bottom: y + down };
+    if (box.left < 0 || box.top < 0 || box.right > width || box.bottom > height) continue;
+    if (taken.some((other) => overlaps(box, other))) continue;
+    if (
+      [
+        ...seats.values(),
+        ...signs.map((sign) => ({ ...sign, r: type.facts })),
+        { ...geometry, r: geometry.client },
+      ].some((each) => touchesCircle(box, each))
+    )
+      continue;
+    taken.push(box);
+    return { x, y };
+  }
+  return null;
+}
+
+interface Beside {
+  /** The process in the middle. */
+  readonly client: string | null;
+  /** A parted replication arrow shows its cut by itself. */
+  readonly arrows: readonly LinkShape[];
+  readonly labels: readonly NodeLabel[];
+}
+
+/** A pile that found no room beside a border gets a gap in it, as labels do. */
+export function withGapsFor(
+  piles: readonly Box[],
+  walls: readonly WallShape[],
+  labels: readonly NodeLabel[],
+  drawn: Drawn,
+): readonly WallShape[] {
+  if (piles.length === 0 || walls.length === 0) return walls;
+  const gaps = [...piles, ...labels.flatMap((label) => boxesOf(label, drawn))];
+  return walls.map((wall) => (wall.outline ? { ...wall, path: closedPath(wall.outline, gaps) } : wall));
+}
+
+export function wallsOf(input: StageInput, { client, arrows, labels }: Beside, drawn: Drawn): WallShape[] {
+  if (input.cuts.length === 0) return [];
+  const { borders, links } = divisionOf(input.cuts, input.nodes);
+  const isArrow = ({ names, signs }: Shape): boolean =>
+    signs[0]?.kind === 'cut' &&
+    arrows.some(({ key, master }) => names.includes(key) && names.includes(master));
+  const lines = [...links, ...borders.flatMap(({ open }) => open)].flatMap((pair) =>
+    linkShape(pair, input, drawn),
+  );
+  const gaps = labels.flatMap((label) => boxesOf(label, drawn));
+  const taken = [...gaps, ...[...drawn.layout.labels.values()].map(({ box }) => box)];
+  return [
+    ...borderShapes(borders, input, drawn, gaps),
+    ...lines.filter((line) => !isArrow(line)),
+    ...(client === null ? [] : fenceShapes(client, input, drawn)),
+  ].map((shape) => {
+    const { text, ...wall } = shape;
+    const at = text === '' ? null : placeWords(shape, taken, drawn);
+    return { ...wall, words: at && { ...at, text } };
+  });
+}
+
+/** On a stage up to this width, px, chips and piles crowd around a cut. */
+export const NARROW = 560;
+
+/** The lines of the borders, unless the nodes are a crowd on a wide stage. Where there is room, chips and piles keep off them. */
+export const borderBoxes = (walls: readonly WallShape[], { layout }: Pick<Drawn, 'layout'>): Box[] =>
+  layout.width > NARROW && layout.detail !== 'labels'
+    ? []
+    : walls.flatMap(({ outline = [] }) => outline.map((point) => boxAround({ ...point, r: 1 })));

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { ring as view } from '.';
+import { create } from '../../engine';
+import { distance } from '../diagram/geometry';
+import { createStaging, updateStaging } from '../diagram/staging';
+import { moment } from '../diagram/testdata/cluster';
+import { roughly } from '../diagram/type';
+
+const [laptop, phone] = [
+  { width: 1060, height: 690 },
+  { width: 390, height: 360 },
+];
+
+function pictureOf(world: object, size = laptop) {
+  const { nodes, ring } = create({ masters: 3, replicas: 1, ...world }, 1).survey();
+  return {
+    nodes,
+    scene: updateStaging(createStaging(size, roughly, view), moment({ nodes, ring }), 0).scene,
+  };
+}
+
+test.for([laptop, phone])('each node lies in the area of its zone and in no other, at $width px', (size) => {
+  const { nodes, scene } = pictureOf({ zones: 3 }, size);
+  const areas = scene.nodes.map((node) =>
+    scene.zones
+      .filter(({ points, width }) => points.some((point) => distance(point, node) < width / 2))
+      .map(({ zone }) => zone),
+  );
+  expect(areas).toEqual(nodes.map(({ zone }) => [zone]));
+});
+
+test('on a phone, where labels have no room for the zone, tags name it', () => {
+  const { nodes, scene } = pictureOf({ zones: 3 }, phone);
+  const tags = nodes.map(({ name }) => `z${scene.tags.find((tag) => tag.name === name)?.text}`);
+  expect(tags).toEqual(nodes.map(({ zone }) => zone));
+});
+
+test.for([{}, { zones: 2, masters: 5 }])(
+  'there are no areas without zones, or with scattered ones: %j',
+  (world) => {
+    expect(pictureOf(world).scene.zones).toEqual([]);
+  },
+);
