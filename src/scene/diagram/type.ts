@@ -19,7 +19,7 @@ export const faces = ['strong', 'plain', 'mono'] as const;
 export type Face = (typeof faces)[number];
 export type Measure = (text: string, face: Face, size: number) => number;
 
-const narrow: TypeScale = { title: 12.5, facts: 12, mono: 11, line: 15 };
+const narrow: TypeScale = { title: 12.5, facts: 12, mono: 12, line: 15 };
 const middle: TypeScale = { title: 14, facts: 13, mono: 12, line: 17 };
 const wide: TypeScale = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
 
@@ -31,7 +31,7 @@ function onSlide(width: number): TypeScale {
 
 export function typeScale(width: number, theme: StageTheme): TypeScale {
   // A narrow stage on a slide is scaled up as a whole.
-  if (theme === 'slide') return width >= 560 ? onSlide(width) : { ...narrow, mono: 12, least: 12 };
+  if (theme === 'slide') return width >= 560 ? onSlide(width) : { ...narrow, least: 12 };
   const size = width < 560 ? narrow : width < 900 ? middle : wide;
   const grown = Math.min(1.35, Math.max(1, width / 1280)); // people sit further away from a large screen
   const scale = Math.max(grown, theme !== 'projector' ? 1 : width < 560 ? 1.1 : 1.3);
