@@ -10,7 +10,8 @@ import { wallsOf } from './cuts';
 import type { PlacedRow } from './places';
 import type { FlowScene, StrokeShape } from './shapes';
 import { pickedPill, stripShape } from './strips';
-import { captionOf, labelAt, noteAt } from './words';
+import { captionOf, noteAt } from './stripNotes';
+import { labelAt } from './words';
 
 /** The value of the followed key: below the label, after the strip, or on a narrow stage after the label. */
 function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, request: FlowRequest): ChipShape[] {
