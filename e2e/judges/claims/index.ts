@@ -18,6 +18,7 @@ import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
 import { slotlessJudge } from './slotless';
+import { subjectJudge } from './subject';
 import { terminalJudge } from './terminal';
 
 export const claimJudges: readonly ClaimJudge[] = [
@@ -25,6 +26,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   outlookJudge,
   slotlessJudge,
   labJudge,
+  subjectJudge,
   figureEnd,
   labels,
   countdowns,

@@ -1,25 +1,30 @@
 // A moment in a language: the input of the stage, and the picture in words for those who cannot see it. Pure.
 import { versionNames } from '../../engine/versions';
-import type { Catalogue, Said } from '../../i18n';
+import type { Catalogue } from '../../i18n';
 import { dataBeside } from '../../scene/diagram/data';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/stage';
 import { stageKeyOf } from '../../scene/key/stageKey';
 import type { Known } from '../../scene/story/facts';
 import { sentenceOf } from '../../scene/story/sentence';
+import type { Told } from '../../scene/story/subjects/shared';
 import { unsaidLoss, withLoss } from '../../scene/story/unsaidLoss';
 import type { Moment } from './watch';
 
 /** At its end, a figure names the losses that the page's sentence leaves to the counters. */
-export function saidAt({ known, keyView, writesLost }: Moment, words: Catalogue, isEnd = true): Said {
-  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep: null });
+export function saidAt({ known, keyView, writesLost }: Moment, words: Catalogue, isEnd = true): Told {
+  const say = (of: Known): Told => sentenceOf(of, words, { keyView, ofStep: null });
   return withLoss(say(known), isEnd ? unsaidLoss(known, writesLost, say) : null, words);
 }
 
 export const versionsAt = ({ nodes, known }: Moment): string =>
   versionNames(nodes.length > 0 ? nodes : [known.run.config]);
 
-export function inputFrom(moment: Moment, words: Catalogue): StageInput {
+export function inputFrom(
+  moment: Moment,
+  words: Catalogue,
+  subject = saidAt(moment, words, false).subject,
+): StageInput {
   const { at, nodes, metrics, data, flights, exchanges, keyView } = moment;
   const { cuts, ring, run } = moment.known;
   const { deployment } = run.config;
@@ -33,6 +38,7 @@ export function inputFrom(moment: Moment, words: Catalogue): StageInput {
     cuts,
     ring,
     deployment,
+    subject,
     processes: run.processes,
     key: stageKeyOf(keyView, null, words),
     texts: deployment === 'cluster' ? words.stage : words.slotless.stage,

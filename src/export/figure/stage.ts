@@ -4,6 +4,7 @@ import type { Said } from '../../i18n';
 import type { StageView } from '../../scene/diagram/view';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
+import { authoredSubject } from '../../scene/story/subjects/authored';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';
@@ -42,10 +43,12 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
   /** `moment` is the watcher's last one. Flow knows from its first drawing which tiles it has room for. */
   function* shoot(moment: Moment, isEnd = true): Work<Shot> {
     const { at, hash } = moment;
-    const said = authored(saidAt(moment, words, isEnd), at, options);
+    const news = saidAt(moment, words, isEnd);
+    const said = authored(news, at, options);
+    const subject = said === news ? news.subject : authoredSubject(said.headline, moment.known, news.subject);
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
-    const input = { ...inputFrom(moment, words), only, isBare };
+    const input = { ...inputFrom(moment, words, subject), only, isBare };
     const first = draw(input);
     const tiles = view.tiles?.(first.scene.layout);
     const { layers, scene } = tiles ? draw({ ...input, data: yield* watcher.dataWith(tiles) }) : first;

@@ -4,15 +4,19 @@ import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from './chapters/gather';
 import { clusterKinds, slotlessKinds } from './kinds';
 import type { HeadlineRow } from './kinds';
-import { labSituationOf } from './lab';
+import { labSituationOf, labSubjects } from './lab';
 import type { Known } from './facts';
 import { withLossFirst } from './lossFirst';
 import { withMissingKeys } from './missingKeys';
 import { slotlessSituationOf } from './slotlessSituation';
 import { situationOf } from './situation';
 import type { Tone } from './tone';
+import { clusterSubjects } from './subjects/cluster';
+import { subjectFrom } from './subjects/shared';
+import type { Told } from './subjects/shared';
+import { slotlessSubjects } from './subjects/slotless';
 
-export interface Headline extends Said {
+export interface Headline extends Told {
   readonly tone: Tone;
 }
 
@@ -44,19 +48,22 @@ function newsOf(known: Known, words: Catalogue): Headline {
   const stage = labSituationOf(known);
   if (stage) {
     const tone = stage.type === 'sharedId' && !stage.isStopped ? 'failed' : 'ink';
-    return { ...(words.lab.situations[stage.type] as (of: LabSituation) => Said)(stage), tone };
+    const subject = subjectFrom(labSubjects, stage, known);
+    return { ...(words.lab.situations[stage.type] as (of: LabSituation) => Said)(stage), tone, subject };
   }
   if (known.run.config.deployment === 'cluster') {
     const situation = situationOf(known);
     return sentence(words.situations[situation.type], situation, clusterKinds[situation.type], {
       known,
       words,
+      subject: subjectFrom(clusterSubjects, situation, known),
     });
   }
   const situation = slotlessSituationOf(known);
   return sentence(words.slotless.situations[situation.type], situation, slotlessKinds[situation.type], {
     known,
     words,
+    subject: subjectFrom(slotlessSubjects, situation, known),
   });
 }
 
@@ -67,13 +74,13 @@ function sentence<S extends Situation | SlotlessSituation>(
   text: (of: never) => Said,
   situation: S,
   { tone, reassures }: HeadlineRow,
-  { known, words }: { readonly known: Known; readonly words: Catalogue },
+  { known, words, subject }: { readonly known: Known; readonly words: Catalogue } & Pick<Told, 'subject'>,
 ): Headline {
-  const said = (text as (of: S) => Said)(situation);
+  const said = { ...(text as (of: S) => Said)(situation), subject };
   // The replica of a node that starts over copies it, and is empty when it takes over.
   if (situation.type === 'reset') return { ...withLossFirst(known, () => said, words), tone };
   const amended = withMissingKeys(said, { situation, reassures }, known, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
-  return { ...(amended ?? said), tone: isBad && tone === 'agreed' ? 'failed' : tone };
+  return { ...(amended ?? said), subject, tone: isBad && tone === 'agreed' ? 'failed' : tone };
 }

@@ -3,6 +3,18 @@ import type { LabSituation } from '../../i18n/lab';
 import { isAllWritable, isUp, namesOf } from '../run';
 import type { NodeView } from '../run';
 import type { Known } from './facts';
+import { wholeWorld } from '../subject';
+import { about, request } from './subjects/shared';
+import type { Subjects } from './subjects/shared';
+
+export const labSubjects: Subjects<LabSituation> = {
+  empty: () => wholeWorld,
+  forming: () => wholeWorld,
+  waiting: ({ node }) => about(node),
+  apart: ({ nodes }) => request(nodes),
+  few: ({ nodes }) => request(nodes),
+  sharedId: ({ one, other }) => about(one, other),
+};
 
 export function labSituationOf(known: Known): LabSituation | null {
   const { run, nodes, sentinels, cuts, atRisk } = known;

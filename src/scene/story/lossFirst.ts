@@ -1,7 +1,8 @@
 // Makes lost data the headline, where a person may see nothing else of a world. The usual sentence moves to the line below. Pure.
 import { isLoss } from '../../engine/actions/notes';
-import type { Catalogue, Said } from '../../i18n';
+import type { Catalogue } from '../../i18n';
 import type { Known } from './facts';
+import type { Told } from './subjects/shared';
 
 /** The counts that have grown since the latest fault. Null if none has. */
 export function newLoss({ nodes, notes, lost, keysLost }: Known) {
@@ -11,7 +12,7 @@ export function newLoss({ nodes, notes, lost, keysLost }: Known) {
   return keys + writes > 0 ? { keys, writes } : null;
 }
 
-export function withLossFirst(known: Known, say: (known: Known) => Said, { initialKeys }: Catalogue): Said {
+export function withLossFirst(known: Known, say: (known: Known) => Told, { initialKeys }: Catalogue): Told {
   const loss = newLoss(known);
   if (!loss) return say(known);
   const isInHeadline = known.atRisk === 0 && known.keysLost === loss.keys && known.lost === loss.writes;

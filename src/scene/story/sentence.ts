@@ -1,12 +1,17 @@
 // The sentence above the scene, on the page and in a figure: the answer to a command, news of the followed key, or the headline.
-import type { Catalogue, Said } from '../../i18n';
+import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import { answerOf, answerText } from '../key/answer';
 import { keyHeadlineOf, withKey } from '../key/news';
+import { keySubjects } from '../key/subjects';
 import { showIn } from '../key/text';
+import { wholeWorld } from '../subject';
 import type { Known } from './facts';
 import { headlineKindOf, headlineOf } from './headline';
 import { withLossFirst } from './lossFirst';
+import { authoredSubject } from './subjects/authored';
+import { about, request, subjectFrom } from './subjects/shared';
+import type { Told } from './subjects/shared';
 
 interface Besides {
   readonly keyView: KeyView | null;
@@ -18,14 +23,20 @@ interface Besides {
   readonly isCompared?: boolean;
 }
 
-export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Said {
+export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Told {
   const { keyView, ofStep, isScripted, isCompared } = besides;
   const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
-  if (answer) return answerText(answer, words);
-  const say = (of: Known): Said =>
-    ofStep !== null && headlineKindOf(of).isNoNews ? { headline: ofStep, line: '' } : headlineOf(of, words);
+  if (answer) return { ...answerText(answer, words), subject: request(answer.node) };
+  const say = (of: Known): Told =>
+    ofStep !== null && headlineKindOf(of).isNoNews
+      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, of, wholeWorld) }
+      : headlineOf(of, words);
   const usual = isCompared ? withLossFirst(known, say, words) : say(known);
   const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
-  if (!isScripted || found?.news.type !== 'set') return withKey(usual, found, words);
-  return withKey(usual, { ...found, news: { ...found.news, type: 'holds' } }, words);
+  if (!found) return usual;
+  const news =
+    isScripted && found.news.type === 'set' ? { ...found.news, type: 'holds' as const } : found.news;
+  const ofKey = subjectFrom(keySubjects, news, known);
+  const subject = found.isAside ? { ...usual.subject, ...about(usual.subject.nodes, ofKey.nodes) } : ofKey;
+  return { ...withKey(usual, { ...found, news }, words), subject: { ...subject, key: keyView.key } };
 }

@@ -19,5 +19,5 @@ export function unsaidLoss(known: Known, writesLost: number, say: (known: Known)
 }
 
 /** The loss comes last, since the line may go on from the headline. */
-export const withLoss = (said: Said, loss: Loss | null, { embed }: Catalogue): Said =>
+export const withLoss = <S extends Said>(said: S, loss: Loss | null, { embed }: Catalogue): S =>
   loss ? { ...said, line: `${said.line} ${embed.loss(loss)}`.trim() } : said;

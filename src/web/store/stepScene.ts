@@ -3,6 +3,8 @@ import { create } from 'zustand';
 
 export interface StepScene {
   readonly headline: string | null;
+  /** The servers that it names belong to the subject. */
+  readonly question: string;
   /** The run stands at the instant for which the headline was written. Otherwise news comes first. */
   readonly isFixed: boolean;
   /** A question is open, so the scene must not give the answer away. */
@@ -13,6 +15,7 @@ export interface StepScene {
 
 export const noStep: StepScene = {
   headline: null,
+  question: '',
   isFixed: false,
   isAsking: false,
   isStoryHidden: false,

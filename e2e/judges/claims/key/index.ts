@@ -18,6 +18,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
+import { subjectStatement } from '../subject';
 import { answerKinds, answerStatements } from './answer';
 import { chapterStatements } from './dated';
 import {
@@ -289,6 +290,7 @@ function statements(screen: Screen): readonly Statement[] {
     });
   return [
     ...said,
+    subjectStatement(screen, view),
     ...readStatements(view, context, truth),
     ...moveStatements(view, context, screen),
     ...fieldStatements(screen),
@@ -297,6 +299,7 @@ function statements(screen: Screen): readonly Statement[] {
 }
 
 const others = [
+  'subject',
   'chips',
   'loss',
   'kill',

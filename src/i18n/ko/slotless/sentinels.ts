@@ -41,7 +41,7 @@ const writes = (served: boolean, readable: boolean): string =>
 
 export const sentinelSituations: TextsOf<SentinelSituation> = {
   watched: ({ node, sentinels, need, ready }) => ({
-    headline: `센티널 ${number(sentinels)}대가 마스터 ${josa(node, '을/를')} 감시합니다`,
+    headline: `센티널 ${number(sentinels)}대가 마스터를 감시합니다`,
     line: !ready
       ? `페일오버에는 센티널 ${number(need)}대가 필요합니다.`
       : `${josa(node, '이/가')} 종료되면 ${need === 1 ? '센티널 1대만으로 레플리카를 승격합니다' : `센티널 ${number(need)}대가 동의해야 레플리카가 승격됩니다`}.`,

@@ -54,7 +54,7 @@ export const situations: SlotlessSituationTexts = {
           line: '서버가 종료되면 복구될 때까지 요청이 실패합니다.',
         }
       : {
-          headline: `레플리카 ${number(replicas)}대가 마스터 ${josa(node, '을/를')} 복제합니다`,
+          headline: `레플리카 ${number(replicas)}대가 마스터를 복제합니다`,
           line:
             chained > 0
               ? `그중 ${number(chained)}대는 ${node} 대신 다른 레플리카에서 복제합니다.`

@@ -63,6 +63,12 @@ function originOf(name: string, { notes }: Known): Note | undefined {
   );
 }
 
+/** The master whose place the node has last taken. */
+export function predecessorOf(name: string, known: Known): string | null | undefined {
+  const origin = originOf(name, known);
+  return origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
+}
+
 /** The running replica that has taken over since the others agreed that the master has failed. */
 export function heirOf({ name }: ServerView, known: Known): ServerView | undefined {
   const { notes } = known;
@@ -71,17 +77,13 @@ export function heirOf({ name }: ServerView, known: Known): ServerView | undefin
   const promoted = notes.filter(({ type, n }) => type === 'promoted' && n > (failure?.n ?? Infinity));
   return promoted
     .flatMap(({ process }) => named(known, process) ?? [])
-    .findLast((node) => {
-      const origin = originOf(node.name, known);
-      const master = origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
-      return master === name && isUp(node) && claimsSlots(node);
-    });
+    .findLast((node) => predecessorOf(node.name, known) === name && isUp(node) && claimsSlots(node));
 }
 
 function promotion({ process: node }: Note, masters: readonly ServerView[], known: Known): Situation | null {
   if (!namesOf(masters).includes(node)) return null;
   const origin = originOf(node, known);
-  const master = origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
+  const master = predecessorOf(node, known);
   const bystanders = known.nodes.filter((one) => isOwner(one) && !masters.includes(one));
   const cost = failoverCostOf(known, bystanders);
   if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))

@@ -1,10 +1,12 @@
 // The picture of a step. It is laid out for a small stage and scaled up as a whole, so that its letters grow with the page's.
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { useStore as useValue } from 'zustand';
 import type { Layout } from '../../../scene/diagram/layout';
 import { PLAIN_SIZE } from '../../../scene/plain/layout';
-import { controls, nodeByName, useStore } from '../../store';
+import { controls, front, nodeByName, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
 import { viewFor } from '../../store/views';
+import { subjectIn, subjects } from '../../ui/subjects';
 import { ErrorBoundary } from '../../ui/part';
 import { NodeMenu } from '../act/NodeMenu';
 import { Stage } from '../scene/Stage';
@@ -93,10 +95,11 @@ export function Picture(props: Props) {
   // A question or a task needs the servers, and a case must not be explained.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   const frame = useZoom(isTour ? (usual === 'ring' ? RING_SIZE : PLAIN_SIZE) : FULL_SIZE);
+  const subject = useValue(subjects, () => subjectIn(front).nodes.join(' '));
   const range = useRange(located, place);
   useTourPace(isTour && state.phase === 'playing' ? range : null);
   return (
-    <div ref={frame} className="lesson-picture" inert={isTour}>
+    <div ref={frame} className="lesson-picture" inert={isTour} data-subject={subject}>
       <div className="stage-frame" tabIndex={-1}>
         <ErrorBoundary>
           {isTour ? (

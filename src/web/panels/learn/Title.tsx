@@ -2,7 +2,8 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { plainText } from '../../../lessons/markdown';
-import { useStore } from '../../store';
+import { front, useStore } from '../../store';
+import { useSubject } from '../../ui/subjects';
 import { useHeadline } from '../story/Sentence';
 import { hasActed } from '../time/acted';
 import type { StepProps } from './lessons';
@@ -32,10 +33,10 @@ function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
 export function Title({ located, place, state }: StepProps) {
   const said = useHeadline(false);
   const isPlaying = useStore(hasActed) || state.phase === 'playing';
-  const text = useSteady(
-    (!located.step.challenge?.puzzle && said?.headline) || plainText(located.title),
-    isPlaying,
-  );
+  const title = plainText(located.title);
+  const headline = useSteady(said?.headline || title, isPlaying);
+  useSubject(front, headline === said?.headline ? said.subject : null);
+  const text = located.step.challenge?.puzzle ? title : headline; // a puzzle has its headline beside the picture
   const heading = useRef<HTMLHeadingElement>(null);
   useFit(heading, text);
   // In a new step, reading goes on here. A tour has only its button, which keeps the focus.

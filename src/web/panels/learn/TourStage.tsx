@@ -4,7 +4,9 @@ import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
 import { frames, front, useStore } from '../../store';
+import type { Latest } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
+import { subjectIn, subjects } from '../../ui/subjects';
 import { wantTiles } from '../../store/tiles';
 import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
@@ -28,9 +30,9 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
       onTiles: (wanted) => wantTiles(front, wanted),
     });
     let generation = 0;
-    const stop = frames.subscribe((latest) => {
+    const draw = (latest: Latest | null): void => {
+      if (!latest) return;
       const now = useStore.getState();
-      if (latest.reset) generation++;
       const isOnItsWay = latest.at < (now.opened?.world.from ?? 0); // it would not fit the text
       if (isOnItsWay || now.run?.config.deployment !== deployment) return;
       const input = stageInputOf(now, latest, {
@@ -45,11 +47,18 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
         settings,
         exchanges,
         selection: null,
+        subject: subjectIn(front),
         key: stageKeyOf(now.keyView, null, words),
       });
+    };
+    const stop = frames.subscribe((latest) => {
+      if (latest.reset) generation++;
+      draw(latest);
     });
+    const stopSubjects = subjects.subscribe(() => draw(frames.current()));
     return () => {
       stop();
+      stopSubjects();
       diagram.destroy();
     };
   }, [deployment, isRing, texts, words]);

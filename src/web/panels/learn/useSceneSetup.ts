@@ -52,7 +52,10 @@ export function useSceneSetup(located: LocatedStep | undefined, place: LessonPla
   const isInPlace = useIsInPlace(shown, place, phase === 'answered');
   useLayoutEffect(() => {
     if (!shown) return;
-    useStepScene.setState(sceneOf(shown, stepState, isInPlace));
+    useStepScene.setState({
+      ...sceneOf(shown, stepState, isInPlace),
+      question: shown.step.question?.text ?? '',
+    });
     return () => useStepScene.setState(noStep);
   }, [shown, stepState, isInPlace]);
   const key = located && followedKey(located);

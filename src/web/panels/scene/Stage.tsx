@@ -7,6 +7,7 @@ import { useDirection } from '../../store/direction';
 import { promptBox } from '../../store/promptBox';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
+import { subjectIn, subjects } from '../../ui/subjects';
 import { wantTiles } from '../../store/tiles';
 import { useLater } from '../../ui/part';
 import type { StageView } from '../../../scene/diagram/view';
@@ -48,7 +49,7 @@ function inputFrom(
   const { only, isBare } = useDirection.getState();
   const covered = stores === front ? promptBox.getState() : null;
   const hidesConditions = useStepScene.getState().isStoryHidden;
-  return { ...input, key, only, isBare, largestRing, covered, hidesConditions };
+  return { ...input, key, only, isBare, largestRing, covered, hidesConditions, subject: subjectIn(stores) };
 }
 
 /** What changes the picture without a new frame. */
@@ -121,7 +122,11 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
     const stopDirection = useDirection.subscribe((now, before) => {
       if (now.only !== before.only || now.isBare !== before.isBare) drawAgain();
     });
-    const stopOthers = [onSlideChange(drawAgain), promptBox.subscribe(drawAgain)];
+    const stopOthers = [
+      onSlideChange(drawAgain),
+      promptBox.subscribe(drawAgain),
+      subjects.subscribe(drawAgain),
+    ];
     return () => {
       for (const each of [stopDirection, stop, stopChoices, stopRings, ...stopOthers]) each();
       setRing(stores, null);

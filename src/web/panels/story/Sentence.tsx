@@ -4,11 +4,15 @@ import { firstScreen } from '../../firstScreen/take';
 import { useDirection } from '../../store/direction';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
-import { useRunState, useRunLive } from '../../ui/runStores';
+import { useSubject } from '../../ui/subjects';
+import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
 import { useBehind, useComputing } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import type { Known } from '../../../scene/story/facts';
 import { sentenceOf } from '../../../scene/story/sentence';
+import { authoredSubject } from '../../../scene/story/subjects/authored';
+import type { Told } from '../../../scene/story/subjects/shared';
+import { wholeWorld } from '../../../scene/subject';
 import { unsaidLoss, withLoss } from '../../../scene/story/unsaidLoss';
 import type { Said } from '../../../i18n';
 import { hasActed } from '../time/acted';
@@ -16,21 +20,25 @@ import { useStore } from '../../store';
 import { useKnown } from './useKnown';
 
 /** Null while there is nothing to say. */
-export function useHeadline(isEnd: boolean): Said | null {
+export function useHeadline(isEnd: boolean): Told | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const isCompared = useStore((state) => state.comparing);
   const words = useWords();
   const authored = useDirection((direction) => direction.headline);
   const known = useKnown();
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
-  const { headline: ofStep, isFixed, isAsking } = useStepScene();
+  const { headline: ofStep, question, isFixed, isAsking, isStoryHidden } = useStepScene();
   const keyView = useRunState((state) => state.keyView);
-  if (authored !== null) return { headline: authored, line: '' };
-  if (isFixed) return { headline: ofStep ?? '', line: '' };
-  if (!known) return null;
-  const say = (of: Known): Said => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
-  if (isAsking) return { headline: say(known).headline, line: '' };
-  return isEnd ? withLoss(say(known), unsaidLoss(known, writesLost, say), words) : say(known);
+  const own = authored ?? (isFixed ? (ofStep ?? '') : null);
+  if (!known) return own === null ? null : { headline: own, line: '', subject: wholeWorld };
+  const say = (of: Known): Told => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
+  // The subject of the news would give away the fault of a case.
+  const news = isStoryHidden ? { headline: '', line: '', subject: wholeWorld } : say(known);
+  const headline = own ?? news.headline;
+  const asked = () => authoredSubject(`${headline} ${question}`, known, news.subject);
+  if (own !== null || isAsking) return { headline, line: '', subject: asked() };
+  const told = question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
+  return isEnd ? withLoss(told, unsaidLoss(known, writesLost, say), words) : told;
 }
 
 export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
@@ -40,17 +48,22 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const computed = useComputing();
   const verdict = useRunState((state) => state.verdict);
   const isFirstRun = useIsFirstRun();
-  const happening = useHeadline(isEnd) ?? (isFirstRun ? (firstScreen()?.said ?? null) : null);
+  const told = useHeadline(isEnd);
+  const happening = told ?? (isFirstRun ? (firstScreen()?.said ?? null) : null);
   const sentence: Said | null = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : computed
       ? { headline: served.catchingUp.ofCopy, line: computed }
       : (verdict?.(words) ?? happening);
+  const subject = told && sentence === told ? told.subject : wholeWorld;
+  useSubject(useRunStores(), subject);
   const shown = sentence?.headline ?? '';
   useEffect(() => useDirection.setState({ shown }), [shown]);
   return (
     <div className="sentence" data-essential={sentence?.essential}>
-      <p className="headline">{sentence?.headline ?? labels.page.loading}</p>{' '}
+      <p className="headline" data-subject={subject.nodes.join(' ')}>
+        {sentence?.headline ?? labels.page.loading}
+      </p>{' '}
       <p className="quiet">{sentence?.line}</p>
     </div>
   );

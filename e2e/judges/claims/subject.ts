@@ -1,0 +1,36 @@
+// The claim of a headline's subject: it has everyone whom the headline names, and only what exists.
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
+import { sentenceOf } from '../../../src/scene/story/sentence';
+import { LABELLED } from '../../../src/scene/subject';
+import type { KeyView } from '../../../src/worker/key/keyView';
+import type { Screen } from '../screens';
+import type { ClaimJudge, Statement } from './claim';
+
+export function subjectStatement({ look }: Screen, keyView: KeyView | null): Statement {
+  const say = (words: typeof en) => sentenceOf(look, words, { keyView, ofStep: null });
+  const all = [...look.nodes, ...look.sentinels];
+  const exists = (name: string): boolean => all.some((node) => node.name === name);
+  function check(): string | null {
+    const { headline, subject } = say(look.notes.length % 2 === 0 ? en : ko);
+    const { nodes, link = [], place } = subject;
+    const named = [...new Set(headline.split(/[^\w-]+/).filter(exists))];
+    const first = named.length > LABELLED ? nodes : nodes.slice(0, LABELLED);
+    const left = named.find((name) => !first.includes(name));
+    if (left) return `${left} is not among the first of its subject: ${nodes.join(' ')}`;
+    if (!nodes.every(exists) || new Set(nodes).size < nodes.length)
+      return `its subject is ${nodes.join(' ')}`;
+    if (!link.every((name) => nodes.includes(name))) return 'an end of its link is not in its subject';
+    return place && !all.some(({ zone, host }) => zone === place || host === place)
+      ? `${place} is no place`
+      : null;
+  }
+  return { kind: 'subject', text: (words) => say(words).headline, check };
+}
+
+export const subjectJudge: ClaimJudge = {
+  name: 'subject',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: ['subject'],
+  statements: (screen) => [subjectStatement(screen, null)],
+};
