@@ -21,6 +21,7 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
       for (let line = 0; line < mostLines; line++) group.append('text');
       return group;
     })
+    .attr('data-label', ({ name }) => name)
     .attr('data-dimmed', ({ isDimmed }) => isDimmed ?? null);
   mend(
     groups,
