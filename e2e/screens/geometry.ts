@@ -3,6 +3,8 @@
 /** What the parts of the page are, as CSS selectors. */
 export interface Landmarks {
   readonly picture: string;
+  /** Around one headline and its picture. */
+  readonly world: string;
   readonly control: string;
   /** Answers and the main button. */
   readonly needed: string;
@@ -60,7 +62,16 @@ export interface TextItem extends Item {
   readonly isInPicture: boolean;
 }
 
+/** A node that the headline is about. */
+export interface SubjectItem {
+  readonly name: string;
+  /** Null if it is not drawn. */
+  readonly node: Item | null;
+  readonly isLabelled: boolean;
+}
+
 export interface Geometry {
+  readonly subjects: readonly SubjectItem[];
   readonly texts: readonly TextItem[];
   readonly needed: readonly Item[];
   /** Around both pictures, if there are two. */

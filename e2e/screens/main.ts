@@ -78,8 +78,7 @@ async function runAll(jobs: readonly Job[]): Promise<readonly Result[]> {
   let printed = 0;
   const onResult = (result: Result): void => {
     results[jobs.indexOf(result.job)] = result;
-    for (let next = results[printed]; next; next = results[++printed])
-      console.log(describeWalk(next, values.inside));
+    for (let next = results[printed]; next; next = results[++printed]) console.log(describeWalk(next));
   };
   const tabs = Math.min(8, availableParallelism() + 1); // a tab often waits for the browser's next frame
   try {

@@ -17,6 +17,7 @@ export const LESSON_LIST = '.lessons';
 
 export const landmarks: Landmarks = {
   picture: '.hs-stage, .sequence',
+  world: '.scene, .lesson-picture',
   control: 'button, a[href], input, select, textarea',
   needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}`,
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',

@@ -1,27 +1,26 @@
 // What the judge prints: the findings of each walk, and the totals. Pure.
 import { devices } from './devices';
 import { titleOf } from './jobs';
-import { fails, kinds } from './rules';
+import { kinds } from './rules';
 import type { Finding } from './rules';
 import type { Result, Screen } from './run';
 
 const isClean = ({ findings }: Screen): boolean => findings.length === 0;
-const isCleanOutside = ({ findings }: Screen): boolean => findings.every(({ isInPicture }) => isInPicture);
 
 export const hasFailed = ({ screens, errors }: Result): boolean =>
-  errors.length > 0 || screens.some(({ findings }) => findings.some(fails));
+  errors.length > 0 || !screens.every(isClean);
 
 /** A finding that stays for several screens is printed once. */
-export function describeWalk(result: Result, showsInside: boolean): string {
+export function describeWalk(result: Result): string {
   const { job, screens, errors } = result;
   const moments = new Map<string, Set<string>>();
   for (const { moment, findings } of screens)
-    for (const { kind, what, isInPicture } of findings.filter((each) => showsInside || fails(each))) {
+    for (const { kind, what, isInPicture } of findings) {
       const text = `${kind}${isInPicture ? ' (inside)' : ''}: ${what}`;
       moments.set(text, (moments.get(text) ?? new Set<string>()).add(moment));
     }
   return [
-    `${hasFailed(result) ? '✗' : '✓'} ${titleOf(job)}: ${screens.filter(isCleanOutside).length} of ${screens.length} clean outside the picture`,
+    `${hasFailed(result) ? '✗' : '✓'} ${titleOf(job)}: ${screens.filter(isClean).length} of ${screens.length} clean`,
     ...[...moments].map(
       ([text, [first, ...more]]) => `    ${first}${more.length > 0 ? ` (+${more.length})` : ''}: ${text}`,
     ),
@@ -40,8 +39,7 @@ function figuresOf(results: readonly Result[]): Record<string, string | number> 
   const ofKind = (kind: string) => outsideAndInside(findings.filter((finding) => finding.kind === kind));
   return {
     screens: screens.length,
-    'clean outside pictures': screens.filter(isCleanOutside).length,
-    'clean everywhere': screens.filter(isClean).length,
+    clean: screens.filter(isClean).length,
     'findings outside / inside': outsideAndInside(findings),
     ...Object.fromEntries(kinds.map((kind) => [`  ${kind}`, ofKind(kind)])),
     'errors and stuck walks': results.flatMap(({ errors }) => errors).length,

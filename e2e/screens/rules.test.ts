@@ -42,7 +42,11 @@ const cover = (more?: Partial<Cover>): Cover => ({
 });
 
 const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device: Device = phone): string =>
-  judge({ texts: [], needed: [], picture: box(0, 0, 640, 300), ...screen }, device, circumstances)
+  judge(
+    { texts: [], needed: [], subjects: [], picture: box(0, 0, 640, 300), ...screen },
+    device,
+    circumstances,
+  )
     .map(({ kind, isInPicture }) => (isInPicture ? `${kind} inside` : kind))
     .join();
 
@@ -68,6 +72,14 @@ test.each<[string, Partial<TextItem>[], string]>([
   ['two small pieces of a paragraph', [{ fontPx: 9 }, { fontPx: 9, block: 0, boxes: [box(0, 0)] }], 'small'],
 ])('%s', (_, texts, expected) => {
   expect(found({ texts: texts.map((more, block) => text({ block, ...more })) })).toBe(expected);
+});
+
+test('what the headline is about must be in sight, and have a label', () => {
+  const n1 = { name: 'n1', node: text(), isLabelled: true };
+  expect(found({ subjects: [n1] })).toBe('');
+  expect(found({ subjects: [{ ...n1, isLabelled: false }] })).toBe('subject inside');
+  for (const node of [null, text({ clips: [edge(106)] }), text({ covers: [cover()] })])
+    expect(found({ subjects: [{ ...n1, node }] })).toBe('subject inside');
 });
 
 test('Present needs 22 px', () => {

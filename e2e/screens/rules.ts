@@ -10,10 +10,7 @@ import {
   union,
   widthOf,
 } from './geometry';
-import type { Box, Clip, Geometry, Item, TextItem } from './geometry';
-
-/** While this is false, findings inside a picture are only counted. */
-const PICTURES_MUST_BE_CLEAN: boolean = false;
+import type { Box, Clip, Geometry, Item, SubjectItem, TextItem } from './geometry';
 
 export const kinds = [
   'overlap',
@@ -24,6 +21,7 @@ export const kinds = [
   'narrow-picture',
   'moving-picture',
   'needs-scrolling',
+  'subject',
 ] as const;
 
 export interface Finding {
@@ -33,8 +31,6 @@ export interface Finding {
   readonly what: string;
   readonly box: Box;
 }
-
-export const fails = ({ isInPicture }: Finding): boolean => PICTURES_MUST_BE_CLEAN || !isInPicture;
 
 /** A scale factor is rarely exact. */
 const FONT_TOLERANCE_PX = 0.1;
@@ -123,6 +119,20 @@ function judgeNeeded(item: Item): Finding[] {
   return isWhole ? [] : [{ kind: 'needs-scrolling', what: quoted(item), box, isInPicture: false }];
 }
 
+function judgeSubject({ name, node, isLabelled }: SubjectItem, picture: Box): Finding[] {
+  const box = node ? union(node.boxes) : picture;
+  const isInSight = node && !cuttingClip(node) && !coverOf(node);
+  if (isInSight && isLabelled) return [];
+  return [
+    {
+      kind: 'subject',
+      what: `${name} ${isInSight ? 'has no label' : 'is not in sight'}`,
+      box,
+      isInPicture: true,
+    },
+  ];
+}
+
 const placeOf = (box: Box): string =>
   `${Math.round(widthOf(box))}×${Math.round(heightOf(box))} at ${Math.round(box.left)},${Math.round(box.top)}`;
 
@@ -150,12 +160,13 @@ export interface Circumstances {
 }
 
 export const judge = (
-  { texts, needed, picture }: Geometry,
+  { texts, needed, picture, subjects }: Geometry,
   device: Device,
   { isTextOnly, trail = [] }: Circumstances = {},
 ): Finding[] => [
   ...(isTextOnly ? [] : judgeWidth(picture, device)),
   ...judgeTrail(trail),
   ...needed.flatMap(judgeNeeded),
+  ...(picture ? subjects.flatMap((subject) => judgeSubject(subject, picture)) : []),
   ...judgeTexts(texts, device),
 ];

@@ -1,4 +1,4 @@
-// Contact sheets: the screens of one walk side by side, with captions. Findings that fail are outlined in red, the others in blue.
+// Contact sheets: the screens of one walk side by side, with captions. Findings are outlined in red.
 // Each screen is also saved at its full size, without outlines.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,6 @@ import type { Device } from './devices';
 import { heightOf, widthOf } from './geometry';
 import { titleOf } from './jobs';
 import type { Job } from './jobs';
-import { fails } from './rules';
 import type { Finding } from './rules';
 import type { Shot } from './run';
 
@@ -30,12 +29,12 @@ function outline(finding: Finding, { width, height }: Device): string {
   const left = Math.max(-widthOf(box), Math.min(box.left, width));
   const top = Math.max(-heightOf(box), Math.min(box.top, height));
   return `<rect x="${left - 3}" y="${top - 3}" width="${widthOf(box) + 6}" height="${heightOf(box) + 6}"
-    stroke="${fails(finding) ? '#f00' : '#08f'}" stroke-width="${kind === 'small' ? 0.6 : 2}"/>`;
+    stroke="#f00" stroke-width="${kind === 'small' ? 0.6 : 2}"/>`;
 }
 
 function cell({ moment, findings, png }: Shot, device: Device): string {
   const { width, height } = device;
-  const failing = new Set(findings.filter(fails).map(({ kind }) => kind));
+  const failing = new Set(findings.map(({ kind }) => kind));
   return `<div><p><b>${moment}</b> <span>${[...failing].join(', ')}</span></p><svg viewBox="0 0 ${width} ${height}">
     <image href="data:image/png;base64,${png.toString('base64')}"/>${findings.map((finding) => outline(finding, device)).join('')}</svg></div>`;
 }

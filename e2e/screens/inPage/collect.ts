@@ -1,7 +1,8 @@
 // Measures the screen: each text, what clips it, and what is painted over it. Boundary: judges nothing.
 // It does not see text on a canvas or in CSS `content`.
 import { clipped, hasArea, intersection, union } from '../geometry';
-import type { Box, Clip, Cover, Geometry, Item, Landmarks, TextItem } from '../geometry';
+import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry';
+import { LABELLED } from '../../../src/scene/subject';
 
 const plain = ({ left, top, right, bottom }: Box): Box => ({ left, top, right, bottom });
 const boxOf = (element: Element): Box => plain(element.getBoundingClientRect());
@@ -213,6 +214,27 @@ function withAllHittable<T>(measure: () => T): T {
   return result;
 }
 
+/** The first nodes of each headline's subject. Sequence has a named lane for each node that takes part. */
+function subjectsIn(
+  marks: Landmarks,
+  pieces: readonly Piece[],
+  itemOf: (node: Element) => Item,
+): SubjectItem[] {
+  return [...document.querySelectorAll<HTMLElement>('[data-subject]')].flatMap((headline) => {
+    const stage = headline.closest(marks.world)?.querySelector('.stage .hs-stage');
+    if (!stage?.checkVisibility()) return [];
+    return (headline.dataset['subject']?.match(/\S+/g) ?? []).slice(0, LABELLED).map((name) => {
+      const [node, label] = ['node', 'label'].map((part) => stage.querySelector(`[data-${part}="${name}"]`));
+      const body = node?.querySelector('.hs-body');
+      return {
+        name,
+        node: body ? itemOf(body) : null,
+        isLabelled: pieces.some(({ element }) => label?.contains(element)),
+      };
+    });
+  });
+}
+
 export function collect(marks: Landmarks): Geometry {
   const [surfaces, pieces] = [surfacesOf(marks), [...piecesOf(marks)]];
   const blocks = pieces.map(({ element }) => blockOf(element));
@@ -237,5 +259,6 @@ export function collect(marks: Landmarks): Geometry {
     texts: pieces.map(textOf).filter(({ boxes }) => boxes.length > 0),
     needed: rendered(marks.needed).map((element) => itemOf(element, nameOf(element), [boxOf(element)])),
     picture: pictureBox(marks),
+    subjects: subjectsIn(marks, pieces, (node) => itemOf(node, '', [boxOf(node)])),
   }));
 }
