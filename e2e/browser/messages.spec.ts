@@ -13,16 +13,13 @@ const told = { timeout: 60_000 };
 const pill = (page: Page) => page.locator('.hs-pill');
 const ray = (page: Page, kind: string) => page.locator(`.hs-ray-${kind}`);
 
-/** The node that a redirect names: 127.0.0.1:7002 is n3. */
-const namedIn = (text: string) => `n${Number(/:70(\d\d)/.exec(text)?.[1]) + 1}`;
-
 /** A client is sent from one server to another, with the text that sent it there. */
 async function expectRedirect(page: Page, kind: 'moved' | 'ask', text: RegExp): Promise<void> {
   await expect(ray(page, kind)).toBeAttached(told);
   await expect(pill(page)).toHaveText(text);
   const [wrong, right] = [
     await ray(page, kind).getAttribute('data-server'),
-    namedIn((await pill(page).textContent()) ?? ''),
+    (await pill(page).textContent())?.slice(-2) ?? '',
   ];
   expect(wrong).not.toBe(right);
   await expect(ray(page, 'answer')).toHaveAttribute('data-server', right, told);
@@ -33,7 +30,15 @@ test('every visitor sees a client that asks the wrong server, is told MOVED, and
   page,
 }) => {
   await openPage(page);
-  await expectRedirect(page, 'moved', /^MOVED \d+ ?127\.0\.0\.1:700\d$/);
+  await expectRedirect(page, 'moved', /^MOVED to n\d$/);
+});
+
+test('a click on a redirect shows the raw reply', async ({ page }) => {
+  await openPage(page, '?scenario=reshard&t=3.5s&autoplay=no');
+  await expect(pill(page)).toHaveText('ASK n2');
+  await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
+  await pill(page).click();
+  await expect(pill(page)).toHaveText(/^ASK 15997 ?127\.0\.0\.1:7001$/);
 });
 
 /** A slot stands open from n3 to n1, and c1 is about to ask n3 for a key of it that is not there. */
@@ -61,7 +66,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
   await expect(line).toBeAttached(told);
   const dashes = await line.evaluate((each) => getComputedStyle(each).strokeDasharray);
   expect(dashes.split(',')).toHaveLength(4); // MOVED has two
-  await expectRedirect(page, 'ask', /^ASK 15495 ?127\.0\.0\.1:7000$/);
+  await expectRedirect(page, 'ask', /^ASK n1$/);
   await expect(slots.locator('[data-owner="n3"]')).toContainText('10923–16383');
 });
 

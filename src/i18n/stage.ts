@@ -168,6 +168,8 @@ export interface StageTexts {
   readonly wroteAndFailed: string;
   /** The same for a client that asks a sentinel for the master. */
   readonly seeks: string;
+  /** Follows MOVED or ASK. */
+  readonly redirectTo: (server: string, how: 'moved' | 'ask') => string;
   /** The same for a request without an answer. */
   hop(how: 'timeout' | 'refused' | 'disconnected'): string;
   /** Beside a message, in a word or two. `about` is the failed node, or the master that a sentinel tells a server to follow. */

@@ -252,6 +252,7 @@ export const stage: StageTexts = {
   wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
   seeks: 'who is master?',
+  redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind, from, about) =>
     ({
       fail: about === null ? 'failed' : `${about} has failed`,

@@ -251,6 +251,7 @@ export const stage: StageTexts = {
   wroteAndFailed: '쓰기 후 실패',
   stale: (from) => `${from}의 오래된 값`,
   seeks: '마스터 조회',
+  redirectTo: (server) => `→ ${server}`,
   says: (kind, from, about) =>
     ({
       fail: about === null ? '장애' : `${about} 장애`,

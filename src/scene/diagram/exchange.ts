@@ -1,9 +1,13 @@
 // The client's request as rays: out to the node that it asks, and back on the same ray, with the last answer in the one pill.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
-import type { Point } from './geometry';
-import { straight } from './paths';
+import { isTrafficName } from '../../engine/names';
+import { mutesRequests } from '../subject';
+import type { Circle, Point } from './geometry';
+import { shownName } from './marks';
+import { pointAt, straight } from './paths';
 import type { RayKind, RayShape, Tone } from './shapes';
-import type { Exchange, Hop, StageTexts } from './stage';
+import type { Exchange, Hop, StageInput, StageTexts } from './stage';
+import type { TypeScale } from './type';
 
 export const toneOf: Readonly<Record<RayKind, Tone>> = {
   request: 'quiet',
@@ -22,14 +26,14 @@ function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
     case 'waiting':
       return [isSentOn ? 'again' : 'request'];
     case 'ok':
-      return ['answer'];
+      return isSentOn ? ['again', 'answer'] : ['answer'];
     case 'stale':
       return ['stale'];
     case 'moved':
     case 'ask':
       return ['request', how];
     case 'error':
-      return ['error'];
+      return isSentOn ? ['request', 'error'] : ['error'];
     case 'timeout':
     case 'refused':
     case 'disconnected':
@@ -50,9 +54,9 @@ const aside = 5;
 /** The last two nodes that were asked: the one that redirected, and the one that answered. */
 const shownHops = ({ hops }: Exchange) => (isSentOn(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
 
-/** The hop whose answer is in the pill. */
+/** The hop whose answer is in the pill. A redirect stays there, so that a still explains the second question. */
 export const answeredHop = (exchange: Exchange): Hop | undefined =>
-  shownHops(exchange).findLast(({ answer }) => answer !== '');
+  shownHops(exchange).findLast(isSentOn) ?? shownHops(exchange).findLast(({ answer }) => answer !== '');
 
 /** `lineTo` gives the line from the client to a server, if that is on the stage. */
 export function raysAlong(
@@ -64,12 +68,20 @@ export function raysAlong(
     const line = lineTo(hop.to);
     if (!line) return [];
     const kinds = isShutDown(exchange) ? (['request'] as const) : kindsOf(hop, index > 0);
-    return kinds.map((kind) => {
+    return kinds.map((kind, back) => {
       const [start, end] = isOutward(kind) ? line : [line[1], line[0]];
       const [from = start, to = end] = straight(start, end, kinds.length > 1 ? aside : 0).points;
       const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${isOutward(kind) ? 'there' : 'back'}`;
-      const past = index < shown.length - 1 && shown.at(-1)?.how === 'ok';
-      return { key, kind, server: hop.to, past, from, to };
+      const step = 1 + 2 * index + back;
+      return {
+        key,
+        kind,
+        server: hop.to,
+        past: false,
+        from,
+        to,
+        ...(isSentOn(shown[0]) && step <= 3 && { step }),
+      };
     });
   });
 }
@@ -122,11 +134,25 @@ export function detailOf({ text, slot, hops, program }: Exchange, texts: StageTe
 export const clientIn = (processes: readonly string[], exchange: Exchange | null): string | null =>
   (exchange ? exchange.client : processes.find((process) => /^(?:[cw]\d+|clients)$/.test(process))) || null;
 
-/** The wordings of an answer, the longest first: a redirect on one line, on two, or without the address, which its ray shows. */
-export function wordingsOf({ answer, how }: Hop): readonly (readonly string[])[] {
-  const [code = ''] = answer.split(' ');
-  if (how === 'error' && /^[A-Z]+$/.test(code) && code !== 'ERR') return [[code]];
-  if (how !== 'moved' && how !== 'ask') return [[answer]];
-  const at = answer.lastIndexOf(' ');
-  return [[answer], [answer.slice(0, at), answer.slice(at + 1)], [answer.slice(0, at)]];
+/** The wordings of an answer as lines, the longest first. A redirect names the server at its address, if there is one. */
+export function wordingsOf(
+  { answer, how }: Hop,
+  { nodes, texts }: Pick<StageInput, 'nodes' | 'texts'>,
+): readonly (readonly string[])[] {
+  const [code = '', , address = ''] = answer.split(' ');
+  if (how === 'error') return /^[A-Z]+$/.test(code) && code !== 'ERR' ? [[code]] : [[answer], [code]];
+  if (how !== 'moved' && how !== 'ask') return [[answer], [answer.replace('(integer) ', '')]];
+  const server = nodes.find((node) => node.address === address)?.name;
+  const target = texts.redirectTo(server === undefined ? address : shownName(server), how);
+  return [[`${code} ${target}`], [code, target], [code]];
 }
+
+/** The number of a step stands to the right of its ray, where the opposite ray is not. */
+export function stepBadge({ from, to }: RayShape, { mono }: TypeScale): Circle {
+  const r = mono * 0.68;
+  return { ...pointAt(straight(from, to, r + 1), 0.5), r };
+}
+
+/** Whether the request is drawn without text, because the headline is about something else. */
+export const isMuted = ({ client, hops }: Exchange, { subject }: Pick<StageInput, 'subject'>): boolean =>
+  mutesRequests(subject) && (isTrafficName(client) || hops.length === 0 || subject?.message === 'vote');

@@ -147,8 +147,10 @@ export interface RayShape {
   readonly server: string;
   readonly from: Point;
   readonly to: Point;
-  /** An earlier request of the same exchange, which is over. */
+  /** It recedes behind something more important. */
   readonly past: boolean;
+  /** Its place in a redirect: asked, redirected, asked again. */
+  readonly step?: number;
 }
 
 export interface PillShape {

@@ -80,6 +80,8 @@ export interface StageInput {
   /** The page's key field covers a corner of the stage. */
   readonly hasField?: boolean;
   readonly pickedTile?: PickedTile | null;
+  /** The pill of a redirect has been clicked. */
+  readonly showsRawReply?: boolean;
   readonly settings: StageSettings;
   readonly texts: StageTexts;
 }

@@ -6,6 +6,7 @@ import { crowdFrom } from './layout';
 import type { Layout } from './layout';
 import { createMotion, takeIn } from './motion';
 import type { Motion } from './motion';
+import { withRawReply } from './rawReply';
 import type { Scene } from './shapes';
 import { choose, emptyShowcase, isAtRest, isOldNews } from './showcase';
 import type { Showcase } from './showcase';
@@ -83,6 +84,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.cuts !== drawn.cuts ||
     !now.data !== !drawn.data ||
     now.data?.tiles !== drawn.data?.tiles ||
+    now.showsRawReply !== drawn.showsRawReply ||
     now.pickedTile !== drawn.pickedTile ||
     (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||
     (now.metrics !== drawn.metrics && wall - drawnAt > everyMs(now))
@@ -127,9 +129,9 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
     isStale(staging, input, wall)
   ) {
     Object.assign(staging, { drawn: input, drawnAt: wall });
-    staged = { changed: 'all', scene: view.scene(request) };
+    staged = { changed: 'all', scene: withRawReply(view.scene(request), request) };
   } else if (view.request && !input.whatIf && isOtherRequest) {
-    staged = { changed: 'client', scene: view.request.scene(request, before) };
+    staged = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
   } else staged = { changed: 'nothing', scene: before };
   staging.scene = staged.scene;
   takeIn(motion, input, layout, staged.scene.walls);

@@ -1,7 +1,7 @@
 // Draws the rays and pills of requests as SVG.
 // Boundary: draws shapes as they come; a new ray grows from its sender.
-import { toneOf } from '../diagram/exchange';
-import { between } from '../diagram/geometry';
+import { stepBadge, toneOf } from '../diagram/exchange';
+import { between, pathThrough } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { PillShape, RayShape, Scene } from '../diagram/shapes';
 import { rayMs } from '../diagram/showcase';
@@ -10,11 +10,13 @@ import type { Brush, Layer } from './brush';
 import { arriving, fade, stopTween, tween } from './tween';
 
 /** Draws part of a ray, with the head at its end. */
-function reach(group: SVGGElement, { from, to }: RayShape, share: number, size: number): void {
+function reach(group: SVGGElement, { from, to, step }: RayShape, share: number, size: number): void {
   const tip = between(from, to, share);
   const length = Math.hypot(tip.x - from.x, tip.y - from.y);
   const shaft = length > size ? between(from, tip, (length - size * 0.8) / length) : from;
   setLine(group.querySelector('line'), from, shaft);
+  // A redirect must be read also where it crosses the slots.
+  setAttribute(group.querySelector('.hs-casing'), 'd', step ? pathThrough([from, shaft]) : null);
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(tip, from, size));
 }
 
@@ -22,10 +24,11 @@ const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 
 export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Brush): void {
   const groups = layer
-    .selectAll<SVGGElement, RayShape>('g')
+    .selectAll<SVGGElement, RayShape>('g.hs-ray')
     .data(rays, ({ key }) => key)
     .join((enter) => {
-      const group = enter.append('g');
+      const group = enter.insert('g', '.hs-step');
+      group.append('path').attr('class', 'hs-casing');
       group.append('line');
       group.append('path').attr('class', 'hs-head');
       return group;
@@ -51,6 +54,26 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
       tween(element, 'reach', tempo, (share) => reach(element, ray, share, brush.head));
     },
   );
+  drawSteps(layer, rays, brush);
+}
+
+function drawSteps(layer: Layer, rays: readonly RayShape[], { type }: Brush): void {
+  layer
+    .selectAll<SVGGElement, RayShape>('g.hs-step')
+    .data(rays.filter(({ step }) => step))
+    .join((enter) => {
+      const group = enter.append('g').attr('class', 'hs-step');
+      group.append('circle');
+      group.append('text');
+      return group;
+    })
+    .each(function place(ray) {
+      const { x, y, r } = stepBadge(ray, type);
+      setAttribute(this, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
+      setAttribute(this.querySelector('circle'), 'r', r.toFixed(1));
+      setAttribute(this.querySelector('text'), 'font-size', `${type.mono}`);
+      write(this.querySelector('text'), `${ray.step}`);
+    });
 }
 
 export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: Brush): void {

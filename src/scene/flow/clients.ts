@@ -143,7 +143,7 @@ function pillOf(
   const widthOf = (lines: readonly string[]): number =>
     Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
   const wordings = [
-    ...wordingsOf(hop),
+    ...wordingsOf(hop, request.input),
     hop.answer
       .replace('(integer) ', '')
       .split(' ')

@@ -1,12 +1,14 @@
 // The client in the middle as text: rays, the one pill, and what the circle says.
 import { describe, expect, test } from 'vitest';
-import { clientShapes } from './client';
+import { stepBadge } from '../diagram/exchange';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
-import { createPlacing, place } from './placing';
 import type { Exchange, Hop } from '../diagram/stage';
 import { answered, redirect, suspicion } from '../diagram/testdata/moments';
 import { plainTexts } from '../diagram/testdata/texts';
 import { roughly, typeScale } from '../diagram/type';
+import { wholeWorld } from '../subject';
+import { clientShapes } from './client';
+import { createPlacing, place } from './placing';
 
 const drawnAt = (width: number, height: number) => ({
   layout: place(createPlacing(), redirect, { width, height }, roughly),
@@ -16,10 +18,13 @@ const drawnAt = (width: number, height: number) => ({
 });
 const drawn = drawnAt(1060, 730);
 
-function told(exchange: Exchange | null | undefined, quiet = false): string[] {
-  const { rays, pills, mark, centre } = clientShapes(exchange ?? null, quiet, drawn);
+function told(exchange: Exchange | null | undefined, quiet = false, subject = wholeWorld): string[] {
+  const { rays, pills, mark, centre } = clientShapes(exchange ?? null, quiet, drawn, {
+    ...redirect,
+    subject,
+  });
   return [
-    ...rays.map(({ kind, past }) => `ray ${kind}${past ? ', past' : ''}`),
+    ...rays.map(({ kind, past, step }) => `${step ?? 'ray'} ${kind}${past ? ', past' : ''}`),
     ...pills.map(({ tone, lines }) => `pill ${tone} "${lines.join(' ')}"`),
     ...(mark ? ['mark'] : []),
     `client ${centre.lines.map(({ text }) => `"${text}"`).join(' ')} ${centre.tone}`,
@@ -33,26 +38,27 @@ const answer = (how: Hop['how'], text: string): Exchange | undefined =>
 describe('a redirect', () => {
   test('is the way to the wrong server, its answer with the text, and the way to the right one', () => {
     expect(told(redirect.exchanges[0])).toEqual([
-      'ray request',
-      'ray moved',
-      'ray again',
-      'pill redirected "MOVED 12182 127.0.0.1:7002"',
+      '1 request',
+      '2 moved',
+      '3 again',
+      'pill redirected "MOVED to n3"',
       'mark',
       'client "SET foo bar" "slot 12182" quiet',
     ]);
   });
-  test('is past once the right one has answered', () => {
+  test('can still be read once the right one has answered', () => {
     expect(told(asked)).toEqual([
-      'ray request, past',
-      'ray moved, past',
+      '1 request',
+      '2 moved',
+      '3 again',
       'ray answer',
-      'pill agreed "OK"',
+      'pill redirected "MOVED to n3"',
       'mark',
       'client "SET foo bar" "slot 12182" quiet',
     ]);
   });
   test('for this once looks different', () => {
-    expect(told(answer('ask', 'ASK 12182 127.0.0.1:7000')).slice(0, 2)).toEqual(['ray request', 'ray ask']);
+    expect(told(answer('ask', 'ASK 12182 127.0.0.1:7000')).slice(0, 2)).toEqual(['1 request', '2 ask']);
   });
 });
 
@@ -67,9 +73,9 @@ test('says in one quiet line what became of a request', () => {
 
 test("a program's long key keeps both its ends, in letters that can be read", () => {
   const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:mail:stalled-check:4711' };
-  const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
+  const key = clientShapes(long ?? null, false, drawnAt(390, 350), redirect).centre.lines[1];
   expect(key?.text).toMatch(/^bull.*….*4711$/);
-  expect(key?.size).toBeGreaterThanOrEqual(10);
+  expect(key?.size).toBeGreaterThanOrEqual(12);
 });
 
 test.each([
@@ -78,36 +84,47 @@ test.each([
   ['bull:{a-very-long-name-of-a-queue}:wait', /^bull.*….*wait$/],
 ])("a program's long key keeps its hash tag if that fits: %s", (name, shown) => {
   const long = asked && { ...asked, program: 'mail', text: `evalsha ${name}` };
-  const key = clientShapes(long ?? null, false, drawnAt(390, 350)).centre.lines[1];
+  const key = clientShapes(long ?? null, false, drawnAt(820, 600), redirect).centre.lines[1];
   expect(key?.text).toMatch(shown);
-  expect(key?.size).toBeGreaterThanOrEqual(10);
+  expect(key?.size).toBeGreaterThanOrEqual(12);
 });
 
-test('keeps the number of the slot whole on a phone held sideways', () => {
-  const { centre } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274));
-  expect(centre.lines.at(-1)?.text).toBe('slot 12182');
+test('says less on a phone held sideways, and cuts no word', () => {
+  const { centre } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274), redirect);
+  expect(centre.lines.map(({ text }) => text)).toEqual(['SET foo']);
 });
 
 test('steps back while something else speaks', () => {
   expect(told(asked, true)).toEqual(['mark', 'client "SET foo bar" "slot 12182" quiet']);
 });
 
+test('while the headline is about a server, a background request has no text, and a typed one has', () => {
+  const subject = { nodes: ['n4'] };
+  expect(told(asked && { ...asked, client: 'w1' }, false, subject)).toEqual([
+    'ray answer, past',
+    `client "${plainTexts.idle}" quiet`,
+  ]);
+  expect(told(asked && { ...asked, client: 'c1' }, false, subject)).toEqual(told(asked));
+});
+
 describe.each([
   [1060, 730],
   [820, 900],
   [390, 420],
+  [390, 280],
 ])('the pill at %i × %i', (width, height) => {
   const here = drawnAt(width, height);
   const { geometry, seats } = here.layout;
-  test.each([...seats.keys()])('covers neither the client nor a node when %s answers', (to) => {
+  test.each([...seats.keys()])('covers no client, node or number when %s answers', (to) => {
     const exchange = answer('moved', 'MOVED 12182 127.0.0.1:7002');
     const hops = exchange?.hops.map((hop) => ({ ...hop, to })) ?? [];
-    const { pills } = clientShapes(exchange ? { ...exchange, hops } : null, false, here);
-    expect(pills.length).toBeLessThanOrEqual(1);
+    const { pills, rays } = clientShapes(exchange ? { ...exchange, hops } : null, false, here, redirect);
+    expect(pills.map(({ lines }) => lines.join(' '))).toEqual(['MOVED to n3']);
     for (const { x, y, width: wide, height: high } of pills) {
       const box = { left: x - wide / 2, right: x + wide / 2, top: y - high / 2, bottom: y + high / 2 };
       expect(touchesCircle(box, { ...geometry, r: geometry.client })).toBe(false);
       expect([...seats.values()].some((seat) => overlaps(box, boxAround(seat)))).toBe(false);
+      expect(rays.some((ray) => touchesCircle(box, stepBadge(ray, here.type)))).toBe(false);
       expect(distance({ x, y }, geometry)).toBeLessThan(geometry.ring);
     }
   });
@@ -128,6 +145,9 @@ test.each([
 ])('the answer to %s, with n3 cut from %s, has %i rays to the middle', (client, other, count) => {
   const exchange = answer('ok', '"Ada"');
   const cuts = [{ from: ['n3'], to: [other], oneWay: false }];
-  const { rays, pills } = clientShapes(exchange ? { ...exchange, client } : null, false, drawn, cuts);
+  const { rays, pills } = clientShapes(exchange ? { ...exchange, client } : null, false, drawn, {
+    ...redirect,
+    cuts,
+  });
   expect([rays.length, pills.length]).toEqual([count, 1]);
 });

@@ -1,11 +1,10 @@
 // The last answer's text in the one pill: inside the ring, on its ray or as near to it as possible.
 // Boundary: pure; exchange.ts chooses the answer and its tone.
-import { wordingsOf } from '../diagram/exchange';
+import { stepBadge, toneOf } from '../diagram/exchange';
 import { between, boxAround, distance, overlaps, ringNumbers, touchesCircle } from '../diagram/geometry';
-import type { Box, Geometry, Point } from '../diagram/geometry';
+import type { Box, Circle, Geometry, Point } from '../diagram/geometry';
 import type { PillShape, RayShape } from '../diagram/shapes';
-import type { Hop, StageTexts } from '../diagram/stage';
-import { shortened } from '../diagram/type';
+import type { StageTexts } from '../diagram/stage';
 import type { Measure, TypeScale } from '../diagram/type';
 import type { RingLayout } from './shapes';
 
@@ -41,33 +40,26 @@ function outsideOf({ left, right, top, bottom }: Box, { x, y, ringInner }: Geome
 
 /** The number of places to try between the middle and the ring, in each direction. */
 const places = 12;
-/** So much over the edge cannot be seen, px. */
-const overEdge = 6;
 /** The gap between the pill and the client, px. */
 const clearance = 5;
 
-/** The large letters of a slide leave less room for padding. */
-const heightOf = (lines: number, { mono, least }: TypeScale): number =>
-  mono * ((least ? 0.25 : 0.85) + 1.3 * lines);
+/** A small stage and the large letters of a slide leave less room for padding. */
+const paddingOf = ({ mono, least }: TypeScale): number => mono * (least || mono <= 12 ? 0.35 : 0.85);
 
-interface Spot {
-  readonly at: Point;
-  readonly outside: number;
-}
-
-/** Never over the client, a node, a chip or a button; if possible inside the ring, on the ray, and clear of the ring's numbers. */
+/** Never over the client, a node, a chip, a button or one of the `marks`; if possible inside the ring, on the ray, and clear of the ring's numbers. */
 function spotFor(
   ray: RayShape,
+  marks: readonly Circle[],
   width: number,
   height: number,
   { layout, type, chips = [], covered }: Drawn,
-): Spot | null {
+): Point | null {
   const { geometry, seats } = layout;
   const { ringInner, client } = geometry;
   const numbers = ringNumbers(geometry, type.mono).map((number) =>
     boxAround({ ...number, r: number.r * 0.8 }),
   );
-  let best: Spot | null = null;
+  let best: Point | null = null;
   let least = Infinity;
   for (let place = 0; place < (2 * places + 1) ** 2; place++) {
     const column = (place % (2 * places + 1)) - places;
@@ -84,27 +76,40 @@ function spotFor(
       outside * 2.5 +
       numbers.filter((number) => overlaps(box, number)).length * 30 +
       Math.abs(distance(at, geometry) - (client + ringInner) / 2) * 0.4;
-    if (cost >= least || [...seats.values()].some((seat) => touchesCircle(box, seat))) continue;
+    if (cost >= least || [...seats.values(), ...marks].some((each) => touchesCircle(box, each))) continue;
     if (chips.some((chip) => overlaps(box, chip.box)) || (covered && overlaps(box, covered))) continue;
-    [best, least] = [{ at, outside }, cost];
+    [best, least] = [at, cost];
   }
   return best;
 }
 
-export function pillOf(hop: Hop, ray: RayShape & Pick<PillShape, 'tone'>, drawn: Drawn): PillShape | null {
+/** The rays of a redirect as rows of dots, and their numbers. */
+const marksOf = (rays: readonly RayShape[], type: TypeScale): Circle[] =>
+  rays.flatMap((ray) => {
+    if (!ray.step) return [];
+    const dots = Array.from({ length: 13 }, (_, at) => ({ ...between(ray.from, ray.to, at / 12), r: 7 }));
+    return [stepBadge(ray, type), ...dots];
+  });
+
+/** The first wording that has room. An answer that would have to be cut is left out: its ray still has its colour. */
+export function pillOf(
+  wordings: readonly (readonly string[])[],
+  ray: RayShape,
+  rays: readonly RayShape[],
+  drawn: Drawn,
+): PillShape | null {
   const { layout, type, measure } = drawn;
   const { ringInner, client } = layout.geometry;
-  // In so small a ring one line would cover the slots. The ray still has the answer's colour.
-  if (ringInner - client < heightOf(1, type) + clearance) return null;
-  const widest = ringInner * 1.4;
-  let pill: PillShape | null = null;
-  for (const wording of wordingsOf(hop)) {
-    const lines = wording.map((line) => shortened(line, widest, 'mono', type.mono, measure));
-    const width = Math.max(...lines.map((line) => measure(line, 'mono', type.mono))) + type.mono * 1.9;
-    const height = heightOf(lines.length, type);
-    const spot = spotFor(ray, width, height, drawn);
-    if (spot) pill = { key: ray.key, tone: ray.tone, lines, ...spot.at, width, height };
-    if (spot && spot.outside <= overEdge && lines.join() === wording.join()) break;
+  const [tone, padding, marks] = [toneOf[ray.kind], paddingOf(type), marksOf(rays, type)];
+  const isRedirect = tone === 'redirected';
+  // In so small a ring one line covers the slots. Only a redirect is worth that.
+  if (!isRedirect && ringInner - client < type.mono * 1.3 + padding + clearance) return null;
+  for (const lines of wordings) {
+    const letters = Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
+    if (letters > ringInner * (isRedirect ? 2.2 : 1.6) || lines.some((line) => line.endsWith('…'))) continue;
+    const [width, height] = [letters + type.mono + padding, type.mono * 1.3 * lines.length + padding];
+    const at = spotFor(ray, marks, width, height, drawn);
+    if (at) return { key: ray.key, tone, lines, ...at, width, height };
   }
-  return pill;
+  return null;
 }

@@ -9,7 +9,6 @@ import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import { withSymptomTexts } from '../diagram/symptomTexts';
 import { roughly } from '../diagram/type';
 import type { SceneRequest } from '../diagram/view';
-import { whatIfCentre } from './centre';
 import { keyShapes } from './chips';
 import { clientShapes } from './client';
 import { dataShapes } from './data';
@@ -19,6 +18,7 @@ import { migrationShapes, segmentShapes } from './segments';
 import type { RingLayout, RingScene, RingSeat, SpokeShape } from './shapes';
 import { tagShapes } from './tags';
 import { wallsOf, withGapsFor } from './walls';
+import { whatIfCentre } from './whatIf';
 import { zoneShapes } from './zones';
 
 type Request = SceneRequest<RingLayout>;
@@ -92,15 +92,15 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
       ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
       ...shapes.tags.map((tag) => boxAt(tag, tag)),
     ],
-    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: key.chips }, input.cuts),
+    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: key.chips }, input),
     ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
   };
 }
 
 export function withRequest({ input, exchange, quiet, ...drawn }: Request, before: RingScene): RingScene {
-  const { texts, covered, cuts } = input;
+  const { texts, covered } = input;
   return {
     ...before,
-    ...clientShapes(exchange, quiet, { ...drawn, texts, covered, chips: before.chips }, cuts),
+    ...clientShapes(exchange, quiet, { ...drawn, texts, covered, chips: before.chips }, input),
   };
 }

@@ -52,6 +52,7 @@ interface Running extends Staging {
   readonly bands: Bands;
   input: StageInput | null;
   pickedTile: PickedTile | null;
+  showsRawReply: boolean;
   /** The words beside messages. */
   captions: readonly Caption[];
   palette: Palette | null;
@@ -124,7 +125,8 @@ function wake(running: Running): void {
 function update(running: Running, next: StageInput): void {
   const moved = running.motion.movers.length > 0;
   if (next.generation !== running.input?.generation) running.pickedTile = null;
-  running.input = { ...next, pickedTile: running.pickedTile };
+  running.showsRawReply &&= running.scene?.pills.some(({ tone }) => tone === 'redirected') ?? false;
+  running.input = { ...next, pickedTile: running.pickedTile, showsRawReply: running.showsRawReply };
   draw(running, running.input);
   if (moved || running.motion.movers.length > 0) wake(running);
 }
@@ -165,6 +167,10 @@ function onStageClick(running: Running, event: MouseEvent): void {
   const { scene, surface, options } = running;
   const target = event.target as Element;
   if (pickTile(running, target)) return;
+  if (target.closest('.hs-pill') && running.input) {
+    running.showsRawReply = !running.showsRawReply;
+    return update(running, running.input);
+  }
   if (isNode(target)) return options.onSelect(nameOf(target));
   const [x, y] = pointer(event, surface.picture);
   // A message would pause a live page, and a busy arrow is never free of them.
@@ -190,6 +196,7 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
     bands: createBands(surface.bands, options.view.backdrop),
     input: null,
     pickedTile: null,
+    showsRawReply: false,
     captions: [],
     palette: null,
     movedAt: 0,
