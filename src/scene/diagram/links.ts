@@ -1,6 +1,7 @@
 // Replication arrows. A dotted line follows, a gap with
 // a mark is behind, a solid part has been copied, a bar across the line is a broken link. Boundary: pure.
 import { isStale } from '../../i18n/stage';
+import { isBystander } from './bystanders';
 import { cutTest } from './cuts';
 import { pathThrough } from './geometry';
 import type { Point } from './geometry';
@@ -25,10 +26,8 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
 }
 
 /** A dead master or a dead replica has no arrow. */
-export function linkShapes(
-  { nodes, cuts, metrics, selection, texts }: StageInput,
-  layout: Layout,
-): LinkShape[] {
+export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
+  const { nodes, cuts, metrics, selection, texts } = input;
   const { seats, head } = layout;
   const isCut = cutTest(cuts);
   const running = new Set(nodes.filter(({ process }) => process !== 'dead').map(({ name }) => name));
@@ -58,6 +57,7 @@ export function linkShapes(
         state,
         spoken: texts.link(master, name),
         selected: selection === picked || selection === linkName(name, master),
+        recedes: state === 'follows' && isBystander(name, input) && isBystander(master, input),
         way: pathThrough(path.points),
         shaft:
           gap > 0 ? partOf(path, 0, 0.5 - gap) + partOf(path, 0.5 + gap, end) : partOf(path, copied, end),

@@ -54,3 +54,14 @@ const MOST_SHOWN = 24;
 /** Both ends of a very long name, since either may be what tells it from the others. */
 export const shownName = (name: string): string =>
   name.length <= MOST_SHOWN ? name : `${name.slice(0, MOST_SHOWN / 2)}…${name.slice(1 - MOST_SHOWN / 2)}`;
+
+/** No letters are smaller, px. A slide has a limit of its own. */
+export const LEAST_LETTERS = 12;
+
+/** The radius of the smallest node that has room for a mark, px. */
+export const radiusFor = (mark: string, least = LEAST_LETTERS): number =>
+  least * (0.29 * Math.max(2, mark.length) + 0.12);
+
+/** The size of the letters inside a node, px. */
+export const captionSize = (mark: string, r: number, least = LEAST_LETTERS): number =>
+  Math.max(least, r * (mark.length > 3 || r >= 26 ? 0.56 : 0.7));

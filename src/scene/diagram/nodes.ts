@@ -2,6 +2,7 @@
 // Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
 import { isLabName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
+import { isBystander } from './bystanders';
 import { spokenData } from './data';
 import { bandHue } from './hues';
 import { keyCountOf, withKeyCount } from './keyCounts';
@@ -10,7 +11,7 @@ import { nearest } from './labels';
 import type { Label } from './labels';
 import { dotsFrom } from './layout';
 import type { Layout, Seat } from './layout';
-import { isLong, marksOf, shownName } from './marks';
+import { isLong, marksOf, radiusFor, shownName } from './marks';
 import { metricsOf } from './metrics';
 import { conditionOf, isPromoted, isServer, shardOf } from './servers';
 import type { Line, NodeLabel, NodeShape } from './shapes';
@@ -114,24 +115,16 @@ function labelOf(
   return { ...nearest(place, seat, size), lines: counted.lines };
 }
 
-/** Size of the letters inside a node, in radii: larger in small nodes, smaller for long names. */
-export const captionSize = (name: string, r: number) =>
-  Math.min(
-    r < 11 ? 0.88 : r < 14 ? 0.82 : r < 20 ? 0.72 : r < 26 ? 0.68 : 0.56,
-    name.length > 3 ? 0.56 : 1,
-    name.length > 4 ? 0.45 : 1,
-  );
-
 /** The smallest radius of an important node, so that it is seen in any crowd, px. */
 const leastNotable = 8;
 
-/** Smaller letters cannot be read, px. */
-const leastCaption = 7.5;
+/** A node grows by up to this factor to hold its name. */
+const mostGrowth = 1.15;
 
 /** What a node has inside, if there is room. Dots in a crowd have their name in their label. */
-function captionOf({ name, r }: Seat, { marks }: Marked): string {
+function captionOf({ name, r }: Seat, { marks, type }: Marked): string {
   const mark = marks.get(name) ?? '';
-  return r * captionSize(mark, r) >= leastCaption ? mark : '';
+  return r * mostGrowth >= radiusFor(mark, type.least) ? mark : '';
 }
 
 /** The fields in which a server and a sentinel differ. */
@@ -222,6 +215,8 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const spoken = world.isMixed ? `${own.spoken}, ${versionName(node.version)}` : own.spoken;
   // Behind a border, a label stays as far away as that of a master.
   const label = place && labelOf(name, seat, cutOff ? { ...place, beside: false } : place, said, request);
+  const caption = captionOf(seat, request);
+  const least = place || layout.detail === 'bands' ? leastNotable : 0;
   const shape: NodeShape = {
     ...own,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
@@ -234,7 +229,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     needed,
     x: seat.x,
     y: seat.y,
-    r: place || layout.detail === 'bands' ? Math.max(seat.r, leastNotable) : seat.r,
+    r: Math.max(seat.r, caption ? radiusFor(caption, request.type.least) : least),
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
@@ -247,7 +242,8 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     highlighted: input.highlight.includes(name),
     ...(input.only?.includes(name) === false && { isDimmed: true }),
     disputed: input.disputed.includes(name),
-    caption: captionOf(seat, request),
+    recedes: isUsual(said.status) && isBystander(name, input),
+    caption,
     label: label ?? null,
   };
   return { shape, status: said.status, titles: titlesOf(seat, said.role, request), states: said.state };

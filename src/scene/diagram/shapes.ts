@@ -82,6 +82,8 @@ export interface NodeShape {
   readonly highlighted: boolean;
   /** The figure is about other nodes. */
   readonly isDimmed?: true;
+  /** It is well, and the headline is about others. */
+  readonly recedes: boolean;
   readonly disputed: boolean;
   /** The loss that is thought of takes it. */
   readonly lost: boolean;
@@ -104,6 +106,7 @@ export interface LinkShape {
   readonly state: 'follows' | 'behind' | 'copying' | 'parted';
   readonly spoken: string;
   readonly selected: boolean;
+  readonly recedes: boolean;
   /** Paths: the whole arrow from master to replica, its dotted part, the part that has been copied, and its head. */
   readonly way: string;
   readonly shaft: string;

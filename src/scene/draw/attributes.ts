@@ -32,6 +32,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-disputed': shape.disputed ? 'true' : null,
     'data-promoted': shape.isPromoted ? 'true' : null,
     'data-dimmed': shape.isDimmed ? 'true' : null,
+    'data-recedes': shape.recedes ? 'true' : null,
     'data-lost': shape.lost ? 'true' : null,
     'data-highlighted': `${shape.highlighted}`,
   };

@@ -22,6 +22,7 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
       return group;
     })
     .attr('data-label', ({ name }) => name)
+    .attr('data-recedes', ({ recedes }) => recedes || null)
     .attr('data-dimmed', ({ isDimmed }) => isDimmed ?? null);
   mend(
     groups,
@@ -73,6 +74,7 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
         group.append('path').attr('class', `hs-${part}`);
       return group;
     })
+    .attr('data-recedes', ({ recedes }) => recedes || null)
     .attr('data-dimmed', ({ key }) => dimmed.has(key) || null);
   mend(
     groups,

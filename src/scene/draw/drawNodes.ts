@@ -6,7 +6,7 @@ import { mend, setAttribute, settle, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { conditionMarks } from './conditions';
 import { polar, TURN } from '../diagram/geometry';
-import { captionSize } from '../diagram/nodes';
+import { captionSize } from '../diagram/marks';
 import type { NodeShape, Scene } from '../diagram/shapes';
 import { timerTone } from '../diagram/status';
 
@@ -87,8 +87,8 @@ function build(group: Selection<SVGGElement, NodeShape, SVGGElement, unknown>): 
   body.append('circle').attr('class', 'hs-focus').attr('r', 41);
   body.append('g').attr('class', 'hs-arcs');
   body.append('path').attr('class', 'hs-crown').attr('d', crownPath);
-  body.append('text').attr('class', 'hs-caption');
   body.append('g').attr('class', 'hs-ballots');
+  group.append('text').attr('class', 'hs-caption');
 }
 
 const outlines: Partial<Record<NodeShape['look'], string>> = {
@@ -97,14 +97,13 @@ const outlines: Partial<Record<NodeShape['look'], string>> = {
   leader: hexagonPath,
 };
 
-function fillBody(group: Group, shape: NodeShape, least: number): void {
+function fillBody(group: Group, shape: NodeShape, least?: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
   group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
   group.select('.hs-crown').attr('data-worn', `${crowned}`);
   write(group.select<SVGTextElement>('.hs-caption').node(), caption);
-  const onSlide = Math.min(least / r, 1.8 / Math.max(2, caption.length));
-  group.select('.hs-caption').attr('font-size', nominal * Math.max(onSlide, captionSize(caption, r)));
+  group.select('.hs-caption').attr('font-size', captionSize(caption, r, least).toFixed(1));
   group
     .select('.hs-arcs')
     .attr(
@@ -158,7 +157,7 @@ const bodyOf = (shape: NodeShape) =>
 
 type Drawn = SVGGElement & { hsBody?: string };
 
-function fill(group: Group, shape: NodeShape, least: number): void {
+function fill(group: Group, shape: NodeShape, least?: number): void {
   const element: Drawn | null = group.node();
   for (const [name, value] of Object.entries(attributesOf(shape))) setAttribute(element, name, value);
   const body = bodyOf(shape);
@@ -176,7 +175,7 @@ export function drawNodes(layer: Layer, { nodes }: Scene, brush: Brush): void {
   mend(
     groups,
     (shape) => JSON.stringify(shape),
-    (group, shape) => fill(group, shape, brush.type.least ?? 0),
+    (group, shape) => fill(group, shape, brush.type.least),
   );
   groups.call(settle, brush, ({ x, y }: NodeShape) => ({
     transform: `translate(${x.toFixed(2)},${y.toFixed(2)})`,

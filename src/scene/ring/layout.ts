@@ -5,7 +5,7 @@ import { clearOfCorner, reservedCorner, takenCorner } from '../diagram/corner';
 import { TURN, normal, polar } from '../diagram/geometry';
 import type { Circle, Geometry, Point } from '../diagram/geometry';
 import { addButtonOn, crowdFrom, dotsFrom, footprint, roomyFrom } from '../diagram/layout';
-import { isLong } from '../diagram/marks';
+import { isLong, marksOf, radiusFor } from '../diagram/marks';
 import { isServer, shardOf } from '../diagram/servers';
 import type { Deployment, NodeView } from '../diagram/stage';
 import { placeLabels } from './labels';
@@ -26,7 +26,7 @@ export interface LayoutRequest {
   /** The nodes that have a label when not all can have one. */
   readonly notable: readonly string[];
   /** On a slide, nodes and the client grow for letters of this size, px. */
-  readonly letters?: number;
+  readonly letters?: number | undefined;
 }
 
 /** From so many nodes on, they are cells of a band. */
@@ -36,6 +36,7 @@ const bandsFrom = 300;
 const inner = 0.83;
 const bus = { middle: 1.19, half: 0.023 };
 const usual: Sizes = { nodes: 1.484, master: 0.148, replica: 0.11 };
+const toTrack = usual.nodes - bus.middle - bus.half;
 const dots: Sizes = { ...usual, replica: 0.05 };
 /** The depth of a band of replicas, in radii of the ring. */
 const leastEdge = 0.07;
@@ -95,9 +96,20 @@ function fit(request: LayoutRequest, master: number, pad: number) {
 
 const sizesOf = (nodes: readonly NodeView[]): Sizes => (nodes.length >= dotsFrom ? dots : usual);
 
+/** The radius of a node that holds the longest name, px; 0 if a ring of this radius has no room for such nodes. */
+function namedRadius({ nodes, angles, letters }: LayoutRequest, ring: number): number {
+  if (nodes.length >= dotsFrom) return 0;
+  const marks = [...marksOf(nodes.map(({ name }) => name)).values()];
+  const needed = Math.max(0, ...marks.map((mark) => radiusFor(mark, letters)));
+  const room = Math.min(spaceOf(nodes, angles, { ...usual, master: 1, replica: 1 }), toTrack);
+  return needed <= room * ring ? needed : 0;
+}
+
 /** On a small stage, nodes keep the size that their names need, if their neighbours leave room. */
-const shareOf = (extent: number, master: number, { letters = 0 }: LayoutRequest): number =>
-  Math.min(extent, Math.max(1, Math.max(leastMaster, letters * 1.6) / master));
+function shareOf(extent: number, master: number, request: LayoutRequest): number {
+  const named = namedRadius(request, master / usual.master);
+  return Math.min(extent, Math.max(1, Math.max(leastMaster, named, (request.letters ?? 0) * 1.4) / master));
+}
 
 function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
   const { nodes, angles } = request;
@@ -122,7 +134,7 @@ function geometryAt(request: LayoutRequest, ring: number, share: number, shift: 
     lane: Math.max(2, ring * bus.half),
     nodes: ring * usual.nodes,
     masterRadius: ring * sizes.master * share,
-    replicaRadius: ring * sizes.replica * share,
+    replicaRadius: Math.max(ring * sizes.replica * share, namedRadius(request, ring)),
     client: Math.max(
       ring * 0.273,
       Math.min(46, ring * 0.405),

@@ -160,7 +160,7 @@ export function place(
     width,
     height,
     spaces: spacesFor(input, type, measure),
-    letters: type.least ?? 0,
+    letters: type.least,
     notable: notableIn(input),
   };
   if (placing.stage !== stage || !placing.sized) {

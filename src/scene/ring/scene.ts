@@ -46,7 +46,7 @@ function spokeShapes(
     const end = (away: number) => polar(geometry, seat.angle, geometry.nodes - away);
     if (isServer(node) && node.slots.length > 0 && node.process !== 'dead') {
       const foot = polar(geometry, footAngle(seat, node), geometry.ring - 1);
-      return [{ key, kind: 'spoke', shard, from: foot, to: end(seat.r * 0.7) }];
+      return [{ key, kind: 'spoke', shard, from: foot, to: end(seat.r * 0.97) }];
     }
     const foot = polar(geometry, seat.angle, geometry.road + geometry.lane);
     return isTracked && nodes.length < dotsFrom
