@@ -20,6 +20,9 @@ function reach(group: SVGGElement, { from, to, step }: RayShape, share: number, 
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(tip, from, size));
 }
 
+/** Beside letters of this size, px, a ray is thicker. */
+const LARGE_FROM = 18;
+
 const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 
 export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Brush): void {
@@ -46,6 +49,7 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
       group
         .attr('class', `hs-ray hs-ray-${ray.kind} hs-tone-${toneOf[ray.kind]}`)
         .attr('data-past', `${ray.past}`)
+        .attr('data-large', brush.type.mono >= LARGE_FROM || null)
         .attr('data-server', ray.server);
       stopTween(element, 'reach');
       if (brush.still || drawn || hasArrived(ray)) return reach(element, ray, 1, brush.head);
