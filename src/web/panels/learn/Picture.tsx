@@ -6,7 +6,7 @@ import { PLAIN_SIZE } from '../../../scene/plain/layout';
 import { controls, front, nodeByName, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
 import { viewFor } from '../../store/views';
-import { subjectIn, subjects } from '../../ui/subjects';
+import { subjectIn, subjects } from '../story/subjects';
 import { ErrorBoundary } from '../../ui/part';
 import { NodeMenu } from '../act/NodeMenu';
 import { Stage } from '../scene/Stage';

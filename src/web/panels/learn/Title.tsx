@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { plainText } from '../../../lessons/markdown';
 import { front, useStore } from '../../store';
-import { useSubject } from '../../ui/subjects';
+import { useSubject } from '../story/subjects';
 import { useHeadline } from '../story/Sentence';
 import { hasActed } from '../time/acted';
 import type { StepProps } from './lessons';

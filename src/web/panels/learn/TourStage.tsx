@@ -6,7 +6,7 @@ import { plainWords } from '../../../scene/plain/words';
 import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
-import { subjectIn, subjects } from '../../ui/subjects';
+import { subjectIn, subjects } from '../story/subjects';
 import { wantTiles } from '../../store/tiles';
 import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';

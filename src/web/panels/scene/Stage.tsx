@@ -7,7 +7,7 @@ import { useDirection } from '../../store/direction';
 import { promptBox } from '../../store/promptBox';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
-import { subjectIn, subjects } from '../../ui/subjects';
+import { subjectIn, subjects } from '../story/subjects';
 import { wantTiles } from '../../store/tiles';
 import { useLater } from '../../ui/part';
 import type { StageView } from '../../../scene/diagram/view';

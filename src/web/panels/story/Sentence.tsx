@@ -4,7 +4,7 @@ import { firstScreen } from '../../firstScreen/take';
 import { useDirection } from '../../store/direction';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
-import { useSubject } from '../../ui/subjects';
+import { useSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
 import { useBehind, useComputing } from '../../ui/served';
 import { useWords } from '../../ui/words';

@@ -1,9 +1,9 @@
 // The subject of the headline that is shown for each world. Whoever shows the headline sets it, and the stage reads it.
 import { useLayoutEffect } from 'react';
 import { createStore } from 'zustand';
-import { wholeWorld } from '../../scene/subject';
-import type { Subject } from '../../scene/subject';
-import type { RunStores } from '../store';
+import { wholeWorld } from '../../../scene/subject';
+import type { Subject } from '../../../scene/subject';
+import type { RunStores } from '../../store';
 
 export const subjects = createStore<ReadonlyMap<RunStores, Subject>>()(() => new Map());
 
