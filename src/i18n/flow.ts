@@ -15,10 +15,13 @@ export interface FlowTexts {
   /** What a click on a tile says. With `isOpen` there are more writes than that. */
   bundle(writes: number, initialKeys: number, isOpen: boolean): string;
   readonly states: Readonly<Record<WriteState, string>>;
-  /** The label of a row of sentinels. */
-  sentinels(count: number): string;
-  watching(masters: readonly string[], sentinels: number): string;
-  sayDown(sentinels: readonly string[], servers: readonly string[]): string;
+  /** The state of a sentinel that gets its answers. */
+  watches(master: string): string;
+  /** The titles of boxes: a zone or host in which nothing runs, and the servers outside the cluster. */
+  lostPlace(place: string): string;
+  readonly outside: string;
+  /** In lines, on an island whose master no client can reach. */
+  readonly noClients: readonly string[];
   /** The label of the servers that share a row, and how many of them are drawn. */
   others(count: number, areMasters: boolean): string;
   shown(count: number): string;

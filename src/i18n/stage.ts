@@ -73,7 +73,16 @@ export type StateKind =
   | 'up';
 
 /** The same for a sentinel: what it does, then what it believes of others. */
-export type WatchKind = SharedKind | 'asksVotes' | 'leads' | 'tilt' | 'says' | 'idle' | 'watches';
+export type WatchKind =
+  | SharedKind
+  | 'asksVotes'
+  | 'voted'
+  | 'leads'
+  | 'tilt'
+  | 'says'
+  | 'unanswered'
+  | 'idle'
+  | 'watches';
 
 export interface WatchStatus {
   readonly kind: WatchKind;
@@ -193,6 +202,7 @@ export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'followsOld',
   'ownWrites',
   'says',
+  'voted',
   'tilt',
 ] as const);
 

@@ -212,6 +212,7 @@ function ofSentinel(as: string, { nodes, sentinels }: Survey): ReturnType<typeof
         : {
             ...sentinel,
             process: 'up',
+            isUnanswered: false,
             verdicts: [],
             vote: null,
             failover: null,

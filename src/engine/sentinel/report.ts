@@ -1,6 +1,7 @@
 // What an observer sees of a sentinel: its own belief, with names for addresses. Source: SPEC chapter Q. Boundary: reads only.
 import type { Address } from '../kernel/process';
 import { currentAddress, promotedOf } from './addresses';
+import { linkOf } from './links';
 import { isFailingOver } from './state';
 import type { AnyInstance, Master, SentinelState } from './state';
 import { votesFor, votesNeeded } from './vote';
@@ -11,6 +12,7 @@ export interface SentinelReport {
   readonly configEpoch: number;
   readonly tilt: boolean;
   readonly follows: string | null;
+  readonly isUnanswered?: boolean;
   readonly verdicts: readonly { readonly about: string; readonly sdown: boolean; readonly odown: boolean }[];
   readonly quorum: number;
   readonly knownReplicas: number;
@@ -43,6 +45,7 @@ export function reportOf(sentinel: SentinelState, names: Names): SentinelReport 
     ...nothing,
     configEpoch: Number(master.configEpoch),
     follows: names.at(currentAddress(master)),
+    isUnanswered: isUnanswered(sentinel, master),
     verdicts: verdictsOf(master, names),
     quorum: master.quorum,
     knownReplicas: master.replicas.size,
@@ -51,6 +54,17 @@ export function reportOf(sentinel: SentinelState, names: Names): SentinelReport 
       master.leader === null ? null : { for: names.ofId(master.leader), epoch: Number(master.leaderEpoch) },
     failover: failoverOf(sentinel, master, names),
   };
+}
+
+/** A younger ping may just be on its way, ms. */
+const PATIENCE = 250;
+
+/** As of its last tick, and about the server that it names as the master. */
+function isUnanswered(sentinel: SentinelState, master: Master): boolean {
+  const followed = currentAddress(master) === master.address ? master : (promotedOf(master) ?? master);
+  const { waitingSince, disconnected, availableAt } = linkOf(sentinel, followed);
+  const since = disconnected ? availableAt : waitingSince;
+  return since !== 0 && sentinel.previousAt - since > PATIENCE;
 }
 
 const verdictsOf = (master: Master, names: Names): SentinelReport['verdicts'] =>

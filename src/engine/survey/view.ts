@@ -350,6 +350,8 @@ export interface SentinelView extends ProcessView {
   readonly tilt: boolean;
   /** Name of the process that it considers the master, or null if it watches none. */
   readonly follows: string | null;
+  /** It has no connection to that process, or its ping is overdue. */
+  readonly isUnanswered?: boolean;
   /** Only about servers and sentinels that it holds down. */
   readonly verdicts: readonly SentinelVerdict[];
   readonly quorum: number;

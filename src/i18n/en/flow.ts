@@ -1,6 +1,6 @@
 // Flow, in English.
 import type { FlowTexts } from '../flow';
-import { count, list, number } from './format';
+import { count, number } from './format';
 
 export const flow: FlowTexts = {
   clients: 'clients',
@@ -21,10 +21,10 @@ export const flow: FlowTexts = {
     lost: 'lost',
     missing: 'not here',
   },
-  sentinels: (sentinels) => (sentinels === 1 ? 'sentinel' : 'sentinels'),
-  watching: (masters, sentinels) => `${sentinels === 1 ? 'watches' : 'watch'} ${list(masters)}`,
-  sayDown: (sentinels, servers) =>
-    `${list(sentinels)} ${sentinels.length === 1 ? 'says' : 'say'}: ${servers.join(', ')} down`,
+  watches: (master) => `watches ${master}`,
+  lostPlace: (place) => `${place} is lost`,
+  outside: 'not in the cluster',
+  noClients: ['no clients', 'here'],
   others: (others, areMasters) =>
     areMasters
       ? count(others, 'other master', 'other masters')

@@ -167,7 +167,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
       : [...(ending === 'saves' ? ['saving before shutting down'] : []), 'shutting down'],
   shutsDown: () => ['shutting down'],
   deposed: () => ['does not know it yet', 'unaware'],
-  stillWrites: () => ['still takes writes'],
+  stillWrites: () => ['still takes writes', 'takes writes'],
   someWrites: () => ['takes some writes'],
   allWrites: () => ['takes all writes'],
   noWrites: () => ['no client writes to it', 'gets no writes'],

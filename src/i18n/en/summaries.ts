@@ -115,6 +115,8 @@ const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> =
   asksVotes: ({ name }) => `${name} wants to lead a failover`,
   leads: ({ name }) => `${name} leads the failover`,
   tilt: ({ name }) => `${name} only watches: it is in TILT mode`,
+  voted: ({ name, vote }) => `${name} has voted for ${vote?.for}`,
+  unanswered: watches,
   says: watches,
   idle: watches,
   watches,

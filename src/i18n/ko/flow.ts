@@ -21,9 +21,10 @@ export const flow: FlowTexts = {
     lost: '유실',
     missing: '여기에는 없음',
   },
-  sentinels: () => '센티널',
-  watching: (masters) => `${masters.join(', ')} 감시 중`,
-  sayDown: (sentinels, servers) => `${sentinels.join(', ')} · ${servers.join(', ')} 다운 판단`,
+  watches: (master) => `${master} 감시 중`,
+  lostPlace: (place) => `${place} 장애`,
+  outside: '클러스터 밖',
+  noClients: ['클라이언트', '없음'],
   others: (others, areMasters) => `다른 ${areMasters ? '마스터' : '서버'} ${number(others)}대`,
   shown: (shown) => `${number(shown)}대만 표시`,
 };

@@ -108,6 +108,8 @@ const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> =
   asksVotes: ({ name }) => `${name} · 리더 투표 요청 중`,
   leads: ({ name }) => `${name} · 페일오버 진행 중`,
   tilt: ({ name }) => `${name} · TILT 모드로 감시만 수행`,
+  voted: ({ name, vote }) => `${name} · ${vote?.for}에 투표함`,
+  unanswered: watches,
   says: watches,
   idle: watches,
   watches,

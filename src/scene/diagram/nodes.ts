@@ -31,7 +31,6 @@ import {
   isUsual,
   lookOf,
   standingOf,
-  statusContextOf,
   statusOf,
   timerOf,
   toneOf,
@@ -286,7 +285,3 @@ export interface Worded {
   readonly titles: readonly string[];
   readonly states: readonly string[];
 }
-
-/** For a view in which each label has room in its place. */
-export const nodeShapes = (request: NodesRequest): NodeShape[] =>
-  wordedNodes(request, statusContextOf(request.input, request.input.deployment)).map(({ shape }) => shape);

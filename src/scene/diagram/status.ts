@@ -227,14 +227,23 @@ export function statusOf(
 const isAsking = ({ process, failover, relations }: SentinelView): boolean =>
   process === 'up' && failover?.state === 'wait_start' && !relations.manualFailover;
 
+/** The other sentinel that has its vote, until that one's failover ends or this one hears of the result. */
+function leaderOf({ name, vote, configEpoch }: SentinelView, { nodes }: StatusContext): string | null {
+  const leader = nodes.get(vote?.for ?? '');
+  if (!vote || leader?.role !== 'sentinel' || leader.name === name || leader.process !== 'up') return null;
+  return leader.failover?.epoch === vote.epoch && configEpoch < vote.epoch ? leader.name : null;
+}
+
 function watchKindOf(sentinel: SentinelView, world: StatusContext): WatchKind {
   const { name, process, failover, tilt, verdicts, follows } = sentinel;
   if (process !== 'up') return process;
   if (follows === null) return 'idle';
   if (tilt) return 'tilt';
   if (failover) return isAsking(sentinel) ? 'asksVotes' : 'leads';
+  if (leaderOf(sentinel, world) !== null) return 'voted';
   if (verdicts.some(({ about }) => about === follows)) return 'says';
   if (world.walled.has(name)) return 'cutOff';
+  if (sentinel.isUnanswered && world.cutFrom(sentinel).length === 0) return 'unanswered';
   if (verdicts.length > 0) return 'says';
   return world.cutFrom(sentinel).length > 0 ? 'linkCut' : 'watches';
 }
@@ -267,6 +276,7 @@ const usual: readonly Kind[] = [
 const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
   ['failed', ['unserved', 'dead', 'failed']],
   ['frozen', ['frozen']],
+  ['agreed', ['voted']],
   [
     'asking',
     ['waitingVotes', 'waitingDelay', 'chosen', 'asksVotes', 'leads', 'handsOver', 'givesSlots', 'takesOver'],

@@ -132,6 +132,12 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
   taken.push(...(layout.taken ?? []));
   if (speaking.length > 0) taken.push(...nodes.flatMap(({ label }) => (label ? boxesOf(label, worded) : [])));
   return speaking.flatMap(({ key, kind, from, about, path, progress }) => {
+    // The voter's label may say it already.
+    if (
+      kind === 'vote' &&
+      nodes.some(({ name, label }) => name === from && label?.lines.at(-1)?.tone === 'agreed')
+    )
+      return [];
     const same = kept.find((caption) => caption.key === key);
     if (same && same.playing === playing) return [same];
     const { tone, size: scale } = sayings[kind];

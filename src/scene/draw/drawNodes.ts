@@ -125,7 +125,7 @@ function fillBody(group: Group, shape: NodeShape, least?: number): void {
       ballot.append('path').attr('d', checkPath);
       return ballot;
     })
-    .attr('transform', ({ x }) => `translate(${x},${ballots * 50})`)
+    .attr('transform', ({ x }) => (ballots ? `translate(${x},${ballots * 50})` : `translate(54,${x * 0.85})`))
     .attr('data-filled', ({ filled }) => `${filled}`);
 }
 

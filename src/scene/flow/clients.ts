@@ -2,16 +2,16 @@
 // only if it says more than that arrow: a person's command, a redirect, an error, a read from a replica. Pure.
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
 import { cutTest } from '../diagram/cuts';
-import { answeredHop, detailOf, raysAlong, toneOf, wordingsOf } from '../diagram/exchange';
+import { isMuted, raysAlong } from '../diagram/exchange';
 import { towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
-import type { PillShape, RayKind, RayShape } from '../diagram/shapes';
+import type { RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
-import { shortened } from '../diagram/type';
 import type { Arranging, SceneRequest } from '../diagram/view';
 import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
+import { answerPill, clientWords } from './requestWords';
 import type { ClientShape } from './shapes';
 import type { Sizes } from './sizes';
 
@@ -43,8 +43,8 @@ export function clientsOn(
   const isCut = cutTest(input.cuts);
   const all = input.processes.filter((name) => isTrafficName(name) || isClientName(name));
   const height = Math.min(type.line * 2.4, Math.max(type.line * 2, sizes.master * 1.5));
-  return islands.flatMap(({ rows }) => {
-    const nodes = rows.flatMap((row) => row.names);
+  return islands.flatMap(({ rows, sentinels, box }) => {
+    const nodes = [...rows.flatMap((row) => row.names), ...sentinels];
     const names = all.filter(
       (name) => islands.length === 1 || nodes.some((node) => !isCut(name, node) && !isCut(node, name)),
     );
@@ -58,7 +58,7 @@ export function clientsOn(
     if (masters.length === 0 && islands.length > 1 && input.deployment !== 'cluster' && own.length === 0)
       return [];
     const levels = own.filter((row) => masters.includes(row.names[0] ?? '')).map(({ y }) => y);
-    const [first = rows[0]?.y ?? 0, last = first] = [levels[0], levels.at(-1)];
+    const [first = rows[0]?.y ?? (box.top + box.bottom) / 2, last = first] = [levels[0], levels.at(-1)];
     const top = (first + last - height) / 2;
     return {
       names,
@@ -106,91 +106,49 @@ function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowReque
   );
 }
 
-/** The command on one line or on two, and what became of it if that leaves room. */
-function linesOf(exchange: Exchange, { box }: PlacedClients, { input, type, measure }: FlowRequest) {
-  const room = box.right - box.left - 8;
-  const cut = (text: string): string => shortened(text, room, 'mono', type.mono, measure);
-  const [verb = '', key] = exchange.text.split(' ');
-  const { kind, text, tone } = detailOf(exchange, input.texts);
-  if (kind === 'seeks') {
-    const at = text.lastIndexOf(' ');
-    const halves =
-      measure(text, 'plain', type.mono) <= room || at < 0 ? [text] : [text.slice(0, at), text.slice(at + 1)];
-    return { lines: halves.map((half) => ({ text: half, kind: 'detail' as const })), tone };
-  }
-  const hasDetail = text !== '' && kind !== 'slot' && measure(text, 'plain', type.mono) <= room;
-  const oneLine = [exchange.text, `${verb} ${key}`].find((each) => key !== undefined && cut(each) === each);
-  const command = oneLine ? [oneLine] : hasDetail || key === undefined ? [verb] : [verb, key];
-  const lines: ClientShape['lines'] = [
-    ...command.map((each) => ({ text: cut(each), kind: 'command' as const })),
-    ...(hasDetail ? [{ text, kind: 'detail' as const }] : []),
-  ];
-  return { lines, tone };
+/** Sentinels stand beyond the rows, so a request to one has no ray. */
+function lineOf(server: string, { box }: PlacedClients, { seats, sizes }: FlowLayout) {
+  const seat = seats.get(server);
+  if (!seat || seat.shard < 0) return undefined;
+  if (seat.x === sizes.node) return lineTo(box, seat);
+  return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
 }
 
-/** The last answer stands below the clients, clear of the nodes. */
-function pillOf(
-  exchange: Exchange,
+function steadyRays(
+  placed: PlacedClients,
   rays: readonly RayShape[],
-  { box }: PlacedClients,
-  request: FlowRequest,
-): PillShape[] {
-  const { type, measure, layout } = request;
-  const hop = answeredHop(exchange);
-  const ray = rays.findLast(({ server, key }) => server === hop?.to && key.endsWith('back'));
-  if (!hop || !ray || detailOf(exchange, request.input.texts).kind === 'seeks') return [];
-  const room = layout.sizes.node - layout.sizes.master - box.left - type.mono * 1.6;
-  const widthOf = (lines: readonly string[]): number =>
-    Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
-  const wordings = [
-    ...wordingsOf(hop, request.input),
-    hop.answer
-      .replace('(integer) ', '')
-      .split(' ')
-      .slice(0, hop.how === 'ok' ? 1 : 2),
-  ];
-  const wording =
-    wordings.find((each) => widthOf(each) <= room) ?? wordings.at(hop.how === 'ok' ? 0 : -1) ?? [];
-  const lines = wording.map((line) => shortened(line, room, 'mono', type.mono, measure));
-  const [width, height] = [widthOf(lines) + type.mono * 1.4, type.mono * (0.7 + 1.3 * lines.length)];
-  const isBelow = box.bottom + height + 8 < layout.height;
-  const x = Math.max(box.left + width / 2, (box.left + box.right) / 2);
-  const y = isBelow ? box.bottom + 6 + height / 2 : box.top - 6 - height / 2;
-  return [{ key: ray.key, tone: toneOf[ray.kind], lines, x, y, width, height }];
+  { input, layout }: FlowRequest,
+): RayShape[] {
+  if (rays.some(({ step }) => step)) return []; // they would pass for steps of the redirect
+  return input.nodes.filter(isServer).flatMap((node) => {
+    const server = node.name;
+    const line =
+      placed.masters.includes(server) &&
+      rays.every((ray) => ray.server !== server) &&
+      lineOf(server, placed, layout);
+    if (!line) return [];
+    return {
+      key: `to ${server}`,
+      kind: steadyKind(node, placed, input),
+      server,
+      from: line[0],
+      to: line[1],
+      past: rays.length > 0,
+    };
+  });
 }
 
 export function clientShapes(request: FlowRequest) {
   const { input, layout, exchange, quiet } = request;
   const { texts, selection } = input;
-  const asked = exchange?.hops.at(-1)?.to ?? '';
-  const sender = layout.clients.find(({ nodes }) => nodes.includes(asked) && layout.seats.has(asked));
+  const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';
+  const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
   const parts = layout.clients.map((placed) => {
-    const { names, masters, box } = placed;
+    const { names, box } = placed;
     const isShown = exchange !== null && placed === sender && !quiet && !isRoutine(exchange, request);
-    const lineOf = (server: string) => {
-      const seat = layout.seats.get(server);
-      const { node: x } = layout.sizes;
-      if (!seat || seat.x === x || seat.shard < 0) return seat && lineTo(box, { ...seat, x }); // sentinels are asked as a row
-      return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
-    };
-    const rays = isShown ? raysAlong(exchange, lineOf) : [];
-    const steady = input.nodes.filter(isServer).flatMap((node): RayShape[] => {
-      const line =
-        masters.includes(node.name) && rays.every(({ server }) => server !== node.name) && lineOf(node.name);
-      const kind = steadyKind(node, placed, input);
-      return line
-        ? [
-            {
-              key: `to ${node.name}`,
-              kind,
-              server: node.name,
-              from: line[0],
-              to: line[1],
-              past: rays.length > 0,
-            },
-          ]
-        : [];
-    });
+    const isTold = isShown && !isMuted(exchange, input);
+    const moving = isShown ? raysAlong(exchange, (server) => lineOf(server, placed, layout)) : [];
+    const rays = isTold ? moving : moving.map(({ step: _, ...ray }) => ray);
     const name = isShown ? exchange.client : (names[0] ?? null);
     const client: ClientShape = {
       name,
@@ -198,19 +156,15 @@ export function clientShapes(request: FlowRequest) {
       spoken: texts.client(name ?? ''),
       selected: name !== null && selection === name,
       box,
-      ...(isShown
-        ? linesOf(exchange, placed, request)
-        : { lines: [{ text: texts.flow.clients, kind: 'name' }], tone: 'ink' }),
+      ...clientWords(isTold ? exchange : null, name, box, request),
     };
-    return {
-      client,
-      rays: [...steady, ...rays],
-      pills: isShown ? pillOf(exchange, rays, placed, request) : [],
-    };
+    const pills = isTold ? answerPill(exchange, rays, box, request) : [];
+    return { client, isTold, rays: [...steadyRays(placed, rays, request), ...rays], pills };
   });
   return {
     clients: parts.map(({ client }) => client),
     rays: parts.flatMap(({ rays }) => rays),
     pills: parts.flatMap(({ pills }) => pills),
+    asked: parts.some(({ isTold }) => isTold) ? asked : null,
   };
 }

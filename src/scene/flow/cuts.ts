@@ -1,7 +1,7 @@
 // Cuts in Flow: a line between two islands, and a crossed line for a cut link that is no replication arrow. Pure.
 import { cutTest, divisionOf } from '../diagram/cuts';
 import { pathThrough, rounded } from '../diagram/geometry';
-import { pointAt } from '../diagram/paths';
+import { lengthOf, pointAt } from '../diagram/paths';
 import type { LinkShape, WallShape } from '../diagram/shapes';
 import type { FlowRequest } from './clients';
 import { placeSigns } from './cutSigns';
@@ -14,13 +14,17 @@ const MOST_LINKS = 6;
 const plain = { fine: false, crossings: [], signs: [], words: null } as const;
 
 function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] {
-  const { left, right } = layout.sizes;
+  const { left } = layout.sizes;
+  const right = layout.width - left;
   return layout.islands.flatMap(({ box, border }, at) => {
     const above = layout.islands[at - 1];
     if (!border || !above) return [];
     const text = input.texts.flow.cut(border.letsIn || border.letsOut);
-    const [x, y] = [(left + right) / 2, rounded((above.box.bottom + box.top) / 2)];
     const half = measure(text, 'strong', type.facts) / 2 + type.facts;
+    const [x, y] = [
+      Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half),
+      rounded((above.box.bottom + box.top) / 2),
+    ];
     const path = `M${rounded(left)},${y}H${rounded(x - half)}M${rounded(x + half)},${y}H${rounded(right)}`;
     return { ...plain, kind: 'border', names: border.inside, path, words: { x, y, text } };
   });
@@ -45,18 +49,23 @@ function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape
       const [from, to] = (isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b]).map((name) =>
         layout.seats.get(name),
       );
-      return from && to ? { a, b, path: cutRoute(from, to, layout.sizes.node) } : [];
+      if (!from || !to) return [];
+      const sentinels = [from, to].filter(({ shard }) => shard < 0);
+      const watcher = sentinels.length === 1 ? sentinels[0] : undefined;
+      return { a, b, path: cutRoute(from, to, layout), watcher, end: watcher === to ? 1 : -1 };
     })
     .slice(0, MOST_LINKS);
-  const paths = lines.map(({ path }) => path);
+  const paths = lines.flatMap(({ path, watcher }) => (watcher ? [] : path));
   const shares = placeSigns(paths, arrows, request);
-  return lines.map(({ a, b, path }) => {
-    const share = shares.get(path) ?? 0.5;
+  return lines.map(({ a, b, path, watcher, end }, at) => {
+    // The lines of sentinels join, so each has one sign, at its own end.
+    const isSigned = watcher && lines.slice(0, at).some((line) => line.watcher === watcher);
+    const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / lengthOf(path));
     const [before, after] = [pointAt(path, share - 0.01), pointAt(path, share + 0.01)];
     const turn = (Math.atan2(after.y - before.y, after.x - before.x) * 180) / Math.PI;
     const sign =
       isCut(a, b) && isCut(b, a) ? ({ kind: 'cut', turn: 0 } as const) : ({ kind: 'passes', turn } as const);
-    const signs = [{ ...pointAt(path, share), ...sign }];
+    const signs = isSigned ? [] : [{ ...pointAt(path, share), ...sign }];
     return { ...plain, kind: 'link', names: [a, b], path: pathThrough(path.points), signs };
   });
 }

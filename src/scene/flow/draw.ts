@@ -10,7 +10,7 @@ import { drawNodes } from '../draw/drawNodes';
 import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { drawStrips } from './drawStrips';
-import type { ClientShape, FlowScene, StrokeShape, TextShape } from './shapes';
+import type { ClientShape, FlowScene, StrokeShape, TextShape, WatchLine } from './shapes';
 
 function setAll(element: Element | null, attributes: Readonly<Record<string, string | number>>): void {
   for (const [name, value] of Object.entries(attributes))
@@ -39,6 +39,25 @@ function drawGround(layer: Layer, { islands, strokes }: FlowScene, { type }: Bru
     .join('path')
     .each(function place({ kind, path, tone }) {
       setAll(this, { class: `hs-${kind} hs-tone-${tone}`, d: path });
+    });
+}
+
+function drawWatching(layer: Layer, lines: readonly WatchLine[], { type }: Brush): void {
+  layer
+    .selectAll<SVGGElement, WatchLine>('g')
+    .data(lines)
+    .join((enter) => {
+      const group = enter.append('g');
+      for (const part of ['shaft', 'head']) group.append('path').attr('class', `hs-${part}`);
+      return group;
+    })
+    .each(function place({ kind, tone, path, head }) {
+      setAll(this, { class: `hs-watch hs-tone-${tone}`, 'data-watch': kind });
+      const width = type.facts * (kind === 'answered' ? 0.09 : 0.16);
+      const dashes =
+        kind === 'cut' ? '6 6' : kind === 'unanswered' ? `${rounded(width)} ${rounded(width * 2)}` : 'none';
+      setAll(this.querySelector('.hs-shaft'), { d: path, 'stroke-width': width, 'stroke-dasharray': dashes });
+      setAttribute(this.querySelector('.hs-head'), 'd', head || null);
     });
 }
 
@@ -101,6 +120,7 @@ function drawClients(layers: Layers, clients: readonly ClientShape[], { type }: 
 export function drawFlow(layers: Layers, scene: FlowScene, brush: Brush): void {
   drawGround(layers.ground, scene, brush);
   drawStrips(layers.strips, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
+  drawWatching(layers.keys, scene.watching, brush);
   drawWalls(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
   drawRays(layers.rays, scene, brush);

@@ -32,8 +32,7 @@ function flowOf(simulation: Simulation, size = { width: 1060, height: 670 }, wor
   const wanted = updateStaging(staging, input, 0).scene.layout.tiles;
   const { nodes } = simulation.survey();
   const tiles = wanted && simulation.read(({ run }) => createTileReader()(run, nodes, wanted, false));
-  return updateStaging(staging, { ...input, data: input.data && { ...input.data, tiles } }, 0)
-    .scene as FlowScene;
+  return updateStaging(staging, { ...input, data: input.data && { ...input.data, tiles } }, 0).scene;
 }
 
 const told = ({ strips }: FlowScene): string[] =>
@@ -102,7 +101,7 @@ const large = after(
 test('a large cluster shows the shard in trouble, and the other masters in one row', () => {
   const { strips, nodes, texts } = flowOf(large);
   expect(strips.map(({ key }) => key)).toEqual(['n2', 'n17']);
-  expect([nodes.length, texts.at(-1)?.text]).toEqual([16, '14 other masters']);
+  expect([nodes.length, texts.some(({ text }) => text === '14 other masters')]).toEqual([16, true]);
 });
 
 const cluster = after('cluster masters=3 replicas=1 seed=7 rate=100 reads=0%', 'run until=1s');

@@ -1,73 +1,53 @@
 // The place of everything in Flow: islands, rows, nodes, labels and strips. Pure.
-import { hasCorner } from '../diagram/corner';
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import { addButtonOn, scalesFor } from '../diagram/layout';
 import type { Layout, Seat } from '../diagram/layout';
+import { isLong, radiusFor } from '../diagram/marks';
 import { hasSlots, isSentinel, shardOf } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
+import type { TypeScale } from '../diagram/type';
 import type { Arranging } from '../diagram/view';
 import { clientsOn } from './clients';
 import type { FlowLayout, PlacedIsland, PlacedRow } from './places';
 import { route } from './routes';
-import { MOST_SERVERS, foremost, islandsOf, shownServers } from './rows';
-import type { Island, Row } from './rows';
-import { NAMED_RADIUS, pitchesOn, sizesOf } from './sizes';
+import { foremost } from './rows';
+import type { Row } from './rows';
+import { placeSentinels } from './sentinels';
+import { sizesOf } from './sizes';
 import type { Sizes } from './sizes';
+import { stack } from './stack';
+import type { StackedIsland } from './stack';
 
-/** The key field covers so much of the bottom left corner, px. A low stage cannot spare it. */
-const FIELD = 58;
-const LOW = 400;
-/** A row of sentinels has no strip, and is so much lower than a server's. */
-const SHORT = 0.8;
 /** From one node of a shared row to the next, in radii. */
 const SPACING = 2.4;
 /** How many keys a click on a tile names. */
 const NAMED_KEYS = 3;
 
-const weightOf = ({ kind }: Row): number => (kind === 'server' || kind === 'disk' ? 1 : SHORT);
+/** The radius at which each has room for its name. A long name stands in the label. */
+const radiusOf = (nodes: readonly NodeView[], { facts, least }: TypeScale): number =>
+  Math.max(
+    0,
+    ...nodes.map((node) =>
+      Math.max(facts * (isSentinel(node) ? 0.95 : 1.1), isLong(node.name) ? 0 : radiusFor(node.name, least)),
+    ),
+  );
 
-/** From top to bottom: the line of the scale, then the islands with a gap between them. */
-function stack(islands: readonly Island[], { size: { width, height }, type, input }: Arranging) {
-  const { line } = type;
-  const foot = input.hasField && hasCorner({ width }) && height >= LOW ? FIELD + 6 : 4;
-  const weight = islands.flatMap(({ rows }) => rows).reduce((sum, row) => sum + weightOf(row), 0);
-  const room = height - line - 6 - foot;
-  const isAmple = room / weight > line * 4.5;
-  const [pad, gap] = [room / weight > line * 3.8 ? line * 0.5 : 3, line * (isAmple ? 2.2 : 1.2)];
-  /** The note of an island's last strip has to stay on the island. */
-  const tailOf = ({ rows }: Island): number =>
-    islands.length > 1 && rows.at(-1)?.kind === 'server' ? line * 0.5 : 0;
-  const fixed = islands.reduce((sum, island) => sum + 2 * pad + tailOf(island) + gap, -gap);
-  const pitch = Math.max(12, Math.min(pitchesOn(width, type)[1], (room - fixed) / weight));
-  let y = line + 6 + Math.max(0, room - fixed - pitch * weight) * 0.45;
-  const stacked = islands.map((island) => {
-    const top = y;
-    y += pad;
-    const rows = island.rows.map((row) => ({
-      row,
-      y: (y += weightOf(row) * pitch) - (weightOf(row) * pitch) / 2,
-    }));
-    y += pad + tailOf(island) + gap;
-    return { ...island, rows, top, bottom: y - gap };
-  });
-  return { pitch, stacked };
-}
-
-const isFront = (node: NodeView): boolean =>
+export const isFront = (node: NodeView): boolean =>
   hasSlots(node) || (node.role === 'master' && node.process !== 'dead');
 
 /** Nodes that share a row leave room for its label, which stands to their right. */
 function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
-  const isShared = weightOf(row) < 1;
+  const isShared = row.kind === 'others';
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
   const small = Math.min(
     sizes.replica,
-    Math.max(type.facts * NAMED_RADIUS, room / row.nodes.length / SPACING),
+    Math.max(radiusOf(row.nodes, type), room / row.nodes.length / SPACING),
   );
   const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
-  const nodes =
-    row.kind === 'disk' ? [] : foremost(row.nodes, Math.max(3, Math.floor(room / (small * SPACING))), input);
+  const least = Math.min(3, (sizes.right - sizes.node) / (small * SPACING));
+  const most = Math.floor(Math.max(1, least, room / (small * SPACING)));
+  const nodes = row.kind === 'disk' ? [] : foremost(row.nodes, most, input);
   return nodes.map((node, at) => ({
     name: node.name,
     shard: shardOf(node),
@@ -79,31 +59,48 @@ function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging):
 }
 
 function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
-  const { type, size, input } = request;
+  const { type, size } = request;
   const { isWide, tile, lines, hasNotes } = sizes;
   const words = lines * type.line;
-  const isShared = weightOf(row) < 1;
+  const isShared = row.kind === 'others';
   const y = isWide || isShared ? middle : middle + (words - (hasNotes ? type.line : 0)) / 2;
   const seats = seatsIn(row, isWide || hasNotes ? y : middle, sizes, request);
   const button = addButtonOn(size);
-  const isAtButton = y + tile / 2 > button.y - button.r;
-  const end = Math.min(sizes.right, isAtButton ? button.x - button.r - 4 : Infinity);
+  const endAt = (level: number): number =>
+    Math.min(sizes.right, level > button.y - button.r ? button.x - button.r - 4 : Infinity);
+  const end = endAt(y + tile / 2);
   const last = seats.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
   const bottom = isWide || isShared ? y + words / 2 : y - tile / 2 - 3;
-  const chip = input.key?.chips.length && !isWide && !isShared ? type.mono * 7 : 0;
-  const right = isWide && !isShared ? sizes.strip - 6 : end - chip;
+  const right = isWide && !isShared ? sizes.strip - 6 : endAt(bottom);
   const label: Box = { left, right, top: bottom - words, bottom };
   const strip = isShared ? null : { left: sizes.strip, right: end, top: y - tile / 2, bottom: y + tile / 2 };
   const placed: PlacedRow = { kind: row.kind, names: row.nodes.map(({ name }) => name), y, label, strip };
   return { placed, seats };
 }
 
-/** It asks for both lines. A low row joins them. */
-function labelAt({ label: box }: PlacedRow, share: number): Label {
-  const [x, y] = [box.left, (box.top + box.bottom) / 2];
-  return { anchor: 'start', beside: false, x, y, extent: (box.right - box.left) * share, lines: 2, box };
+/** On an island that has no sentinels, and none of their lines, labels may use their column. */
+function placeRows(bands: StackedIsland['bands'], sizes: Sizes, request: Arranging) {
+  const rows = bands.flatMap((band) => band.rows.map(({ row, y }) => placeRow(row, y, sizes, request)));
+  const watched = request.input.nodes.filter(isSentinel).map(({ follows }) => follows);
+  const isFree =
+    bands.every(({ sentinels }) => sentinels.length === 0) &&
+    rows.every(({ placed }) => placed.names.every((name) => !watched.includes(name)));
+  if (sizes.isWide || watched.length === 0 || !isFree) return rows;
+  return rows.map(({ placed, seats }) => ({
+    seats,
+    placed: { ...placed, label: { ...placed.label, right: sizes.watch.right } },
+  }));
 }
+
+/** A label has two lines. In a low row, they are joined into one. */
+export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label])[] =>
+  rows
+    .filter(({ kind }) => kind === 'server')
+    .map(({ names: [name = ''], label: box }) => {
+      const [x, y] = [box.left, (box.top + box.bottom) / 2];
+      return [name, { anchor: 'start', beside: false, x, y, extent: box.right - x, lines: 2, box }];
+    });
 
 /** Where a row has no room below its label, the value of the followed key stands at the end of its strip. */
 const chipRoom = ({ input, type }: Arranging, sizes: Sizes, pitch: number): number =>
@@ -121,51 +118,75 @@ function takenBy(rows: readonly PlacedRow[], sizes: Sizes, { type }: Arranging):
   ];
 }
 
-function roomForServers({ input, size, type }: Arranging): number {
-  const rows = (size.height - type.line - 16) / pitchesOn(size.width, type)[0];
-  return Math.max(2, Math.min(MOST_SERVERS, Math.floor(rows - (input.nodes.some(isSentinel) ? SHORT : 0))));
+/** A box begins left of the replication arrows. The clients are in no zone. */
+const frameOf = ({ node, master, outer, left, client, isWide }: Sizes) => ({
+  left: Math.max(left + client + (client > 0 ? 4 : -2), node - master * 1.35 - 20),
+  right: outer[1] - (isWide ? 6 : 2),
+});
+
+function measured(request: Arranging, before: FlowLayout | null) {
+  const { input, size, type, measure } = request;
+  const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
+  const least = radiusOf(sentinels, type);
+  const { pitch, stacked, servers } = stack(request, before?.tiles.servers ?? [], least);
+  const usual = sizesOf(size.width, pitch, type, {
+    word: measure(input.texts.flow.clients, 'strong', type.facts),
+    radius: radiusOf(input.nodes, type),
+    hasSentinels: sentinels.length > 0,
+    hasRedirects: input.deployment === 'cluster',
+  });
+  // A text counts the tiles of a bare figure, so a phone gets as many as a laptop.
+  const sizes = input.isBare && !usual.isWide ? { ...usual, tile: Math.min(usual.tile, 20), gap: 3 } : usual;
+  const bands = stacked.flatMap((island) => island.bands);
+  const radii = [least, Math.min(sizes.replica, type.facts * 1.6)] as const;
+  const watchers = bands.map((band) =>
+    placeSentinels(band.sentinels, { ...sizes.watch, ...band.column, radii }, request),
+  );
+  const zones = bands.flatMap(({ zone, top, bottom }) =>
+    zone ? { ...zone, box: { ...frameOf(sizes), top, bottom } } : [],
+  );
+  return { pitch, stacked, servers, sizes, watchers, zones };
 }
 
 export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLayout {
-  const { input, size, type, measure } = request;
-  const shown = shownServers(input, roomForServers(request), before?.tiles.servers ?? []);
-  const { pitch, stacked } = stack(islandsOf(input, shown), request);
-  const usual = sizesOf(size.width, pitch, type, measure(input.texts.flow.clients, 'strong', type.facts));
-  // A text counts the tiles of a bare figure, so a phone gets as many as a laptop.
-  const sizes = input.isBare && !usual.isWide ? { ...usual, tile: Math.min(usual.tile, 20), gap: 3 } : usual;
-  const seated = stacked.map(({ rows }) => rows.map(({ row, y }) => placeRow(row, y, sizes, request)));
+  const { input, size, type } = request;
+  const { pitch, stacked, servers, sizes, watchers, zones } = measured(request, before);
+  const seated = stacked.map(({ bands }) => placeRows(bands, sizes, request));
   const all = seated.flat();
   const rows = all.map(({ placed }) => placed);
   const neighbours = (at: number): string[] => [at - 1, at + 1].flatMap((i) => rows[i]?.names ?? []);
-  const seats = new Map(
-    all.flatMap((row, at) =>
-      row.seats.map((seat) => [seat.name, { ...seat, beside: neighbours(at) }] as const),
-    ),
-  );
-  const islands = stacked.map(({ top, bottom, border }, at): PlacedIsland => {
+  const seats = [
+    ...all.flatMap((row, at) => row.seats.map((seat) => ({ ...seat, beside: neighbours(at) }))),
+    ...watchers.flatMap((column) => column.seats),
+  ];
+  const islands = stacked.map(({ top, bottom, border, bands }, at): PlacedIsland => {
     const own = (seated[at] ?? []).map(({ placed }) => placed);
     const box = { left: sizes.outer[0], right: sizes.outer[1], top, bottom };
-    return { box, border, rows: own };
+    return {
+      box,
+      border,
+      rows: own,
+      sentinels: bands.flatMap((band) => band.sentinels.map(({ name }) => name)),
+    };
   });
   const clients = sizes.client > 0 ? clientsOn(islands, sizes, request) : [];
   const strips = rows.flatMap(({ strip }) => strip ?? []);
   const chips = chipRoom(request, sizes, pitch);
   const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
   const columns = Math.max(3, Math.floor(length / (Math.max(sizes.tile, type.facts * 1.6) + sizes.gap)));
-  const keyWidth = input.isBare ? 0 : type.mono * (sizes.isWide ? 5.6 : 4);
+  const keyWidth = input.isBare ? 0 : type.mono * (sizes.isWide ? 5.6 : 3.5);
   const named = Math.min(columns, Math.floor(length / (keyWidth + sizes.gap)));
-  const share = (input.isBare || type.least) && sizes.lines === 1 ? 0.82 : 1; // on one line, a state is bold
   return {
     ...size,
     ...scalesFor(sizes.master),
-    seats,
-    labels: new Map(
-      rows.flatMap((row) => (row.kind === 'server' ? [[row.names[0] ?? '', labelAt(row, share)]] : [])),
-    ),
+    seats: new Map(seats.map((seat) => [seat.name, seat])),
+    labels: new Map([...rowLabels(rows), ...watchers.flatMap(({ labels }) => labels)]),
+    zones,
+    more: watchers.flatMap(({ more }) => more),
     detail: 'labels',
     route,
     taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box)],
-    tiles: { servers: shown.map(({ name }) => name), columns, named, keys: NAMED_KEYS },
+    tiles: { servers, columns, named, keys: NAMED_KEYS },
     sizes,
     islands,
     clients,
@@ -175,14 +196,14 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
 }
 
 const sameInput = (a: StageInput, b: StageInput): boolean =>
-  (['nodes', 'cuts', 'selection', 'texts', 'processes', 'hasField', 'only', 'isBare'] as const).every(
-    (part) => a[part] === b[part],
-  ) &&
+  (
+    ['nodes', 'cuts', 'subject', 'selection', 'texts', 'processes', 'hasField', 'only', 'isBare'] as const
+  ).every((part) => a[part] === b[part]) &&
   a.data?.disk?.name === b.data?.disk?.name &&
   a.key?.master === b.key?.master &&
   a.key?.chips.length === b.key?.chips.length;
 
-const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats]]);
+const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
 
 /** The layout before, if nothing has moved. */
 export const keptIfSame = <L extends Layout>(before: L | null, layout: L): L =>
@@ -192,7 +213,7 @@ export function createLayout(): (request: Arranging) => FlowLayout {
   let last: { stage: string; input: StageInput; layout: FlowLayout } | null = null;
   return (request) => {
     const { input, size, type } = request;
-    const stage = `${size.width}x${size.height} ${type.facts}`;
+    const stage = `${size.width}x${size.height} ${type.facts} ${type.least}`;
     if (last?.stage === stage && sameInput(last.input, input)) return last.layout;
     const before = last?.layout ?? null;
     last = { stage, input, layout: keptIfSame(before, layoutOf(request, before)) };

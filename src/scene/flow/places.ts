@@ -3,7 +3,8 @@ import type { Border } from '../diagram/cuts';
 import type { Box } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { TilesWanted } from '../run';
-import type { Row } from './rows';
+import type { Row, Zone } from './rows';
+import type { PlacedSentinels } from './sentinels';
 import type { Sizes } from './sizes';
 
 export interface PlacedRow {
@@ -18,6 +19,7 @@ export interface PlacedIsland {
   readonly box: Box;
   readonly border: Border | null;
   readonly rows: readonly PlacedRow[];
+  readonly sentinels: readonly string[];
 }
 
 /** The clients of one island. */
@@ -34,6 +36,8 @@ export interface FlowLayout extends Layout {
   readonly tiles: TilesWanted;
   readonly sizes: Sizes;
   readonly islands: readonly PlacedIsland[];
+  readonly zones: readonly (Zone & { readonly box: Box })[];
+  readonly more: PlacedSentinels['more'];
   readonly clients: readonly PlacedClients[];
   /** The room for tiles, each with its gap, px. */
   readonly stripLength: number;

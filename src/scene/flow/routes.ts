@@ -2,8 +2,9 @@
 import { between } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
-import { pathBetween } from '../diagram/paths';
+import { measured, pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
+import type { FlowLayout } from './places';
 
 const STEPS = 10;
 /** A shorter arrow could not be read, px. */
@@ -14,8 +15,61 @@ const curve = (from: Point, by: Point, to: Point): Point[] =>
     between(between(from, by, step / STEPS), between(by, to, step / STEPS), step / STEPS),
   );
 
+const isSentinel = ({ shard }: Seat): boolean => shard < 0;
+
+/** Where the lines of sentinels meet a server's row: at the end of its strip, or on a narrow stage at the end of its label. */
+export function portOf({ name, y }: Seat, { sizes, labels }: FlowLayout): Point {
+  const box = sizes.isWide ? undefined : labels.get(name)?.box;
+  return { x: sizes.right + 2, y: box ? box.bottom - (box.bottom - box.top) / sizes.lines / 2 : y };
+}
+
+/** Across, along the vertical line at `x`, and across again, with round corners. */
+function elbow(from: Point, x: number, to: Point): Point[] {
+  const bend = Math.sign(to.y - from.y) * Math.min(12, Math.abs(to.y - from.y) / 2);
+  const near = (end: Point): Point => ({ x: x + Math.max(-12, Math.min(12, end.x - x)), y: end.y });
+  return [
+    from,
+    ...curve(near(from), { x, y: from.y }, { x, y: from.y + bend }),
+    ...curve({ x, y: to.y - bend }, { x, y: to.y }, near(to)),
+    to,
+  ];
+}
+
+/** Packed sentinels share the line of their row. */
+const edgeOf = ({ name, x, y, r }: Seat, { labels, sizes }: FlowLayout): Point => ({
+  x: labels.has(name) ? x - r - 4 : sizes.watch.left,
+  y,
+});
+
+/** The lines of all sentinels form a comb. That of a cut link runs beside it, so that its cross is on no other. */
+function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean): Path {
+  const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
+  const [port, edge] = [portOf(server, layout), edgeOf(sentinel, layout)];
+  const x = port.x + (layout.sizes.watch.left - port.x) * (isCut ? 0 : 0.35);
+  const points = elbow(port, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) });
+  return measured(server === from ? points : points.toReversed());
+}
+
+/** It leaves and enters beside the lines to the master. */
+function amongSentinels(from: Seat, to: Seat, layout: FlowLayout): Point[] {
+  const { isBeside, left } = layout.sizes.watch;
+  const aside = Math.sign(to.y - from.y) * from.r * 0.45;
+  const [start, end] = [edgeOf(from, layout), edgeOf(to, layout)];
+  return elbow({ ...start, y: from.y + aside }, left - (isBeside ? from.r * 0.9 : 1), {
+    ...end,
+    y: to.y - aside,
+  });
+}
+
+export function route(from: Seat, to: Seat, layout: FlowLayout): Path {
+  if (isSentinel(from) && isSentinel(to) && from.y !== to.y)
+    return measured(amongSentinels(from, to, layout));
+  if (isSentinel(from) === isSentinel(to)) return amongServers(from, to);
+  return acrossGutter(from, to, layout, false);
+}
+
 /** Straight to the next row. To any other, past the left of the nodes between them. Within a row, in an arc above it. */
-export function route(from: Seat, to: Seat): Path {
+function amongServers(from: Seat, to: Seat): Path {
   const clear = (seat: Seat, other: Seat) => ({
     ...seat,
     r: seat.r * (seat.front && other.y < seat.y ? 1.7 : 1) + Math.min(5, seat.r / 4), // a crown is in the way
@@ -28,7 +82,7 @@ export function route(from: Seat, to: Seat): Path {
   const isNext = from.beside.includes(to.name) && Math.abs(to.y - from.y) - start.r - end.r >= SHORTEST;
   if (isNext) return pathBetween(start, [], end);
   const [r, down] = [Math.max(from.r, to.r), Math.sign(to.y - from.y)];
-  const x = Math.min(from.x, to.x) - r * 1.35 - 8;
+  const x = Math.min(from.x, to.x) - r * 1.35 - 6 - (from.shard % 3) * 4; // in zones, the arrows of shards pass each other
   const bend = Math.min(r * 1.6, Math.abs(to.y - from.y) / 2) * down;
   const points = [
     ...curve(from, { x, y: from.y + bend * 0.6 }, { x, y: from.y + bend }),
@@ -38,8 +92,10 @@ export function route(from: Seat, to: Seat): Path {
 }
 
 /** A cut link enters a shared row from above or below, so that it passes through no other node there, and has a part of its own. */
-export function cutRoute(from: Seat, to: Seat, column: number): Path {
-  if (from.y === to.y || from.x === to.x) return route(from, to);
+export function cutRoute(from: Seat, to: Seat, layout: FlowLayout): Path {
+  if (isSentinel(from) !== isSentinel(to)) return acrossGutter(from, to, layout, true);
+  if (from.y === to.y || from.x === to.x || isSentinel(from)) return route(from, to, layout);
+  const column = layout.sizes.node;
   const isOutward = to.x > from.x;
   const [near, far] = isOutward ? [from, to] : [to, from];
   const level = far.y - Math.sign(far.y - near.y) * far.r * 1.6;

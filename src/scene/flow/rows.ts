@@ -1,29 +1,48 @@
-// Who stands in which row of Flow, and on which island. Servers keep their order, so a promotion moves nothing. Boundary: no pixels.
+// Who stands in which row of Flow, in which box and on which island. Servers keep their order, so a promotion moves nothing. Boundary: no pixels.
 import { divisionOf } from '../diagram/cuts';
 import type { Border } from '../diagram/cuts';
 import { conditionOf, isSentinel, isServer } from '../diagram/servers';
 import type { NodeView, ServerView, StageInput } from '../diagram/stage';
 import { isStanding } from '../diagram/status';
+import { LABELLED } from '../subject';
 
-/** A server and its disk have a strip of tiles each. Sentinels share a row, and so do the servers that have no room for one. */
+/** A server and its disk have a strip of tiles each. Servers that have no room for a row share one. */
 export type Row =
   | { readonly kind: 'server' | 'disk'; readonly nodes: readonly [ServerView] }
-  | { readonly kind: 'sentinels' | 'others'; readonly nodes: readonly NodeView[] };
+  | { readonly kind: 'others'; readonly nodes: readonly NodeView[] };
+
+export interface Zone {
+  readonly kind: 'zone' | 'host' | 'outside';
+  readonly name: string;
+  readonly members: readonly string[];
+}
+
+/** Rows, and the sentinels to their right. */
+export interface Band {
+  /** It has a box around it. */
+  readonly zone: Zone | null;
+  readonly rows: readonly Row[];
+  readonly sentinels: readonly NodeView[];
+}
 
 export interface Island {
-  readonly rows: readonly Row[];
+  readonly bands: readonly Band[];
   /** The partition between it and the island above. */
   readonly border: Border | null;
 }
 
 export const MOST_SERVERS = 8;
 
+export const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
+  subject?.nodes.slice(0, LABELLED).includes(name) ?? false;
+
 /** The higher, the more reason there is to show it. */
-export const weightOf = (node: NodeView, { selection, key }: StageInput): number =>
-  (selection === node.name ? 16 : 0) +
+const weightOf = (node: NodeView, input: StageInput): number =>
+  (isSubject(node, input) ? 32 : 0) +
+  (input.selection === node.name ? 16 : 0) +
   (isStanding(node) ? 8 : 0) +
   (node.process !== 'up' || node.state !== 'up' || conditionOf(node) ? 4 : 0) +
-  (key?.master === node.name ? 2 : 0);
+  (input.key?.master === node.name ? 2 : 0);
 
 /** So many of the most important ones, in their own order. */
 export function foremost<N extends NodeView>(nodes: readonly N[], most: number, input: StageInput): N[] {
@@ -32,24 +51,34 @@ export function foremost<N extends NodeView>(nodes: readonly N[], most: number, 
   return nodes.filter((node) => chosen.has(node));
 }
 
-/** Those that an author names, or all servers if there is room. Otherwise one shard: where something happens, or the one that was shown before. */
+/**
+ * Those that an author names, or all servers if there is room. Otherwise the headline's, and one shard: the selected one, that where
+ * something happens, or the one that was shown before. Of equals, a server that has a row keeps it.
+ */
 export function shownServers(input: StageInput, room: number, before: readonly string[]): ServerView[] {
-  const servers = input.nodes.filter(isServer);
   const isCluster = input.deployment === 'cluster';
+  const servers = input.nodes.filter(isServer).toSorted((a, b) => (isCluster ? a.shard - b.shard : 0));
   if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
-  if (servers.length <= room) return isCluster ? servers.toSorted((a, b) => a.shard - b.shard) : servers;
-  const rank = (node: ServerView): number => weightOf(node, input) + (before.includes(node.name) ? 1 : 0);
-  const { shard } = servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
-  return foremost(
-    isCluster ? servers.filter((node) => node.shard === shard) : servers,
-    Math.max(1, room - 1),
+  if (servers.length <= room) return servers;
+  const wasShown = ({ name }: ServerView): number => (before.includes(name) ? 1 : 0);
+  const rank = (node: ServerView): number => weightOf(node, input) + wasShown(node);
+  const { shard } =
+    servers.find(({ name }) => name === input.selection) ??
+    servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
+  const subjects = servers.filter((node) => isSubject(node, input));
+  const near = servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
+  const most = Math.max(1, room - 1, subjects.length);
+  const chosen = foremost(
+    near.toSorted((a, b) => wasShown(b) - wasShown(a)),
+    most,
     input,
   );
+  return near.filter((node) => chosen.includes(node));
 }
 
 export const isPartition = ({ against, open }: Border): boolean => against === null && open.length === 0;
 
-export function islandsOf(input: StageInput, shown: readonly ServerView[]): Island[] {
+export function islandsOf(input: StageInput, shown: readonly ServerView[], zones: readonly Zone[]): Island[] {
   const { nodes, cuts, deployment, data } = input;
   const borders = divisionOf(cuts, nodes).borders.filter(isPartition);
   const borderOf = new Map(borders.flatMap((border) => border.inside.map((name) => [name, border] as const)));
@@ -60,18 +89,27 @@ export function islandsOf(input: StageInput, shown: readonly ServerView[]): Isla
     .filter(({ role, shard }) => deployment !== 'cluster' || role === 'master' || shard === shown[0]?.shard);
   const sentinels = wanted.filter(isSentinel);
   const sides = [...new Set([...shown, ...others, ...sentinels].map(({ name }) => borderOf.get(name)))];
+  const zoneOf = new Map(zones.flatMap((zone) => zone.members.map((name) => [name, zone] as const)));
+  const rowsOf = (node: ServerView): Row[] => {
+    const kinds = data?.disk?.name === node.name ? (['server', 'disk'] as const) : (['server'] as const);
+    return kinds.map((kind) => ({ kind, nodes: [node] }));
+  };
+  const order = [
+    ...zones.filter(({ kind }) => kind !== 'outside'),
+    null,
+    ...zones.filter(({ kind }) => kind === 'outside'),
+  ];
   return sides.map((side, at) => {
-    const isHere = ({ name }: NodeView): boolean => borderOf.get(name) === side;
-    const rows: Row[] = [
-      ...shown.filter(isHere).flatMap((node): Row[] => {
-        const kinds = data?.disk?.name === node.name ? (['server', 'disk'] as const) : (['server'] as const);
-        return kinds.map((kind) => ({ kind, nodes: [node] }));
-      }),
-      { kind: 'others', nodes: others.filter(isHere) },
-      { kind: 'sentinels', nodes: sentinels.filter(isHere) },
-    ];
+    const rest = others.filter(({ name }) => borderOf.get(name) === side);
+    const bands = order.map((zone): Band => {
+      const isHere = ({ name }: NodeView): boolean =>
+        borderOf.get(name) === side && (zoneOf.get(name) ?? null) === zone;
+      const shared: Row[] = zone === null && rest.length > 0 ? [{ kind: 'others', nodes: rest }] : [];
+      const own = shown.filter(isHere).toSorted((a, b) => (zone ? a.index - b.index : 0));
+      return { zone, rows: [...own.flatMap(rowsOf), ...shared], sentinels: sentinels.filter(isHere) };
+    });
     return {
-      rows: rows.filter((row) => row.nodes.length > 0),
+      bands: bands.filter((band) => band.rows.length + band.sentinels.length > 0),
       border: at === 0 ? null : (side ?? sides[at - 1] ?? null),
     };
   });

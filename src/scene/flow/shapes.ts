@@ -46,11 +46,21 @@ export interface TextShape extends Point {
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
 }
 
-/** A bracket below tiles, the line between two shards, or the sign of a disk. */
+/** A bracket below tiles, the box of a zone, the line between two shards, or the sign of a disk. */
 export interface StrokeShape {
-  readonly kind: 'bracket' | 'rule' | 'disk';
+  readonly kind: 'bracket' | 'frame' | 'rule' | 'disk';
   readonly path: string;
   readonly tone: Tone;
+}
+
+/** A line from a sentinel to a server, or with `vote` to another sentinel. */
+export interface WatchLine {
+  readonly kind: 'answered' | 'unanswered' | 'cut' | 'vote' | 'promotes';
+  readonly from: string;
+  readonly to: string;
+  readonly tone: Tone;
+  readonly path: string;
+  readonly head: string;
 }
 
 export interface ClientShape {
@@ -72,5 +82,6 @@ export interface FlowScene extends Scene<FlowLayout> {
   readonly tilesTravel: boolean;
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];
+  readonly watching: readonly WatchLine[];
   readonly clients: readonly ClientShape[];
 }

@@ -1,11 +1,11 @@
-// The columns of Flow from left to right (clients, nodes, labels, tiles), and the sizes that follow from the height of a row.
+// The columns of Flow from left to right (clients, nodes, labels, tiles, sentinels), and the sizes that follow from the height of a row.
 // Boundary: numbers only. All follow from the size of the letters, so nothing shrinks below reading size.
 import type { TypeScale } from '../diagram/type';
 
 export interface Sizes {
   /** Labels stand between node and strip. On a narrow stage they stand above the strip. */
   readonly isWide: boolean;
-  /** The edges of an island, and of what is on it. */
+  /** The edges of an island, and of its clients and rows. */
   readonly outer: readonly [left: number, right: number];
   readonly left: number;
   readonly right: number;
@@ -24,53 +24,107 @@ export interface Sizes {
   readonly gap: number;
   /** Words fit below a strip. */
   readonly hasNotes: boolean;
+  readonly watch: WatchColumn;
+}
+
+/** The column of the sentinels. */
+export interface WatchColumn {
+  /** Labels stand to the right of the sentinels. On a narrow stage they stand below them. */
+  readonly isBeside: boolean;
+  /** Their lines run between the rows and `left`. */
+  readonly left: number;
+  readonly right: number;
+}
+
+/** What the columns must hold. */
+export interface Contents {
+  /** The width of the word in a client, and the radius of a node that has room for the longest name, px. */
+  readonly word: number;
+  readonly radius: number;
+  readonly hasSentinels: boolean;
+  readonly hasRedirects: boolean;
 }
 
 const within = (least: number, value: number, most: number): number => Math.max(least, Math.min(value, most));
 
-/** A node of this radius has room for its name, in sizes of the letters. */
-export const NAMED_RADIUS = 1.14;
-
 /** In sizes of the letters. */
-const widths = { client: 24, wide: 46, roomy: 64, most: 84 };
+const widths = { client: 24, beside: 42, wide: 46, watched: 56, roomy: 64, most: 84 };
 
-export const isWide = (width: number, { facts }: TypeScale): boolean => width >= widths.wide * facts;
+const isWide = (width: number, { facts }: TypeScale, { hasSentinels }: Contents): boolean =>
+  width >= (hasSentinels ? widths.watched : widths.wide) * facts;
 
 /** The least and the greatest height of a row, px. */
-export const pitchesOn = (width: number, type: TypeScale): readonly [number, number] => [
-  type.facts * (isWide(width, type) ? 3 : 2.75),
-  type.facts * 8.6,
-];
+export const pitchesOf = ({ facts }: TypeScale): readonly [number, number] => [facts * 2.7, facts * 8.6];
 
-/** `word` is the width of the word in a client, px. */
-export function sizesOf(width: number, pitch: number, type: TypeScale, word: number): Sizes {
+const marginOn = (width: number, em: number): number =>
+  Math.max(
+    width >= widths.roomy * em ? 1.2 * em : width >= widths.wide * em ? 8 : 2,
+    (width - widths.most * em) / 2,
+  );
+
+export function watchColumnOn(width: number, { facts: em }: TypeScale): WatchColumn {
+  const isBeside = width >= widths.beside * em;
+  const right = width - marginOn(width, em) - (isBeside ? em * 0.6 : 3);
+  const length = width >= widths.roomy * em ? 15 : isBeside ? 11.8 : width < 30 * em ? 6.5 : 7;
+  return { isBeside, left: right - length * em, right };
+}
+
+/** The width of a client, and of its arrows. Without room for its word, a client is drawn only where it can be redirected. */
+function clientColumn(width: number, em: number, { word, hasSentinels, hasRedirects }: Contents) {
+  if (width < (widths.client + (hasSentinels ? 4.5 : 0)) * em)
+    return hasRedirects ? { client: em * 2.3, arrow: em * 2.8 } : { client: 0, arrow: em * 0.8 };
+  const spare = width / em - (hasSentinels ? 16 : 0);
+  const [client, arrow] =
+    spare >= widths.roomy
+      ? [7.4, 5]
+      : spare >= widths.wide
+        ? [6.4, 3.2]
+        : [4.6, width >= widths.wide * em ? 3 : 2.1];
+  return { client: Math.max(word + em * 0.7, em * client), arrow: em * (arrow + (hasRedirects ? 2 : 0)) };
+}
+
+export function sizesOf(width: number, pitch: number, type: TypeScale, contents: Contents): Sizes {
   const { facts: em, line } = type;
-  const [wide, isRoomy] = [isWide(width, type), width >= widths.roomy * em];
-  const margin = Math.max(isRoomy ? 1.7 * em : wide ? 8 : 4, (width - widths.most * em) / 2);
-  const left = margin + (isRoomy ? 1.8 * em : wide ? 12 : 6);
-  const client =
-    width < widths.client * em ? 0 : Math.max(word + em * 0.9, em * (isRoomy ? 7.4 : wide ? 6.4 : 5));
-  const largest = em * (wide ? 2.2 : 1.8);
-  const master = Math.min(largest, Math.max(pitch * 0.29, Math.min(em * NAMED_RADIUS, pitch * 0.38)));
-  const node = left + client + em * (isRoomy ? 5 : wide ? 3.2 : client > 0 ? 2.3 : 1.4) + master;
-  const label = node + master * 1.2 + (wide ? em * 0.8 : 6);
+  const { radius, hasSentinels } = contents;
+  const [wide, isRoomy] = [isWide(width, type, contents), width >= widths.roomy * em];
+  const margin = marginOn(width, em);
+  const left = margin + (isRoomy ? 1.3 * em : wide ? 12 : 3);
+  const { client, arrow } = clientColumn(width, em, contents);
+  const largest = em * (wide ? 2.2 : width < widths.client * em ? 1 : hasSentinels ? 1.5 : 1.8);
+  const master = Math.max(Math.min(largest, pitch * 0.29), Math.min(radius, pitch * 0.48));
+  const node = left + client + arrow + master;
+  const label = node + master * 1.2 + (wide ? em * 0.8 : 5);
+  const strip = wide ? label + em * (isRoomy ? 13 : 11.5) : label;
+  const watch = watchColumnOn(width, type);
+  const gutter = em * (isRoomy ? 5 : watch.isBeside ? 3 : client > 0 ? 1 : 0.4);
+  const right = hasSentinels ? watch.left - gutter : width - left - (wide ? 0 : 3);
+  // Where a role and a state cannot share a line, a second line comes before large tiles, and in the end before the notes.
+  const isSlim = right - label < em * 10 && pitch >= 2 * line + 20;
+  const isTall = pitch >= 3 * line + 12 + em * (right - label < em * 16 ? 1.5 : 2.4);
+  const lines = (wide ? pitch >= 2 * line + 4 : isSlim || isTall) ? 2 : 1;
+  const words = wide ? line + 8 : (lines + 1) * line + 10;
   const tile = Math.round(
-    wide ? within(em * 1.3, pitch - line - 18, em * 2.45) : within(14, pitch - 2 * line - 14, em * 2.4),
+    within(
+      em * (wide ? 1.3 : 1.17),
+      pitch - words - (wide ? 10 : 3),
+      em * (right - strip < em * 16 ? 1.8 : 2.4),
+    ),
   );
   return {
     isWide: wide,
     outer: [margin, width - margin],
     left,
-    right: width - left,
+    right,
     client,
     node,
     master,
-    replica: Math.max(master * 0.82, Math.min(master, em * NAMED_RADIUS)),
+    replica: Math.max(master * 0.82, Math.min(master, radius)),
     label,
-    lines: pitch >= (wide ? 2 * line + 4 : tile + 3 * line + 16) ? 2 : 1,
-    strip: wide ? label + em * (isRoomy ? 13 : 11.5) : label,
+    lines,
+    strip,
     tile,
     gap: Math.round(within(3, tile / 6, 8)),
-    hasNotes: pitch >= tile + (wide ? line + 8 : 2 * line + 10),
+    hasNotes: pitch >= tile + words,
+    watch,
   };
 }

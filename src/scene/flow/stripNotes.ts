@@ -108,7 +108,8 @@ export function captionOf(strips: readonly StripShape[], { input, layout, type }
     ...(isBundled ? [texts.flow.scale(perTile)] : []),
   ].join(' · ');
   const above = isWide ? first.y - tile / 2 - 4 : first.label.top;
-  const y = (layout.islands.length > 1 ? island.box.top - 2 : above) - type.line / 2;
+  const y =
+    (layout.islands.length > 1 || layout.zones.length > 0 ? island.box.top - 2 : above) - type.line / 2;
   const place =
     isWide || data.disk ? { x: strip, anchor: 'start' as const } : { x: right, anchor: 'end' as const };
   const tone: Tone = 'quiet';

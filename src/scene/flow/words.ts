@@ -1,12 +1,7 @@
-// The words of Flow besides the labels of servers: the label of a disk or of a shared row. Pure.
+// The words of Flow besides the labels of servers: the label of a disk or of a shared row, and what is not there. Pure.
 import { storesIn } from '../diagram/data';
 import { rounded } from '../diagram/geometry';
-import { shownName } from '../diagram/marks';
-import { isSentinel } from '../diagram/servers';
 import type { Line } from '../diagram/shapes';
-import type { SentinelView, WatchKind } from '../diagram/stage';
-import { statusContextOf, toneOf, watchOf } from '../diagram/status';
-import { shortened } from '../diagram/type';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
 import type { StrokeShape, TextShape } from './shapes';
@@ -16,60 +11,9 @@ export interface Words {
   readonly strokes: readonly StrokeShape[];
 }
 
-/** What speaks for a row of sentinels, the most urgent first. */
-const urgency: readonly WatchKind[] = [
-  'leads',
-  'asksVotes',
-  'says',
-  'tilt',
-  'dead',
-  'frozen',
-  'linkCut',
-  'idle',
-];
-
-function sentinelLines(
-  sentinels: readonly SentinelView[],
-  fits: (text: string) => boolean,
-  { input }: FlowRequest,
-): Line[] {
-  const { sentinel: texts, flow } = input.texts;
-  const world = statusContextOf(input, input.deployment);
-  const states = sentinels.map((node) => {
-    const status = watchOf(node, world);
-    return { node, status, wordings: texts?.state(node, status) ?? [] };
-  });
-  const [lead] = urgency.flatMap((kind) => states.filter(({ status }) => status.kind === kind));
-  const title: Line = { text: flow.sentinels(sentinels.length), tone: 'ink' };
-  const masters = [
-    ...new Set(sentinels.flatMap(({ follows }) => (follows === null ? [] : shownName(follows)))),
-  ];
-  if (!lead) return [title, { text: flow.watching(masters, sentinels.length), tone: 'quiet' }];
-  const names = states.flatMap(({ node, wordings }) =>
-    wordings[0] === lead.wordings[0] ? shownName(node.name) : [],
-  );
-  const { kind } = lead.status;
-  const said = kind === 'says' ? lead.wordings.slice(1) : lead.wordings;
-  const down = lead.node.verdicts.map(({ about }) => shownName(about));
-  const wordings = [
-    ...(kind === 'says' ? [flow.sayDown(names, down)] : []),
-    ...said.map((each) => `${names.join(' ')} · ${each}`),
-    ...said,
-  ];
-  return [
-    title,
-    {
-      text: wordings.find(fits) ?? wordings.at(-1) ?? '',
-      tone: kind === 'says' ? 'suspected' : toneOf(lead.status),
-    },
-  ];
-}
-
 function linesOf({ kind, names, label }: PlacedRow, request: FlowRequest): Line[] {
   const { input, layout, type, measure } = request;
   const members = input.nodes.filter(({ name }) => names.includes(name));
-  const fits = (text: string): boolean => measure(text, 'plain', type.facts) <= label.right - label.left;
-  if (kind === 'sentinels') return sentinelLines(members.filter(isSentinel), fits, request);
   const { flow } = input.texts;
   if (kind === 'others') {
     const seated = names.filter((name) => layout.seats.has(name)).length;
@@ -77,6 +21,8 @@ function linesOf({ kind, names, label }: PlacedRow, request: FlowRequest): Line[
       names.length,
       members.every(({ role }) => role === 'master'),
     );
+    if (measure(title, 'strong', type.title) > label.right - label.left)
+      return seated < names.length ? [{ text: `+${names.length - seated}`, tone: 'ink' }] : [];
     return [
       { text: title, tone: 'ink' },
       ...(seated < names.length ? [{ text: flow.shown(seated), tone: 'quiet' as const }] : []),
@@ -98,17 +44,20 @@ function diskPath(x: number, y: number, r: number): string {
   return `M${rounded(x - rx)},${rounded(y - side / 2)}${arc(1, 2 * rx)}v${side}${arc(1, -2 * rx)}v${-side}${arc(0, 2 * rx)}`;
 }
 
-/** With room for one line, a state that matters comes before the title. */
 export function labelAt(row: PlacedRow, request: FlowRequest): Words {
   const { layout, type, measure } = request;
   const { left, right, top, bottom } = row.label;
-  const all = right - left < 3 * type.title ? [] : linesOf(row, request); // no word would fit
-  const lines = layout.sizes.lines > 1 ? all : [all.findLast(({ tone }) => tone !== 'quiet') ?? []].flat();
+  const lines = linesOf(row, request)
+    .slice(0, layout.sizes.lines)
+    .filter(
+      ({ text }, at) =>
+        (at === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts)) <= right - left,
+    );
   const texts = lines.map(({ text, tone }, at): TextShape => {
-    const [isStrong, size] = [at === 0, at === 0 ? type.title : type.facts];
+    const [isStrong, size] = tone === 'ink' ? [true, type.title] : [false, type.facts];
     return {
       key: `${row.kind} ${row.names[0]} ${at}`,
-      text: shortened(text, right - left, isStrong ? 'strong' : 'plain', size, measure),
+      text,
       tone,
       isStrong,
       size,
@@ -123,4 +72,28 @@ export function labelAt(row: PlacedRow, request: FlowRequest): Words {
     strokes:
       row.kind === 'disk' ? [{ kind: 'disk', path: diskPath(node, row.y, replica), tone: 'quiet' }] : [],
   };
+}
+
+/** The number of sentinels that have no place, and that a master on an island has no clients. */
+export function absences({ input, layout, type }: FlowRequest): TextShape[] {
+  const { left, client } = layout.sizes;
+  const style = { tone: 'quiet', isStrong: false, size: type.facts, anchor: 'middle' } as const;
+  const isDeserted = ({ kind, names: [name = ''] }: PlacedRow): boolean =>
+    kind === 'server' &&
+    input.nodes.some((node) => node.name === name && node.role === 'master' && node.process === 'up') &&
+    layout.clients.every(({ nodes }) => !nodes.includes(name));
+  const isTold = layout.islands.length > 1 && client > type.facts * 4;
+  const deserted = isTold ? layout.islands.flatMap(({ rows }) => rows.find(isDeserted) ?? []) : [];
+  return [
+    ...layout.more.map(({ x, y, count }, at) => ({ ...style, key: `more ${at}`, text: `+${count}`, x, y })),
+    ...deserted.flatMap(({ names, y }) =>
+      input.texts.flow.noClients.map((text, at) => ({
+        ...style,
+        key: `clients ${names[0]} ${at}`,
+        text,
+        x: left + client / 2 + type.facts / 2,
+        y: y + (at - 0.5) * type.line,
+      })),
+    ),
+  ];
 }

@@ -1,13 +1,12 @@
 // The tour's Flow as data: the usual rows, with one app above them and its arrow to the master. Pure.
+import { isMuted, wordingsOf } from '../diagram/exchange';
 import { rounded } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
 import type { PillShape, Tone } from '../diagram/shapes';
-import { shortened } from '../diagram/type';
 import type { FlowRequest } from '../flow/clients';
 import { flowScene } from '../flow/scene';
 import type { FlowScene } from '../flow/shapes';
-import { labelAt } from '../flow/words';
 import type { PlainLayout } from './layout';
 
 export interface Arrow {
@@ -44,12 +43,17 @@ function arrowsOf({ input, layout }: Request): Arrow[] {
 }
 
 /** The app's last command and its answer, beside the app. */
-function pillsOf({ exchange, layout: { app, sizes }, type, measure }: Request): PillShape[] {
+function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Request): PillShape[] {
   const hop = exchange?.hops.at(-1);
-  if (!exchange || !hop || exchange.key === null) return [];
+  if (!exchange || !hop || exchange.key === null || isMuted(exchange, input)) return [];
   const [left, pad] = [app.right + 10, type.mono * 1.6];
-  const said = hop.answer === '' ? exchange.text : `${exchange.text} → ${hop.answer}`;
-  const text = shortened(said, sizes.right - left - pad, 'mono', type.mono, measure);
+  const commands = [exchange.text, exchange.text.split(' ').slice(0, 2).join(' ')];
+  const answers = hop.answer === '' ? [] : wordingsOf(hop, input).map((lines) => lines.join(' '));
+  const text = [
+    ...answers.flatMap((answer) => commands.map((command) => `${command} → ${answer}`)),
+    ...commands,
+  ].find((each) => measure(each, 'mono', type.mono) <= sizes.watch.right - left - pad);
+  if (text === undefined) return [];
   const width = measure(text, 'mono', type.mono) + pad;
   const tone = hop.how === 'ok' ? 'agreed' : hop.how === 'waiting' ? 'quiet' : 'failed';
   const [x, y] = [left + width / 2, (app.top + app.bottom) / 2];
@@ -60,9 +64,7 @@ export function plainScene(given: Request): PlainScene {
   const { input, layout } = given;
   const request = { ...given, input: { ...input, data: input.data && { ...input.data, disk: null } } };
   const scene = flowScene(request);
-  const { app, sizes, islands } = layout;
-  const onTwoLines = { ...request, layout: { ...layout, sizes: { ...sizes, lines: 2 as const } } };
-  const watchers = (islands[0]?.rows ?? []).filter(({ kind }) => kind === 'sentinels');
+  const { app } = layout;
   const name = { text: input.texts.flow.clients, kind: 'name' } as const;
   return {
     ...scene,
@@ -70,10 +72,6 @@ export function plainScene(given: Request): PlainScene {
     clients: [{ name: null, names: [], spoken: '', selected: false, box: app, lines: [name], tone: 'ink' }],
     walls: [], // the labels and the arrow between the rows show a cut
     pills: pillsOf(request),
-    texts: [
-      ...scene.texts.filter(({ key }) => !key.startsWith('sentinels')),
-      ...watchers.flatMap((row) => labelAt(row, onTwoLines).texts),
-    ],
     arrows: arrowsOf(request),
   };
 }

@@ -94,7 +94,7 @@ test.each<[english: string, korean: string, lines: string]>([
   ],
   [
     's1: says: n1, n2, n3 down',
-    'n1, n2, n3 다운 판단',
+    'n1, n2, n3을 다운으로 판단',
     `${watched}; kill n2; kill n1; kill n3; run for=2.9s`,
   ],
   ['n1: reads and writes fail', '읽기·쓰기 실패', `${cluster}; node n1 CLUSTER DELSLOTS 5; run for=6s`],

@@ -32,6 +32,22 @@ export const watchKinds: { readonly [Kind in WatchKind]: Claim<SentinelView, Wat
     const { failover = 'none', forced = false } = truth.group(name) ?? {};
     return { 'it leads a failover': failover !== 'none' && (forced || failover !== 'wait_start') };
   },
+  voted({ name, node }, truth) {
+    const leader = node.vote?.for ?? '';
+    const [own, other] = [truth.group(name), truth.group(leader)];
+    return {
+      'its vote is for that sentinel': leader !== name && own?.leader === truth.sentinel(leader).myId,
+      'that failover goes on': other?.failover !== 'none' && other?.failoverEpoch === own?.leaderEpoch,
+    };
+  },
+  unanswered(said, truth) {
+    const group = truth.group(said.name);
+    const link = group && truth.sentinel(said.name).links.get(group.link);
+    return {
+      ...watches(said, truth),
+      'it waits for its master': link !== undefined && (link.disconnected || link.waitingSince > 0),
+    };
+  },
   tilt: ({ name }, truth) => ({ 'it is in TILT': truth.sentinel(name).tilt }),
   says: (said, truth) => ({
     ...watches(said, truth),

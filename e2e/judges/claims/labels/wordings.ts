@@ -45,12 +45,9 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: Worded, truth: 
       figure === segmentsOf(name, screen).reduce((sum, { first, last }) => sum + last - first + 1, 0),
   ],
   [/^no slots$|^슬롯 없음$/, ({ name }, truth) => truth.slots(name).length === 0],
-  [/^\d{1,3} down\?$|^\d{1,3}대 다운 판단$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
-  [
-    / \+\d{1,3} down\?$| 외 \d{1,3}대 다운 판단$/,
-    ({ name, figure }, truth) => figure + 1 === countDown(name, truth),
-  ],
-  [/^master down\?$|^마스터 다운 판단$/, ({ name }, truth) => truth.group(name)?.sdown === true],
+  [/^\d{1,3} down\?$|^\d{1,3}대 의심 중$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
+  [/ \+\d{1,3} down\?$/, ({ name, figure }, truth) => figure + 1 === countDown(name, truth)],
+  [/^master down\?$|^마스터 의심 중$/, ({ name }, truth) => truth.group(name)?.sdown === true],
   [
     /^a link is cut$|^링크 단절$/,
     ({ name }, truth) => truth.seated.some((other) => truth.isApart(name, other)),
@@ -70,7 +67,7 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: Worded, truth: 
 ];
 
 /** Other words for what the longest wording says. */
-const synonyms: ReadonlySet<string> = new Set(['gets no writes']);
+const synonyms: ReadonlySet<string> = new Set(['gets no writes', 'candidate', 'TILT']);
 const wordsOf = (text: string): string[] => text.split(/[\s:,?]+/).filter(Boolean);
 
 /** Korean is held to the rows, too. Its other short wordings stand in the places of the English ones. */

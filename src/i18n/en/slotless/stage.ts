@@ -51,9 +51,15 @@ function saysOf({ verdicts, follows }: SentinelView): string[] {
 
 const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   ...shared,
-  asksVotes: () => ['wants to lead'],
+  linkCut: (node, status) => [
+    ...shared.linkCut(node, status),
+    status.others.length > 1 ? 'links cut' : 'link cut',
+  ],
+  asksVotes: () => ['wants to lead', 'candidate'],
+  voted: ({ vote }) => [`said yes to ${vote?.for}`, `yes to ${vote?.for}`, 'said yes'],
+  unanswered: ({ follows }) => [`no answer from ${follows}`, 'no answer'],
   leads: () => ['leads the failover', 'leads'],
-  tilt: () => ['only watches (TILT)', 'only watches'],
+  tilt: () => ['only watches (TILT)', 'only watches', 'TILT'],
   says: saysOf,
   idle: () => ['watches no master', 'no master'],
   watches: () => [],

@@ -43,24 +43,20 @@ const inWords = (
 /** The master comes first. A short form counts those that it does not name. */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
-  if (others.length === verdicts.length)
-    return [`${others.join(', ')} 다운 판단`, `서버 ${others.length}대 다운 판단`];
-  if (others.length === 0) return [`${follows} 다운 판단`, '마스터 다운 판단'];
-  const all = [follows, ...others].join(', ');
-  return [
-    `${all} 다운 판단`,
-    `${follows} 외 ${others.length}대 다운 판단`,
-    `서버 ${verdicts.length}대 다운 판단`,
-  ];
+  const all = [...(others.length < verdicts.length ? [follows] : []), ...others].join(', ');
+  const brief = others.length === 0 ? '마스터' : `${verdicts.length}대`;
+  return [`${josa(all, '을/를')} 다운으로 판단`, `${all} 장애 의심`, `${all} 의심 중`, `${brief} 의심 중`];
 }
 
 const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   ...shared,
-  asksVotes: () => ['리더 투표 요청'],
-  leads: () => ['페일오버 진행', '리더'],
+  asksVotes: () => ['리더 투표 요청', '투표 요청'],
+  voted: ({ vote }) => [`${vote?.for}에 투표함`, '투표함'],
+  unanswered: ({ follows }) => [`${follows} 응답 없음`, '응답 없음'],
+  leads: () => ['리더로 페일오버 진행', '페일오버 리더', '리더'],
   tilt: () => ['감시만 수행(TILT)', 'TILT'],
   says: saysOf,
-  idle: () => ['감시 대상 없음'],
+  idle: () => ['감시 대상 없음', '마스터 없음'],
   watches: () => [],
 };
 

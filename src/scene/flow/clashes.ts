@@ -1,0 +1,46 @@
+// The room that the shapes of Flow take, and which notes are left out because another text has their place. Pure.
+import { boxesOf } from '../diagram/gaps';
+import { boxAround, overlaps } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import type { PillShape } from '../diagram/shapes';
+import type { Letters } from '../diagram/type';
+import type { FlowScene, TextShape } from './shapes';
+
+export const pillBox = ({ x, y, width, height }: PillShape): Box => ({
+  left: x - width / 2,
+  right: x + width / 2,
+  top: y - height / 2,
+  bottom: y + height / 2,
+});
+
+export function textBox({ text, isStrong, size, anchor, x, y }: TextShape, { measure }: Letters): Box {
+  const width = measure(text, isStrong ? 'strong' : 'plain', size);
+  const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
+  return { left, right: left + width, top: y - size * 0.45, bottom: y + size * 0.45 };
+}
+
+const fixedIn = ({ nodes, chips }: FlowScene, letters: Letters): Box[] => [
+  ...nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, letters) : [])]),
+  ...chips.map(({ box }) => box),
+];
+
+export const boxesIn = (scene: FlowScene, letters: Letters): Box[] => [
+  ...fixedIn(scene, letters),
+  ...scene.texts.map((text) => textBox(text, letters)),
+  ...scene.strips.flatMap(({ tiles }) =>
+    tiles.map(({ x, y, width, height }) => ({ left: x, top: y, right: x + width, bottom: y + height })),
+  ),
+];
+
+/** Labels, values and replies come first, then the notes in their order. */
+export function withoutClashes(letters: Letters, scene: FlowScene): FlowScene {
+  const taken = [...fixedIn(scene, letters), ...scene.pills.map(pillBox)];
+  const texts = scene.texts.filter((text) => {
+    const box = textBox(text, letters);
+    const isFree =
+      box.left >= 0 && box.right <= scene.layout.width && !taken.some((other) => overlaps(box, other));
+    if (isFree) taken.push(box);
+    return isFree;
+  });
+  return { ...scene, texts };
+}

@@ -1,0 +1,120 @@
+// Flow gives room to sentinels, zones, the headline's subject and a redirect, on every stage and in both languages.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { stepBadge } from '../diagram/exchange';
+import { boxAround, overlaps } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import type { Exchange, StageInput } from '../diagram/stage';
+import { inputAfter } from '../diagram/testdata/played';
+import { roughly, typeScale } from '../diagram/type';
+import { flow } from '.';
+import { boxesIn, pillBox } from './clashes';
+import type { FlowScene } from './shapes';
+
+const stages = [
+  { width: 390, height: 290, theme: 'light' },
+  { width: 195, height: 185, theme: 'light' },
+  { width: 1060, height: 670, theme: 'light' },
+  { width: 640, height: 380, theme: 'slide' },
+  { width: 1280, height: 490, theme: 'slide' },
+] as const;
+
+/** First that of a phone in English. Nothing in them lies on anything else, or outside. */
+function scenesOf(given: StageInput, exchange: Exchange | null = null): FlowScene[] {
+  return stages.flatMap(({ theme, ...size }) =>
+    [en, ko].map((words) => {
+      const input = { ...given, texts: given.deployment === 'cluster' ? words.stage : words.slotless.stage };
+      const letters = { type: typeScale(size.width, theme), measure: roughly };
+      const layout = flow.createLayout()({ input, size, ...letters });
+      const scene = flow.scene({ input, layout, exchange, quiet: false, ...letters });
+      const boxes = [
+        ...boxesIn(scene, letters),
+        ...scene.pills.map(pillBox),
+        ...scene.rays.flatMap((ray) =>
+          ray.step ? boxAround({ ...stepBadge(ray, letters.type), r: 5 }) : [],
+        ),
+      ].map((box) => ({ ...box, bottom: box.bottom - 0.5 }));
+      const isWrong = (box: Box): boolean =>
+        Math.min(box.left, box.top, size.width - box.right, size.height - box.bottom) < 0 ||
+        boxes.some((other) => other !== box && overlaps(box, other));
+      expect(boxes.filter(isWrong), `${size.width} px, ${words.language}`).toEqual([]);
+      return scene;
+    }),
+  );
+}
+
+const stateOf = ({ nodes }: FlowScene, name: string) =>
+  nodes.find((node) => node.name === name)?.label?.lines.at(-1);
+const linesOf = ({ watching }: FlowScene): string[] =>
+  watching.map(({ from, kind, to }) => `${from} ${kind} ${to}`).toSorted();
+const watched = 'sentinel replicas=2 down-after-milliseconds=2000 seed=7';
+
+test('a line shows what its sentinel knows: a frozen master is missed only after a ping', () => {
+  const lines = (wait: string) =>
+    scenesOf(inputAfter(watched, 'run for=1s', 'kill s3', 'freeze n1', `run for=${wait}`)).map(linesOf);
+  for (const each of lines('1ms')) expect(each).toEqual(['s1 answered n1', 's2 answered n1']);
+  for (const each of lines('1.6s')) expect(each).toEqual(['s1 unanswered n1', 's2 unanswered n1']);
+});
+
+test.for([3, 5, 12])('among %i sentinels, a still shows who asks and who has said yes', (count) => {
+  const calm = inputAfter(`${watched} sentinels=${count}`);
+  const candidate = `s${count}`;
+  const failover = { state: 'wait_start', epoch: 9, votes: 1, needed: 2, promoted: null };
+  const changes: Record<string, object> = {
+    s1: { vote: { for: candidate, epoch: 8 } },
+    s2: { vote: { for: candidate, epoch: 9 } },
+    [candidate]: { failover },
+  };
+  const nodes = calm.nodes.map((node) => ({ ...node, ...changes[node.name] }));
+  for (const scene of scenesOf({ ...calm, nodes, subject: { nodes: [candidate, 'n1', 's2'] } })) {
+    expect([stateOf(scene, candidate)?.tone, stateOf(scene, 's2')?.tone]).toEqual(['asking', 'agreed']);
+    expect(linesOf(scene).filter((line) => line.includes('vote'))).toEqual([`s2 vote ${candidate}`]);
+  }
+});
+
+test('a zone is a named box around its server and its sentinel, and a lost one says so', () => {
+  const [scene] = scenesOf(inputAfter(`${watched} zones=3`, 'kill z1', 'kill n2', 'run for=1ms'));
+  const inside = scene?.layout.zones.map(({ box }) =>
+    scene.nodes.flatMap((node) => (overlaps(boxAround(node), box) ? node.name : [])).join(' '),
+  );
+  expect(inside).toEqual(['n1 s1', 'n2 s2', 'n3 s3']);
+  expect(scene?.texts.map(({ text }) => text)).toEqual(['zone 1 is lost', 'zone 2', 'zone 3']);
+});
+
+const cluster = inputAfter('cluster masters=6 replicas=1 seed=7', 'kill n1', 'run for=1ms');
+
+test('the servers of the headline have labels, also in different shards', () => {
+  const nodes = ['n3', 'n12', 'n1'];
+  for (const scene of scenesOf({ ...cluster, subject: { nodes } }))
+    expect(nodes.filter((name) => stateOf(scene, name))).toEqual(nodes);
+});
+
+test('a redirect has three numbers and names its server, unless the headline is about something else', () => {
+  const hops = [
+    { to: 'n2', how: 'moved', answer: `MOVED 7000 ${cluster.nodes[2]?.address}`, askedAt: 0 },
+    { to: 'n3', how: 'ok', answer: 'OK', askedAt: 1 },
+  ];
+  const exchange = {
+    client: 'w1',
+    number: 1,
+    text: 'SET a-very-long-key-indeed 1',
+    key: 'a',
+    slot: 7000,
+    hops,
+  } as unknown as Exchange;
+  const steps = ({ rays }: FlowScene): number[] => rays.flatMap(({ step }) => step ?? []);
+  const input = { ...cluster, processes: ['w1'] };
+  for (const scene of scenesOf(
+    { ...input, subject: { nodes: ['n2', 'n3'], message: 'request' } },
+    exchange,
+  )) {
+    expect(steps(scene)).toEqual([1, 2, 3]);
+    expect(scene.pills[0]?.lines.join(' ')).toMatch(/^MOVED .*n3/);
+    expect(scene.clients[0]?.lines.map(({ text }) => text)).toEqual(['SET']);
+  }
+  for (const scene of scenesOf({ ...input, subject: { nodes: ['n2', 'n3'] } }, exchange)) {
+    expect(scene.rays.map(({ kind }) => kind)).toContain('moved');
+    expect([...steps(scene), ...scene.pills]).toEqual([]);
+  }
+});

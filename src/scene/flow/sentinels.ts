@@ -1,0 +1,101 @@
+// The places of the sentinels of one band: a column to the right of its rows, each with a label.
+// If the column is too low, the most important ones keep their labels, and the others are packed below them. Pure.
+import type { Box, Point } from '../diagram/geometry';
+import type { Label } from '../diagram/labels';
+import type { Seat } from '../diagram/layout';
+import { shardOf } from '../diagram/servers';
+import type { NodeView } from '../diagram/stage';
+import type { TypeScale } from '../diagram/type';
+import type { Arranging } from '../diagram/view';
+import { foremost, isSubject } from './rows';
+import type { WatchColumn } from './sizes';
+
+export interface PlacedSentinels {
+  readonly seats: readonly Seat[];
+  readonly labels: readonly (readonly [string, Label])[];
+  /** The number of those without a place. */
+  readonly more: readonly (Point & { readonly count: number })[];
+}
+
+interface Column extends WatchColumn, Box {
+  /** The least and the greatest radius, px. */
+  readonly radii: readonly [number, number];
+}
+
+/** The height of a hexagon with some air, and of one with ballots below it, in radii. */
+const [PACKED, WITH_BALLOTS] = [2.35, 3.3];
+
+/** The least height of so many sentinels, of which `labelled` have labels. The others get one line. */
+export const columnHeight = (
+  count: number,
+  labelled: number,
+  r: number,
+  isBeside: boolean,
+  { line }: TypeScale,
+): number =>
+  Math.min(count, labelled) * (isBeside ? r * WITH_BALLOTS : r * PACKED + line) +
+  (count > labelled ? r * PACKED : 0);
+
+const seatOf = (node: NodeView, x: number, y: number, r: number): Seat => ({
+  name: node.name,
+  shard: shardOf(node),
+  front: false,
+  beside: [],
+  x,
+  y,
+  r,
+});
+
+function placeOne(node: NodeView, middle: number, height: number, column: Column, { line }: TypeScale) {
+  const { isBeside, left, right, radii } = column;
+  const lines = isBeside || height >= radii[0] * 3.2 + 2 * line ? 2 : 1;
+  const words = lines * line;
+  const r = Math.max(radii[0], Math.min(radii[1], isBeside ? height / 4 : (height - words) / 3.2));
+  const seat = isBeside
+    ? seatOf(node, left + r, middle, r)
+    : seatOf(node, (left + right) / 2, middle - words / 2, r);
+  const top = isBeside ? middle - words / 2 : seat.y + r * 1.2;
+  const box = { left: isBeside ? seat.x + r * 1.5 : left, right, top, bottom: top + words };
+  const at = isBeside
+    ? ({ anchor: 'start', x: box.left } as const)
+    : ({ anchor: 'middle', x: seat.x } as const);
+  const label: Label = { ...at, y: top + words / 2, beside: false, extent: right - box.left, lines, box };
+  return { seat, label };
+}
+
+export function placeSentinels(
+  nodes: readonly NodeView[],
+  column: Column,
+  { input, type }: Arranging,
+): PlacedSentinels {
+  const { left, right, top, bottom, isBeside } = column;
+  const [r] = column.radii;
+  const [height, step] = [bottom - top + 0.5, r * PACKED];
+  const cell = columnHeight(1, 1, r, isBeside, type);
+  const across = Math.max(1, Math.floor((right - left) / (r * 2.2)));
+  const linesFor = (labelled: number): number => Math.ceil((nodes.length - labelled) / across);
+  const wanted = Math.max(1, nodes.filter((node) => isSubject(node, input)).length);
+  const fits = (labelled: number): boolean =>
+    labelled * cell + Math.min(linesFor(labelled), labelled > wanted ? Infinity : 1) * step <= height;
+  let count = nodes.length;
+  while (count > 0 && !fits(count)) count--;
+  const lines = Math.min(linesFor(count), Math.max(1, Math.floor((height - count * cell) / step)));
+  const labelled = foremost(nodes, count, input);
+  const rest = nodes.filter((node) => !labelled.includes(node));
+  const packed = rest.length > lines * across ? foremost(rest, lines * across - 1, input) : rest;
+  const each = (height - lines * step) / Math.max(1, count);
+  const placed = labelled.map((node, at) => placeOne(node, top + (at + 0.5) * each, each, column, type));
+  const packedAt = (at: number): Point => ({
+    x: left + (((at % across) + 0.5) * (right - left)) / across,
+    y: bottom - (lines - Math.floor(at / across) - 0.5) * step,
+  });
+  return {
+    seats: [
+      ...placed.map(({ seat }) => seat),
+      ...packed.map((node, at) => seatOf(node, packedAt(at).x, packedAt(at).y, r)),
+    ],
+    labels: placed.map(({ seat, label }) => [seat.name, label]),
+    more:
+      packed.length < rest.length ? [{ ...packedAt(packed.length), count: rest.length - packed.length }] : [],
+  };
+}

@@ -1,0 +1,108 @@
+// Flow from top to bottom: the line of the scale, then islands, their bands and their rows. It shows as much as the height allows. Pure.
+import { hasCorner } from '../diagram/corner';
+import { addButtonOn } from '../diagram/layout';
+import type { Arranging } from '../diagram/view';
+import { MOST_SERVERS, isSubject, islandsOf, shownServers } from './rows';
+import type { Band, Island, Row } from './rows';
+import { columnHeight } from './sentinels';
+import { pitchesOf, watchColumnOn } from './sizes';
+import { zonesOf } from './zones';
+
+/** The key field covers so much of the bottom left corner, px. A low stage cannot spare it. */
+const FIELD = 58;
+const LOW = 400;
+/** A shared row, and a sentinel with room to spare, are so much lower than a server's row. */
+const SHORT = 0.85;
+/** How many sentinels of a band get room for a label, the best first. */
+const LABELS = [Infinity, 3, 2, 1, 0];
+const LEAST_PITCH = 12;
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
+const weightOf = ({ kind }: Row): number => (kind === 'others' ? SHORT : 1);
+
+interface Plan {
+  readonly islands: readonly Island[];
+  readonly labelled: number;
+  /** The least radius of a sentinel, px. */
+  readonly radius: number;
+}
+
+const floorOf = ({ size, input }: Arranging): number =>
+  size.height - (input.hasField && hasCorner(size) && size.height >= LOW ? FIELD + 6 : 4);
+
+/** Sentinels stay above the page's "+". */
+function columnFloorOf(request: Arranging): number {
+  const { y, r } = addButtonOn(request.size);
+  return Math.min(floorOf(request), request.input.isBare || request.type.least ? Infinity : y - r);
+}
+
+function stackAt({ islands, labelled, radius }: Plan, pitch: number, start: number, request: Arranging) {
+  const { type, size } = request;
+  const { line } = type;
+  const { isBeside } = watchColumnOn(size.width, type);
+  const [isParted, air] = [islands.length > 1, Math.max(0, Math.min(1, pitch / line / 2 - 2))];
+  const [pad, gap] = [isParted ? 2 + line * 0.5 * air : 0, line * (1.1 + air)];
+  let [y, spare] = [start + line + 4, Infinity];
+  const place = (band: Band) => {
+    const { zone, rows, sentinels } = band;
+    const [top, weight] = [y + (zone ? line * 0.55 : 0), sum(rows.map(weightOf))];
+    const from = top + (zone ? line * 0.45 : 0);
+    const head = zone ? top + 3 : isParted || y > start + line + 4 ? from : from - line;
+    const labels = Math.max(labelled, sentinels.filter((node) => isSubject(node, request.input)).length);
+    const least = head + columnHeight(sentinels.length, labels, radius, isBeside, type);
+    const height = Math.max(
+      weight * pitch,
+      least - from,
+      Math.min(3, sentinels.length) * pitch * SHORT * air,
+    );
+    if (sentinels.length > 0) spare = columnFloorOf(request) - least;
+    // The note of the last strip has to stay in its box.
+    const tail = (zone || isParted) && pitch > line * 2.6 ? line * 0.4 : 0;
+    const middleOf = (row: Row, at: number): number =>
+      from + ((sum(rows.slice(0, at).map(weightOf)) + weightOf(row) / 2) * height) / weight;
+    const bottom = from + height + tail;
+    y = bottom + (zone ? line * 0.4 * air : 0);
+    const foot = Math.min(from + height, Math.max(least, columnFloorOf(request)));
+    const column = { top: Math.max(head, Math.min(from, head + foot - least)), bottom: foot };
+    return { ...band, rows: rows.map((row, at) => ({ row, y: middleOf(row, at) })), top, bottom, column };
+  };
+  const stacked = islands.map(({ border, bands }) => {
+    const top = y;
+    y += pad;
+    const placed = bands.map(place);
+    y += pad + gap;
+    return { border, bands: placed, top, bottom: y - gap };
+  });
+  return { pitch, stacked, spare: Math.min(spare, floorOf(request) - (y - gap)) };
+}
+
+export type StackedIsland = ReturnType<typeof stackAt>['stacked'][number];
+
+/** The richest first. What gives way: the labels of sentinels, then the boxes, then rows. */
+function* plansOf(request: Arranging, before: readonly string[], radius: number) {
+  const { input } = request;
+  const zones = zonesOf(input);
+  for (let room = MOST_SERVERS; room >= 2; room--) {
+    const shown = shownServers(input, room, before);
+    const [boxed, plain] = [islandsOf(input, shown, zones), islandsOf(input, shown, [])];
+    for (const labelled of LABELS.slice(0, 2)) yield { shown, islands: boxed, labelled, radius };
+    for (const labelled of LABELS) yield { shown, islands: plain, labelled, radius };
+  }
+}
+
+/** `before` are the servers that had rows. */
+export function stack(request: Arranging, before: readonly string[], radius: number) {
+  const [least, most] = pitchesOf(request.type);
+  const spareAt = (plan: Plan, pitch: number): number => stackAt(plan, pitch, 0, request).spare;
+  let best: (Plan & { readonly shown: readonly { readonly name: string }[] }) | null = null;
+  for (const plan of plansOf(request, before, radius)) {
+    if (!best || spareAt(plan, least) > spareAt(best, least)) best = plan;
+    if (spareAt(best, least) >= 0) break;
+  }
+  const plan = best ?? { shown: [], islands: [], labelled: 0, radius };
+  let pitch = most;
+  while (pitch > LEAST_PITCH && spareAt(plan, pitch) < 0)
+    pitch = pitch > least ? Math.max(least, pitch - 1) : pitch - 1;
+  const servers = plan.shown.map(({ name }) => name);
+  return { servers, ...stackAt(plan, pitch, Math.max(0, spareAt(plan, pitch)) * 0.45, request) };
+}
