@@ -15,7 +15,7 @@ const tiny = 160;
 const upTo = (end: number): number[] =>
   Array.from({ length: Math.max(0, Math.floor(end / step) - 1) }, (_, at) => (at + 1) * step);
 
-/** Null if there is room only at another node. The node's menu has the same action. */
+/** Null if the ring has room only at another node. The node's menu has the same action. */
 export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
   const beside = spot(layout, name, size);
   const { geometry, seats, labels, shown = [] } = layout;
@@ -62,6 +62,6 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     onRing(ringInner) ??
     onRing(client + step) ??
     (layout.height < tiny ? closest() : undefined) ??
-    (isAtOwn(beside) ? beside : null)
+    (isAtOwn(beside) || !geometry ? beside : null)
   );
 }

@@ -10,6 +10,7 @@ const below = [
     'segments',
     'strips',
     'keys',
+    'watching',
     'links',
     'walls',
     'mark',

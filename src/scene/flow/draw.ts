@@ -120,7 +120,7 @@ function drawClients(layers: Layers, clients: readonly ClientShape[], { type }: 
 export function drawFlow(layers: Layers, scene: FlowScene, brush: Brush): void {
   drawGround(layers.ground, scene, brush);
   drawStrips(layers.strips, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
-  drawWatching(layers.keys, scene.watching, brush);
+  drawWatching(layers.watching, scene.watching, brush);
   drawWalls(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
   drawRays(layers.rays, scene, brush);

@@ -10,7 +10,7 @@ import { isUsual, toneOf } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
 import type { FlowRequest } from './clients';
 
-/** A box names the zone, so its labels do not. A sentinel says whom it watches. */
+/** A box names the zone, so its labels do not. A sentinel speaks of its master, as its line does. */
 function textsOf({ input: { texts }, layout }: FlowRequest): StageTexts {
   const { sentinel } = texts;
   const isBoxed = layout.zones.some(({ kind }) => kind === 'zone');
@@ -22,7 +22,7 @@ function textsOf({ input: { texts }, layout }: FlowRequest): StageTexts {
       ...sentinel,
       role: (node) => sentinel.role(plain(node)),
       state: (node, status) =>
-        status.kind === 'watches'
+        status.kind === 'watches' || (status.kind === 'says' && node.verdicts.every(({ about }) => about !== node.follows))
           ? [texts.flow.watches(shownName(node.follows ?? ''))]
           : sentinel.state(node, status),
     },

@@ -93,7 +93,7 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, contents:
   const largest = em * (wide ? 2.2 : width < widths.client * em ? 1 : hasSentinels ? 1.5 : 1.8);
   const master = Math.max(Math.min(largest, pitch * 0.29), Math.min(radius, pitch * 0.48));
   const node = left + client + arrow + master;
-  const label = node + master * 1.2 + (wide ? em * 0.8 : 5);
+  const label = node + master * 1.33 + (wide ? em * 0.5 : 4);
   const strip = wide ? label + em * (isRoomy ? 13 : 11.5) : label;
   const watch = watchColumnOn(width, type);
   const gutter = em * (isRoomy ? 5 : watch.isBeside ? 3 : client > 0 ? 1 : 0.4);
