@@ -118,7 +118,7 @@ test('two worlds on a laptop or a tablet show their whole sentences', async ({ p
 test('two worlds on a laptop both have labels', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
-  await expect(page.locator('.hs-label')).toHaveCount(9); // in Flow, sentinels share theirs
+  await expect(page.locator('.hs-label')).toHaveCount(12);
 });
 
 test('a closed drawer shows no half of a counter', async ({ page }) => {

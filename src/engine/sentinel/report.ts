@@ -59,12 +59,11 @@ export function reportOf(sentinel: SentinelState, names: Names): SentinelReport 
 /** A younger ping may just be on its way, ms. */
 const PATIENCE = 250;
 
-/** As of its last tick, and about the server that it names as the master. */
+/** As of its last tick, and about the server that it names as the master. A closed connection alone is no sign: a promotion closes them all. */
 function isUnanswered(sentinel: SentinelState, master: Master): boolean {
   const followed = currentAddress(master) === master.address ? master : (promotedOf(master) ?? master);
-  const { waitingSince, disconnected, availableAt } = linkOf(sentinel, followed);
-  const since = disconnected ? availableAt : waitingSince;
-  return since !== 0 && sentinel.previousAt - since > PATIENCE;
+  const { waitingSince } = linkOf(sentinel, followed);
+  return waitingSince !== 0 && sentinel.previousAt - waitingSince > PATIENCE;
 }
 
 const verdictsOf = (master: Master, names: Names): SentinelReport['verdicts'] =>

@@ -350,7 +350,7 @@ export interface SentinelView extends ProcessView {
   readonly tilt: boolean;
   /** Name of the process that it considers the master, or null if it watches none. */
   readonly follows: string | null;
-  /** It has no connection to that process, or its ping is overdue. */
+  /** Its ping to that process is overdue. */
   readonly isUnanswered?: boolean;
   /** Only about servers and sentinels that it holds down. */
   readonly verdicts: readonly SentinelVerdict[];

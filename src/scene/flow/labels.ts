@@ -21,10 +21,13 @@ function textsOf({ input: { texts }, layout }: FlowRequest): StageTexts {
     sentinel: sentinel && {
       ...sentinel,
       role: (node) => sentinel.role(plain(node)),
-      state: (node, status) =>
-        status.kind === 'watches' || (status.kind === 'says' && node.verdicts.every(({ about }) => about !== node.follows))
+      state(node, status) {
+        const verdicts = node.verdicts.filter(({ about }) => about === node.follows);
+        const isCalm = status.kind === 'watches' || (status.kind === 'says' && verdicts.length === 0);
+        return isCalm
           ? [texts.flow.watches(shownName(node.follows ?? ''))]
-          : sentinel.state(node, status),
+          : sentinel.state({ ...node, verdicts }, status);
+      },
     },
   };
 }

@@ -8,7 +8,7 @@ import { shortened } from '../diagram/type';
 import { clientShapes } from './clients';
 import type { FlowRequest } from './clients';
 import { wallsOf } from './cuts';
-import { boxesIn, withoutClashes } from './clashes';
+import { boxesIn, textBox, withoutClashes } from './clashes';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './places';
 import type { FlowScene, StrokeShape } from './shapes';
@@ -80,8 +80,9 @@ export function flowScene(request: FlowRequest): FlowScene {
     [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
   );
   const strips = filled.map(({ strip }) => strip);
+  const titles = zoneShapes(request);
   const words = [
-    ...zoneShapes(request),
+    ...titles,
     ...filled.map(({ row, strip }) => noteAt(strip, row, nodes, request)),
     ...rows.flatMap((row) => (row.kind === 'server' ? [] : labelAt(row, request))),
   ];
@@ -103,6 +104,9 @@ export function flowScene(request: FlowRequest): FlowScene {
     texts: [...absences(request), ...words.flatMap(({ texts }) => texts), ...captionOf(strips, request)],
     strokes: [...rulesOf(request), ...words.flatMap(({ strokes }) => strokes)],
   });
-  const taken = boxesIn(scene, request);
-  return { ...scene, watching: watchLines(request, world, scene.walls, taken) };
+  return {
+    ...scene,
+    watching: watchLines(request, world, scene.walls, boxesIn(scene, request)),
+    taken: titles.flatMap(({ texts }) => texts.map((text) => textBox(text, request))),
+  };
 }

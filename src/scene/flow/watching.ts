@@ -62,6 +62,9 @@ export function watchLines(
     ];
   });
   return ties
+    .filter(
+      ({ kind, to }) => kind !== 'cut' || ties.every((other) => other.kind === 'cut' || other.to !== to),
+    )
     .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind))
     .flatMap((tie) => {
       const [from, to] = [layout.seats.get(tie.from), layout.seats.get(tie.to)];

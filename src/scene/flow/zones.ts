@@ -19,7 +19,10 @@ export function zonesOf(input: StageInput): Zone[] {
   const inside = input.nodes.filter(({ name }) => !outside.includes(name));
   const groupedBy = (kind: 'zone' | 'host'): Zone[] => {
     const groups = new Map<string | null, string[]>();
-    for (const node of inside) groups.set(node[kind], [...(groups.get(node[kind]) ?? []), node.name]);
+    for (const node of inside) {
+      if (!groups.has(node[kind])) groups.set(node[kind], []);
+      groups.get(node[kind])?.push(node.name);
+    }
     return [...groups].flatMap(([name, members]) => (name === null ? [] : { kind, name, members }));
   };
   const [zones, hosts] = [groupedBy('zone'), groupedBy('host')];

@@ -45,7 +45,7 @@ export const watchKinds: { readonly [Kind in WatchKind]: Claim<SentinelView, Wat
     const link = group && truth.sentinel(said.name).links.get(group.link);
     return {
       ...watches(said, truth),
-      'it waits for its master': link !== undefined && (link.disconnected || link.waitingSince > 0),
+      'it waits for its master': link !== undefined && link.waitingSince > 0,
     };
   },
   tilt: ({ name }, truth) => ({ 'it is in TILT': truth.sentinel(name).tilt }),
