@@ -99,6 +99,7 @@ interface Means {
 
 export function createClock(opening: Opening, { create, wall }: Means): Clock {
   const director = createDirector(silenceOf(opening.config), opening.config.lab && LAB_PACE);
+  director.scriptEnd = opening.scriptEnd ?? 0;
   const moving: Moving = {
     playing: true,
     speed: 1,

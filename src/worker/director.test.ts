@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Note, NoteType } from '../engine/record';
 import { CALM_PACE, createDirector, hear, isStill, look, pace, reset, spend } from './director';
+import { briefFor } from './haste';
 import { FLIGHT_PACE, STILL_PACE } from './weight';
 import { weights } from './weights';
 
@@ -152,6 +153,27 @@ describe('the director', () => {
     spend(director, 1000);
     expect(first).toBeGreaterThan(1);
     expect(pace(director)).toBeGreaterThan(2 * first);
+  });
+
+  test('keeps a script going once its headline is read, but not past its end', () => {
+    const director = { ...createDirector(5000), scriptEnd: 2_000_000 };
+    look(director, { waiting: 'nothing' }, 1_000_000);
+    spend(director, 2000);
+    expect(pace(director)).toBe(CALM_PACE);
+    spend(director, 2000);
+    expect(pace(director)).toBeGreaterThan(2);
+    look(director, { waiting: 'nothing' }, 2_000_000);
+    expect(pace(director)).toBe(CALM_PACE);
+  });
+
+  test('passes what is left of a tour’s event after four seconds in one, without a hold', () => {
+    const director = { ...killed(), brief: briefFor([], 0) };
+    look(director, { waiting: 'detection' }, 1_000_000, 9_000_000);
+    expect(pace(director)).toBe(FLIGHT_PACE);
+    spend(director, 4000);
+    look(director, { waiting: 'detection' }, 2_000_000, 9_000_000);
+    expect(hear(director, note('promoted'))).toBe(false);
+    expect(pace(director)).toBe(7);
   });
 
   test('hurries when a story grows long', () => {

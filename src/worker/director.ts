@@ -2,6 +2,9 @@
 // whole story in about a quarter of a minute. Pure: wall time is handed in, so that tests drive it by hand.
 import { isLabName } from '../engine/names';
 import type { Note } from '../engine/record';
+import { hasteAfter, isNews } from './haste';
+import type { Brief } from './haste';
+import { isTurnComing } from './situation';
 import type { Situation } from './situation';
 import { FLIGHT_PACE, STILL_PACE, VOTE_PACE } from './weight';
 import { weightOf } from './weights';
@@ -39,6 +42,11 @@ export interface Director {
   /** Wall ms in all, and when a redirect of each kind last held the picture. */
   wall: number;
   readonly redirects: Map<'MOVED' | 'ASK', number>;
+  /** The instant until which a scenario's script has something to show, whether it sets the pace now, and the wall ms since its last news. */
+  scriptEnd: number;
+  isScripted: boolean;
+  stale: number;
+  brief: Brief | null;
 }
 
 /** Nothing happens: heartbeats can be watched, a few a second. */
@@ -105,6 +113,10 @@ export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Direct
   held: new Set(),
   wall: 0,
   redirects: new Map(),
+  scriptEnd: 0,
+  isScripted: false,
+  stale: 0,
+  brief: null,
 });
 
 /** Takes a note in; true when it has weight, so that the slice of virtual time ends here. */
@@ -113,11 +125,12 @@ export function hear(director: Director, note: Note): boolean {
   if (opens) openStory(director);
   if (note.type === 'promoted') director.promoted = note.process;
   if (note.type === 'command') director.commanded = true;
-  if (!isMeant(director, note)) return false;
+  if (director.brief?.even || !isMeant(director, note)) return false;
   const turns = isTurn(director, note);
   const hold = holdFor(director, note);
   if (opens || hold > 0) director.changedAt = note.at;
   if (hold <= 0) return false;
+  if (isNews(note, director.promoted)) director.stale = 0;
   if (turns && !('isUnnoticed' in director.situation)) director.waited = 0;
   if (director.left > 0 && hold <= director.weight) {
     director.left = Math.max(director.left, Math.min(SHARE_MS, hold));
@@ -209,6 +222,7 @@ function leisure(director: Director): number {
 
 /** Learns what the run is waiting for, and when play will pause. */
 export function look(director: Director, situation: Situation, now: number, end = Infinity): void {
+  keepTime(director, situation, now, end);
   const before = director.situation;
   const due = 'due' in situation ? situation.due : null;
   const same =
@@ -227,6 +241,17 @@ export function look(director: Director, situation: Situation, now: number, end 
   if (!isWaiting) director.waited = 0;
   director.isWaiting = isWaiting;
   director.cruise = isWaiting ? cruiseFor(director, now) : director.calm;
+}
+
+/** A failover keeps its own pace, also in a script. */
+function keepTime(director: Director, situation: Situation, now: number, end: number): void {
+  director.isScripted = now < director.scriptEnd && !isTurnComing(situation);
+  if (!director.isScripted) director.stale = 0;
+  if (end === Infinity) director.brief = null;
+  const { brief } = director;
+  if (!brief || brief.directedMs > 0) return;
+  brief.even ??= clamp(paceFor(end, now, brief.restMs), FLIGHT_PACE, FASTEST);
+  director.left = 0;
 }
 
 /** A wait that lasts longer than detection ever takes will not end: a minority suspects for ever. */
@@ -271,7 +296,10 @@ const clamp = (value: number, least: number, most: number): number => Math.min(m
 export const isStill = ({ left, still }: Director): boolean => still && left > 0;
 
 /** Virtual seconds per wall second right now. */
-export function pace(director: Director): number {
+export const pace = (director: Director): number =>
+  director.brief?.even ?? Math.min(FASTEST, usualPace(director) * hasteAfter(director.stale));
+
+function usualPace(director: Director): number {
   if (isStill(director)) return STILL_PACE;
   const isVoting = director.start === VOTE_PACE;
   if (director.left > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
@@ -291,7 +319,10 @@ function impatient({ cruise, situation, waited }: Director): number {
 }
 
 /** Wall time passes. */
-export function spend(director: Director, elapsedMs: number): void {
+export function spend(director: Director, wallMs: number): void {
+  const elapsedMs = wallMs * hasteAfter(director.stale);
+  if (director.isScripted) director.stale += wallMs;
+  if (director.brief) director.brief.directedMs -= wallMs;
   director.age += elapsedMs;
   director.wall += elapsedMs;
   // An operation shows its progress, and has a pace of its own.
@@ -315,6 +346,7 @@ export function reset(director: Director, now: number): void {
     weight: 0,
     left: 0,
     quiet: 0,
+    stale: 0,
     start: now === 0 && director.usual === CALM_PACE ? OPENING_PACE : CALM_PACE,
     changedAt: now,
   });

@@ -43,6 +43,8 @@ export type ToWorker =
       readonly branches?: PrintedBranches;
       /** A person's commands do not drop the actions that lie ahead, as in a preset. */
       readonly isScheduled?: true;
+      /** Until this instant a scenario's script is what there is to see, so the director keeps it going. */
+      readonly scriptEnd?: number;
       /** This is the run of `hashslot serve`, known up to this instant: see served.ts. */
       readonly servedUntil?: number;
     }
@@ -104,6 +106,8 @@ export type ToWorker =
       readonly timeline: readonly TimedAction[];
       readonly at: number;
       readonly until: number | null;
+      /** The director keeps it short, as a tour needs it. */
+      readonly isBrief?: boolean;
     }
   /** To the branch without the last action that was carried out, or back to it. */
   | { readonly type: 'undo' | 'redo'; readonly run: RunNumber }

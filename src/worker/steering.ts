@@ -4,6 +4,7 @@ import type { Found } from './backward';
 import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
 import type { Clock } from './clock';
 import { LONGEST_RETURN_MS, reset } from './director';
+import { briefFor } from './haste';
 import type { StepBy, ToWorker } from './protocol';
 import { leave, turn } from './side';
 import type { Side, Turn } from './side';
@@ -165,6 +166,8 @@ export function turnTo(clock: Clock, side: Side, message: Turn): void {
   const until = message.type === 'replaceTimeline' ? message.until : Infinity;
   if (message.type === 'restart' || message.type === 'replaceTimeline') clock.moving.playing = until !== null;
   clock.moving.last = until ?? Infinity;
+  const isBrief = message.type === 'replaceTimeline' && message.isBrief;
+  clock.director.brief = isBrief ? briefFor(message.timeline, at) : null;
   goTo(clock, at);
 }
 

@@ -3,6 +3,7 @@ import type { Never, SummaryType } from '../../i18n/chapters';
 import type { OfferKind } from '../../i18n/offers';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
+import { WHILE } from '../story/facts';
 
 export interface Suggestion {
   readonly kind: OfferKind;
@@ -59,3 +60,10 @@ export const isWatched = (preset: string | null): boolean =>
 /** Instants (µs) of the actions that come with a preset: no person did them. */
 export const scriptOf = (preset: string | null): ReadonlySet<number> =>
   new Set(presetNamed(preset ?? '')?.timeline.map(({ at }) => at));
+
+/** A scripted command is answered within this time. */
+const ANSWER_US = 200_000;
+
+/** The instant (µs) until which the script has something to show. The answer to its last command stays for a while. */
+export const scriptEndOf = (preset: string | null): number =>
+  Math.max(0, ...scriptOf(preset)) + (isWatched(preset) ? WHILE + ANSWER_US : 0);

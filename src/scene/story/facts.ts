@@ -50,7 +50,7 @@ export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figur
 const MOMENT = 1_000_000;
 
 /** And how long if a person has asked. */
-const WHILE = 5_000_000;
+export const WHILE = 5_000_000;
 
 const firstWithin =
   (us: number) =>

@@ -20,6 +20,7 @@ import { followForLesson, tellFollowed } from './following';
 import { tellTiles } from './tiles';
 import { chosenVersion, openingOn } from './version';
 import { yoursEntries } from './yoursEntry';
+import { scriptEndOf } from '../../scene/offers/guide';
 
 export interface Start {
   readonly remote: Remote;
@@ -110,6 +111,7 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
   seeking.forget();
   send({
     type: 'open',
+    scriptEnd: opening.lesson || timeline.length === 0 ? 0 : scriptEndOf(opening.preset),
     config,
     seed,
     timeline,

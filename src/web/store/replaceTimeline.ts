@@ -6,7 +6,7 @@ import type { LessonPlace, Opening } from './session';
 import { useStore } from './stores';
 
 /** Goes to the instant of an opening, and plays to another one; null: stands still. Another world is opened first. */
-export function replaceTimeline(opening: Opening, until: number | null = null): void {
+export function replaceTimeline(opening: Opening, until: number | null = null, isBrief = false): void {
   const { front: first, beside } = session;
   const { config, seed } = first?.opening ?? {};
   if (first && !beside && config === opening.config && seed === opening.seed) {
@@ -18,7 +18,7 @@ export function replaceTimeline(opening: Opening, until: number | null = null): 
     openAt({ playing: false, speed, director }, opening);
   }
   const { timeline, from } = opening;
-  send({ type: 'replaceTimeline', timeline, at: from, until });
+  send({ type: 'replaceTimeline', timeline, at: from, until, isBrief });
 }
 
 /** Says which step of a lesson the run shows; in the run, nothing changes. */

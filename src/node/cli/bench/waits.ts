@@ -7,7 +7,7 @@ import { catalogue } from '../../../i18n/en';
 import type { presets } from '../../../runs/share/presets';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { offerContextOf } from '../../../scene/offers/context';
-import { guides } from '../../../scene/offers/guide';
+import { guides, scriptEndOf } from '../../../scene/offers/guide';
 import { fits, nextOffers } from '../../../scene/offers/next';
 import { promptIn } from '../../../scene/offers/prompt';
 import type { NodeView } from '../../../scene/run';
@@ -45,11 +45,12 @@ const AFTER_EVENT = 1.5;
 function open({ name, config: given, seed, timeline, from }: Preset) {
   const config = parseConfig(given) as Config;
   const run = { number: RUN, preset: name, config, seed, processes: [] };
+  const scriptEnd = scriptEndOf(name);
   const nodes = new Map<number, NodeView>();
   const frames: Frame[] = [];
   const post = (message: FromWorker): void => void (message.type === 'frame' && frames.push(message.frame));
   const host = createHost({ post, create, wall: { now: () => 0, sliceMs: Infinity, share: 0 } });
-  host.receive({ type: 'open', run: RUN, config, seed, timeline, from });
+  host.receive({ type: 'open', run: RUN, config, seed, timeline, from, scriptEnd });
   let kept: Pick<Known, 'ring' | 'outlook' | 'cuts' | 'notes'> = {
     ring: [],
     outlook: [],
@@ -91,7 +92,8 @@ export function visit(preset: Preset): Visit {
   for (;;) {
     const { frame, known } = tick(elapsed);
     wall += elapsed / 1000;
-    elapsed = frame.isWaiting || frame.holding > 0 ? TICK_MS : CALM_TICK_MS;
+    elapsed =
+      frame.isWaiting || frame.holding > 0 || frame.at < scriptEndOf(preset.name) ? TICK_MS : CALM_TICK_MS;
     if (!frame.reset && frame.notes.some(({ type }) => weightOf(type).hold > 0)) eventAt = wall;
     if (frame.totals.writesLost > 0 && untilLoss === Infinity) untilLoss = wall - stepAt;
     const next = headlineOf(known, catalogue).headline.replaceAll(/\b\d[\d.,]*/g, '#');

@@ -14,8 +14,6 @@ import { Sequence } from '../sequence';
 import type { StepProps } from './lessons';
 import { MoveMenu, useTap } from './MoveMenu';
 import { TourStage } from './TourStage';
-import { useRange } from './useLesson';
-import { useTourPace } from './useTourPace';
 import type { StageViewName } from '../../../runs/share/query';
 
 /** The least stages on which a tour's ring, and any picture of a lesson, have all their labels, px. */
@@ -87,7 +85,7 @@ const useDeployment = (): string =>
   useStore(({ opened }) => (opened?.world.config as { deployment?: string } | undefined)?.deployment ?? '');
 
 export function Picture(props: Props) {
-  const { located, place, state } = props;
+  const { located, state } = props;
   const { isTour = false, step } = located;
   const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
@@ -96,8 +94,6 @@ export function Picture(props: Props) {
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   const frame = useZoom(isTour ? (usual === 'ring' ? RING_SIZE : PLAIN_SIZE) : FULL_SIZE);
   const subject = useValue(subjects, () => subjectIn(front).nodes.join(' '));
-  const range = useRange(located, place);
-  useTourPace(isTour && state.phase === 'playing' ? range : null);
   return (
     <div ref={frame} className="lesson-picture" inert={isTour} data-subject={subject}>
       <div className="stage-frame" tabIndex={-1}>

@@ -87,7 +87,8 @@ export async function run(place: LessonPlace): Promise<void> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
   if (!range || isMistake(range)) return;
-  watch(withStored(place), range, () => void answer(place, located), stepStateAt(place).phase === 'answered');
+  const isAgain = stepStateAt(place).phase === 'answered';
+  watch(withStored(place), range, () => void answer(place, located), { isAgain, isBrief: located.isTour });
   updateStepState(place, { phase: 'playing' });
 }
 
@@ -107,11 +108,12 @@ export function watch(
   place: LessonPlace,
   { begin, end }: TimeRange,
   over: () => void,
-  isAgain = false,
+  { isAgain = false, isBrief = false } = {},
 ): void {
   controls.replaceTimeline(
     { ...end, from: Math.max(0, begin.from - LEAD_US[isAgain ? 'again' : 'first']), lesson: place },
     end.from,
+    isBrief,
   );
   whenOver(end, place, over);
 }

@@ -30,7 +30,7 @@ async function playLast(
     const seen = await controls.look(front, { kind: 'facts', facts: goal.map(({ fact }) => fact) });
     if (isWanted()) over(goal.every((_, i) => seen?.facts[i]?.holds));
   };
-  watch(place, range, () => void judge(), isAgain);
+  watch(place, range, () => void judge(), { isAgain });
   if (stepStateAt(place).queued !== null) toEnd(place);
 }
 

@@ -1,0 +1,8 @@
+// While a scenario has more to show, no headline stands for long. The wall time is counted by hand, so it is the same anywhere.
+import { expect, test } from 'vitest';
+import { presets } from '../../../runs/share/presets';
+import { visit } from './waits';
+
+test.each(presets)('$name makes progress within 5 s', { timeout: 120_000 }, (preset) => {
+  expect(visit(preset).waits.filter(({ seconds }) => seconds > 5)).toEqual([]);
+});
