@@ -52,10 +52,10 @@ export interface GestureTexts {
   readonly cannotRead: (target: string, own: string, other: string) => string;
   /** The button that goes on with an interrupted move. */
   readonly finish: (slots: number, to: string) => string;
+  readonly finishRebalance: string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
-  /** Time stands still before the command has done anything, or in the middle of its work. */
+  /** Time stands still before the command has done anything. */
   readonly paused: string;
-  readonly pausedMidway: string;
   readonly stop: string;
   readonly commands: string;
   readonly byHand: (slot: number) => string;

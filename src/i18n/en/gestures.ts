@@ -55,7 +55,7 @@ export const gestures: GestureTexts = {
   finish: (slots, to) => `Finish the move: ${slotCount(slots)} to ${to}`,
   leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',
-  pausedMidway: 'It goes on when you press Play.',
+  finishRebalance: 'Finish the move',
   stop: 'Stop',
   commands: 'Commands',
   byHand: (slot) =>

@@ -14,7 +14,8 @@ const time = (us: number): string => length(us).replace('.0', '');
 export const offers: OfferTexts = {
   names: {
     kill: ({ who }) => `Kill ${named(who)}`,
-    restart: ({ who, version }) => `Bring ${named(who)} back${version ? ` as ${versionName(version)}` : ''}`,
+    restart: ({ who, version }) =>
+      `Bring ${who === '*' ? 'all' : named(who)} back${version ? ` as ${versionName(version)}` : ''}`,
     restartEmpty: ({ who }) => `Bring ${who} back with an empty disk`,
     restartAs: ({ who, whom }) => `Bring ${who} back as ${whom}`,
     freeze: ({ who, whom }) => `Freeze ${who}${whom && `, so that it cannot replace ${whom}`}`,

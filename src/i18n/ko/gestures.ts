@@ -58,7 +58,7 @@ export const gestures: GestureTexts = {
   finish: (count, to) => `남은 슬롯 ${number(count)}개를 ${josa(to, '으로/로')} 이동`,
   leftOpen: (slot, nodes) => `${list(nodes)}의 ${slot}번 슬롯이 이동 중 상태로 남았습니다.`,
   paused: '재생을 누르면 실행됩니다.',
-  pausedMidway: '재생을 누르면 계속 진행됩니다.',
+  finishRebalance: '남은 슬롯 이동',
   stop: '중단',
   commands: '명령',
   byHand: (slot) =>

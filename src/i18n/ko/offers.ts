@@ -15,7 +15,7 @@ export const offers: OfferTexts = {
   names: {
     kill: ({ who }) => `${named(who)} 강제 종료`,
     restart: ({ who, version }) =>
-      `${version ? `${versionName(version)} 버전으로 ` : ''}${named(who)} 재시작`,
+      `${version ? `${versionName(version)} 버전으로 ` : ''}${who === '*' ? '모두' : named(who)} 재시작`,
     restartEmpty: ({ who }) => `빈 디스크로 ${who} 재시작`,
     restartAs: ({ who, whom }) => `${whom} 버전으로 ${who} 재시작`,
     freeze: ({ who, whom }) => (whom ? `승격되지 않도록 ${who} 정지` : `${who} 정지`),

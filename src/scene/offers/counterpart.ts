@@ -2,7 +2,7 @@
 import { newcomerMeetOffers } from './clusterOffers';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
-import { allRepairs, curesIn } from './repairs';
+import { allRepairs, curesIn, restartAllOffers } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { withVersionFor } from './translation';
 
@@ -10,7 +10,15 @@ import { withVersionFor } from './translation';
 function* offersAbout({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
   for (const node of context.nodes)
     if (node.name === who || node.name === whom) yield* offersFor(node, context);
-  for (const offers of [offersForAll, allRepairs, curesIn, urgentRescues, precautions, newcomerMeetOffers])
+  for (const offers of [
+    offersForAll,
+    restartAllOffers,
+    allRepairs,
+    curesIn,
+    urgentRescues,
+    precautions,
+    newcomerMeetOffers,
+  ])
     yield* offers(context);
 }
 

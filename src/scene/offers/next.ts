@@ -20,7 +20,7 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
-import { allRepairs, curesIn, reviveOffers, staleImports } from './repairs';
+import { allRepairs, curesIn, restartAllOffers, reviveOffers, staleImports } from './repairs';
 import { precautions, urgentRescues } from './rescues';
 import { isHarmless, isSafe } from './safety';
 import { isScaling, isUndoing, nextSteps } from './scaling';
@@ -154,6 +154,7 @@ export function nextOffers(
   const scaling = isServed && repairs.every((offer) => isSafe(offer, context)) ? nextSteps(context) : [];
   const onward = scaling.filter((offer) => !isUndoing(offer, context));
   const wanted = [
+    ...restartAllOffers(context),
     ...(repairs.length === 0 && onward.length > 0 ? scaling : []),
     ...(mayKill ? guidedKill(steps, broken, context) : []),
     // No other repair ends this outage, however safe it is.

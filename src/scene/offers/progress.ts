@@ -16,9 +16,9 @@ export function reshardText({ state, slots, total, keys, argv }: Reshard, texts:
   return total === null ? texts.reading : texts.running(slots, total, keys);
 }
 
-/** Below the line of a reshard that is running, while time stands still. */
-export const pausedText = ({ total, slots }: Reshard, texts: GestureTexts): string =>
-  total === null && slots === 0 ? texts.paused : texts.pausedMidway;
+/** Below the line of a reshard that waits for Play to begin. A later pause adds no line, which would take room from the ring. */
+export const pausedText = ({ total, slots }: Reshard, texts: GestureTexts): string | null =>
+  total === null && slots === 0 ? texts.paused : null;
 
 /** Below the line of a reshard that has ended. */
 export function reshardNotes(

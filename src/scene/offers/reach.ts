@@ -15,7 +15,7 @@ export interface Reach {
 }
 
 export function reachOf({ kind, who, whom }: Offer, { isolated }: OfferContext): Reach {
-  const isNamed = ({ name, zone }: NodeView): boolean => name === who || zone === who;
+  const isNamed = ({ name, zone }: NodeView): boolean => who === '*' || name === who || zone === who;
   const isHealing = kind === 'healAll' || kind === 'heal' || kind === 'healLink';
   const touches = (node: NodeView): boolean =>
     kind === 'healAll' ? node.cutOff : kind === 'meetAll' || isNamed(node) || node.name === whom;

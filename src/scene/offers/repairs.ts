@@ -23,6 +23,7 @@ import {
   isReplica,
   isStranger,
   obeys,
+  offer,
   replicasOf,
   serverNamed,
   slowestPrompt,
@@ -58,6 +59,14 @@ const deadZones = (context: OfferContext): readonly Offer[] =>
     const members = context.nodes.filter(({ zone }) => zone === who);
     return kind === 'restart' && members.length > 1 && members.every(({ process }) => process === 'dead');
   });
+
+/** No node of a cluster runs, and one by itself would serve nothing. */
+export function restartAllOffers({ servers, deployment }: OfferContext): readonly Offer[] {
+  if (deployment !== 'cluster' || servers.some(({ process }) => process !== 'dead')) return [];
+  const members = servers.filter(({ scaling }) => !scaling?.hasLeft);
+  const actions = members.flatMap(reviveOffers).flatMap((one) => one.actions);
+  return members.length > 1 ? [offer('restart', { who: '*' }, ...actions)] : [];
+}
 
 /** Two masters cannot be merged. A rival stays only if it has more to lose than the master that clients use. */
 const outranks = ({ relations: rival }: ServerView, { relations: master }: ServerView): boolean =>

@@ -1,20 +1,22 @@
-// What is left of a move of slots that a fault has interrupted. Pure.
+// What is left of a move of slots that a fault or a person has interrupted. Pure.
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
-import type { AnswerTo } from '../../engine';
+import type { Action, AnswerTo } from '../../engine';
 import type { SlotMove } from '../ring/boundaries';
 import { hasSlots } from '../diagram/servers';
 import { isUp } from '../run';
 import type { Range, ServerView } from '../run';
 import { whyNoMove } from './gestures';
-import { isMaster } from './offer';
+import { isMaster, operate } from './offer';
 import type { OfferContext } from './offer';
-import { MOVE_SLOTS } from './typed';
+import { MOVE_SLOTS, isAtomicMove } from './typed';
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
-/** A server that cannot read the keys would fail again. */
-export const isInterrupted = ({ state, down, slots, error }: Reshard): boolean =>
-  state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
+/** A server that cannot read the keys would fail again. An atomic migration goes on without its operator. */
+export const isInterrupted = ({ state, down, slots, error, argv }: Reshard): boolean =>
+  state === 'stopped'
+    ? !isAtomicMove(argv)
+    : state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
 
 /** The master that a command named, or the one that has replaced it. */
 function masterFor(word: string, { servers }: OfferContext): ServerView | undefined {
@@ -48,4 +50,14 @@ export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | nul
   return rest.length > 0
     ? { from: source.name, to: target.name, count: rest.length, ranges: rangesOf(rest) }
     : null;
+}
+
+/** A rebalance plans from the slots as they are, so the same command finishes it. */
+export function restOfRebalance(seen: Reshard, context: OfferContext): Action | null {
+  const [subcommand, , ...options] = seen.argv.slice(2);
+  if (subcommand !== 'rebalance' || !isInterrupted(seen) || whyNoMove([], context)) return null;
+  // Its weights may name a master that has been replaced.
+  if (seen.down && options.includes('--cluster-weight')) return null;
+  const entry = context.servers.find((node) => isUp(node) && hasSlots(node));
+  return entry ? operate(subcommand, entry.name, ...options) : null;
 }

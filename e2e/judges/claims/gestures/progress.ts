@@ -37,7 +37,7 @@ const isStep = ({ type }: Note): boolean =>
 
 const paused = (screen: Screen, seen: Reshard): Statement => ({
   kind: 'paused',
-  text: (words) => pausedText(seen, words.gestures),
+  text: (words) => pausedText(seen, words.gestures) ?? reshardText(seen, words.gestures),
   check: () =>
     pausedText(seen, english) === english.paused && effectsOf(screen, seen).some(isStep)
       ? 'it has begun'

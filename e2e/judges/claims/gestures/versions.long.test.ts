@@ -53,7 +53,7 @@ test('an atomic move shows the command that was sent', () => {
 
 test('the box does not say of a migration under way that it has yet to run', () => {
   const { seen, judged } = boxAfter(valkey, moveAtomically);
-  expect(pausedText(seen, en.gestures)).toBe('It goes on when you press Play.');
+  expect(pausedText(seen, en.gestures)).toBeNull();
   expect(judged).toEqual(['progress', 'paused']);
 });
 

@@ -5,7 +5,7 @@ import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { reshardOf } from '../../../../src/scene/offers/gestures';
 import { nextOffers } from '../../../../src/scene/offers/next';
-import { restOfMove } from '../../../../src/scene/offers/restOfMove';
+import { restOfMove, restOfRebalance } from '../../../../src/scene/offers/restOfMove';
 import { headlineOf } from '../../../../src/scene/story/headline';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from './press';
@@ -32,6 +32,7 @@ const reshard = `operator reshard n2 ${ends} --cluster-slots 100 --cluster-yes`;
 
 test.each([
   [`at 1100ms kill n1; ${reshard}`, [5561, 10_922]],
+  [`at 1101ms kill op; ${reshard}`, [5561, 10_922]],
   [`at 1102ms kill n1; ${reshard}`, [5561, 10_922]],
   [`at 1101ms kill n2; ${reshard}`, [5561, 10_922]],
   [`at 1103ms kill n2; ${reshard}`, [5561, 10_922]],
@@ -48,6 +49,31 @@ test.each([
     simulation.runUntil((simulation.now + 10_000_000) as Instant);
   }
   expect(simulation.survey().nodes.map(({ slots }) => slots)).toContainEqual([range]);
+});
+
+test('one button brings back a cluster of which no node runs', () => {
+  const { simulation } = screenAfter(`${world}; kill n1; kill n2; kill n3; kill n4; kill n5; kill n6`).run;
+  const first = nextOffers(contextOf(simulation), null)[0] ?? expect.fail();
+  expect(textOf(first)).toBe('Bring all back');
+  for (const action of first.actions) simulation.act(action);
+  simulation.runUntil((simulation.now + 3_000_000) as Instant);
+  expect(simulation.service().blocker).toBeNull();
+});
+
+test('the buttons finish a rebalance that was stopped', () => {
+  const rebalance = 'operator rebalance n1 --cluster-weight n1=1.03 --cluster-threshold 0.1';
+  const { simulation, notes } = screenAfter(`${world}; at 1101ms kill op; ${rebalance}; run for=1s`).run;
+  const ask = () =>
+    simulation.read((read) => answer({ kind: 'reshard', withFixes: true }, { ...read, notes }));
+  expect(ask()).toMatchObject({ state: 'stopped' });
+  for (let press = 0; press < 2; press++) {
+    const [context, seen] = [contextOf(simulation), ask()];
+    const rest = seen?.kind === 'reshard' && restOfRebalance(seen, context);
+    const repair = nextOffers(context, null).find(({ kind }) => kind === 'repair');
+    for (const action of rest ? [rest] : (repair?.actions ?? [])) simulation.act(action);
+    simulation.runUntil((simulation.now + 2_000_000) as Instant);
+  }
+  expect(ask()).toMatchObject({ state: 'done' });
 });
 
 test('a replica from another shard has no data that its new master lacks', () => {

@@ -21,7 +21,7 @@ export interface After extends Truth {
 type Outcome = (offer: Offer, after: After) => boolean;
 
 const meant = (who: string, { seated, simulation }: After): string[] =>
-  seated.filter((name) => name === who || zoneOf(simulation.config, name) === who);
+  seated.filter((name) => who === '*' || name === who || zoneOf(simulation.config, name) === who);
 const pairs = (who: string, after: After) =>
   meant(who, after).flatMap((a) =>
     [...after.seated, ...after.named('workload')]

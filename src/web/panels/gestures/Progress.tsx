@@ -12,7 +12,7 @@ import { migratedIn, migrationLines } from '../../../scene/offers/migrated';
 import type { Migrated } from '../../../scene/offers/migrated';
 import { serverNamed } from '../../../scene/offers/offer';
 import { pausedText, replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
-import { isInterrupted, restOfMove } from '../../../scene/offers/restOfMove';
+import { isInterrupted, restOfMove, restOfRebalance } from '../../../scene/offers/restOfMove';
 import { typedMove } from '../../../scene/offers/typed';
 import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
@@ -125,9 +125,10 @@ function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
   const playing = useStore((state) => state.playing);
   const [isClosed, close] = useState(false);
   const rest = isOwn && !isClosed ? restOfMove(seen, context) : null;
+  const finish = rest ? reshardOf(rest, context) : isOwn && !isClosed && restOfRebalance(seen, context);
   const { state, slots, total } = seen;
   const isRunning = state === 'running';
-  if ((isClosed && !isRunning) || (!isNews && !rest)) return null;
+  if ((isClosed && !isRunning) || (!isNews && !finish)) return null;
   const { slot, lines } = typedMove(seen, context, texts);
   const commands = (
     <>
@@ -148,13 +149,9 @@ function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
       onClose={() => close(true)}
     >
       {isRunning && <progress aria-label={texts.progress} value={slots} max={total ?? 1} />}
-      {rest && (
-        <button
-          type="button"
-          className="progress-finish"
-          onClick={() => takeStep([reshardOf(rest, context)], focusStage)}
-        >
-          {texts.finish(rest.count, rest.to)}
+      {finish && (
+        <button type="button" className="progress-finish" onClick={() => takeStep([finish], focusStage)}>
+          {rest ? texts.finish(rest.count, rest.to) : texts.finishRebalance}
         </button>
       )}
     </Box>
