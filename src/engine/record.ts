@@ -127,6 +127,10 @@ export interface NoteContext extends Inheritance {
   readonly undeleted?: string;
   /** The number of a full copy among those that have begun in a row. */
   readonly attempt?: number;
+  /** A full copy is needed because what the replica lacks has left the master's backlog. */
+  readonly isPastBacklog?: true;
+  /** A partial resync goes on under another replication id, as after a failover. */
+  readonly isRenamed?: true;
   /** The number of acknowledged writes that were lost before this one. */
   readonly lostBefore?: number;
   /** The owner of a slot until now. Empty if only an outdated table names one. */

@@ -97,6 +97,8 @@ export interface Catalogue {
   readonly slotless: SlotlessTexts;
   readonly lab: LabTexts;
   readonly initialKeys: InitialKeysTexts;
+  /** A headline about a server that has stopped with its whole zone. */
+  readonly inLostZone: (zone: string, headline: string) => string;
   readonly situations: SituationTexts;
   readonly trouble: TroubleTexts;
   /** What can be done now. */

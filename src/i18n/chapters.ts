@@ -8,6 +8,7 @@ import type { UnfitReplica } from '../engine/record';
 import type { Ending, LossReason, PastCondition } from '../engine/survey/view';
 import type { PresetName } from './labels';
 import type { MigrationSummary } from './migration';
+import type { ResyncSummary } from './resync';
 
 /** `cluster` replaces any master by itself, `anyCluster` may not. `lowQuorum` is less than a majority of the sentinels. */
 export type StartKind =
@@ -219,17 +220,7 @@ export type ChapterSummary =
       /** The sentinel that has ordered it, because the replica copied another server. */
       readonly by?: string;
     }
-  /** `drops`: how often the master has closed the connection at client-output-buffer-limit. */
-  | {
-      readonly type: 'copied';
-      readonly node: string;
-      readonly master: string;
-      readonly done: boolean;
-      readonly attempts: number;
-      readonly drops: number;
-      /** The replica could not read a copy of this RDB version. `dropped`: its data went first. */
-      readonly unreadable?: { readonly format: number; readonly dropped: boolean };
-    }
+  | ResyncSummary
   /** `node` had the last copy of so many initial keys. `isFurther`: others were lost before. */
   | { readonly type: 'keysLost'; readonly node: string; readonly keys: number; readonly isFurther: boolean }
   /** `writes` counts up to the next such chapter, and is 0 while unknown. `before` were lost earlier in the run. */

@@ -3,6 +3,7 @@
 import type { CopyLoop, Range } from '../engine/survey/view';
 import type { Away, Outage } from './outage';
 import type { MigrationSituation } from './migration';
+import type { ResyncSituation } from './resync';
 
 /** The page's text. The headline begins with its subject and has at most about 45 characters. */
 export interface Said {
@@ -136,7 +137,15 @@ export type Situation =
       readonly refused: Refused;
     }
   /** Lossy or slow links lead to these replicas. */
-  | { readonly type: 'lagging'; readonly replicas: readonly string[]; readonly masters: readonly string[] }
+  | {
+      readonly type: 'lagging';
+      readonly replicas: readonly string[];
+      readonly masters: readonly string[];
+      /** The one that is furthest behind its master, and by how many whole seconds, µs. */
+      readonly node: string;
+      readonly master: string;
+      readonly behind: number;
+    }
   /** A running replica has heard nothing from its master for a second or more. */
   | { readonly type: 'unfed'; readonly node: string; readonly master: string }
   | CutLine
@@ -304,7 +313,7 @@ export type Situation =
   /** The nodes run, and some node suspects them. */
   | { readonly type: 'doubted'; readonly nodes: readonly string[] }
   | { readonly type: 'unsynced'; readonly node: string; readonly master: string }
-  | { readonly type: 'copying'; readonly node: string; readonly master: string }
+  | ResyncSituation
   /** Nodes without slots are away; `masters` go on without them, and `alone` without any replica. */
   | {
       readonly type: 'replicaAway';

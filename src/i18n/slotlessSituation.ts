@@ -13,6 +13,7 @@ import type {
   UnreadableCopy,
   WrongPassword,
 } from './situation';
+import type { ResyncSituation } from './resync';
 
 export type Keeps = NonNullable<Prospects['keeps']>;
 export type Shortage = Extract<SentinelObstacle, { type: 'tooFew' }>['why'];
@@ -173,7 +174,6 @@ interface OfServers {
   readonly connecting: About & { readonly master: string };
   /** Running replicas that the master's writes do not reach. */
   readonly unfed: { readonly nodes: readonly string[]; readonly master: string };
-  readonly copying: About & { readonly master: string };
   /** `master` goes on with `left` running replicas. Those in `behind` get no new writes. */
   readonly serverAway: Cost & {
     readonly nodes: readonly string[];
@@ -197,6 +197,7 @@ export type ServerSituation =
   | CutLine
   | Outage
   | AwaitsCopy
+  | ResyncSituation
   | RepeatedCopy
   | UnreadableCopy
   | WrongPassword;

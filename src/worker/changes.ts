@@ -35,12 +35,17 @@ const moving: ReadonlySet<string> = new Set(['offset', 'lag', 'behind', 'keys', 
 const isUnfed = (node: NodeView): boolean => node.role === 'replica' && node.lag === null;
 const ageing: ReadonlySet<string> = new Set(['behind', 'memory']);
 
+/** A headline counts them. */
+const secondsBehind = (node: NodeView | undefined): number =>
+  node?.role === 'replica' ? Math.floor((node.behind ?? 0) / 1_000_000) : 0;
+
 function isNews({ nodes }: Sent, node: NodeView, exact: boolean): boolean {
   const before = nodes.get(node.index);
   // They decide which kill is suggested.
   const hasFirstKeys =
     node.role === 'master' && before?.role === 'master' && before.keys === 0 && node.keys > 0;
-  if (!hasFirstKeys && isSame(before, node, exact ? undefined : isUnfed(node) ? ageing : moving))
+  const isLater = secondsBehind(before) !== secondsBehind(node);
+  if (!hasFirstKeys && !isLater && isSame(before, node, exact ? undefined : isUnfed(node) ? ageing : moving))
     return false;
   nodes.set(node.index, node);
   return true;

@@ -6,8 +6,10 @@ import { LABELLED } from '../../../src/scene/subject';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
+import { processOf } from './headlines/truth';
 
-export function subjectStatement({ look }: Screen, keyView: KeyView | null): Statement {
+export function subjectStatement(screen: Screen, keyView: KeyView | null): Statement {
+  const { look } = screen;
   const say = (words: typeof en) => sentenceOf(look, words, { keyView, ofStep: null });
   const all = [...look.nodes, ...look.sentinels];
   const exists = (name: string): boolean => all.some((node) => node.name === name);
@@ -21,9 +23,8 @@ export function subjectStatement({ look }: Screen, keyView: KeyView | null): Sta
     if (!nodes.every(exists) || new Set(nodes).size < nodes.length)
       return `its subject is ${nodes.join(' ')}`;
     if (!link.every((name) => nodes.includes(name))) return 'an end of its link is not in its subject';
-    return place && !all.some(({ zone, host }) => zone === place || host === place)
-      ? `${place} is no place`
-      : null;
+    const inside = all.filter(({ zone }) => zone === place).map(({ name }) => processOf(screen, name).status);
+    return place && [...new Set(inside)].join() !== 'dead' ? `${place} is not down` : null;
   }
   return { kind: 'subject', text: (words) => say(words).headline, check };
 }

@@ -159,3 +159,8 @@ test('the line of a slow server ends, also if the diagram was drawn during its s
   const { lanes } = drawn(`${lines}; run until=2s`, { tracer }).layout;
   expect(lanes.find(({ lane }) => lane.id === 'n1')?.parts.at(-1)?.state).toBe('dead');
 });
+
+test('a partial resync shows PSYNC and CONTINUE', () => {
+  const { text } = drawn('replication replicas=1 seed=7; node n1 CLIENT KILL TYPE replica; run for=1s');
+  expect(text).toMatch(/n2.*n1.*PSYNC.*\n.*n1.*n2.*CONTINUE/);
+});

@@ -25,7 +25,8 @@ import type { ServerProcess } from '../server/state';
 import { isOperating } from '../actions/operator';
 import { agreementAt, inheritance, slowRetryAt } from './failureContext';
 import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
-import { copyLoopsOf, ledgerOf, monitorOf, pastOf } from './observers';
+import { ledgerOf, monitorOf, pastOf } from './observers';
+import { fullResync, partialResync } from './resyncContext';
 import { whySilent } from './silence';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from './stranded';
@@ -315,10 +316,8 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const { table, id } = clusterOf(run, note);
     return { isMaster: isVoter(table, id) };
   },
-  fullResync(run, { process, master }) {
-    const before = copyLoopsOf(run).get(process);
-    return { attempt: before?.master === master ? before.attempts + 1 : 1 };
-  },
+  fullResync,
+  partialResync,
   met(run, note) {
     const { table, id } = clusterOf(run, note);
     return { isNewcomer: table.slots[id] === 0 && table.members.ids.length === 2 };

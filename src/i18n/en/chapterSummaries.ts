@@ -28,6 +28,7 @@ import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
 import { isClientName } from '../../engine/names';
 import { migration } from './migration/story';
+import { resyncChapters } from './resync';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
@@ -306,23 +307,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   master: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
   follows,
-  copied: {
-    title: ({ node, master, done: isDone, attempts, unreadable }) =>
-      unreadable
-        ? `${node} cannot read the full copy of ${master}`
-        : isDone
-          ? `${node} has copied everything from ${master}`
-          : `${node} begins a full copy of ${master}${attempts > 1 ? ' again' : ''}`,
-    line: ({ master, done: isDone, attempts, drops, unreadable }) =>
-      sentences(
-        unreadable !== undefined &&
-          `Its version does not know RDB version ${unreadable.format}. ${unreadable.dropped ? 'It dropped its data before it found out.' : 'It kept its old data.'}`,
-        attempts > 1 && `This is attempt ${number(attempts)}.`,
-        drops > 0 &&
-          `${master} closed the connection ${drops === 1 ? 'once' : `${number(drops)} times`} at client-output-buffer-limit.`,
-        drops > 1 && !isDone && 'This will not end while writes fill that buffer during each copy.',
-      ),
-  },
+  ...resyncChapters,
   keysLost,
   lost: {
     title({ writes, before }) {

@@ -32,6 +32,7 @@ import { served } from './served';
 import { start } from './start';
 import { tour } from './tour';
 import { embed } from './embed';
+import { inLostZone } from './said';
 
 /** The network and the run itself are `-`. */
 const subject = (who: string): string => (who === '-' ? '' : who);
@@ -50,6 +51,7 @@ export const catalogue: Catalogue = {
   slotless,
   lab,
   initialKeys,
+  inLostZone,
   situations,
   trouble,
   offers,

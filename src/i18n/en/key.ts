@@ -143,7 +143,7 @@ export const key: KeyTexts = {
     }),
     anyNode: ({ node, command, reply }) => ({
       headline: `${node} answered ${command}`,
-      line: `It has no key, so the client picked one node. Answer: ${reply}`,
+      line: `No other node was asked. Answer: ${reply}`,
     }),
   },
   chapters: {

@@ -109,3 +109,6 @@ export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
 });
 
 export const SERVED_AGAIN = 'All keys are served again';
+
+export const inLostZone = (zone: string, headline: string): string =>
+  `Zone ${zone} is down: ${headline.replace(/^[A-Z](?=[a-z]+ )/, (first) => first.toLowerCase())}`;

@@ -27,6 +27,7 @@ import {
   SERVED_AGAIN,
 } from './said';
 import { migrating } from './migration/story';
+import { lagging, resyncs } from './resync';
 
 const STEADY = 'Every slot was served all the time.';
 
@@ -147,11 +148,7 @@ export const situations: SituationTexts = {
           ? `Keys that belong there cannot be used, and ${does(down, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes.`
           : 'Keys that belong there cannot be read or written.',
   }),
-  lagging: ({ replicas, masters: ahead }) => ({
-    headline: `${does(replicas, 'has a bad link', 'have bad links', 'replicas')} to ${names(ahead, 'masters')}`,
-    line: `If ${ahead.length === 1 ? ahead[0] : 'a master'} fails now, its latest writes may be lost.`,
-  }),
-
+  lagging,
   unfed: ({ node, master }) => ({
     headline: `${node} hears nothing from ${master}`,
     line: `Clients notice nothing: ${master} still answers them.`,
@@ -359,10 +356,7 @@ export const situations: SituationTexts = {
     headline: `${node} waits to sync with ${master}`,
     line: `It gets no new writes meanwhile. ${USABLE}`,
   }),
-  copying: ({ node, master }) => ({
-    headline: `${node} copies all data from ${master}`,
-    line: 'When it is done, it follows write by write.',
-  }),
+  ...resyncs,
   replicaAway: ({ nodes, away, masters: left, alone, atRisk: open }) => {
     if (left.length === 0) {
       const owns = `${nodes.length === 1 ? 'It owns' : 'They own'} no slots`;

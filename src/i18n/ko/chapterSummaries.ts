@@ -19,6 +19,7 @@ import { lossLine } from './lostWrites';
 import { claimed, moveLine } from './slotClaim';
 import { isClientName } from '../../engine/names';
 import { migration } from './migration/story';
+import { resyncChapters } from './resync';
 
 const done: Readonly<Record<Did, string>> = {
   killed: '강제 종료했습니다',
@@ -308,19 +309,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   master: { title: ({ node }) => `${josa(node, '이/가')} 마스터가 됐습니다`, line: keyIsBack },
   follows,
-  copied: {
-    title: ({ node, master, done: isDone, attempts, unreadable }) =>
-      `${josa(node, '이/가')} ${master}의 ${unreadable ? '전체 복사 데이터를 읽지 못했습니다' : isDone ? '데이터를 모두 복사했습니다' : `데이터 전체 복사를 ${attempts > 1 ? '다시 ' : ''}시작했습니다`}`,
-    line: ({ master, done: isDone, attempts, drops, unreadable }) =>
-      sentences(
-        unreadable !== undefined &&
-          `지원하지 않는 RDB 버전(${unreadable.format})입니다. ${unreadable.dropped ? '형식을 확인하기 전에 기존 데이터를 지웠습니다.' : '기존 데이터는 남아 있습니다.'}`,
-        attempts > 1 && `${number(attempts)}번째 시도입니다.`,
-        drops > 0 &&
-          `client-output-buffer-limit 초과로 ${josa(master, '이/가')} 연결을 ${number(drops)}번 끊었습니다.`,
-        drops > 1 && !isDone && '복사 중에 쓰기가 버퍼를 채우는 한 계속 반복됩니다.',
-      ),
-  },
+  ...resyncChapters,
   keysLost,
   lost: {
     title: ({ writes, before }) =>

@@ -33,6 +33,7 @@ import { served } from './served';
 import { start } from './start';
 import { tour } from './tour';
 import { embed } from './embed';
+import { inLostZone } from './said';
 
 /** The user is not named, nor are the network and the run itself (`-`). */
 const subject = (who: string): string => (who === '' || who === '-' ? '' : josa(who, '이/가'));
@@ -44,6 +45,7 @@ export const catalogue: Catalogue = {
   slotless,
   lab,
   initialKeys,
+  inLostZone,
   situations,
   trouble,
   offers,

@@ -150,7 +150,7 @@ export const key: KeyTexts = {
     }),
     anyNode: ({ node, command, reply }) => ({
       headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
-      line: `키가 없는 명령이라 클라이언트가 노드 하나를 골랐습니다. 응답: ${reply}`,
+      line: `이 노드에만 보낸 명령입니다. 응답: ${reply}`,
     }),
   },
   chapters: {

@@ -98,3 +98,5 @@ export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
 });
 
 export const SERVED_AGAIN = '모든 키를 읽고 쓸 수 있습니다';
+
+export const inLostZone = (zone: string, headline: string): string => `존 ${zone} 장애: ${headline}`;

@@ -24,6 +24,7 @@ import {
   SERVED_AGAIN,
 } from './said';
 import { migrating } from './migration/story';
+import { lagging, resyncs } from './resync';
 
 const STEADY = '서비스 중단은 없었습니다.';
 
@@ -132,11 +133,7 @@ export const situations: SituationTexts = {
           ? `이 슬롯의 키는 사용할 수 없고, ${josa(names(down, '마스터'), '은/는')} ${reads ? '읽기와 ' : ''}쓰기를 모두 거부합니다.`
           : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
   }),
-  lagging: ({ replicas, masters }) => ({
-    headline: `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, '마스터')} 사이의 연결 상태가 나쁩니다`,
-    line: `지금 ${masters.length === 1 ? masters[0] : '마스터'}에 장애가 나면 최근 쓰기가 유실될 수 있습니다.`,
-  }),
-
+  lagging,
   unfed: ({ node, master }) => ({
     headline: `${josa(node, '이/가')} ${master}의 메시지를 받지 못합니다`,
     line: `${josa(master, '이/가')} 계속 응답하므로 클라이언트에는 이상이 드러나지 않습니다.`,
@@ -350,10 +347,7 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} ${josa(master, '과/와')}의 동기화를 기다립니다`,
     line: `그동안 새 쓰기는 복제되지 않습니다. ${USABLE}`,
   }),
-  copying: ({ node, master }) => ({
-    headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
-    line: '복사가 끝나면 이후의 쓰기를 이어서 복제합니다.',
-  }),
+  ...resyncs,
   replicaAway: ({ nodes, away, masters, alone, atRisk: open }) =>
     masters.length === 0
       ? {

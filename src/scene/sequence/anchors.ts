@@ -27,6 +27,7 @@ const every: ReadonlySet<NoteType> = new Set([
   'demoted',
   'becameMaster',
   'becameReplica',
+  'partialResync',
   'manualFailoverStarted',
   'writesPaused',
   'manualFailoverTimedOut',

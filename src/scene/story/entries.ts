@@ -47,7 +47,7 @@ function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean
     case 'ordered':
       return !summary.timedOut;
     case 'copied':
-      return !summary.unreadable && summary.drops === 0;
+      return !summary.unreadable && summary.drops === 0 && !summary.isPastBacklog;
     case 'redirected':
       return summary.isWorkload;
     default:

@@ -31,7 +31,7 @@ function headlineAt({ nodes, run, ...played }: Played, at: number): string {
     justFrom: justFrom(played.notes, at),
     recentFrom: recentFrom(played.notes, at),
   };
-  return headlineOf(known, catalogue).headline;
+  return headlineOf(known, catalogue).headline.replace(/\d+ s\b/, ''); // a lag that grows makes no other sentence
 }
 
 test.each(presets)('$name keeps its first sentence, unless a fault comes', ({ name, from, timeline }) => {

@@ -6,7 +6,8 @@ import { clusterKinds, slotlessKinds } from './kinds';
 import type { HeadlineRow } from './kinds';
 import { labSituationOf, labSubjects } from './lab';
 import type { Known } from './facts';
-import { withLossFirst } from './lossFirst';
+import { newLoss, withLossFirst } from './lossFirst';
+import { withLostZone } from './lostZone';
 import { withMissingKeys } from './missingKeys';
 import { slotlessSituationOf } from './slotlessSituation';
 import { situationOf } from './situation';
@@ -73,14 +74,19 @@ function newsOf(known: Known, words: Catalogue): Headline {
 function sentence<S extends Situation | SlotlessSituation>(
   text: (of: never) => Said,
   situation: S,
-  { tone, reassures }: HeadlineRow,
+  { tone, reassures, yieldsToLoss, namesZone }: HeadlineRow,
   { known, words, subject }: { readonly known: Known; readonly words: Catalogue } & Pick<Told, 'subject'>,
 ): Headline {
-  const said = { ...(text as (of: S) => Said)(situation), subject };
-  // The replica of a node that starts over copies it, and is empty when it takes over.
-  if (situation.type === 'reset') return { ...withLossFirst(known, () => said, words), tone };
+  const say = (of: S): Told =>
+    withLostZone({ ...(text as (of: S) => Said)(of), subject }, namesZone === true, known, words);
+  if (yieldsToLoss && newLoss(known))
+    return {
+      ...withLossFirst(known, ({ isInHeadline }) => say({ ...situation, isInHeadline }), words),
+      tone: 'failed',
+    };
+  const said = say(situation);
   const amended = withMissingKeys(said, { situation, reassures }, known, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
-  return { ...(amended ?? said), subject, tone: isBad && tone === 'agreed' ? 'failed' : tone };
+  return { ...said, ...amended, tone: isBad && tone === 'agreed' ? 'failed' : tone };
 }

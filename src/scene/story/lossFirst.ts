@@ -1,4 +1,4 @@
-// Makes lost data the headline, where a person may see nothing else of a world. The usual sentence moves to the line below. Pure.
+// Makes lost data the headline, where it is the outcome or a person may see nothing else of a world. The usual sentence moves to the line below. Pure.
 import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
 import type { Known } from './facts';
@@ -17,7 +17,7 @@ export function withLossFirst(known: Known, say: (known: Known) => Told, { initi
   if (!loss) return say(known);
   const isInHeadline = known.atRisk === 0 && known.keysLost === loss.keys && known.lost === loss.writes;
   const [headline, said] = [initialKeys.headline(loss), say({ ...known, isInHeadline })];
-  // The sentence about a reset has this headline already.
+  // Some sentences have this headline already.
   if (headline === said.headline) return said;
   return { ...said, headline, line: `${said.headline}. ${said.line}`.trim() };
 }

@@ -12,6 +12,7 @@ import { alikeAway, detached, groupOf, leftBehind } from './group';
 import type { MasterGroup } from './group';
 import { slotlessKinds } from './kinds';
 import { outageOf, strainOf } from './outage';
+import { copyingOf, resyncedOf } from './resync';
 import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
 import { wrongPasswordOf } from './wrongPassword';
 
@@ -34,6 +35,7 @@ const byUrgency: readonly ((group: MasterGroup) => SlotlessSituation | null)[] =
   cutLine,
   replication,
   unready,
+  resyncedOf,
   recovered,
   spare,
   watched,
@@ -222,7 +224,7 @@ function sentinelOrCut(group: MasterGroup): SlotlessSituation | null {
 function replication(group: MasterGroup): SlotlessSituation | null {
   const { replicas, master, notes } = group;
   const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
-  if (copying?.master) return { type: 'copying', node: copying.name, master: copying.master };
+  if (copying?.master) return copyingOf(copying.name, copying.master, group);
   const read = latest(notes, 'staleRead');
   if (read && read.n >= group.justFrom) return { type: 'staleRead', node: read.from };
   const unfed = detached(group, isFed);

@@ -41,6 +41,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   master: 'agreed',
   follows: 'quiet',
   copied: 'quiet',
+  continued: 'quiet',
   lost: 'failed',
   moved: 'suspected',
   migration: 'suspected',

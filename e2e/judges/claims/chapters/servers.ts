@@ -7,6 +7,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
 import type { Screen } from '../../screens';
 import { endingOf } from '../headlines/ending';
+import { gapClauses } from '../headlines/resync';
 import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
 import { countOpen } from '../../openMarks';
@@ -57,13 +58,14 @@ export function hasCondition(
   }[condition];
 }
 
-const copied: Claim<'copied'> = ({ node, master, done, attempts, drops, unreadable }, at) => {
+const copied: Claim<'copied'> = ({ node, master, done, attempts, drops, unreadable, isPastBacklog }, at) => {
   const refused = since(at, 'copyUnreadable').findLast(({ process }) => process === node);
   const begun = since(at, 'fullResync').filter(({ process }) => process === node);
   const finished = since(at, 'replicaLinkUp').filter(
     ({ process, n }) => process === node && n > (begun.at(-1)?.n ?? 0),
   );
   return {
+    ...gapClauses({ node, master, isPastBacklog }, at),
     'so many copies of that master have begun':
       begun.length === attempts && begun.every((note) => note.master === master),
     'the headline counts alike':
@@ -129,6 +131,11 @@ function wasElectedAsPlanned(at: Evidence, heir: string): boolean {
 
 export const serverClaims = {
   copied,
+  continued: ({ node, master }, at) => ({
+    'it has gone on from its own offset': since(at, 'partialResync').some(
+      (note) => note.process === node && note.master === master,
+    ),
+  }),
   promoted: (said, at, before) => ({ ...promoted(said, at), ...(!before && inheritance(said, at)) }),
   master: promoted,
   oldAddress: ({ by }, at, before) => ({

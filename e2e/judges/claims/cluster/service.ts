@@ -31,6 +31,7 @@ import {
   replicasOf,
   running,
 } from './nodes';
+import { gapClauses, resyncedClauses } from '../headlines/resync';
 
 function nothingToTell(screen: Screen): Clauses {
   const nodes = allNodes(screen);
@@ -155,7 +156,12 @@ export const serviceClaims = {
     },
   },
   lagging: {
-    now: ({ replicas, masters }, screen) => ({
+    now: ({ replicas, masters, node, master, behind }, screen) => ({
+      // The judge of labels checks the figure.
+      'the last one lacks writes of its master':
+        behind === 0 ||
+        (follows(screen, node, master) &&
+          nodeOf(screen, node).server.offset < nodeOf(screen, master).server.offset),
       'each has a bad link to its master': replicas.every((replica) =>
         masters.some((master) => {
           const { loss, latency } = pathBetween(
@@ -200,8 +206,10 @@ export const serviceClaims = {
       ),
     }),
   },
+  resynced: { now: resyncedClauses },
   copying: {
-    now: ({ node, master }, screen) => ({
+    now: ({ node, master, isPastBacklog }, screen) => ({
+      ...gapClauses({ node, master, isPastBacklog }, screen),
       'it receives a copy from that master':
         follows(screen, node, master) && Boolean(nodeOf(screen, node).server.master?.transfer),
     }),

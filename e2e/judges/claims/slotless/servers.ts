@@ -36,6 +36,7 @@ import {
   wasReplica,
 } from './truth';
 import type { Claims } from './truth';
+import { gapClauses, resyncedClauses } from '../headlines/resync';
 
 function causeAfter(screen: Screen, ...actions: readonly Action[]): string | undefined {
   const copy = forkWith(screen, ...actions);
@@ -254,8 +255,10 @@ export const serverClaims: Claims<ServerSituation> = {
       ),
     }),
   },
+  resynced: { now: resyncedClauses },
   copying: {
-    now: ({ node, master }, screen) => ({
+    now: ({ node, master, isPastBacklog }, screen) => ({
+      ...gapClauses({ node, master, isPastBacklog }, screen),
       'a copy is under way': runs(screen, node) && serverOf(screen, node).master?.state === 'transfer',
       'it comes from there': sourceOf(screen, node) === master && runs(screen, master),
     }),

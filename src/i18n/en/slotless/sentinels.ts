@@ -83,7 +83,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
   }),
   leader: ({ node, alone, agreed, sentinel, have, need }) => ({
     headline: agreed ? verdict(node, alone) : `${node} no longer counts as down`,
-    line: `${sentinel} ${agreed ? '' : 'still '}wants to replace it. It ${have < need ? `needs ${some(need, 'vote', 'votes')} and has ${few(have)}` : 'has the votes that it needs'}.`,
+    line: `${sentinel} ${agreed ? '' : 'still '}wants to lead the failover. It ${have < need ? `needs ${some(need, 'vote', 'votes')} and has ${few(have)}` : 'has the votes that it needs'}.`,
   }),
   leads: ({ sentinel, step, replica, forced, atRisk: open }) => ({
     headline: `${sentinel} leads ${forced ? 'a forced' : 'the'} failover`,

@@ -23,6 +23,7 @@ import {
   SERVED_AGAIN,
 } from '../said';
 import { sentinelSituations } from './sentinels';
+import { resyncs } from '../resync';
 
 const wiping = (node: string, keepers: readonly string[]): string | null =>
   keepers.length > 0
@@ -131,10 +132,7 @@ export const situations: SlotlessSituationTexts = {
     headline: `${does(nodes, 'is', 'are', 'replicas')} not in sync with ${master}`,
     line: 'New writes do not arrive there.',
   }),
-  copying: ({ node, master }) => ({
-    headline: `${node} copies all data from ${master}`,
-    line: 'When it is done, it follows write by write.',
-  }),
+  ...resyncs,
   serverAway: ({ nodes, areReplicas, away, master, left, behind, ...cost }) => ({
     headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away, 'servers'),
     line: withLoss(

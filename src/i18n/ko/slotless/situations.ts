@@ -21,6 +21,7 @@ import {
   SERVED_AGAIN,
 } from '../said';
 import { sentinelSituations } from './sentinels';
+import { resyncs } from '../resync';
 
 const wiping = (keepers: readonly string[]): string | null =>
   keepers.length > 0
@@ -130,10 +131,7 @@ export const situations: SlotlessSituationTexts = {
     headline: `${josa(names(nodes, '레플리카'), '이/가')} ${josa(master, '과/와')} 동기화되지 않았습니다`,
     line: '새 쓰기를 받지 못합니다.',
   }),
-  copying: ({ node, master }) => ({
-    headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
-    line: '복사가 끝나면 이후의 쓰기를 이어서 복제합니다.',
-  }),
+  ...resyncs,
   serverAway: ({ nodes, areReplicas, away, master, left, behind, ...cost }) => ({
     headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away),
     line: withLoss(

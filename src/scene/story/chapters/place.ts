@@ -291,6 +291,8 @@ const places: Places = {
     begins('follows', note.process),
   ],
   fullResync: ({ process, context }) => ((context?.attempt ?? 1) > 1 ? opens : begins)('copied', process),
+  partialResync: (note, known) =>
+    orderedIn('follows', note, known) ?? (note.context?.isRenamed ? null : begins('continued', note.process)),
   replicaLinkUp: (note) => joins('copied', note.process),
   copyUnreadable: (note) => joins('copied', note.process),
   outputLimitReached: (note) => joins('copied', note.replica),
@@ -338,7 +340,6 @@ const places: Places = {
   slotsFound: null,
   meetRepeated: null,
   writesResumed: null,
-  partialResync: null,
   replicaLinkDown: null,
   saved: null,
   aofRewritten: null,

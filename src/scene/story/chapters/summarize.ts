@@ -97,6 +97,7 @@ const copied: Summarize<'copied'> = (chapter) => {
     done,
     attempts: last.context?.attempt ?? 1,
     drops,
+    ...(last.context?.isPastBacklog && last.context.attempt === 1 && { isPastBacklog: true }),
     ...(refused && { unreadable: { format: refused.format, dropped: refused.dropped } }),
   };
 };
@@ -164,6 +165,8 @@ const summarizers: Summarizers<NotedType> = {
   migration,
   claimed,
   copied,
+  continued: ({ notes: [note] }) =>
+    note.type === 'partialResync' ? { node: note.process, master: note.master } : null,
   asked,
   redirected,
   followed,

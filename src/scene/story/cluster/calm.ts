@@ -7,6 +7,7 @@ import type { ServerView } from '../../run';
 import { awaitedCopyOf } from '../firstCopy';
 import { clusterKinds } from '../kinds';
 import { newLoss } from '../lossFirst';
+import { copyingOf, resyncedOf } from '../resync';
 import { awayOf, costOf, cutLine, isSlow, latest } from '../facts';
 import type { Known } from '../facts';
 import { claimsSlots, isIsolated, isOwner, named, newsIn, reachesMaster } from './nodes';
@@ -83,19 +84,44 @@ function unfed(known: Known): Situation | null {
 /** Nothing has happened since redis-cli gave the masters their replicas. */
 const isCreated = (known: Known): boolean => newsIn(known).some(({ context }) => context?.isCreating);
 
+const SECOND = 1_000_000;
+
+function lagging({ nodes, notes }: Known): SituationOf<'lagging'> | null {
+  const slow = latest(notes, 'linkChanged')
+    ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
+    : [];
+  const seconds = ({ behind, unmeasured }: ServerView): number =>
+    unmeasured ? 0 : Math.floor((behind ?? 0) / SECOND);
+  const [worst] = slow.toSorted((a, b) => seconds(b) - seconds(a));
+  if (!worst) return null;
+  const masters = [...new Set(slow.map(({ master }) => master ?? ''))];
+  const last = { node: worst.name, master: worst.master ?? '', behind: seconds(worst) * SECOND };
+  return { type: 'lagging', replicas: namesOf(slow), masters, ...last };
+}
+
+/** If the ends of bad links only suspect each other, the links are still the news. */
+function doubted(suspects: readonly ServerView[], known: Known): Situation {
+  const slow = lagging(known);
+  const isEnd = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
+  return slow &&
+    suspects.every(({ name, failed, suspectedBy }) => !failed && [name, ...suspectedBy].every(isEnd))
+    ? slow
+    : { type: 'doubted', nodes: namesOf(suspects) };
+}
+
 function unsettled(known: Known): Situation | null {
   const { nodes } = known;
   const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
-  if (suspects.length > 0) return { type: 'doubted', nodes: namesOf(suspects) };
+  if (suspects.length > 0) return doubted(suspects, known);
   // What an incident has cost matters more than the copy that follows it.
   if (known.lost + known.keysLost + known.atRisk > 0) return null;
   const unlinked = nodes.filter((one) => one.role === 'replica' && !one.linkUp && reachesMaster(known, one));
   if (isCreated(known) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
   const node = unlinked.find(({ awaitsCopy }) => !awaitsCopy);
   if (!node) return awaitedCopyOf(unlinked);
-  return node.master
-    ? { type: node.copying === null ? 'unsynced' : 'copying', node: node.name, master: node.master }
-    : null;
+  const { name, master, copying } = node;
+  if (!master) return null;
+  return copying === null ? { type: 'unsynced', node: name, master } : copyingOf(name, master, known);
 }
 
 /** The first sentence of a run needs so long to be read: twelve real seconds at the director's calm pace, µs. */
@@ -137,13 +163,10 @@ export function calm(known: Known): Situation {
     known.earlierLoss ||
     lost + keysLost + atRisk > 0 ||
     (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && known.run.config.formed)));
-  const slow = latest(notes, 'linkChanged')
-    ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
-    : [];
-  if (slow.length > 0 && (!hasRecovered || newsIn(known)[0]?.type === 'linkChanged')) {
-    const masters = [...new Set(slow.map(({ master }) => master ?? ''))];
-    return { type: 'lagging', replicas: namesOf(slow), masters };
-  }
+  const slow = lagging(known);
+  if (slow && (!hasRecovered || newsIn(known)[0]?.type === 'linkChanged')) return slow;
+  const resynced = resyncedOf(known);
+  if (resynced) return resynced;
   if (hasRecovered) return { type: 'recovered', ...costOf(known) };
   const counts = new Map(nodes.filter(isOwner).map(({ name }) => [name, 0]));
   const followed = nodes.flatMap(({ master }) => (master !== null && counts.has(master) ? master : []));

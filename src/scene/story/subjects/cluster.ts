@@ -30,7 +30,10 @@ export const clusterSubjects: Subjects<Situation> = {
   unowned: () => wholeWorld,
   recovered: () => wholeWorld,
   nobodyLeft: () => wholeWorld,
-  lagging: ({ replicas, masters }, known) => links(replicas, masters, known),
+  lagging: ({ replicas, masters, node, master, behind }, known) =>
+    behind > 0
+      ? { ...link({ node, master }), ...about(node, master, replicas) }
+      : links(replicas, masters, known),
   unfed: link,
   unnoticed: ({ nodes }) => about(nodes),
   suspected: ({ node }, known) =>

@@ -54,12 +54,13 @@ export const sharedSubjects: Subjects<Extract<Situation, { type: Shared }>> = {
       ...(here && there && { link: [here, there] }),
     };
   },
-  outage: ({ node, also, chained, key }) => ({
-    ...request(node, also?.node, chained?.node),
+  outage: ({ node, also, chained, key, fails }) => ({
+    ...(fails === 'none' ? about : request)(node, also?.node, chained?.node),
     ...(key !== null && { key }),
   }),
   awaitsCopy: ({ nodes, master }, known) => ({ ...links(nodes, [master], known), message: 'sync' }),
   copying: sync,
+  resynced: sync,
   repeatedCopy: sync,
   unreadableCopy: sync,
   wrongPassword: link,
@@ -70,6 +71,7 @@ type Shared =
   | 'outage'
   | 'awaitsCopy'
   | 'copying'
+  | 'resynced'
   | 'repeatedCopy'
   | 'unreadableCopy'
   | 'wrongPassword';

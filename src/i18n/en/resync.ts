@@ -1,0 +1,53 @@
+// A replica that falls behind and catches up, in English: headlines and chapters.
+import type { SituationTexts } from '../catalogue';
+import type { ChapterTexts } from '../chapters';
+import type { ResyncSituation, ResyncSummary } from '../resync';
+import { sentences } from '../sentences';
+import { number } from './format';
+import { does, names, waiting } from './said';
+
+export const lagging: SituationTexts['lagging'] = ({ replicas, masters, node, master, behind }) => {
+  const cause = `${does(replicas, 'has a bad link', 'have bad links', 'replicas')} to ${names(masters, 'masters')}`;
+  const line = `If ${masters.length === 1 ? masters[0] : 'a master'} fails now, its latest writes may be lost.`;
+  return behind > 0
+    ? { headline: `${node} is ${waiting(behind)} behind ${master}`, line: `${cause}. ${line}` }
+    : { headline: cause, line };
+};
+
+const gap = (master: string): string =>
+  `Full resync: the writes that it missed had left the backlog of ${master}.`;
+const kept = (master: string): string => `Partial resync: they were still in the backlog of ${master}.`;
+const continues = (node: string): string => `${node} gets only the writes that it missed`;
+
+export const resyncs: Pick<SituationTexts, ResyncSituation['type']> = {
+  copying: ({ node, master, isPastBacklog }) => ({
+    headline: isPastBacklog ? gap(master) : `${node} copies all data from ${master}`,
+    line: isPastBacklog ? gap(master) : 'When it is done, it follows write by write.',
+  }),
+  resynced: ({ node, master, isPastBacklog }) =>
+    isPastBacklog
+      ? { headline: `${node} had to copy everything from ${master}`, line: gap(master) }
+      : { headline: continues(node), line: kept(master) },
+};
+
+export const resyncChapters: Pick<ChapterTexts['summaries'], ResyncSummary['type']> = {
+  continued: { title: ({ node }) => continues(node), line: ({ master }) => kept(master) },
+  copied: {
+    title: ({ node, master, done: isDone, attempts, unreadable }) =>
+      unreadable
+        ? `${node} cannot read the full copy of ${master}`
+        : isDone
+          ? `${node} has copied everything from ${master}`
+          : `${node} begins a full copy of ${master}${attempts > 1 ? ' again' : ''}`,
+    line: ({ master, done: isDone, attempts, drops, unreadable, isPastBacklog }) =>
+      sentences(
+        isPastBacklog === true && gap(master),
+        unreadable !== undefined &&
+          `Its version does not know RDB version ${unreadable.format}. ${unreadable.dropped ? 'It dropped its data before it found out.' : 'It kept its old data.'}`,
+        attempts > 1 && `This is attempt ${number(attempts)}.`,
+        drops > 0 &&
+          `${master} closed the connection ${drops === 1 ? 'once' : `${number(drops)} times`} at client-output-buffer-limit.`,
+        drops > 1 && !isDone && 'This will not end while writes fill that buffer during each copy.',
+      ),
+  },
+};

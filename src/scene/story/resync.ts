@@ -1,0 +1,31 @@
+// A replica that catches up, with slots or without: whether its resync is partial or full, and why. Pure.
+import type { ResyncSituation } from '../../i18n/resync';
+import { named, newsIn, reachesMaster } from './cluster/nodes';
+import { latest } from './facts';
+import type { Known } from './facts';
+
+export function copyingOf(node: string, master: string, { notes }: Known): ResyncSituation {
+  const last = latest(
+    notes.filter(({ process }) => process === node),
+    'fullResync',
+    'replicaLinkUp',
+    'restarted',
+  );
+  return { type: 'copying', node, master, ...(last?.context?.isPastBacklog && { isPastBacklog: true }) };
+}
+
+/** How a break has ended, unless it has cost something, or roles have changed or slots have moved since. */
+export function resyncedOf(known: Known): ResyncSituation | null {
+  const { unserved, lost, keysLost, atRisk, earlierLoss } = known;
+  if (unserved + lost + keysLost + atRisk > 0 || earlierLoss) return null;
+  const news = newsIn(known);
+  // R29. Another version may have loaded a full copy that the old one had left on its disk.
+  if (latest(news, 'restarted')?.version) return null;
+  const last = latest(news, 'partialResync', 'fullResync');
+  if (!last || latest(news, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun'))
+    return null;
+  const { type, process: node, master, context } = last;
+  const [replica, isPastBacklog] = [named(known, node), context?.isPastBacklog];
+  if (!replica?.linkUp || replica.master !== master || !reachesMaster(known, replica)) return null;
+  return type === 'partialResync' || isPastBacklog ? { type: 'resynced', node, master, isPastBacklog } : null;
+}
