@@ -15,9 +15,18 @@ import type { FlowTexts } from './flow';
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
  * `second` is a master beside the acting one, and `spare` a new server that has nothing to do with the others. A dead
- * master that is not the acting one is `former`, too. `left` was taken out and shut down.
+ * master that is not the acting one is `former`, too. `left` was taken out.
  */
-export type Standing = 'master' | 'replica' | 'candidate' | 'former' | 'dead' | 'second' | 'spare' | 'left';
+export type Standing =
+  | 'master'
+  | 'replica'
+  | 'candidate'
+  | 'former'
+  | 'dead'
+  | 'second'
+  | 'spare'
+  | 'left'
+  | 'promoted';
 
 /** What can be said of servers and sentinels alike. */
 export type SharedKind = 'dead' | 'frozen' | 'cutOff' | 'linkCut';

@@ -36,14 +36,14 @@ function watchStage({ frames, state }: RunStores) {
       state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
     const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
     const key = stageKeyOf(state.getState().keyView, null, catalogue);
-    const { layout, nodes } = updateStaging(staging, { ...input, key }, (wall += TICK_MS)).scene;
+    const { scene } = updateStaging(staging, { ...input, key }, (wall += TICK_MS));
     advance(motion, TICK_MS, false);
     captions = captionsOf(motion, {
       input,
-      layout,
+      layout: scene.layout,
       type: typeScale(size.width, 'light'),
       measure: roughly,
-      nodes,
+      scene,
       before: captions,
     });
   });

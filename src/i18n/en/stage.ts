@@ -116,6 +116,7 @@ export const roles: Readonly<Record<Exclude<Standing, 'replica'>, string>> = {
   former: 'former master',
   dead: 'dead',
   second: 'second master',
+  promoted: 'new master',
   spare: 'new server',
 };
 
@@ -186,7 +187,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   },
   serves: (node) => [slotsLine(node), slotsCounted(node)],
   empty: () => ['no slots'],
-  stranger: () => ['knows no other node', 'no slots'],
+  stranger: () => ['knows no other node', 'not a member'],
   waitingVotes: ({ election }) => {
     const { votes, needed } = election ?? { votes: 0, needed: 0 };
     return needed > 4

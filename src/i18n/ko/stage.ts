@@ -124,6 +124,7 @@ export const roles: Readonly<Record<Standing, string>> = {
   former: '이전 마스터',
   dead: state.dead,
   second: '또 다른 마스터',
+  promoted: '새 마스터',
   spare: '새 서버',
 };
 
@@ -192,7 +193,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   },
   serves: (node) => [slotsLine(node), `슬롯 ${number(countSlots(node))}개`],
   empty: () => ['슬롯 없음'],
-  stranger: () => ['클러스터 미참여', '슬롯 없음'],
+  stranger: () => ['클러스터 미참여', '미참여'],
   waitingVotes: ({ election }) => {
     const { votes, needed } = election ?? { votes: 0, needed: 0 };
     return [needed > 4 ? `${needed}표 중 ${votes}표` : `${needed}표 필요`];

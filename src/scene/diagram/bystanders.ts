@@ -1,4 +1,5 @@
 // Who has no part in what the headline says. Such a node or link recedes in every view, unless something is wrong with it. Pure.
+import { LABELLED } from '../subject';
 import type { StageInput } from './stage';
 
 export const isBystander = (name: string, { subject, selection, highlight }: StageInput): boolean =>
@@ -8,3 +9,7 @@ export const isBystander = (name: string, { subject, selection, highlight }: Sta
   !subject.link?.includes(name) &&
   selection !== name &&
   !highlight.includes(name);
+
+/** It has a label at every size. */
+export const isLabelled = (name: string, { subject }: Pick<StageInput, 'subject'>): boolean =>
+  subject?.nodes.slice(0, LABELLED).includes(name) ?? false;

@@ -1,7 +1,6 @@
 // The room for the controls in the left corners of the stage: the key field below, and the switch of views above. Pure.
 import { boxAround, grown, overlaps, touchesCircle } from './geometry';
 import type { Box, Circle, Geometry } from './geometry';
-import type { Label } from './labels';
 
 interface Size {
   readonly width: number;
@@ -52,10 +51,3 @@ export function freeCorner(layout: Placed): number {
 /** What the field covers, once the labels have their places. */
 export const takenCorner = (layout: Placed): Box[] =>
   hasCorner(layout) ? [cornerBox(layout, freeCorner(layout))] : [];
-
-/** Long words reach beyond a label's place, but not under the field. */
-export function clearOfCorner(label: Label, field: Box): Label {
-  const { anchor, x, box, extent } = label;
-  if (anchor === 'start' || box.bottom <= field.top) return label;
-  return { ...label, extent: Math.min(extent, (anchor === 'end' ? 1 : 2) * (x - field.right)) };
-}

@@ -1,11 +1,8 @@
-// The number of keys in a master's label: beside its role if there is room, else in place of its slots. Role and state come first.
-// Boundary: pure. Room is kept for more digits, and the number stands at the far end, so nothing moves as it grows.
-import type { Anchor } from './labels';
+// The number of keys in a master's label. Boundary: pure; each view decides whether it has room.
 import { keysOf } from './metrics';
 import { isServer } from './servers';
 import type { Line } from './shapes';
 import type { NodeView, StageInput } from './stage';
-import type { Measure, TypeScale } from './type';
 
 export interface KeyCount {
   readonly text: string;
@@ -28,34 +25,6 @@ export function keyCountOf(
   return { text: texts.data.keys(keys), widest: texts.data.keys(widestOf(keys, 9999)) };
 }
 
-interface KeyCountRoom {
-  readonly anchor: Anchor;
-  readonly extent: number;
-  readonly lines: number;
-  readonly type: TypeScale;
-  readonly measure: Measure;
-  /** The label says nothing that matters more than the keys. */
-  readonly isUsual: boolean;
-  /** Its first line is no state. */
-  readonly isTitled: boolean;
-}
-
-/** The lines of a label with the number, and the width to keep for it. */
-export function withKeyCount(
-  lines: readonly Line[],
-  count: KeyCount | null,
-  { anchor, extent, type, measure, ...room }: KeyCountRoom,
-): { readonly lines: readonly Line[]; readonly width: number } {
-  const [first] = lines;
-  if (!count || !first || !room.isTitled) return { lines, width: 0 };
-  const joined =
-    measure(first.text, 'strong', type.title) + measure(` · ${count.widest}`, 'plain', type.facts);
-  if (joined <= extent) {
-    const aside = anchor === 'end' ? `${count.text} · ` : ` · ${count.text}`;
-    const text = anchor === 'end' ? aside + first.text : first.text + aside;
-    return { lines: lines.with(0, { ...first, text, aside }), width: joined };
-  }
-  const width = measure(count.widest, 'plain', type.facts);
-  if (!room.isUsual || width > extent || room.lines === 1) return { lines, width: 0 };
-  return { lines: [first, { text: count.text, tone: 'quiet' }], width };
-}
+/** The fullest title with the number beside it, if there is one. */
+export const withKeyCount = ([title]: readonly string[], count?: KeyCount | null): Line[] =>
+  count ? [{ text: `${title} · ${count.text}`, tone: 'ink', aside: ` · ${count.text}` }] : [];

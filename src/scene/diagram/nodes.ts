@@ -1,20 +1,17 @@
-// A node as it is drawn: one look for its state, the ring of suspicion, its votes, and a label of at most two lines.
+// A node as it is drawn: one look for its state, the ring of suspicion, its votes, and the words for its label.
 // Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
-import { isLabName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
-import { isBystander } from './bystanders';
+import { isBystander, isLabelled } from './bystanders';
 import { spokenData } from './data';
 import { bandHue } from './hues';
-import { keyCountOf, withKeyCount } from './keyCounts';
+import { keyCountOf } from './keyCounts';
 import type { KeyCount } from './keyCounts';
-import { nearest } from './labels';
-import type { Label } from './labels';
 import { dotsFrom } from './layout';
 import type { Layout, Seat } from './layout';
 import { isLong, marksOf, radiusFor, shownName } from './marks';
 import { metricsOf } from './metrics';
 import { conditionOf, isPromoted, isServer, shardOf } from './servers';
-import type { Line, NodeLabel, NodeShape } from './shapes';
+import type { NodeShape } from './shapes';
 import type {
   NodeView,
   Range,
@@ -22,6 +19,7 @@ import type {
   ServerView,
   StageInput,
   StageKey,
+  Standing,
   Status,
   WatchStatus,
 } from './stage';
@@ -33,7 +31,6 @@ import {
   standingOf,
   statusOf,
   timerOf,
-  toneOf,
   votesOf,
   watchOf,
 } from './status';
@@ -62,6 +59,8 @@ interface Said {
   /** The longest wording first. */
   readonly role: readonly string[];
   readonly state: readonly string[];
+  /** Its role says the most important thing: it is dead, or a candidate. */
+  readonly isToldByRole?: boolean;
   readonly keys?: KeyCount | null;
   /** What stands below a long name while all is well, if that is more than the shortest role. */
   readonly brief?: readonly string[];
@@ -72,46 +71,6 @@ function titlesOf(seat: Seat, roles: readonly string[], request: Marked): readon
   const { name } = seat;
   if (isLong(name)) return [shownName(name)];
   return captionOf(seat, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
-}
-
-/**
- * The longest wording that has room. With room for one line only, the state comes first, or the role while all is well.
- * A name that the node cannot show stays, in the colour of the state.
- */
-function labelOf(
-  name: string,
-  seat: Seat,
-  place: Label,
-  { status, role: standing, state: said, keys = null, brief = standing.slice(-1) }: Said,
-  request: Marked,
-): NodeLabel | null {
-  const { type, measure } = request;
-  const { extent, lines } = place;
-  const fits = (text: string, face: 'strong' | 'plain', size: number) => measure(text, face, size) <= extent;
-  const role = titlesOf(seat, standing, request).find((text) => fits(text, 'strong', type.title));
-  const isAlone = lines === 1 || role === undefined; // then it is written like a first line
-  const state = (isLong(name) && isUsual(status) ? brief : said).find((text) =>
-    isAlone ? fits(text, 'strong', type.title) : fits(text, 'plain', type.facts),
-  );
-  const first: Line[] = role === undefined ? [] : [{ text: role, tone: 'ink' }];
-  const second: Line[] = state === undefined ? [] : [{ text: state, tone: toneOf(status) }];
-  const needsName = isLong(name) || (isLabName(name) && !captionOf(seat, request));
-  const named: Line[] = needsName ? first.map(({ text }) => ({ text, tone: toneOf(status) })) : [];
-  const alone = isUsual(status) ? first : ([named, second].find(({ length }) => length > 0) ?? first);
-  const shown = lines > 1 ? [...first, ...second] : alone;
-  if (shown.length === 0) return null;
-  const widths = shown.map(({ text }, at) =>
-    at === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts),
-  );
-  const counted = withKeyCount(shown, keys, {
-    ...place,
-    type,
-    measure,
-    isUsual: isUsual(status),
-    isTitled: shown[0] === first[0],
-  });
-  const size = { width: Math.max(counted.width, ...widths), height: counted.lines.length * type.line };
-  return { ...nearest(place, seat, size), lines: counted.lines };
 }
 
 /** The smallest radius of an important node, so that it is seen in any crowd, px. */
@@ -129,6 +88,16 @@ function captionOf({ name, r }: Seat, { marks, type }: Marked): string {
 /** The fields in which a server and a sentinel differ. */
 type Own = Pick<NodeShape, 'look' | 'slots' | 'claims' | 'watch' | 'doubt' | 'spoken' | 'crowned'>;
 
+/** Redis calls them all masters, but a person would not. */
+function masterStanding(
+  node: ServerView,
+  { outsiders }: StatusContext,
+  { subject, nodes }: StageInput,
+): Standing {
+  if (outsiders.has(node.name)) return node.scaling?.hasLeft ? 'left' : 'spare';
+  return subject?.nodes.includes(node.name) && isPromoted(node, nodes) ? 'promoted' : 'master';
+}
+
 function ofServer(
   node: ServerView,
   world: StatusContext,
@@ -139,7 +108,8 @@ function ofServer(
   const doubt = doubtOf(node, world);
   const metrics = metricsOf(node, input.metrics);
   const standing = standingOf(node, world);
-  const look = standing === 'left' ? standing : lookOf(node, node.role);
+  const look =
+    standing === 'left' ? standing : lookOf(node, world.outsiders.has(node.name) ? 'outside' : node.role);
   const own: Own = {
     look,
     slots: slotted ? rangesText(node.slots) : '',
@@ -153,9 +123,20 @@ function ofServer(
     crowned: look === 'master' && node.slots.length > 0 && layout.detail === 'labels',
   };
   const say = (): Said => {
-    const status = statusOf(node, metrics, doubt, world);
-    const role = [node, { ...node, master: null }].map((each) => texts.role(each, standing));
-    return { status, role, state: texts.state(node, status), keys: keyCountOf(node, input) };
+    const found = statusOf(node, metrics, doubt, world);
+    // While a student looks for the fault, the one master without slots in its label would give it away.
+    const isMasked = input.hidesConditions && slotted && own.crowned;
+    const status: Status = isMasked ? { ...found, kind: 'serves' } : found;
+    const told = standing === 'master' ? masterStanding(node, world, input) : standing;
+    const isToldByRole = standing === 'dead' || standing === 'candidate';
+    const role = [node, { ...node, master: null }].map((each) => texts.role(each, told));
+    return {
+      status,
+      role: [...new Set(role)],
+      isToldByRole,
+      state: texts.state(node, status),
+      keys: look === 'outside' && node.keys === 0 ? null : keyCountOf(node, input),
+    };
   };
   return [own, say];
 }
@@ -212,10 +193,8 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const lost = input.whatIf?.names.includes(name) ?? false;
   const said = world.isMixed ? withVersion(say(), node, layout) : say();
   const spoken = world.isMixed ? `${own.spoken}, ${versionName(node.version)}` : own.spoken;
-  // Behind a border, a label stays as far away as that of a master.
-  const label = place && labelOf(name, seat, cutOff ? { ...place, beside: false } : place, said, request);
   const caption = captionOf(seat, request);
-  const least = place || layout.detail === 'bands' ? leastNotable : 0;
+  const least = place || layout.detail === 'bands' || isLabelled(name, input) ? leastNotable : 0;
   const shape: NodeShape = {
     ...own,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
@@ -243,13 +222,16 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     disputed: input.disputed.includes(name),
     recedes: isUsual(said.status) && isBystander(name, input),
     caption,
-    label: label ?? null,
+    label: null,
   };
-  return { shape, status: said.status, titles: titlesOf(seat, said.role, request), states: said.state };
+  const { status, keys, isToldByRole, brief = said.role.slice(-1) } = said;
+  const titles = titlesOf(seat, said.role, request);
+  return { shape, status, keys, isToldByRole, titles, roles: brief, states: said.state };
 }
 
 /** In bands, only important nodes are elements, and the first one, so that the keyboard has a place to begin. */
-const isNotable = (node: NodeView, { selection, highlight, whatIf, key }: StageInput): boolean =>
+const isNotable = (node: NodeView, { selection, highlight, whatIf, key, subject }: StageInput): boolean =>
+  isLabelled(node.name, { subject }) ||
   key?.chips.some((chip) => chip.node === node.name) ||
   node.index === 0 ||
   node.state !== 'up' ||
@@ -278,10 +260,11 @@ export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | nul
     return chip ? { ...node, spoken: `${node.spoken}, ${chip.spoken}` } : node;
   });
 
-/** A node with its label so far, and all that the label could say, the longest wording first. */
-export interface Worded {
+/** A node, and all that its label could say, the longest wording first. */
+export interface Worded extends Pick<Said, 'status' | 'keys' | 'isToldByRole'> {
   readonly shape: NodeShape;
-  readonly status: Status | WatchStatus;
+  /** Without the name. */
+  readonly roles: readonly string[];
   readonly titles: readonly string[];
   readonly states: readonly string[];
 }

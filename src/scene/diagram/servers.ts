@@ -55,3 +55,12 @@ export const isPromoted = (node: NodeView | undefined, nodes: readonly NodeView[
   nodes.some(
     (old) => old.role === 'master' && old.shard === node.shard && old !== node && old.relations.replaced,
   );
+
+/** The servers that have been removed, or have yet to join. Before a cluster is formed, there is nothing to be outside of. */
+export function outsidersIn(nodes: readonly NodeView[], deployment: Deployment): ReadonlySet<string> {
+  const servers = nodes.filter(isServer);
+  const isOutside = (node: ServerView): boolean =>
+    deployment === 'cluster' ? node.knows === 1 && !node.relations.stillListed : node.spare;
+  const outside = servers.filter((node) => node.role === 'master' && !hasSlots(node) && isOutside(node));
+  return new Set(outside.length < servers.length ? outside.map(({ name }) => name) : []);
+}

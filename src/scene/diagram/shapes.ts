@@ -19,7 +19,16 @@ export type Tone =
   | 'shard';
 
 /** Each look stands for one state. */
-export type Look = 'master' | 'replica' | 'dead' | 'left' | 'frozen' | 'candidate' | 'watcher' | 'leader';
+export type Look =
+  | 'master'
+  | 'replica'
+  | 'dead'
+  | 'left'
+  | 'outside'
+  | 'frozen'
+  | 'candidate'
+  | 'watcher'
+  | 'leader';
 
 export interface Line {
   readonly text: string;
@@ -29,7 +38,7 @@ export interface Line {
 }
 
 export interface NodeLabel {
-  /** Of a label that has no place in the layout: the room that is kept for it. */
+  /** The room that is kept for it, which stays the same while its numbers change. */
   readonly kept?: Box;
   readonly anchor: Anchor;
   /** Where its lines begin, are centred or end; and the middle of all lines. */

@@ -28,7 +28,11 @@ export function shownIn(
 ): NonNullable<Places['shown']> {
   const strays = nodes.flatMap(({ name, label }) => {
     const place = layout.labels.get(name)?.box;
-    return label ? boxesOf(label, letters).filter((box) => !place || !isWithin(box, grown(place, 1))) : [];
+    return label
+      ? [label.kept ?? boxesOf(label, letters)]
+          .flat()
+          .filter((box) => !place || !isWithin(box, grown(place, 1)))
+      : [];
   });
   const others = [...taken, ...strays, ...(layout.taken ?? []), ...wallBoxes(walls, letters)];
   return [...chips.map(({ node, box }) => ({ node, box })), ...others.map((box) => ({ node: null, box }))];

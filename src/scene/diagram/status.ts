@@ -5,7 +5,7 @@ import type { StatedLag } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../run';
 import { cutTest, divisionOf } from './cuts';
 import { statedLag } from './lag';
-import { isRetired, isServer } from './servers';
+import { isRetired, isServer, outsidersIn } from './servers';
 import type { Look, Tone } from './shapes';
 import type {
   Deployment,
@@ -38,6 +38,7 @@ export interface StatusContext {
   readonly walled: ReadonlySet<string>;
   /** The servers that were taken out and shut down. */
   readonly retired: ReadonlySet<string>;
+  readonly outsiders: ReadonlySet<string>;
   /** The nodes at the other end of its cut links. A walled or dead node says so itself, unless it is this one's master. */
   cutFrom(node: NodeView): readonly string[];
   /** The link between the two is cut, in one direction or both. */
@@ -71,6 +72,7 @@ export function statusContextOf(
   const servers = nodes.filter(isServer);
   return {
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
+    outsiders: outsidersIn(nodes, deployment),
     slotted: deployment === 'cluster',
     at: whatIf || hidesConditions ? null : (at ?? null),
     isMixed: nodes.some(({ version }) => version !== nodes[0]?.version),

@@ -2,7 +2,7 @@
 import { versionName } from '../../engine/versions';
 import type { NodeView } from './stage';
 
-export const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
+const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 
 /** On a lower stage (px), a long label would reach the buttons in its corners. */
 const LOW = 300;

@@ -1,7 +1,6 @@
 // The words beside messages, one or two for each. At most two messages have words at a time, so that they can be read.
 // Boundary: text only; the messages themselves are dots on a canvas.
 import { isCrowd } from '../diagram/flights';
-import { boxesOf } from '../diagram/gaps';
 import { gapTo, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point } from '../diagram/geometry';
 import { CAPTION_GAP } from '../diagram/layout';
@@ -9,7 +8,8 @@ import type { Layout } from '../diagram/layout';
 import type { Motion, Mover } from '../diagram/motion';
 import { lengthOf, pointAt } from '../diagram/paths';
 import { saidIn } from '../diagram/said';
-import type { NodeShape, Tone } from '../diagram/shapes';
+import type { Scene, Tone } from '../diagram/shapes';
+import { shownIn } from '../diagram/spot';
 import type { SaidKind, StageInput } from '../diagram/stage';
 import type { Measure, TypeScale } from '../diagram/type';
 import { setAttribute, write } from './brush';
@@ -112,30 +112,34 @@ interface Worded {
   readonly layout: Layout;
   readonly type: TypeScale;
   readonly measure: Measure;
-  /** An urgent label may stand outside the places of the layout. */
-  readonly nodes?: readonly NodeShape[];
+  /** For what stands outside the places of the layout. */
+  readonly scene?: Scene;
   /** The captions of the last frame. A word keeps its place while its message passes by. */
   readonly before: readonly Caption[];
 }
 
-/** On a phone, where the nodes have no places for labels, the messages have no words. In a live run they pass too quickly. */
+/** In a live run, messages pass too quickly for words. */
 export function captionsOf(motion: Motion, worded: Worded): Caption[] {
-  const { input, layout, type, measure, before, nodes = [] } = worded;
-  if (input.isLive || (layout.detail === 'labels' && layout.labels.size === 0)) return [];
+  const { input, layout, type, measure, before, scene } = worded;
+  if (input.isLive) return [];
   const { texts, playing } = input;
   const speaking = speakers(motion, input);
+  if (speaking.length === 0) return [];
+  const taken = scene ? shownIn(scene, worded).map(({ box }) => box) : [];
+  const boxOfCaption = ({ at, width, size }: Caption): Box => boxOf(at, width, size * 1.2);
   const kept = before.filter(
-    ({ key, layout: drawnOn }) =>
-      playing && drawnOn === layout && speaking.some((mover) => mover.key === key),
+    (caption) =>
+      playing &&
+      caption.layout === layout &&
+      speaking.some(({ key }) => key === caption.key) &&
+      !taken.some((box) => overlaps(box, boxOfCaption(caption))),
   );
-  const taken = kept.map(({ at, width, size }) => boxOf(at, width, size * 1.2));
-  taken.push(...(layout.taken ?? []));
-  if (speaking.length > 0) taken.push(...nodes.flatMap(({ label }) => (label ? boxesOf(label, worded) : [])));
+  taken.push(...kept.map(boxOfCaption));
   return speaking.flatMap(({ key, kind, from, about, path, progress }) => {
     // The voter's label may say it already.
     if (
       kind === 'vote' &&
-      nodes.some(({ name, label }) => name === from && label?.lines.at(-1)?.tone === 'agreed')
+      scene?.nodes.some(({ name, label }) => name === from && label?.lines.some(({ tone }) => tone === 'agreed'))
     )
       return [];
     const same = kept.find((caption) => caption.key === key);

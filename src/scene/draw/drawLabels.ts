@@ -7,7 +7,7 @@ import { pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
 
-const mostLines = 2;
+const mostLines = 3;
 
 export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): void {
   const groups = layer

@@ -97,13 +97,22 @@ const outlines: Partial<Record<NodeShape['look'], string>> = {
   leader: hexagonPath,
 };
 
+/** A bold digit in a wide font, em. A name that could touch the rim is condensed. */
+const WIDEST_LETTER = 0.7;
+
 function fillBody(group: Group, shape: NodeShape, least?: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
   group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
   group.select('.hs-crown').attr('data-worn', `${crowned}`);
   write(group.select<SVGTextElement>('.hs-caption').node(), caption);
-  group.select('.hs-caption').attr('font-size', captionSize(caption, r, least).toFixed(1));
+  const size = captionSize(caption, r, least);
+  const isTight = caption.length * size * WIDEST_LETTER > 1.9 * r;
+  group
+    .select('.hs-caption')
+    .attr('font-size', size.toFixed(1))
+    .attr('textLength', isTight ? (1.7 * r).toFixed(1) : null)
+    .attr('lengthAdjust', isTight ? 'spacingAndGlyphs' : null);
   group
     .select('.hs-arcs')
     .attr(

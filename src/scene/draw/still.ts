@@ -92,10 +92,7 @@ function drawOn(root: SheetElement, staging: Staging, input: StageInput, scene: 
     crowded: isCrowd(input),
     picked: null,
   });
-  drawCaptions(
-    layers.sayings,
-    captionsOf(motion, { input, layout, type, measure, nodes: scene.nodes, before: [] }),
-  );
+  drawCaptions(layers.sayings, captionsOf(motion, { input, layout, type, measure, scene, before: [] }));
   root.children.push(bands, ...picture.children, dots, ...words.children);
 }
 

@@ -1,5 +1,6 @@
 // The nodes of Flow with their labels, fitted to the lines that a row or a sentinel has. A state that matters is the last to go. Pure.
 import { boxesOf } from '../diagram/gaps';
+import { withKeyCount } from '../diagram/keyCounts';
 import type { Label } from '../diagram/labels';
 import { isLong, shownName } from '../diagram/marks';
 import { wordedNodes } from '../diagram/nodes';
@@ -43,14 +44,19 @@ function halvesOf({ text, tone }: Line): Wording[] {
 }
 
 /** All that a label could be, the best first. */
-function wordingsOf({ shape, status, titles, states }: Worded): Wording[] {
+function wordingsOf({ shape, status, titles, states, keys, roles: belowName }: Worded): Wording[] {
   const doubtsMaster =
     status.kind === 'says' && ` ${shape.watch?.verdicts}`.includes(` ${shape.watch?.follows}:`);
   const tone = doubtsMaster ? 'suspected' : toneOf(status);
-  const usual = shape.label?.lines ?? [];
   const briefs = shape.caption ? titles.flatMap((title) => title.split(' · ').slice(1)) : [];
   const roles = [...titles, ...briefs].map((text): Line => ({ text, tone: 'ink' }));
-  const firsts = [...usual.slice(0, 1).filter((line) => line.tone === 'ink'), ...roles];
+  const counted = withKeyCount(titles, keys);
+  const firsts = [...counted, ...roles];
+  const above = (heads: readonly Line[], texts: readonly string[]): Wording[] =>
+    heads.flatMap((head) => texts.map((text) => ({ lines: [head, { text, tone }] })));
+  const usual = isLong(shape.name)
+    ? above(firsts, belowName)
+    : [...above(counted, states), ...above(roles, keys ? [keys.text] : [])];
   const said = states.map((text): Line => ({ text, tone }));
   const both = firsts.flatMap((role) => said.map((state) => ({ lines: [role, state] })));
   const alone = (lines: readonly Line[]): Wording[] => lines.map((line) => ({ lines: [line] }));
@@ -64,7 +70,7 @@ function wordingsOf({ shape, status, titles, states }: Worded): Wording[] {
           { text, tone },
         ]);
   if (isUsual(status) || said.length === 0)
-    return [...(slots.length === 0 ? [{ lines: usual }] : []), ...both, ...alone(slots), ...plain];
+    return [...(slots.length === 0 ? usual : []), ...both, ...alone(slots), ...plain];
   const joined = said.flatMap((state) =>
     roles.map(({ text }) => ({ ...state, text: `${text} · ${state.text}`, aside: `${text} · ` })),
   );

@@ -3,7 +3,6 @@ import { REPLY_LINE, SWITCH_BOX, cornerBox, freeCorner } from '../diagram/corner
 import { gapTo, grown, slotAngle, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
-import { withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeLabel, NodeShape } from '../diagram/shapes';
 import type { Chip, StageKey } from '../diagram/stage';
 import { wallBoxes } from '../diagram/wallBoxes';
@@ -17,7 +16,7 @@ import type { RingScene } from './shapes';
 import { NARROW, borderBoxes } from './walls';
 
 type Size = { readonly width: number; readonly height: number };
-type Parts = Pick<RingScene, 'nodes' | 'tags' | 'walls' | 'links' | 'data'>;
+type Parts = Pick<RingScene, 'nodes' | 'taken' | 'walls' | 'links' | 'data'>;
 
 /** More chips would hide the picture. Those that differ come first. */
 const MOST_CHIPS = 12;
@@ -32,6 +31,7 @@ const middleOf = ({ x, anchor }: NodeLabel, width: number): number =>
   x + (anchor === 'start' ? width / 2 : anchor === 'end' ? -width / 2 : 0);
 
 export function labelBox(label: NodeLabel, { type, measure }: Pick<Drawn, 'type' | 'measure'>): Box {
+  if (label.kept) return label.kept;
   const widths = label.lines.map(({ text }, at) =>
     at === 0 || label.isWrapped ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts),
   );
@@ -124,7 +124,7 @@ function place(
   return null;
 }
 
-function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): ChipRoom {
+function roomOf({ nodes, taken: tags = [], walls, links, data }: Parts, drawn: Drawn): ChipRoom {
   const { layout, type, measure } = drawn;
   const outside = surroundingsOn(layout);
   const signs = links.filter(({ state }) => state !== 'follows').map(({ middle }) => middle);
@@ -138,7 +138,7 @@ function roomOf({ nodes, tags, walls, links, data }: Parts, drawn: Drawn): ChipR
   );
   const taken = [
     ...nodes.flatMap(({ label }) => (label ? labelBox(label, drawn) : [])),
-    ...tags.map((tag) => boxAt(tag, tag)),
+    ...tags,
     ...signs.map((sign) => boxAt(sign, { width: 14, height: 14 })),
     ...ballots,
     ...(data?.piles ?? []).map(({ box }) => box),
@@ -186,11 +186,10 @@ export function keyShapes(
   key: StageKey | null | undefined,
   parts: Parts,
   drawn: Drawn,
-): Pick<RingScene, 'pin' | 'chips' | 'nodes'> {
-  if (!key) return { pin: null, chips: [], nodes: parts.nodes };
+): Pick<RingScene, 'pin' | 'chips'> {
+  if (!key) return { pin: null, chips: [] };
   return {
     pin: key.slot === null ? null : slotAngle(key.slot + 0.5),
     chips: chipShapes(key, parts, drawn),
-    nodes: withSpokenChips(parts.nodes, key),
   };
 }

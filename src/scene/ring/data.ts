@@ -21,13 +21,13 @@ function takenBy(nodes: readonly NodeShape[], drawn: Drawn): Box[] {
 
 export function dataShapes(
   input: StageInput,
-  { nodes, walls }: Pick<RingScene, 'nodes' | 'walls'>,
+  { nodes, walls, taken = [] }: Pick<RingScene, 'nodes' | 'walls' | 'taken'>,
   drawn: Drawn,
 ): DataShapes | null {
   const { data } = input;
   if (!data) return null;
   const isPlain = !data.disk && data.lost.length + data.atRisk.length + data.unreplicated.length === 0;
-  const labels = isPlain ? [] : [...takenBy(nodes, drawn), ...wallBoxes(walls, drawn)];
+  const labels = isPlain ? [] : [...taken, ...takenBy(nodes, drawn), ...wallBoxes(walls, drawn)];
   const stores = storeShapes(input, labels, drawn);
   return {
     histogram: histogramShape(input, drawn),

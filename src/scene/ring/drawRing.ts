@@ -129,14 +129,36 @@ export function drawMigrations(layer: Layer, { migrations, layout }: RingScene):
 
 // ── Zones ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-export function drawZones(layer: Layer, { zones }: RingScene): void {
-  layer
-    .selectAll<SVGPathElement, ZoneShape>('path')
+export function drawZones(layer: Layer, { zones }: RingScene, { type }: Brush): void {
+  const groups = layer
+    .selectAll<SVGGElement, ZoneShape>('g.hs-zone')
     .data(zones, ({ zone }) => zone)
-    .join('path')
-    .attr('class', 'hs-zone')
-    .attr('stroke-width', ({ width }) => width)
-    .attr('d', ({ points }) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`);
+    .join((enter) => enter.append('g').attr('class', 'hs-zone'));
+  mend(
+    groups,
+    (zone) => JSON.stringify(zone),
+    (group, { lines, width, isLost }) => {
+      group.text('').attr('data-lost', isLost || null);
+      for (const part of ['edge', 'inside'])
+        group
+          .append('path')
+          .attr('class', `hs-zone-${part}`)
+          .attr('stroke-width', (width - (part === 'edge' ? 0 : type.facts / 5)).toFixed(1))
+          .attr('d', lines.map(pathThrough).join(''));
+    },
+  );
+}
+
+export function drawZoneTitles(layer: Layer, { zones }: RingScene, { type }: Brush): void {
+  layer
+    .selectAll('text.hs-zone-title')
+    .data(zones.flatMap(({ title, isLost }) => (title ? { ...title, isLost } : [])))
+    .join('text')
+    .attr('class', ({ isLost }) => `hs-zone-title hs-strong hs-tone-${isLost ? 'failed' : 'quiet'}`)
+    .attr('font-size', type.facts)
+    .attr('x', ({ box }) => ((box.left + box.right) / 2).toFixed(1))
+    .attr('y', ({ box }) => ((box.top + box.bottom) / 2).toFixed(1))
+    .text(({ text }) => text);
 }
 
 // ── Spokes ─────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -16,6 +16,7 @@ import {
   drawPin,
   drawSegments,
   drawSpokes,
+  drawZoneTitles,
   drawZones,
 } from './drawRing';
 import { drawTags } from './drawTags';
@@ -23,7 +24,8 @@ import type { CentreLine, RingScene } from './shapes';
 
 export function drawScene(layers: Layers, picture: RingScene, brush: Brush): void {
   drawGround(layers.ground, picture.layout.geometry, brush.type);
-  drawZones(layers.zones, picture);
+  drawZones(layers.zones, picture, brush);
+  drawZoneTitles(layers.tags, picture, brush);
   drawSpokes(layers.spokes, picture, brush);
   drawSegments(layers.segments, picture);
   drawMigrations(layers.segments, picture);

@@ -1,5 +1,5 @@
-// Places the label of each node: on its outer side; above or below it if its neighbours are in the way; or nowhere.
-// Boundary: boxes only; the scene knows the words.
+// The place that the layout keeps for each label: on its node's outer side; above or below it; or nowhere.
+// Boundary: boxes only; placer.ts decides where a label stands.
 import { grown, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point } from '../diagram/geometry';
 import { gapOf } from '../diagram/labels';
@@ -44,25 +44,14 @@ export const isFree = (
   !reserved.some((other) => overlaps(box, other)) &&
   !circles.some((circle) => touchesCircle(box, circle));
 
-const boxAt = (anchor: Anchor, { x, y }: Point, { width, height }: Space): Box => {
+export const boxFrom = (
+  anchor: Anchor,
+  { x, y }: Point,
+  { width, height }: Pick<Space, 'width' | 'height'>,
+): Box => {
   const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left, right: left + width, top: y - height / 2, bottom: y + height / 2 };
 };
-
-/** Widens a box away from its node until it touches something; returns its width. */
-function spaceOf(anchor: Anchor, box: Box, taken: readonly Box[], around: Surroundings): number {
-  const step = 8;
-  let grownBox = box;
-  for (;;) {
-    const next = {
-      ...grownBox,
-      left: grownBox.left - (anchor === 'start' ? 0 : step),
-      right: grownBox.right + (anchor === 'end' ? 0 : step),
-    };
-    if (!isFree(next, taken, around)) return grownBox.right - grownBox.left;
-    grownBox = next;
-  }
-}
 
 interface Place {
   readonly anchor: Anchor;
@@ -119,15 +108,14 @@ export function placeLabels(
   for (const seat of seats) {
     const taken = chosen.map(({ box }) => box);
     const place = placesOf(seat, space, around)
-      .map((some) => ({ ...some, name: seat.name, box: boxAt(some.anchor, some.at, space) }))
+      .map((some) => ({ ...some, name: seat.name, box: boxFrom(some.anchor, some.at, space) }))
       .find(({ box }) => isFree(grown(box, 2), taken, around));
     if (place) chosen.push(place);
   }
   return new Map(
-    chosen.map(({ name, anchor, beside, at, box }) => {
-      const others = chosen.filter((other) => other.name !== name).map((other) => other.box);
-      const extent = spaceOf(anchor, box, others, around);
-      return [name, { anchor, beside, ...at, lines: space.lines, box, extent }];
-    }),
+    chosen.map(({ name, anchor, beside, at, box }) => [
+      name,
+      { anchor, beside, ...at, lines: space.lines, box, extent: space.width },
+    ]),
   );
 }

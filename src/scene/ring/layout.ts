@@ -1,17 +1,17 @@
 // The place of everything: a pure function of the processes and the size of the stage. A promotion, a failure or a selection
 // changes the size of one node only and moves nothing.
 import { isLabName } from '../../engine/names';
-import { clearOfCorner, reservedCorner, takenCorner } from '../diagram/corner';
-import { TURN, normal, polar } from '../diagram/geometry';
+import { reservedCorner, takenCorner } from '../diagram/corner';
+import { TURN, boxAround, grown, normal, polar } from '../diagram/geometry';
 import type { Circle, Geometry, Point } from '../diagram/geometry';
 import { addButtonOn, crowdFrom, dotsFrom, footprint, roomyFrom } from '../diagram/layout';
 import { isLong, marksOf, radiusFor } from '../diagram/marks';
-import { isServer, shardOf } from '../diagram/servers';
+import { isServer, outsidersIn, shardOf } from '../diagram/servers';
 import type { Deployment, NodeView } from '../diagram/stage';
-import { placeLabels } from './labels';
+import { isFree, placeLabels } from './labels';
 import type { Space, Surroundings } from './labels';
 import { route, track } from './routes';
-import { seatsOf, spaceOf } from './seating';
+import { hasZoneRows, seatsOf, spaceOf } from './seating';
 import type { Angles, Sizes } from './seating';
 import type { RingLayout, RingSeat } from './shapes';
 
@@ -38,6 +38,8 @@ const bus = { middle: 1.19, half: 0.023 };
 const usual: Sizes = { nodes: 1.484, master: 0.148, replica: 0.11 };
 const toTrack = usual.nodes - bus.middle - bus.half;
 const dots: Sizes = { ...usual, replica: 0.05 };
+/** From the middle of a node to the frame of its zone, in radii of a master. */
+export const ZONE_MARGIN = 1.3;
 /** The depth of a band of replicas, in radii of the ring. */
 const leastEdge = 0.07;
 /** The smallest master that has room for its name, px. */
@@ -70,7 +72,8 @@ function bulgesOf({ nodes, angles }: LayoutRequest): number[] {
 /** The largest ring that leaves all nodes on the stage, each as large as a master with its crown. */
 function fit(request: LayoutRequest, master: number, pad: number) {
   const { angles, width, height, deployment } = request;
-  const edge = edges[deployment];
+  const isFramed = hasZoneRows(request.nodes, (name) => angles.get(name));
+  const edge = isFramed ? usual.nodes + master * ZONE_MARGIN : edges[deployment];
   const box = { left: -edge, top: -edge, right: edge, bottom: edge };
   for (const angle of angles.values()) {
     const { x, y } = polar({ x: 0, y: 0 }, angle, usual.nodes);
@@ -96,13 +99,13 @@ function fit(request: LayoutRequest, master: number, pad: number) {
 
 const sizesOf = (nodes: readonly NodeView[]): Sizes => (nodes.length >= dotsFrom ? dots : usual);
 
-/** The radius of a node that holds the longest name, px; 0 if a ring of this radius has no room for such nodes. */
+/** The radius of a node that holds the longest name with some air, px; 0 if a ring of this radius has no room for such nodes. */
 function namedRadius({ nodes, angles, letters }: LayoutRequest, ring: number): number {
   if (nodes.length >= dotsFrom) return 0;
   const marks = [...marksOf(nodes.map(({ name }) => name)).values()];
   const needed = Math.max(0, ...marks.map((mark) => radiusFor(mark, letters)));
-  const room = Math.min(spaceOf(nodes, angles, { ...usual, master: 1, replica: 1 }), toTrack);
-  return needed <= room * ring ? needed : 0;
+  const room = Math.min(spaceOf(nodes, angles, { ...usual, master: 1, replica: 1 }), toTrack - 2 / ring);
+  return needed <= room * ring ? Math.min(needed * 1.2, room * ring) : 0;
 }
 
 /** On a small stage, nodes keep the size that their names need, if their neighbours leave room. */
@@ -252,6 +255,9 @@ function bargainsFor({ nodes, width, height }: LayoutRequest): readonly Bargain[
 /** Without labels, a port may have to stand below its node, px. */
 const portPad = 21;
 
+/** Beside the track on a phone: room for a range of slots or a short state, px. */
+const sideRoom = 76;
+
 /** The largest ring that leaves room for labels: at all nodes, at one of each shard, or at none. */
 export function sizing(request: LayoutRequest): Sized {
   const { nodes, spaces, width, height } = request;
@@ -271,15 +277,46 @@ export function sizing(request: LayoutRequest): Sized {
   const isWide = words && nodes.length >= crowdFrom && Math.min(width, height) > 12 * words.height;
   const hasPorts = nodes.length < crowdFrom && nodes.some(({ name }) => isLabName(name));
   const geometry = geometryOf(request, isWide ? words.height + 14 : hasPorts ? portPad : pad);
-  return { geometry, space: isWide ? words : null, everybody: false };
+  const sized = { geometry, space: isWide ? words : null, everybody: false };
+  const roomy = (width / 2 - sideRoom) / (bus.middle + bus.half);
+  return nodes.length > mostLabels || width < 4 * sideRoom
+    ? sized
+    : limited(request, sized, Math.max(roomy, geometry.ring * 0.9));
+}
+
+/** A server that is no member steps back from the circle, as far as the stage and the others' labels allow. */
+function apart(
+  seat: RingSeat,
+  labels: RingLayout['labels'],
+  geometry: Geometry,
+  request: LayoutRequest,
+): RingSeat {
+  const taken = [...labels.values()].map(({ box }) => box);
+  const around = surroundingsOf([], geometry, request);
+  const places = [0.3, 0.2, 0.1].map((step) => ({
+    ...seat,
+    ...polar(seat, seat.angle, step * geometry.ring),
+  }));
+  return places.find((place) => isFree(grown(boxAround(place), 4), taken, around)) ?? seat;
 }
 
 export function layout(request: LayoutRequest, full: Sized = sizing(request), most = Infinity): RingLayout {
   const sized = limited(request, full, most);
   const { nodes, angles, width, height, notable } = request;
   const { geometry } = sized;
-  const seats = seatsOf(nodes, angles, geometry);
-  const placed: RingLayout = {
+  const outsiders = outsidersIn(nodes, request.deployment);
+  const named = sized.everybody ? nodes.map(({ name }) => name) : notable;
+  const labels = labelsOf(
+    request,
+    sized,
+    named.filter((name) => !outsiders.has(name)),
+  );
+  const seats = seatsOf(nodes, angles, geometry).map((seat) =>
+    outsiders.has(seat.name)
+      ? apart({ ...seat, front: false, r: geometry.replicaRadius }, labels, geometry, request)
+      : seat,
+  );
+  return {
     width,
     height,
     geometry,
@@ -290,13 +327,7 @@ export function layout(request: LayoutRequest, full: Sized = sizing(request), mo
     track,
     arrows: arrowsIn(seats, geometry),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
-    labels: labelsOf(request, sized, sized.everybody ? nodes.map(({ name }) => name) : notable),
+    labels,
     detail: nodes.length >= bandsFrom ? 'bands' : nodes.length >= crowdFrom ? 'nodes' : 'labels',
-  };
-  const [field] = takenCorner(placed);
-  if (!field) return placed;
-  return {
-    ...placed,
-    labels: new Map([...placed.labels].map(([name, label]) => [name, clearOfCorner(label, field)])),
   };
 }

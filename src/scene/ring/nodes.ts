@@ -1,30 +1,178 @@
-// The nodes of the ring. Words that have no room in their label's place look for another. Pure.
+// The nodes of the ring with their labels: who gets one, and who comes first. Boundary: pure; wordings.ts has what a label may
+// say, and placer.ts finds its place.
+import { boxesOf } from '../diagram/gaps';
+import type { Box } from '../diagram/geometry';
+import { isLong, shownName } from '../diagram/marks';
 import { wordedNodes } from '../diagram/nodes';
-import type { NodeLabel, NodeShape } from '../diagram/shapes';
-import { statusContextOf, toneOf } from '../diagram/status';
+import type { Worded } from '../diagram/nodes';
+import { isSentinel } from '../diagram/servers';
+import type { Line, NodeLabel, NodeShape } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import { isUsual, statusContextOf, toneOf, votesOf } from '../diagram/status';
+import type { Letters } from '../diagram/type';
 import type { SceneRequest } from '../diagram/view';
-import { withBareNames } from './bareNames';
-import { withBareRoles } from './bareRoles';
+import { LABELLED } from '../subject';
+import { placeClaims } from './placer';
+import type { Claim, Placed } from './placer';
+import { boxAt } from './room';
 import type { RingLayout } from './shapes';
-import { urgentLabels } from './urgent';
-import { withBareVersions } from './versionLabels';
+import { isBarePort, wordingsOf } from './wordings';
+import type { Wording } from './wordings';
 
-const asLost = (label: NodeLabel): NodeLabel => ({
-  ...label,
-  lines: label.lines.map((line, at) => (at === label.lines.length - 1 ? { ...line, tone: 'failed' } : line)),
-});
+type Request = Omit<SceneRequest<RingLayout>, 'exchange' | 'quiet'>;
 
-export function ringNodes(request: Omit<SceneRequest<RingLayout>, 'exchange' | 'quiet'>): NodeShape[] {
+/** With more nodes, the same role again and again would fill the stage. */
+const MOST_ROLES = 8;
+/** Half a phone is narrower, px. */
+const LEAST_WIDTH = 220;
+
+/** Those who have said yes to a node that still asks. */
+const votersIn = ({ nodes }: StageInput): readonly string[] =>
+  nodes.filter(votesOf).flatMap((asker) =>
+    isSentinel(asker)
+      ? nodes
+          .filter(isSentinel)
+          .filter(({ vote }) => vote?.for === asker.name && vote.epoch === asker.failover?.epoch)
+          .map(({ name }) => name)
+      : (asker.election?.voters ?? []),
+  );
+
+/** The ring has no room for a line from each sentinel to its master. */
+function withWatched(node: Worded, { texts }: StageInput): Worded {
+  const master = node.status.kind === 'watches' && node.shape.watch?.follows;
+  return master ? { ...node, states: [texts.flow.watches(shownName(master))] } : node;
+}
+
+/** After the subject, in this order. */
+const reasons = [
+  'masterInTrouble',
+  'trouble',
+  'vote',
+  'name',
+  'sentinel',
+  'master',
+  'state',
+  'role',
+] as const;
+type Reason = (typeof reasons)[number];
+
+function reasonOf(node: Worded, voters: readonly string[]): Reason {
+  const { shape, status, states } = node;
+  if (toneOf(status) !== 'quiet' && states.length > 0)
+    return shape.look === 'master' ? 'masterInTrouble' : 'trouble';
+  if (voters.includes(shape.name)) return 'vote';
+  if (isBarePort(node)) return 'name';
+  if (shape.role !== 'replica') return shape.role;
+  return isUsual(status) && !isLong(shape.name) ? 'role' : 'state';
+}
+
+/** Room is kept for the widest digits and for more keys, so that nothing moves as numbers change. */
+function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['sizes'][number] {
+  const widest = (text = ''): string =>
+    (keys ? text.replace(keys.text, keys.widest) : text).replaceAll(/\d/g, '0');
+  const lines = wording.lines.map(({ text, tone, aside }) => ({
+    text: widest(text),
+    tone,
+    aside: widest(aside),
+  }));
+  const boxes = boxesOf({ ...wording, lines, anchor: 'start', x: 0, y: 0 }, letters);
+  return {
+    width: Math.ceil(Math.max(...boxes.map(({ right }) => right))),
+    height: lines.length * letters.type.line,
+    isTight: wording.isTight ?? false,
+  };
+}
+
+function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request) {
+  const { input, layout } = request;
+  const { name, x, y, r, recedes, cutOff } = node.shape;
+  const named = input.subject?.nodes.indexOf(name) ?? -1;
+  const isSubject = named >= 0 && named < LABELLED;
+  const hasHome = layout.labels.has(name);
+  const hasLoss = Boolean(input.data?.lost.length || input.data?.atRisk.length);
+  const isTiny = layout.width < LEAST_WIDTH;
+  const isLeftOut =
+    layout.detail !== 'labels' ||
+    (!isMixed && reason === 'role' && (isTiny || layout.seats.size > MOST_ROLES)) ||
+    (!isMixed && reason === 'master' && isTiny && recedes);
+  if (isLeftOut && !isSubject && !hasHome) return [];
+  const wordings = wordingsOf(node, {
+    isSubject,
+    isBrief: !isSubject && !hasHome && !isMixed && (recedes || isTiny || reason === 'role'),
+    vote: reason === 'vote' ? input.texts.says('vote', name, null) : null,
+  });
+  const rank = reasons.indexOf(reason);
+  const claim: Claim = {
+    name,
+    x,
+    y,
+    r: cutOff ? Math.max(r, layout.geometry.masterRadius) : r, // a border runs around it
+    need: isSubject ? 'subject' : rank < reasons.indexOf('master') ? 'needed' : 'wanted',
+    grows: layout.labels.get(name)?.lines === 2 || (isSubject && !hasLoss),
+    sizes: wordings.map((wording) => sizeOf(wording, node, request)),
+  };
+  const isEarly = isSubject || hasHome || isBarePort(node) || reason === 'masterInTrouble';
+  return [{ claim, wordings, isEarly, rank: isSubject ? named - LABELLED : rank }];
+}
+
+/** The number of keys stands at the far end, so that the role stays where it is. */
+function mirrored(line: Line): Line {
+  if (!line.aside?.startsWith(' · ')) return line;
+  const aside = `${line.aside.slice(3)} · `;
+  return { ...line, aside, text: aside + line.text.slice(0, -aside.length) };
+}
+
+function labelAt({ anchor, box }: Placed, { lines, isWrapped = false }: Wording, isLost: boolean): NodeLabel {
+  return {
+    anchor,
+    x: { start: box.left, middle: (box.left + box.right) / 2, end: box.right }[anchor],
+    y: (box.top + box.bottom) / 2,
+    kept: box,
+    isWrapped,
+    lines: (anchor === 'end' ? lines.map(mirrored) : lines).map((line, at) =>
+      isLost && at === lines.length - 1 ? { ...line, tone: 'failed' } : line,
+    ),
+  };
+}
+
+const ballotBoxes = ({ shape: { votes, ballots, x, y, r } }: Worded): Box[] =>
+  votes
+    ? [boxAt({ x, y: y + ballots * r * 1.67 }, { width: Math.min(4, votes.need) * r * 0.9, height: r * 0.7 })]
+    : [];
+
+interface Labelling {
+  /** With only the labels that have their places before cuts, piles and chips do. */
+  readonly early: readonly NodeShape[];
+  /** With all labels, in the room that these boxes leave. */
+  around(others: readonly Box[]): NodeShape[];
+}
+
+/** Labels keep off the `taken` boxes. */
+export function ringNodes(request: Request, taken: readonly Box[]): Labelling {
   const { input, layout } = request;
   const world = statusContextOf(input, input.deployment);
-  const all = wordedNodes(request, world);
-  const changed = urgentLabels(layout.detail === 'bands' ? [] : all, { ...request, texts: input.texts });
-  const shapes = all.map(({ shape }) => {
-    const label = changed.has(shape.name) ? (changed.get(shape.name) ?? null) : shape.label;
-    return { ...shape, label: label && shape.lost ? asLost(label) : label };
-  });
-  const drawn = { ...request, texts: input.texts };
-  const well = all.flatMap(({ shape, status }) => (toneOf(status) === 'quiet' ? shape.name : []));
-  const named = withBareNames(shapes, new Set(well), drawn);
-  return withBareRoles(world.isMixed ? withBareVersions(named, world, drawn) : named, all, input, drawn);
+  const all = wordedNodes(request, world).map((node) => withWatched(node, input));
+  const voters = votersIn(input);
+  const wishes = all
+    .flatMap((node) => wishOf(node, reasonOf(node, voters), world.isMixed, request))
+    .toSorted((a, b) => a.rank - b.rank);
+  const shapesAt = (places: ReadonlyMap<string, Placed>) =>
+    all.map(({ shape }) => {
+      const place = places.get(shape.name);
+      const wording = place && wishes.find(({ claim }) => claim.name === shape.name)?.wordings[place.wording];
+      return {
+        ...shape,
+        recedes: shape.recedes && !voters.includes(shape.name),
+        label: wording ? labelAt(place, wording, shape.lost) : null,
+      };
+    });
+  const fixed = [...taken, ...all.flatMap(ballotBoxes)];
+  const first = wishes.flatMap(({ claim, isEarly }) => (isEarly ? claim : []));
+  const early = placeClaims({ claims: first, fixed, before: [] }, layout);
+  const claims = wishes.map(({ claim }) => ({ ...claim, grows: true }));
+  return {
+    early: shapesAt(early),
+    around: (others) =>
+      shapesAt(placeClaims({ claims, fixed: [...fixed, ...others], before: [...early] }, layout)),
+  };
 }

@@ -1,7 +1,7 @@
 // Remembers the layout, and computes it again only for another world, another stage or another master. Boundary: no DOM.
 import { crowdFrom } from '../diagram/layout';
 import { isLong, shownName } from '../diagram/marks';
-import { conditionOf, hasSlots, isServer, shardOf } from '../diagram/servers';
+import { conditionOf, hasSlots, isServer, outsidersIn, shardOf } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
 import { isStanding } from '../diagram/status';
 import { typeScale } from '../diagram/type';
@@ -172,7 +172,7 @@ export function place(
     hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
   );
   const radius = Math.min(largestRing, placing.sized.geometry.ring);
-  const seated = `${masters.join('')} ${request.notable.join()} ${radius}`;
+  const seated = `${masters.join('')} ${request.notable.join()} ${radius} ${[...outsidersIn(nodes, deployment)].join()}`;
   if (seated !== placing.seated) placing.layout = null;
   placing.seated = seated;
   placing.input = input;

@@ -4,22 +4,16 @@ import { clientIn } from '../diagram/exchange';
 import { normal, polar, slotAngle, turnTo } from '../diagram/geometry';
 import { dotsFrom } from '../diagram/layout';
 import { linkShapes, threadOf } from '../diagram/links';
-import { isServer, shardOf } from '../diagram/servers';
+import { isServer, outsidersIn, shardOf } from '../diagram/servers';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import { withSymptomTexts } from '../diagram/symptomTexts';
 import { roughly } from '../diagram/type';
 import type { SceneRequest } from '../diagram/view';
-import { keyShapes } from './chips';
 import { clientShapes } from './client';
-import { dataShapes } from './data';
-import { ringNodes } from './nodes';
-import { boxAt } from './room';
 import { migrationShapes, segmentShapes } from './segments';
 import type { RingLayout, RingScene, RingSeat, SpokeShape } from './shapes';
-import { tagShapes } from './tags';
-import { wallsOf, withGapsFor } from './walls';
 import { whatIfCentre } from './whatIf';
-import { zoneShapes } from './zones';
+import { wordShapes } from './words';
 
 type Request = SceneRequest<RingLayout>;
 
@@ -37,10 +31,11 @@ function spokeShapes(
   { geometry, seats, detail }: RingLayout,
 ): SpokeShape[] {
   if (detail === 'bands') return [];
+  const outsiders = outsidersIn(nodes, deployment);
   const isTracked = deployment === 'cluster' || deployment === 'sentinel';
   return nodes.flatMap((node): SpokeShape[] => {
     const seat = seats.get(node.name);
-    if (!seat) return [];
+    if (!seat || outsiders.has(node.name)) return [];
     const key = node.name;
     const shard = shardOf(node);
     const end = (away: number) => polar(geometry, seat.angle, geometry.nodes - away);
@@ -66,33 +61,17 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
   const drawn = { layout, texts: input.texts, type, measure };
   const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout);
   const client = input.whatIf ? null : clientOf(input, exchange);
-  const nodes = ringNodes({ input, layout, type, measure });
-  const labels = nodes.flatMap(({ label }) => label ?? []);
-  const walls = wallsOf(input, { client: client?.name ?? null, arrows: links, labels }, drawn);
-  const data = dataShapes(input, { nodes, walls }, drawn);
-  const shapes = {
+  const words = wordShapes(input, { links, client }, drawn);
+  return {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
     migrations: migrationShapes(input, layout.detail === 'bands'),
-    zones: zoneShapes(input, layout),
     spokes: spokeShapes(input, layout),
     links,
     thread: threadOf(input, layout),
-    nodes,
-    tags: tagShapes(input, drawn),
-    data,
-    walls: withGapsFor(data?.piles.map(({ box }) => box) ?? [], walls, labels, drawn),
     client,
-  };
-  const key = keyShapes(input.key, shapes, drawn);
-  return {
-    ...shapes,
-    ...key,
-    taken: [
-      ...(data ? [...data.stores, ...data.piles] : []).map(({ box }) => box),
-      ...shapes.tags.map((tag) => boxAt(tag, tag)),
-    ],
-    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: key.chips }, input),
+    ...words,
+    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: words.chips }, input),
     ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
   };
 }

@@ -2,6 +2,7 @@
 // Boundary: angles depend on which nodes exist and on chains of replicas, so a promotion outside a chain moves no node.
 import { TURN, normal, polar, slotAngle, turnTo } from '../diagram/geometry';
 import type { Geometry } from '../diagram/geometry';
+import { crowdFrom } from '../diagram/layout';
 import { hasSlots, isSentinel, isServer, ownedShards, shardOf } from '../diagram/servers';
 import type { NodeView, Segment, ServerView } from '../diagram/stage';
 import type { RingSeat } from './shapes';
@@ -162,6 +163,19 @@ export function groupAngles(nodes: readonly NodeView[]): Angles {
       return [name, (place * TURN) / nodes.length];
     }),
   );
+}
+
+/** Whether there are zones, and the nodes of each sit side by side. */
+export function hasZoneRows(
+  nodes: readonly NodeView[],
+  angleOf: (name: string) => number | undefined,
+): boolean {
+  if (nodes.length >= crowdFrom) return false;
+  const round = nodes
+    .toSorted((a, b) => (angleOf(a.name) ?? 0) - (angleOf(b.name) ?? 0))
+    .map(({ zone }) => zone);
+  const firsts = round.filter((zone, at) => zone !== null && zone !== round.at(at - 1));
+  return firsts.length > 0 && new Set(firsts).size === firsts.length;
 }
 
 /** Whether a node is drawn large: it has slots, or is the master of a shard without any. */

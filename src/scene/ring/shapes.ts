@@ -1,5 +1,5 @@
 // The ring as data, besides the shapes that all views have. Boundary: types only.
-import type { Geometry, Point } from '../diagram/geometry';
+import type { Box, Geometry, Point } from '../diagram/geometry';
 import type { Layout, Seat } from '../diagram/layout';
 import type { Scene, Tone } from '../diagram/shapes';
 import type { DataShapes } from './dataShapes';
@@ -75,11 +75,13 @@ export interface CentreShape {
   readonly tone: Tone;
 }
 
-/** A thick line behind the nodes of a zone. */
+/** The frame of a zone or host: the edge of a thick line through each row of its nodes. */
 export interface ZoneShape {
   readonly zone: string;
-  readonly points: readonly Point[];
+  readonly lines: readonly (readonly Point[])[];
   readonly width: number;
+  readonly isLost: boolean;
+  readonly title: { readonly text: string; readonly box: Box } | null;
 }
 
 export interface RingScene extends Scene<RingLayout> {

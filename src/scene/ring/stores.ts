@@ -38,7 +38,7 @@ const NARROWEST = 90;
 /** That of the page, px. */
 const MARGIN = 16;
 
-/** The bars end before the ring. With an append-only file the memory has no third line, so the disk moves up. */
+/** The bars end before the ring and the server. With an append-only file the memory has no third line, so the disk moves up. */
 function inFirstCorner(
   stores: readonly Store[],
   { width, height }: { readonly width: number; readonly height: number },
@@ -49,7 +49,10 @@ function inFirstCorner(
   const tops = [4, 4 + first + GAP / 2];
   const barEnd = (tops[1] ?? 0) + height - type.line;
   const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - Math.max(0, geometry.y - barEnd) ** 2));
-  const right = Math.min(left + width, Math.max(left + NARROWEST, geometry.x - halfChord - GAP));
+  const right = Math.min(
+    left + width,
+    Math.max(left + NARROWEST, geometry.x - Math.max(halfChord, geometry.masterRadius) - GAP),
+  );
   return stores.map((store, place) => {
     const top = tops[place] ?? 0;
     return { ...store, box: { left, top, right, bottom: top + (place === 0 ? first : height) } };

@@ -1,8 +1,10 @@
 // Where the servers of a world run: a small tag on the track before each node, and a legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
+import { SWITCH_BOX, hasCorner, takenCorner } from '../diagram/corner';
 import { boxAround, overlaps, polar, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
+import { addButtonOn } from '../diagram/layout';
 import { marksOf, shownName } from '../diagram/marks';
 import type { NodeView, StageInput } from '../diagram/stage';
 import type { Drawn } from './pill';
@@ -13,8 +15,6 @@ interface Placed extends Pick<NodeView, 'name' | 'zone' | 'host'> {
   readonly text: string;
 }
 
-/** Smaller letters cannot be read, px. */
-const LEAST_SIZE = 8;
 /** The name of a zone or host with more letters is shortened. */
 const LONGEST = 2;
 
@@ -28,9 +28,9 @@ function sharedHosts(nodes: readonly NodeView[]): ReadonlySet<string> {
 /** What the tags could say, the most first. In a crowd they say one thing: the zone, unless there is none or a host is lost. */
 function choicesOf(
   { nodes, whatIf }: StageInput,
-  { labels, detail }: RingLayout,
+  { detail }: RingLayout,
+  isSaid: boolean,
 ): readonly (readonly Placed[])[] {
-  const isSaid = labels.size === nodes.length && [...labels.values()].every(({ lines }) => lines > 1);
   const shared = sharedHosts(nodes);
   const all = nodes.map(({ name, zone, host }) => ({
     name,
@@ -92,7 +92,7 @@ function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Draw
     const { name, text } = placed;
     const sized = sizeOf(text, size, drawn);
     const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(boxOf);
-    const circles = [{ ...geometry, r: geometry.ring - 2 }, seats.get(name) ?? { ...geometry, r: 0 }];
+    const circles = [{ ...geometry, r: geometry.ringInner - 2 }, seats.get(name) ?? { ...geometry, r: 0 }];
     const at = lanes(placed)
       .map((lane) => polar(geometry, angleOf(placed), geometry.road + lane * size))
       .find((point) => {
@@ -115,6 +115,9 @@ function legendOf({ text, zone, host }: Placed, drawn: Drawn): TagShape[] {
   const taken = [
     ...[...layout.labels.values()].map(({ box }) => box),
     ...[...layout.seats.values()].map(boxAround),
+    boxAround(addButtonOn(layout)),
+    ...takenCorner(layout),
+    ...(hasCorner(layout) ? [SWITCH_BOX] : []),
   ];
   const wordings = [
     texts.place(zone && shownName(zone), host && shownName(host)),
@@ -134,14 +137,12 @@ function legendOf({ text, zone, host }: Placed, drawn: Drawn): TagShape[] {
   return [];
 }
 
-/** The largest letters with which all have room, in the calmest lanes. */
+/** In the calmest lanes in which all have room. */
 function tagsFor(all: readonly Placed[], drawn: Drawn): TagShape[] | null {
-  const largest = all.length > MOST_SCATTERED ? LEAST_SIZE + 1.5 : drawn.type.mono;
-  for (const lanes of lanesFor(all))
-    for (let size = largest; size >= LEAST_SIZE; size -= 0.75) {
-      const tags = arrange(all, size, lanes, drawn);
-      if (tags) return tags;
-    }
+  for (const lanes of lanesFor(all)) {
+    const tags = arrange(all, drawn.type.mono, lanes, drawn);
+    if (tags) return tags;
+  }
   return null;
 }
 
@@ -151,11 +152,11 @@ function inFocus(all: readonly Placed[], { whatIf, selection }: StageInput): rea
   return all.filter(({ text }) => wanted.some((one) => one.text === text));
 }
 
-export function tagShapes(input: StageInput, drawn: Drawn): readonly TagShape[] {
+export function tagShapes(input: StageInput, areZonesSaid: boolean, drawn: Drawn): readonly TagShape[] {
   if (drawn.layout.detail === 'bands' || input.nodes.every(({ host, zone }) => (host ?? zone) === null))
     return [];
   const lost = new Set(input.whatIf?.names);
-  const choices = choicesOf(input, drawn.layout);
+  const choices = choicesOf(input, drawn.layout, areZonesSaid);
   for (const choice of choices.flatMap((all) =>
     drawn.layout.detail === 'labels' ? [all] : [all, inFocus(all, input)],
   )) {
@@ -165,4 +166,12 @@ export function tagShapes(input: StageInput, drawn: Drawn): readonly TagShape[] 
       return [...tags.map((tag) => ({ ...tag, lost: lost.has(tag.name) })), ...legendOf(example, drawn)];
   }
   return [];
+}
+
+/** With the words of the legend. */
+export function tagBox(tag: TagShape, { measure }: Drawn): Box {
+  const box = boxOf(tag);
+  return tag.legend
+    ? { ...box, right: box.right + tag.size / 2 + measure(tag.legend, 'plain', tag.size) }
+    : box;
 }

@@ -186,21 +186,27 @@ interface Beside {
   /** A parted replication arrow shows its cut by itself. */
   readonly arrows: readonly LinkShape[];
   readonly labels: readonly NodeLabel[];
+  /** Tags, and the names of zones. */
+  readonly taken: readonly Box[];
 }
 
-/** A pile that found no room beside a border gets a gap in it, as labels do. */
+/** Borders leave gaps for labels, and for piles that found no room beside them. */
 export function withGapsFor(
   piles: readonly Box[],
   walls: readonly WallShape[],
   labels: readonly NodeLabel[],
   drawn: Drawn,
 ): readonly WallShape[] {
-  if (piles.length === 0 || walls.length === 0) return walls;
+  if (walls.length === 0) return walls;
   const gaps = [...piles, ...labels.flatMap((label) => boxesOf(label, drawn))];
   return walls.map((wall) => (wall.outline ? { ...wall, path: closedPath(wall.outline, gaps) } : wall));
 }
 
-export function wallsOf(input: StageInput, { client, arrows, labels }: Beside, drawn: Drawn): WallShape[] {
+export function wallsOf(
+  input: StageInput,
+  { client, arrows, labels, taken: tags }: Beside,
+  drawn: Drawn,
+): WallShape[] {
   if (input.cuts.length === 0) return [];
   const { borders, links } = divisionOf(input.cuts, input.nodes);
   const isArrow = ({ names, signs }: Shape): boolean =>
@@ -210,7 +216,7 @@ export function wallsOf(input: StageInput, { client, arrows, labels }: Beside, d
     linkShape(pair, input, drawn),
   );
   const gaps = labels.flatMap((label) => boxesOf(label, drawn));
-  const taken = [...gaps, ...[...drawn.layout.labels.values()].map(({ box }) => box)];
+  const taken = [...gaps, ...tags, ...[...drawn.layout.labels.values()].map(({ box }) => box)];
   return [
     ...borderShapes(borders, input, drawn, gaps),
     ...lines.filter((line) => !isArrow(line)),

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { ring as view } from '.';
 import { create } from '../../engine';
+import { stage as texts } from '../../i18n/en/stage';
 import { distance } from '../diagram/geometry';
 import { createStaging, updateStaging } from '../diagram/staging';
 import { moment } from '../diagram/testdata/cluster';
+import { inputAfter, sceneOn } from '../diagram/testdata/played';
 import { roughly } from '../diagram/type';
 
 const [laptop, phone] = [
@@ -23,14 +25,24 @@ test.for([laptop, phone])('each node lies in the area of its zone and in no othe
   const { nodes, scene } = pictureOf({ zones: 3 }, size);
   const areas = scene.nodes.map((node) =>
     scene.zones
-      .filter(({ points, width }) => points.some((point) => distance(point, node) < width / 2))
+      .filter(({ lines, width }) => lines.flat().some((point) => distance(point, node) < width / 2))
       .map(({ zone }) => zone),
   );
   expect(areas).toEqual(nodes.map(({ zone }) => [zone]));
 });
 
-test('on a phone, where labels have no room for the zone, tags name it', () => {
-  const { nodes, scene } = pictureOf({ zones: 3 }, phone);
+test.for([laptop, phone])('zones are named, and a killed one is marked, at $width px', (size) => {
+  const input = inputAfter('cluster masters=3 replicas=1 zones=3', 'kill n1', 'kill n6', 'kill n2');
+  const { zones } = sceneOn({ ...input, texts }, size);
+  expect(zones.map(({ title, isLost }) => `${title?.text} ${isLost}`)).toEqual([
+    'zone 1 true',
+    'zone 2 false',
+    'zone 3 false',
+  ]);
+});
+
+test('on a phone, tags name scattered zones', () => {
+  const { nodes, scene } = pictureOf({ zones: 2, masters: 5 }, phone);
   const tags = nodes.map(({ name }) => `z${scene.tags.find((tag) => tag.name === name)?.text}`);
   expect(tags).toEqual(nodes.map(({ zone }) => zone));
 });

@@ -1,30 +1,97 @@
-// A pale area behind the nodes of each zone. Pure. Where a zone's nodes do not sit side by side, labels and tags tell it alone.
-import { TURN, normal, polar } from '../diagram/geometry';
-import type { StageInput } from '../diagram/stage';
-import type { RingLayout, ZoneShape } from './shapes';
+// A named frame around the nodes of each zone, in red if the zone is lost. Where a zone's nodes do not sit side by side, labels or
+// tags tell the zones, and only the zone or host that the headline is about has frames. Pure.
+import { zoneName } from '../../i18n/stage';
+import { TURN, grown, normal, polar } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import { shownName } from '../diagram/marks';
+import type { NodeView, StageInput } from '../diagram/stage';
+import { isFree } from './labels';
+import { ZONE_MARGIN, surroundingsOn } from './layout';
+import { rowsOf } from './outline';
+import type { Row } from './outline';
+import type { Drawn } from './pill';
+import { boxAt, roomNear } from './room';
+import { hasZoneRows } from './seating';
+import type { ZoneShape } from './shapes';
 
 const STEP = TURN / 120;
-/** In radii of a master. */
-const WIDTH = 2.6;
 
-export function zoneShapes({ nodes }: StageInput, layout: RingLayout): readonly ZoneShape[] {
-  const { seats, geometry, detail } = layout;
-  const width = geometry.masterRadius * WIDTH;
-  const within = (at: number, end: number): number => Math.min(Math.max(at, width / 2), end - width / 2);
-  const placed = nodes
-    .flatMap(({ name, zone }) => {
-      const seat = seats.get(name);
-      return seat ? [{ zone, angle: normal(seat.angle) }] : [];
-    })
-    .toSorted((a, b) => a.angle - b.angle);
-  const firsts = placed.filter(({ zone }, i) => zone !== null && zone !== placed.at(i - 1)?.zone);
-  if (detail !== 'labels' || new Set(firsts.map(({ zone }) => zone)).size < firsts.length) return [];
-  return firsts.map(({ zone, angle }) => {
-    const span = Math.max(...placed.flatMap((one) => (one.zone === zone ? normal(one.angle - angle) : [])));
+/** Between two of its nodes if there is room, else beside the frame. */
+function titleBox(text: string, rows: readonly Row[], taken: readonly Box[], drawn: Drawn): Box | null {
+  const { layout, type, measure } = drawn;
+  const { geometry } = layout;
+  const size = { width: measure(text, 'strong', type.facts), height: type.line };
+  const all = surroundingsOn(layout);
+  const around = { ...all, disc: { ...all.disc, r: geometry.ring } };
+  const points = [0.5, 0.4, 0.6, 0.25, 0.75].flatMap((share) =>
+    rows.map(({ from, to }) => polar(geometry, from + (to - from) * share, geometry.nodes)),
+  );
+  return (
+    points.map((point) => boxAt(point, size)).find((box) => isFree(grown(box, 2), taken, around)) ??
+    roomNear(points[0] ?? geometry, size, { taken, around, reach: 2.5 * geometry.masterRadius })
+  );
+}
+
+function shapeOf(zone: string, input: StageInput, taken: Box[], drawn: Drawn): ZoneShape[] {
+  const { layout, texts } = drawn;
+  const { geometry } = layout;
+  const members = input.nodes.filter((node) => node.zone === zone || node.host === zone);
+  if (members.length === 0) return [];
+  const rows = rowsOf(
+    members.map(({ name }) => name),
+    layout,
+    0,
+  );
+  const text =
+    members[0]?.zone === zone
+      ? texts.place(shownName(zoneName(zone)), null)
+      : texts.place(null, shownName(zone));
+  const box = titleBox(text, rows, taken, drawn);
+  if (box) taken.push(box);
+  const lines = rows.map(({ from, to }) => {
+    const span = normal(to - from);
     const steps = Math.ceil(span / STEP) || 1;
-    const points = Array.from({ length: steps + 1 }, (_, i) =>
-      polar(geometry, angle + (span * i) / steps, geometry.nodes),
-    ).map(({ x, y }) => ({ x: within(x, layout.width), y: within(y, layout.height) }));
-    return { zone: zone ?? '', points, width };
+    return Array.from({ length: steps + 1 }, (_, i) =>
+      polar(geometry, from + (span * i) / steps, geometry.nodes),
+    );
   });
+  const isGone = ({ name, process }: NodeView) => process === 'dead' || input.whatIf?.names.includes(name);
+  const width = 2 * ZONE_MARGIN * geometry.masterRadius;
+  return [{ zone, lines, width, isLost: members.every(isGone), title: box && { text, box } }];
+}
+
+export function zoneShapes(input: StageInput, drawn: Drawn): readonly ZoneShape[] {
+  const { seats, labels, detail } = drawn.layout;
+  if (detail !== 'labels') return [];
+  const zones = hasZoneRows(input.nodes, (name) => seats.get(name)?.angle)
+    ? input.nodes.map(({ zone }) => zone)
+    : [input.subject?.place];
+  const taken = [...labels.values()].map(({ box }) => box);
+  return [...new Set(zones)].flatMap((zone) => (zone ? shapeOf(zone, input, taken, drawn) : []));
+}
+
+/** What tells the zone of each node. */
+export function zoneTeller(
+  { nodes }: StageInput,
+  zones: readonly ZoneShape[],
+  { layout: { labels } }: Drawn,
+) {
+  if (zones.length > 1 && zones.every(({ title }) => title)) return 'frames';
+  return labels.size === nodes.length && [...labels.values()].every(({ lines }) => lines > 1)
+    ? 'labels'
+    : 'tags';
+}
+
+/** For labels that leave the zone to frames or tags. */
+export function withoutZoneTexts(input: StageInput): StageInput {
+  const { texts } = input;
+  const { sentinel } = texts;
+  return {
+    ...input,
+    texts: {
+      ...texts,
+      role: (node, standing) => texts.role(node.zone ? { ...node, zone: null } : node, standing),
+      sentinel: sentinel && { ...sentinel, role: (node) => sentinel.role({ ...node, zone: null }) },
+    },
+  };
 }

@@ -100,13 +100,13 @@ function move(running: Running, wall: number): void {
   const { input, motion, surface, dots, size, scene, measure } = running;
   running.request = 0;
   if (!input || !scene) return;
-  const { layout, nodes } = scene;
+  const { layout } = scene;
   const elapsed = running.movedAt === 0 ? 16 : Math.min(100, wall - running.movedAt);
   const still = input.settings.reducedMotion;
   const moves = advance(motion, elapsed, still);
   const type = typeScale(size.width, input.settings.theme);
   dots.paint(motion, paletteOf(running), stageOf(input, layout));
-  running.captions = captionsOf(motion, { input, layout, type, measure, nodes, before: running.captions });
+  running.captions = captionsOf(motion, { input, layout, type, measure, scene, before: running.captions });
   drawCaptions(surface.layers.sayings, running.captions);
   running.movedAt = moves ? wall : 0;
   if (moves) wake(running);

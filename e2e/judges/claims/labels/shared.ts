@@ -114,6 +114,7 @@ export const standings: { readonly [Kind in Standing]: Claim } = {
       (wasReplaced(said.name, said.screen) || diedAside(said, truth)) &&
       segmentsOf(said.name, said.screen).length === 0,
   }),
+  promoted: master,
   dead: unserved,
   left: hasLeft,
   second: (said, truth) => ({

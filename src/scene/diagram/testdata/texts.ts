@@ -35,6 +35,6 @@ export const plainTexts: StageTexts = {
   seeks: 'who is master?',
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind, from) => `${from}: ${kind}`,
-  place: (zone, host) => `zone ${zone} host ${host}`,
+  place: (zone, host) => `zone ${zone ?? '-'} host ${host ?? '-'}`,
   cut: (oneWay) => (oneWay ? 'one way' : ''),
 };

@@ -67,12 +67,6 @@ describe('a phone', () => {
       expect(collisions(scene)).toEqual([]);
     }
   });
-
-  test('adds no label for a dead master, which its outline shows', () => {
-    const input = inputAfter(...`${cluster(3)}; kill n1; run for=1s`.split('; '));
-    const { nodes } = sceneOn({ ...input, data: null }, phone);
-    expect(nodes.slice(0, 3).map(({ label }) => label !== null)).toEqual([false, true, true]);
-  });
 });
 
 test.each([

@@ -1,0 +1,182 @@
+// Places the labels of the ring by priority. Each label first gets room for its shortest wording, and then grows into what is
+// left. Boundary: pure; boxes only, and it moves nothing but labels.
+import { SWITCH_BOX, hasCorner } from '../diagram/corner';
+import { TURN, distance, gapTo, grown, overlaps, polar } from '../diagram/geometry';
+import type { Box, Circle } from '../diagram/geometry';
+import { gapOf, nearest } from '../diagram/labels';
+import type { Anchor } from '../diagram/labels';
+import { boxFrom, isFree } from './labels';
+import type { Surroundings } from './labels';
+import { ARROW_DOT, surroundingsOn } from './layout';
+import type { Size } from './room';
+import type { RingLayout } from './shapes';
+
+export interface Claim extends Circle {
+  readonly name: string;
+  /** A `subject` has a label at any price. A `needed` label has room before any other grows. */
+  readonly need: 'subject' | 'needed' | 'wanted';
+  /** Otherwise it keeps the first wording that it got. */
+  readonly grows: boolean;
+  /** Of its wordings, the fullest first. */
+  readonly sizes: readonly (Size & { readonly isTight: boolean })[];
+}
+
+interface Place {
+  readonly anchor: Anchor;
+  readonly box: Box;
+}
+
+export interface Placed extends Place {
+  /** An index into the sizes. */
+  readonly wording: number;
+}
+
+type Places = ReadonlyMap<string, Placed>;
+
+interface Round {
+  /** In the order of their priority. */
+  readonly claims: readonly Claim[];
+  /** What labels keep off. */
+  readonly fixed: readonly Box[];
+  /** The places from an earlier round, by name. */
+  readonly before: readonly (readonly [string, Placed])[];
+}
+
+/** Across much of a small stage, words seem to belong to no node. */
+const widestOn = ({ width }: RingLayout): number => Math.max(width / 3, Math.min(125, width * 0.55));
+
+/** Directions from a node in 24ths of a turn: to its side first, then more and more above and below it. */
+const STEPS = [6, 5, 7, 4, 8, 12, 0, 3, 9, 2, 10, 1, 11];
+/** Px from the edge of the stage, and between two labels. */
+const MARGIN = 4.5;
+const APART = 3;
+/** Px beyond the usual gap. Further away, a label seems to belong to no node. */
+const NEAR = [-5, 3, 12];
+const FAR = [...NEAR, 24, 40, 60];
+/** Nodes that are further away cannot be in the way, px. */
+const SIGHT = 480;
+
+const within = (at: number, size: number, end: number): number =>
+  Math.min(Math.max(at, MARGIN + size / 2), end - MARGIN - size / 2);
+
+/** On the outer side first. A place that would leave the stage is pushed back. */
+function* placesAround(
+  node: Circle,
+  size: Size,
+  gaps: readonly number[],
+  layout: RingLayout,
+): Generator<Place> {
+  const outward = node.x > layout.geometry.x - 1 ? 1 : -1;
+  for (const gap of gaps)
+    for (const side of [outward, -outward])
+      for (const step of STEPS) {
+        const away = node.r + gapOf(node.r) + gap;
+        const at = polar(node, (side * step * TURN) / 24, away);
+        const down = Math.max(-1, Math.min(1, (1.5 * (at.y - node.y)) / away));
+        const x = within(at.x + (step % 12 === 0 ? 0 : (side * size.width) / 2), size.width, layout.width);
+        const y = within(at.y + down * (size.height / 2 - 3), size.height, layout.height);
+        const anchor = Math.abs(x - node.x) < size.width / 2 ? 'middle' : x > node.x ? 'start' : 'end';
+        yield { anchor, box: boxFrom('middle', { x, y }, size) };
+      }
+}
+
+/** Gives a place for a label of this size that keeps off the boxes, or null. */
+type Search = (size: Size, taken: readonly Box[]) => Place | null;
+
+/** At its place in the layout; around its node; and as last resorts over arrows, over the ring, and nearer to another node. */
+function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
+  const { geometry, labels, seats } = layout;
+  const isInSight = (circle: Circle): boolean => distance(circle, claim) < SIGHT;
+  const outside = { ...all, circles: [claim, ...all.circles.filter(isInSight)] };
+  // In a crowd, each label has the name of its node.
+  const rivals =
+    layout.detail === 'labels' ? [...seats.values()].filter(({ name }) => name !== claim.name) : [];
+  const around =
+    (area: Surroundings, gaps = NEAR, others = rivals): Search =>
+    (size, taken) => {
+      for (const place of placesAround(claim, size, gaps, layout)) {
+        const { box } = place;
+        if (isFree(box, taken, area) && others.every((seat) => gapTo(box, seat) > gapTo(box, claim) + APART))
+          return place;
+      }
+      return null;
+    };
+  const atHome: Search = (size, taken) => {
+    const home = labels.get(claim.name);
+    if (!home) return null;
+    const isTall = size.height > home.box.bottom - home.box.top + 1;
+    const { anchor, x, y } = nearest(home, claim, size);
+    const box = boxFrom(anchor, { x, y: isTall ? home.y : y }, size);
+    const isNear = home.lines > 1 || gapTo(box, claim) < 2 * gapOf(claim.r);
+    return isNear && isFree(box, taken, outside) ? { anchor, box } : null;
+  };
+  const onTrack = { ...outside, disc: { ...all.disc, r: geometry.ring + APART } };
+  const onArrows = { ...onTrack, circles: outside.circles.filter(({ r }) => r !== ARROW_DOT) };
+  const onRing = { ...onArrows, disc: { ...all.disc, r: geometry.client + APART } };
+  return {
+    atHome,
+    usual: [atHome, around(outside), around(onTrack)],
+    forced: [around(onArrows), around(onArrows, FAR), around(onRing, FAR), around(onRing, FAR, [])],
+  };
+}
+
+function placeAll({ claims, fixed, before }: Round, layout: RingLayout): Places {
+  const placed = new Map(before.filter(([, { box }]) => !fixed.some((other) => overlaps(box, other))));
+  const surroundings = surroundingsOn(layout);
+  const all = claims.map((claim) => ({ ...claim, ...searchesFor(claim, surroundings, layout) }));
+  type One = (typeof all)[number];
+  const put = (
+    { name }: One,
+    sizes: readonly (readonly [number, Size])[],
+    searches: readonly Search[],
+  ): boolean => {
+    const taken = [...placed].flatMap(([other, { box }]) => (other === name ? [] : grown(box, APART)));
+    taken.push(...fixed, ...(hasCorner(layout) ? [SWITCH_BOX] : []));
+    return sizes.some(([wording, size]) =>
+      searches.some((search) => {
+        const place = search(size, taken);
+        if (place) placed.set(name, { ...place, wording });
+        return place !== null;
+      }),
+    );
+  };
+  const reserve = (one: One): void => {
+    const shortest = [...one.sizes.entries()].toReversed();
+    if (placed.has(one.name) || put(one, shortest, one.usual)) return;
+    const resorts = one.need === 'subject' ? one.forced : one.forced.slice(0, one.need === 'needed' ? 1 : 0);
+    resorts.some((search) => put(one, shortest, [search]));
+  };
+  const grow = (one: One): void => {
+    const now = placed.get(one.name);
+    if (!now || !one.grows) return;
+    const fullest = [...one.sizes.entries()].filter(([, { width }]) => width <= widestOn(layout));
+    // A label would jump about if it left its place for each longer wording.
+    const atHome =
+      layout.labels.get(one.name)?.lines === 2 ? fullest.filter(([, { isTight }]) => !isTight) : [];
+    if (!put(one, atHome, [one.atHome]))
+      put(
+        one,
+        fullest.filter(([at]) => at < now.wording),
+        one.usual,
+      );
+  };
+  const those = (...needs: Claim['need'][]): One[] => all.filter(({ need }) => needs.includes(need));
+  those('subject', 'needed').forEach(reserve);
+  those('subject').forEach(grow);
+  those('wanted').forEach(reserve);
+  those('needed', 'wanted').forEach(grow);
+  return placed;
+}
+
+/** From one frame to the next, mostly just digits change. */
+const remembered = new WeakMap<RingLayout, Map<string, Places>>();
+const MOST_REMEMBERED = 16;
+
+export function placeClaims(round: Round, layout: RingLayout): Places {
+  const key = JSON.stringify(round);
+  const known = remembered.get(layout) ?? new Map<string, Places>();
+  const places = known.get(key) ?? placeAll(round, layout);
+  if (known.size > MOST_REMEMBERED) known.clear();
+  remembered.set(layout, known.set(key, places));
+  return places;
+}

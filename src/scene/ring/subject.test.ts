@@ -1,0 +1,83 @@
+// What the ring says first where room is short.
+import { expect, test } from 'vitest';
+import { stage as en } from '../../i18n/en/stage';
+import { stage as ko } from '../../i18n/ko/stage';
+import { boxesOf } from '../diagram/gaps';
+import { distance, overlaps } from '../diagram/geometry';
+import type { StageInput } from '../diagram/stage';
+import { election, moments, promoted, redirect } from '../diagram/testdata/moments';
+import { inputAfter, sceneOn } from '../diagram/testdata/played';
+import { roughly, typeScale } from '../diagram/type';
+import type { RingScene } from './shapes';
+
+const phone = { width: 390, height: 340 };
+const stages = [phone, { width: 400, height: 290 }, { width: 760, height: 380 }];
+const halfPhone = { width: 195, height: 220 };
+
+const about = (input: StageInput, ...nodes: string[]): StageInput => ({
+  ...input,
+  texts: en,
+  subject: { nodes },
+});
+
+const said = ({ nodes }: RingScene, name: string): string =>
+  (nodes.find((node) => node.name === name)?.label?.lines ?? []).map(({ text }) => text).join(' ');
+
+test.for([...stages, halfPhone])(
+  'a failover tells who is dead, asks, agrees and wins, at $width px',
+  (size) => {
+    const vote = sceneOn(about(election, 'n4', 'n1'), size);
+    expect(['n1', 'n4', 'n2'].map((name) => said(vote, name)).join()).toMatch(/^dead.*,candidate.*,n2: yes/);
+    expect(said(sceneOn(about(promoted, 'n4', 'n1'), size), 'n4')).toContain('new master');
+  },
+);
+
+test.for([phone, halfPhone])('any subject has labels that do not touch, at $width px', (size) => {
+  const letters = { type: typeScale(size.width, 'light'), measure: roughly };
+  for (const [title, input] of Object.entries(moments)) {
+    const names = input.nodes.slice(0, 3).map(({ name }) => name);
+    const scene = sceneOn({ ...input, subject: { nodes: names } }, size);
+    const boxes = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
+    expect
+      .soft(
+        names.filter((name) => said(scene, name) === ''),
+        title,
+      )
+      .toEqual([]);
+    expect
+      .soft(
+        boxes.filter((a, at) => boxes.slice(0, at).some((b) => overlaps({ ...a, top: a.top + 0.1 }, b))),
+        title,
+      )
+      .toEqual([]);
+  }
+});
+
+test('only bystanders that are well recede, and no node moves', () => {
+  const [before, after] = [sceneOn(about(election), phone), sceneOn(about(election, 'n4'), phone)];
+  expect(before.nodes.filter(({ recedes }) => recedes)).toEqual([]);
+  expect(after.nodes.flatMap(({ name, recedes }) => (recedes ? name : []))).toEqual(['n3', 'n5', 'n6']);
+  expect(after.layout.seats).toEqual(before.layout.seats);
+});
+
+test.for(stages)('masters keep their slots, and the subject its keys, at $width px', (size) => {
+  const { data } = inputAfter('cluster');
+  for (const texts of [en, ko])
+    for (const name of ['n1', 'n2', 'n3']) {
+      const scene = sceneOn({ ...about(redirect, name), data, texts }, size);
+      expect(['n1', 'n2', 'n3'].map((each) => said(scene, each)).join()).toMatch(
+        /0–5460.*5461– ?10922.*10923– ?16383/,
+      );
+      expect(said(scene, name)).toContain(texts.data.keys(1000));
+    }
+});
+
+test('a removed replica stands apart, off the bus, and is not called a master', () => {
+  const input = inputAfter('cluster masters=3 replicas=1 rate=0', 'operator del-node n1 n6', 'run for=1s');
+  const scene = sceneOn(about(input, 'n6'), { width: 1060, height: 690 });
+  const { geometry } = scene.layout;
+  expect(scene.nodes[5]).toMatchObject({ look: 'outside', r: geometry.replicaRadius });
+  expect(distance(scene.nodes[5] ?? geometry, geometry)).toBeGreaterThan(geometry.nodes + 20);
+  expect(scene.spokes.map(({ key }) => key)).not.toContain('n6');
+  expect(said(scene, 'n6')).toMatch(/^has left/);
+});
