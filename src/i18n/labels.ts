@@ -137,6 +137,7 @@ export type PresetName =
   | 'stale-reads'
   | 'chain'
   | 'min-replicas'
+  | 'catching-up'
   | 'sentinel'
   | 'split-brain'
   | 'split-brain-limited'

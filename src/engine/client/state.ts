@@ -67,6 +67,8 @@ export interface Workload {
   /** Share of reads, 0…1. */
   reads: number;
   distribution: Distribution;
+  /** Shorter values are padded to so many bytes. */
+  readonly valueSize: number;
   /** Only for a Zipf distribution, else empty. */
   octaves: readonly number[];
   /** Requests are due at `since` + k/rate. `due` counts those that have been due. */
@@ -152,7 +154,8 @@ export interface ClientOptions {
   readonly slotTable?: Int16Array;
   readonly timeout: Duration;
   readonly group?: GroupOptions;
-  readonly workload?: Pick<Workload, 'rate' | 'keys' | 'reads'> & Partial<Pick<Workload, 'distribution'>>;
+  readonly workload?: Pick<Workload, 'rate' | 'keys' | 'reads'> &
+    Partial<Pick<Workload, 'distribution' | 'valueSize'>>;
 }
 
 const nameOfAddress = ({ ip, port }: Address): string => `${ip}:${port}`;
@@ -193,7 +196,7 @@ export function createClient({
     group: group ? createGroup(group) : null,
     workload:
       kind === 'workload'
-        ? { distribution: 'uniform', ...settings, octaves: [], since: ZERO, due: 0, writes: 0 }
+        ? { distribution: 'uniform', valueSize: 0, ...settings, octaves: [], since: ZERO, due: 0, writes: 0 }
         : null,
     why: NO_NOTE,
     requests: 0,

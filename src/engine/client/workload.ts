@@ -51,10 +51,10 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
   }
 }
 
-/** Each value names its write, so that a later read shows which write survived. */
+/** Each value ends in the number of its write, so that a later read shows which write survived. */
 function nextCommand(workload: Workload, out: Outbox): readonly string[] {
   const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below));
   if (out.random('workload', SECOND) < workload.reads * SECOND) return ['GET', key];
   workload.writes += 1;
-  return ['SET', key, `write-${workload.writes}`];
+  return ['SET', key, `write${`-${workload.writes}`.padStart(workload.valueSize - 'write'.length, '-')}`];
 }

@@ -104,7 +104,7 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
     addClient(run, loop, 'w1', {
       ...knownBy(run, config),
       kind: 'workload',
-      workload: { rate, keys, reads, distribution },
+      workload: { rate, keys, reads, distribution, valueSize: config['value-size'] },
     });
   }
   return run;
@@ -253,7 +253,7 @@ export function workloadFor(run: RunState, loop: Loop, config: Config): number {
   return addClient(run, loop, 'w1', {
     ...knownBy(run, config),
     kind: 'workload',
-    workload: { rate: 0, keys, reads, distribution },
+    workload: { rate: 0, keys, reads, distribution, valueSize: config['value-size'] },
   });
 }
 

@@ -136,6 +136,10 @@ export const chapters: ChapterTexts = {
       title: 'A chain of replicas',
       line: 'n4 copies n3, which copies n2. Kill n2: n3 and n4 get no new writes.',
     },
+    'catching-up': {
+      title: 'The link is about to break twice',
+      line: 'After the short break, n2 gets only what it has missed. After the long one, it copies everything.',
+    },
     'min-replicas': {
       title: 'No write without a replica',
       line: 'n1 refuses writes while no replica keeps up. Kill its replica and watch the clients.',

@@ -85,6 +85,7 @@ export const labels: Labels = {
     replicas: 'One master, two replicas',
     'stale-reads': 'Stale reads',
     chain: 'A chain of replicas',
+    'catching-up': 'Catching up',
     'min-replicas': 'No write without a replica',
     sentinel: 'Three sentinels',
     'split-brain': 'Split brain',

@@ -30,6 +30,7 @@ export const base: Readonly<Record<string, unknown>> = {
   distribution: 'uniform',
   keys: 1000,
   preload: 0,
+  'value-size': 0,
   reads: 0.8,
   'read-from': 'master',
   'client-timeout': 1_000_000,

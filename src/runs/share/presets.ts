@@ -14,6 +14,7 @@ export const presetNames = [
   'stale-reads',
   'chain',
   'min-replicas',
+  'catching-up',
   'sentinel',
   'split-brain',
   'split-brain-limited',
@@ -89,6 +90,12 @@ const cutMaster: TimedAction = {
   action: { type: 'cut', from: ['n1', 'w1'], to: ['n2', 'n3', 's1', 's2', 's3'], oneWay: false },
 };
 
+/** The link between n1 and n2 is cut for that time. */
+const interrupted = (from: number, until: number): readonly TimedAction[] => [
+  { at: at(from), action: { type: 'cut', from: ['n1'], to: ['n2'], oneWay: false } },
+  { at: at(until), action: { type: 'heal' } },
+];
+
 const restarted = (id: string, seconds: number, version?: Version): readonly TimedAction[] => [
   { at: at(seconds), action: { type: 'kill', id } },
   { at: at(seconds), action: { type: 'restart', id, ...(version && { version }) } },
@@ -159,6 +166,21 @@ const worlds: readonly Preset[] = [
     reads: 0.5,
     parameters: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' },
   }),
+  group(
+    'catching-up', // the smallest backlog holds three to seven of these writes
+    {
+      ...copied,
+      replicas: 1,
+      rate: 1,
+      reads: 0,
+      keys: 36,
+      preload: 0,
+      'value-size': 5000,
+      'repl-ping-replica-period': 1,
+      parameters: { 'repl-backlog-size': '16384', 'repl-timeout': '2', 'repl-diskless-sync-delay': '2' },
+    },
+    [...interrupted(2.7, 5.7), ...interrupted(9.7, 15.7)],
+  ),
   group('sentinel', { ...watched, sentinels: 3, quorum: 2 }),
   group('split-brain', halfWrites, [cutMaster], at(3)),
   group(
@@ -247,10 +269,10 @@ const worlds: readonly Preset[] = [
 
 const KEYS = configFields.keys.preset as number;
 
-/** Each begins with all keys of its workload, so that reads return values. */
+/** Unless it says otherwise, each begins with all keys of its workload, so that reads return values. */
 export const presets: readonly Preset[] = worlds.map((world) => ({
   ...world,
-  config: { ...world.config, preload: KEYS },
+  config: { ...world.config, preload: world.config.preload ?? KEYS },
 }));
 
 const lab: Preset = { name: 'lab', config: { lab: true }, seed: 7, timeline: [], from: at(0) };
@@ -294,7 +316,16 @@ export type Comparable = PresetName | typeof GUARDED | Version;
 export const comparables: readonly Comparable[] = [...presetNames, GUARDED, ...versions];
 
 /** The settings of clients. */
-const work = ['rate', 'keys', 'preload', 'reads', 'distribution', 'read-from', 'client-timeout'] as const;
+const work = [
+  'rate',
+  'keys',
+  'preload',
+  'value-size',
+  'reads',
+  'distribution',
+  'read-from',
+  'client-timeout',
+] as const;
 /**
  * The directives for durability and memory. Rules such as min-replicas-to-write are not among them: they are what is compared.
  */

@@ -5,7 +5,7 @@ import { presetNamed, presetNames } from '../../runs/share/presets';
 import { begin } from '../story/testdata/played';
 import { chaptersOf } from '../story/chapters';
 import { comingOf, hasBegun, isAtRest } from '../story/chapters/ahead';
-import { guides } from './guide';
+import { guides, scriptEndOf } from './guide';
 import { nextOffers } from './next';
 import { promptIn } from './prompt';
 import { offerContextOf } from './context';
@@ -29,7 +29,8 @@ describe.each(presetNames)('%s', (name) => {
       const context = offerContextOf(now);
       const prompted = promptIn(context, { notes: now.notes, preset: name });
       const isResting = hasBegun(chapters) && isAtRest(coming);
-      const offer = prompted ?? (isResting ? nextOffers(context, name)[0] : undefined);
+      const offer =
+        prompted ?? (isResting ? nextOffers(context, name, second * 1e6 < scriptEndOf(name))[0] : undefined);
       if (!offer || second < opened + 2) continue;
       expect(offer).toMatchObject(steps[taken] ?? {});
       for (const action of offer.actions) played.act(action);

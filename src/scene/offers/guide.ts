@@ -32,6 +32,7 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   'stale-reads': { steps: [kill('n1'), promote('n2'), repoint('n2'), follow('n3')], shows: 'stale' },
   chain: { steps: [kill('n2'), follow('n3')], shows: 'follows' },
   'min-replicas': { steps: [kill('n2'), restart('n2')], shows: 'refused' },
+  'catching-up': { steps: [], shows: 'copied' },
   sentinel: { steps: [kill('n1'), restart('n1')], shows: 'told' },
   'split-brain': { steps: [heal], shows: 'lost' },
   'split-brain-limited': { steps: [heal], shows: 'refused' },
@@ -56,6 +57,10 @@ export const guideOf = (preset: string | null): Guide | null => {
 /** The world's own script is what there is to see, so it suggests no kill. */
 export const isWatched = (preset: string | null): boolean =>
   guideOf(preset)?.steps.length === 0 && scriptOf(preset).size > 0;
+
+/** Its script repairs what it breaks. */
+export const healsItself = (preset: string | null): boolean =>
+  presetNamed(preset ?? '')?.timeline.at(-1)?.action.type === 'heal';
 
 /** Instants (µs) of the actions that come with a preset: no person did them. */
 export const scriptOf = (preset: string | null): ReadonlySet<number> =>

@@ -5,7 +5,7 @@ import { isAllServed, isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isBystander } from './disputes';
-import { guideOf } from './guide';
+import { guideOf, healsItself } from './guide';
 import type { Suggestion } from './guide';
 import { networkRepairs } from './networkRepairs';
 import {
@@ -126,6 +126,7 @@ export function nextOffers(
   preset: string | null,
   isScripted = false,
 ): readonly Offer[] {
+  if (isScripted && healsItself(preset)) return [];
   const ends = handoverEnds(context);
   if (ends) return ends;
   // Any other act would let the moment for the rescue pass.

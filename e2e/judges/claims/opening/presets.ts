@@ -69,6 +69,12 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
     return after([3], () => offsets() === before)(copy, screen);
   },
   'min-replicas': after(['kill n2', 5], refuses),
+  'catching-up': after(
+    [6],
+    ({ notes }) =>
+      notes.flatMap(({ type }) => (type.endsWith('Resync') ? type : [])).join() ===
+      'partialResync,fullResync',
+  ),
   'split-brain': (copy, screen) =>
     after([20], onlyFirstWrites)(copy, screen) &&
     after(['heal', 30], () => noted('+promoted-slave')(copy) && lost(copy) > 500)(copy, {

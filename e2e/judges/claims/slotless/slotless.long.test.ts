@@ -126,24 +126,23 @@ test.each<[words: string, world: string, steps: Steps]>([
   expect(lastWords(runOf(worldOf(world), steps))).toContain(words);
 });
 
-test.each(presets.filter((preset) => deploymentOf(preset) !== 'cluster'))(
-  'the steps that $name suggests end with service',
-  ({ name, config, seed, timeline }) => {
-    const { steps } = guides[name];
-    const master = steps.find(({ kind }) => kind === 'promote')?.who ?? 'n1';
-    const lines = steps.flatMap(({ kind, who }) => {
-      const commands: Partial<Record<typeof kind, string>> = {
-        promote: `node ${who} REPLICAOF NO ONE`,
-        follow: `node ${who} REPLICAOF 127.0.0.1 ${6999 + Number(master.slice(1))}`,
-        healAll: 'heal',
-      };
-      return [9, commands[kind] ?? `${kind} ${who}`];
-    });
-    const run = runOf({ config: { ...config, rate: 10 }, seed }, [...lines, 25], timeline);
-    expect(lastWords(run)).toMatch(/back|new master|is a replica of|goes on/);
-    expect(run.simulation.service().blocker).toBe(null);
-  },
-);
+test.each(
+  presets.filter((preset) => deploymentOf(preset) !== 'cluster' && guides[preset.name].steps.length > 0),
+)('the steps that $name suggests end with service', ({ name, config, seed, timeline }) => {
+  const { steps } = guides[name];
+  const master = steps.find(({ kind }) => kind === 'promote')?.who ?? 'n1';
+  const lines = steps.flatMap(({ kind, who }) => {
+    const commands: Partial<Record<typeof kind, string>> = {
+      promote: `node ${who} REPLICAOF NO ONE`,
+      follow: `node ${who} REPLICAOF 127.0.0.1 ${6999 + Number(master.slice(1))}`,
+      healAll: 'heal',
+    };
+    return [9, commands[kind] ?? `${kind} ${who}`];
+  });
+  const run = runOf({ config: { ...config, rate: 10 }, seed }, [...lines, 25], timeline);
+  expect(lastWords(run)).toMatch(/back|new master|is a replica of|goes on/);
+  expect(run.simulation.service().blocker).toBe(null);
+});
 
 describe('a change of master is charged only with its own cost', () => {
   const typed = (...lines: string[]): Steps =>

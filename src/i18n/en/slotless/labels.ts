@@ -54,6 +54,7 @@ export const labels: SlotlessLabels = {
     replicas: 'Kill the master and promote one by hand',
     'stale-reads': 'One replica has a slow link: clients read old values there',
     chain: 'A replica of a replica of a replica',
+    'catching-up': 'A short break ends in a partial resync, a long one in a full resync',
     'min-replicas': 'Writes are refused while no replica keeps up',
     sentinel: 'Kill the master: the sentinels agree, elect a leader, promote',
     'split-brain': 'The old master is cut off and takes writes that will be lost',
