@@ -18,7 +18,7 @@ test('a split brain is two islands, and its tiles are the writes that Heal loses
     expect(await page.locator('.sentence').innerText()).toContain(await atRisk()),
   ).toPass();
   await page.locator('[data-write-state="at-risk"]').first().click();
-  await expect(page.locator('.hs-layer-pills')).toContainText(/50 writes · at risk… \S+ \S+ \S+/);
+  await expect(page.locator('.hs-layer-pills')).toContainText(/\d{3} writes · at risk… \S+ \S+ \S+/);
   await node(page, 'n1').focus();
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');

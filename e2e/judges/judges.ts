@@ -23,6 +23,7 @@ import { profileNames } from './profiles';
 import type { ProfileName } from './profiles';
 import { runForClaims } from './randomRun';
 import { checkSequence } from './sequence/checkSequence';
+import { checkBacklog } from './backlog';
 import { checkTiles } from './tiles';
 
 export interface Trial {
@@ -91,10 +92,18 @@ export const judges = {
   },
   tiles: {
     profiles: ['plain', 'durable', 'data'],
-    kinds: ['copied', 'only-here', 'at-risk', 'lost', 'missing'],
+    kinds: ['copied', 'only-here', 'at-risk', 'lost', 'dropped', 'missing'],
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkTiles(seed, profile, reached), reached };
+    },
+  },
+  backlog: {
+    profiles: ['plain'],
+    kinds: ['partial', 'full'],
+    check({ seed }) {
+      const reached = new Map<string, number>();
+      return { findings: checkBacklog(seed, reached), reached };
     },
   },
   service: {

@@ -7,6 +7,8 @@ import { databaseAt, findEntry } from '../../src/engine/server/keyspace/dataset'
 import { diskAfterKill, fileToLoad } from '../../src/engine/server/persistence/disk';
 import type { TileRow, TilesView, WriteState } from '../../src/engine/survey/view';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
+import { flowOf } from '../../src/scene/flow/testdata/drawn';
+import { createLengthJudge } from './amounts';
 import type { Finding } from './checkClaims';
 import { truthOf } from './claims/labels/truth';
 import type { ProfileName } from './profiles';
@@ -33,11 +35,7 @@ function keysOf(simulation: Simulation, rows: readonly TileRow[], { name, isDisk
   return (key: string): boolean => dataset !== undefined && findEntry(databaseAt(dataset, 0), key) !== null;
 }
 
-function wrongTiles(
-  simulation: Simulation,
-  { rows, perTile }: TilesView,
-  written: readonly string[],
-): string[] {
+function wrongTiles(simulation: Simulation, { rows }: TilesView, written: readonly string[]): string[] {
   const copies = rows.map((row) => keysOf(simulation, rows, row));
   if (copies.includes(null)) return [];
   const shards = new Map(simulation.survey().nodes.map(({ name, shard }) => [name, shard]));
@@ -47,9 +45,8 @@ function wrongTiles(
     const wrong: string[] = [];
     const holders = (key: string) =>
       rows.filter((each, i) => groupOf(each) === groupOf(row) && copies[i]?.(key));
-    for (const { state, keys, writes, column } of row.tiles) {
-      if (column > 0 && (writes > perTile * 2 || writes !== keys.length))
-        wrong.push(`a tile has ${writes} writes`);
+    for (const { state, keys, writes, place: column } of row.tiles) {
+      if (column > 0 && writes !== keys.length) wrong.push(`a tile has ${writes} writes`);
       for (const key of keys.filter((each) => each.startsWith(PREFIX))) {
         const [isHere, { length }] = [holders(key).includes(row), holders(key)];
         const isTrue = {
@@ -57,6 +54,8 @@ function wrongTiles(
           'only-here': isHere && length === 1,
           'at-risk': isHere || length === 0, // in a file of a running server, or on its way
           lost: !copies.some((has) => has?.(key)),
+          dropped: !copies.some((has) => has?.(key)),
+          moved: !isHere && copies.some((has) => has?.(key)),
           missing: !isHere && length > 0,
         }[state];
         if (!isTrue)
@@ -94,6 +93,7 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
   const [chance, read] = [chanceFrom(seed + 1), createTileReader()];
   const sent: (typeof run.timeline)[number][] = [];
   const findings: Finding[] = [];
+  const [wrongLengths, size] = [createLengthJudge(), { width: seed % 2 ? 390 : 1060, height: 670 }];
   function report(kind: string, wrong: string | undefined): void {
     if (!wrong || findings.some((each) => each.kind === kind)) return;
     const timeline = [...run.timeline, ...sent].toSorted((a, b) => a.at - b.at);
@@ -103,22 +103,21 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
     if (simulation.now < next) continue;
     next += EVERY;
     const { nodes } = simulation.survey();
-    const columns = 4 + chance(12);
-    const wanted = { servers: nodes.map(({ name }) => name), columns, named: columns >> 1, keys: Infinity };
-    const tiles = simulation.read(({ run: state }) => read(state, nodes, wanted, chance(2) === 0));
+    const wanted = { servers: nodes.map(({ name }) => name), keys: Infinity };
+    const tiles = simulation.read(({ run: state }) => read(state, nodes, wanted, simulation.config));
     const written = run.notes.flatMap((note) =>
       note.type === 'writeAcknowledged' && note.key.startsWith(PREFIX) ? note.key : [],
     );
     const all = tiles.rows.flatMap((row) => row.tiles);
     for (const { state } of all) reached.set(state, (reached.get(state) ?? 0) + 1);
     const ofTiles = wrongTiles(simulation, tiles, written);
-    if (all.some(({ column }) => column >= columns)) ofTiles.push('a strip is too long');
     const ofLosses = [...wrongSums(simulation, tiles), ...ofTiles.filter(isOnNoServer)];
     report('tiles/loss', ofLosses[0]);
     report(
       'tiles',
       ofTiles.find((why) => !isOnNoServer(why)),
     );
+    report('tiles/length', wrongLengths(flowOf(simulation, size))[0]);
     const action = {
       type: 'command',
       id: `c${8 + chance(2)}`,

@@ -1,13 +1,19 @@
 // The words that only Flow has. Boundary: types only.
-import type { WriteState } from '../engine/survey/view';
+import type { CatchUp, WriteState } from '../engine/survey/view';
 
 export interface FlowTexts {
   readonly clients: string;
   /** Between two islands. */
   cut(oneWay: boolean): string;
-  /** Above the strips: how many writes a tile stands for, and that a single server's first strip is its memory. */
-  scale(writes: number): string;
+  /** Above the strips: what tiles stand for, and that a single server's first strip is its memory. */
+  readonly scale: string;
   readonly inMemory: string;
+  /** In the tile of the initial keys, the longest wording first. */
+  readonly initial: readonly string[];
+  /** Below the frame of a backlog. Without it, no frame is drawn. */
+  readonly backlog: string;
+  /** Below the writes that a replica lacks or has just got, the longest wording first. */
+  readonly catchUp: Readonly<Record<CatchUp['kind'], (writes: number) => readonly string[]>>;
   /** Below the tiles with a dot, the longest wording first. */
   readonly promoted: readonly string[];
   /** The accessible name of a strip. */

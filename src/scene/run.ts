@@ -13,6 +13,7 @@ export type {
   DataView,
   NodeView,
   Outlook,
+  Places,
   Range,
   Segment,
   SentinelView,

@@ -206,7 +206,7 @@ export function frame(
     processes: changedNames(framing, processes),
     ...changedConfig(framing, config),
     ...changes,
-    ...countsOf(framing, player, survey, !isPaused && !reset),
+    ...countsOf(framing, player, survey),
     metrics: metricsOf(survey, processes.length),
     ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
     ...(framing.key !== null && {
@@ -260,14 +260,15 @@ function countsOf(
   framing: Framing,
   { simulation }: Player,
   { nodes, totals }: Survey,
-  isPlaying: boolean,
 ): Pick<Frame, 'data' | 'totals'> {
   const { piled, dataAge, tiles } = framing;
   if (piled && dataAge < DATA_EVERY_MS && !hasTurned(piled, totals))
     return { totals: { ...totals, writesAtRisk: piled.writesAtRisk } };
   const data = {
     ...simulation.data(nodes),
-    ...(tiles && { tiles: simulation.read(({ run }) => tiles.read(run, nodes, tiles.wanted, isPlaying)) }),
+    ...(tiles && {
+      tiles: simulation.read(({ run }) => tiles.read(run, nodes, tiles.wanted, simulation.config)),
+    }),
   };
   framing.dataAge = 0;
   framing.piled = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };

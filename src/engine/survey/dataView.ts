@@ -49,46 +49,64 @@ export interface DiskView {
   readonly pending: number;
 }
 
-/** W16. `missing`: the server should have it, and has not. A write is `at-risk` or `lost` in one row only. */
-export type WriteState = 'copied' | 'only-here' | 'at-risk' | 'lost' | 'missing';
+/**
+ * W16. `missing`: the server should have it, and has not. A write is `at-risk` or `lost` in one row only, and `dropped` on the
+ * other servers that have lost it. `moved`: its key has migrated to another shard.
+ */
+export type WriteState = 'copied' | 'only-here' | 'at-risk' | 'lost' | 'dropped' | 'moved' | 'missing';
 
 export interface TilesWanted {
   readonly servers: readonly string[];
-  /** How many tiles fit into a strip, and how many if they show their keys. */
-  readonly columns: number;
-  readonly named: number;
   /** How many keys a tile names at most. */
   readonly keys: number;
 }
 
 /** The writes of one column that have the same state. */
 export interface Tile {
-  /** 0 is the first bundle, with all older writes and the initial keys. */
-  readonly column: number;
-  /** Where the column begins in the history. It stays the same when the strip moves on. */
+  /** Where its column begins in the history; -1 for the initial keys. */
   readonly place: number;
   readonly state: WriteState;
   readonly writes: number;
   readonly initialKeys: number;
   /** Of its latest writes, as bytes. */
   readonly keys: readonly string[];
-  /** Written since the latest promotion, which is still in sight. */
+  /** Written since a promotion that is still news. */
   readonly isPromoted: boolean;
 }
+
+/** The writes from one place up to, but without, another. */
+export interface Places {
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * W17. A replica is `behind` while its connection stands. Without one, it needs a partial or a full resync. For a moment after
+ * that, the places are those that were sent.
+ */
+export type CatchUp =
+  | { readonly kind: 'behind' | 'needsPartial' | 'needsFull' }
+  | (Places & { readonly kind: 'gotPartial' | 'gotFull' });
 
 export interface TileRow {
   readonly name: string;
   /** The second row of a single server. */
   readonly isDisk: boolean;
   readonly tiles: readonly Tile[];
+  /** The first place that matters now. Before it, the copies of this shard agree, or nothing has changed for long. */
+  readonly news: number;
+  /** W17. The writes in its backlog, while one of its replicas catches up. */
+  readonly backlog?: Places;
+  readonly catchUp?: CatchUp;
 }
 
 export interface TilesView {
   readonly rows: readonly TileRow[];
-  /** The writes in a full column. */
-  readonly perTile: number;
-  /** There are few enough columns for each tile to show its key. */
-  readonly isNamed: boolean;
-  /** The first bundle has more writes than it says, because the ledger has dropped their rows. */
+  /** `few`: an eye can follow each write. `many`: the world has a fast workload. `surge`: it began with few, and now gets many. */
+  readonly pace: 'few' | 'surge' | 'many';
+  /** Of all remembered writes, unless there are `many`. */
+  readonly longestKey: string;
+  readonly hasInitialKeys: boolean;
+  /** There are more writes than the tiles say, because the ledger has dropped their rows. */
   readonly isPartial: boolean;
 }

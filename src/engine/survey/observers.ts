@@ -52,6 +52,8 @@ import { followPause, pastPauses } from './pauses';
 import type { Pauses } from './pauses';
 import { createShards, followShard } from './shards';
 import type { Shards } from './shards';
+import { followResyncs } from './tiles/resyncs';
+import type { Resyncs } from './tiles/resyncs';
 import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, PastCondition, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
@@ -71,6 +73,7 @@ interface Observed {
   readonly past: Past;
   readonly roles: Roles;
   readonly copyLoops: CopyLoops;
+  readonly resyncs: Resyncs;
   readonly scalings: Scalings;
   readonly shards: Shards;
   readonly pauses: Pauses;
@@ -124,6 +127,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     checkers,
     roles: createRoles(),
     copyLoops: new Map(),
+    resyncs: new Map(),
     scalings: new Map(),
     past: createPast(),
     shards: createShards(run, config),
@@ -213,6 +217,7 @@ function followNote(
   updateIncident(run);
   followIncident(state.incident, run, writes, { type: body.type, process });
   followCopies(state.copyLoops, process, body);
+  followResyncs(state.resyncs, process, body);
   followScaling(state.scalings, process, body);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
   followPast(state.past, run, process, body);
@@ -234,6 +239,7 @@ export const ledgerOf = (run: RunState): Ledger => stateOf(run).checkers.ledger;
 export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
+export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 
 /** The conditions that a server has had, in the order of their beginning. */

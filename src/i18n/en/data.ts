@@ -39,7 +39,7 @@ export const data: DataTexts = {
     marks: [
       [
         'Tiles in Flow',
-        'A server’s latest writes, the same write in the same column. Filled: others have it too. Outlined: only here. Dashed: not here yet. Amber: at risk. Struck out: lost. Pale: in a dead process. With a dot: written after a promotion.',
+        'A server’s writes, oldest first; old ones take less room. Filled: it has them. Outlined: only here. Framed: in the backlog. Dashed: not here yet. Amber: at risk. Struck out: lost. Pale: in a dead process. With a dot: written after a promotion.',
       ],
       ['Keys beside a master', 'The keys in its memory: what DBSIZE answers, added up over all databases.'],
       [

@@ -8,14 +8,17 @@ import { mend, setAttribute, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import { arriving, stopTween, tween } from '../draw/tween';
 import type { StripShape, TileShape } from './shapes';
+import { isLost, writesOf } from './stretches';
 
 /** Wall ms. */
 const TRAVEL = 320;
+const RESYNC = 900;
 /** On its way from the clients, a tile has this share of its size. It is at the node after this share of the time. */
 const SMALL = 0.34;
 const AT_NODE = 0.7;
 
 type Placed = SVGGElement & { hsAt?: Point };
+type Counted = SVGGElement & { hsHeld?: number; hsIsSent?: boolean };
 
 function put(element: Element, { x, y }: Point, scale = 1): void {
   element.setAttribute(
@@ -34,6 +37,7 @@ function fill(
   const isNamed = !['', '!', '…'].includes(text);
   group
     .attr('data-write-state', state)
+    .attr('data-lost', isLost(tile) ? 'true' : null)
     .attr('data-writes', writes)
     .attr('data-named', isNamed ? 'true' : null)
     .attr('data-picked', isPicked ? 'true' : null);
@@ -47,7 +51,7 @@ function fill(
   const r = rounded(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
   const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
   const dot = `M${rounded(x - r)},${rounded(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
-  group.select('path').attr('d', state === 'lost' ? strike : hasDot ? dot : null);
+  group.select('path').attr('d', isLost(tile) ? strike : hasDot ? dot : null);
   const words = group
     .select<SVGTextElement>('text')
     .attr('x', w / 2)
@@ -56,11 +60,9 @@ function fill(
   write(words.attr('class', isNamed ? 'hs-mono' : null).node(), text);
 }
 
-function slide(element: Element, from: Point, to: Point): void {
+function slide(element: Element, from: Point, to: Point, duration = TRAVEL): void {
   put(element, from);
-  tween(element, 'move', { duration: TRAVEL, ease: arriving }, (share) =>
-    put(element, between(from, to, share)),
-  );
+  tween(element, 'move', { duration, ease: arriving }, (share) => put(element, between(from, to, share)));
 }
 
 /** A copy grows on its way from the strip at `top`, so that it does not merge with the original. */
@@ -90,18 +92,58 @@ interface Moving {
   readonly strips: readonly StripShape[];
   /** The tiles that were not there before. */
   readonly fresh: ReadonlySet<TileShape>;
+  /** The strips whose resync has ended since the last drawing. */
+  readonly resynced: ReadonlySet<StripShape>;
 }
 
-const isHeld = ({ state }: TileShape): boolean => state !== 'missing' && state !== 'lost';
+const isHeld = ({ state }: TileShape): boolean => ['copied', 'only-here', 'at-risk'].includes(state);
 
-/** When the columns are divided anew, many tiles are new, and none of them has travelled. */
+/** After a jump in time, many tiles are new, and none of them has travelled. */
 function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Moving): void {
   const isAdded = (of: StripShape): boolean => of.tiles.filter((each) => fresh.has(each)).length <= 2;
   const source = strips.find(({ key }) => key === strip.source);
   const twin = source?.tiles.find((each) => each.place === tile.place && isHeld(each));
-  if (!isHeld(tile) || strip.isDead) put(element, tile);
+  if (!tile.isSingle || !isHeld(tile) || strip.isDead) put(element, tile);
   else if (source && twin && isAdded(source)) copy(element, twin.y, tile, fresh.has(twin) ? TRAVEL : 0);
   else if (strip.inlet && isAdded(strip) && tile === strip.tiles.at(-1)) arrive(element, strip.inlet, tile);
+  else put(element, tile);
+}
+
+/** Among many writes no tile is new for long, so a small one travels to each strip that has grown, one at a time. */
+function sendParcel(group: Counted, strip: StripShape, strips: readonly StripShape[], still: boolean): void {
+  const [held, before] = [strip.tiles.filter(isHeld), group.hsHeld ?? Infinity];
+  const [last, source] = [held.at(-1), strips.find(({ key }) => key === strip.source)];
+  group.hsHeld = writesOf(held);
+  if (still || !last || last.isSingle || group.hsHeld <= before || group.querySelector('.hs-parcel')) return;
+  const side = (strip.box.bottom - strip.box.top) * SMALL;
+  const x = last.x + last.width - side / 2;
+  const way = source
+    ? ([
+        { x, y: source.box.top + side },
+        { x, y: last.y + side },
+      ] as const)
+    : strip.inlet;
+  if (!way) return;
+  const parcel = group.appendChild(group.ownerDocument.createElementNS(group.namespaceURI, 'rect'));
+  const attributes = { class: 'hs-parcel', x: -side / 2, y: -side / 2, width: side, height: side, rx: 2 };
+  for (const [name, value] of Object.entries(attributes)) parcel.setAttribute(name, `${value}`);
+  const draw = (share: number): void => put(parcel, between(way[0], way[1], share));
+  draw(0);
+  tween(parcel, 'move', { duration: TRAVEL }, draw, () => parcel.remove());
+}
+
+/** What a resync has sent comes down from the master together, at full size. */
+function move(element: Placed, tile: TileShape, moving: Moving, still: boolean): void {
+  const before = element.hsAt;
+  const source = moving.strips.find(({ key }) => key === moving.strip.source);
+  const isArriving = source && tile.isSent && moving.resynced.has(moving.strip);
+  element.hsAt = tile;
+  if (!isArriving && before?.x === tile.x && before.y === tile.y) return;
+  stopTween(element, 'move');
+  if (still) put(element, tile);
+  else if (isArriving) slide(element, { x: tile.x, y: source.box.top }, tile, RESYNC);
+  else if (!before) enter(element, tile, moving);
+  else if (tile.isSingle) slide(element, before, tile);
   else put(element, tile);
 }
 
@@ -152,13 +194,15 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
     (tile) => `${type.mono} ${JSON.stringify({ ...tile, x: 0, y: 0, told: 0 })}`,
     (group, tile) => fill(group, tile, type.mono),
   );
-  tiles.each(function move(this: Placed, tile) {
-    const [before, strip] = [this.hsAt, strips.find((each) => each.tiles.includes(tile))];
-    this.hsAt = tile;
-    if (before?.x === tile.x && before.y === tile.y) return;
-    stopTween(this, 'move');
-    if (still || !strip) put(this, tile);
-    else if (before) slide(this, before, tile);
-    else enter(this, tile, { strip, strips, fresh });
+  const resynced = new Set<StripShape>();
+  groups.each(function compare(this: Counted, strip) {
+    const isSent = strip.tiles.some((tile) => tile.isSent);
+    if (isSent && this.hsIsSent === false) resynced.add(strip);
+    this.hsIsSent = isSent;
+    sendParcel(this, strip, strips, still);
+  });
+  tiles.each(function place(tile) {
+    const strip = strips.find((each) => each.tiles.includes(tile));
+    if (strip) move(this, tile, { strip, strips, fresh, resynced }, still);
   });
 }

@@ -149,7 +149,7 @@ function measured(request: Arranging, before: FlowLayout | null) {
 }
 
 export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLayout {
-  const { input, size, type } = request;
+  const { size } = request;
   const { pitch, stacked, servers, sizes, watchers, zones } = measured(request, before);
   const seated = stacked.map(({ bands }) => placeRows(bands, sizes, request));
   const all = seated.flat();
@@ -173,9 +173,6 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
   const strips = rows.flatMap(({ strip }) => strip ?? []);
   const chips = chipRoom(request, sizes, pitch);
   const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
-  const columns = Math.max(3, Math.floor(length / (Math.max(sizes.tile, type.facts * 1.6) + sizes.gap)));
-  const keyWidth = input.isBare ? 0 : type.mono * (sizes.isWide ? 5.6 : 3.5);
-  const named = Math.min(columns, Math.floor(length / (keyWidth + sizes.gap)));
   return {
     ...size,
     ...scalesFor(sizes.master),
@@ -186,7 +183,7 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
     detail: 'labels',
     route,
     taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box)],
-    tiles: { servers, columns, named, keys: NAMED_KEYS },
+    tiles: { servers, keys: NAMED_KEYS },
     sizes,
     islands,
     clients,

@@ -100,7 +100,7 @@ export function flowScene(request: FlowRequest): FlowScene {
     clients,
     islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
     strips,
-    tilesTravel: input.playing || input.data?.tiles?.isNamed === true,
+    tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
     texts: [...absences(request), ...words.flatMap(({ texts }) => texts), ...captionOf(strips, request)],
     strokes: [...rulesOf(request), ...words.flatMap(({ strokes }) => strokes)],
   });

@@ -1,20 +1,26 @@
 // What Flow draws besides the shapes that it shares with the ring. Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
 import type { Scene, Tone } from '../diagram/shapes';
-import type { WriteState } from '../run';
+import type { TileRow, WriteState } from '../run';
 import type { FlowLayout } from './places';
 
 export interface TileShape extends Point {
   /** It stays the same while the tile moves, and while other servers get its writes. */
   readonly key: string;
+  /** The tiles of one bundle share its writes evenly, and a click picks them together. */
+  readonly bundle: string;
   readonly width: number;
   readonly height: number;
   readonly state: WriteState;
   readonly writes: number;
-  /** The place of its column in the history; -1 for the first bundle. */
+  /** The place of its column in the history; -1 for the initial keys. */
   readonly place: number;
   /** Its key, or a sign. */
   readonly text: string;
+  /** It is one write, and moves as one. */
+  readonly isSingle: boolean;
+  /** A resync has just brought it. */
+  readonly isSent: boolean;
   readonly hasDot: boolean;
   readonly isPicked: boolean;
   /** What a click says: how many writes, and their keys. */
@@ -30,6 +36,9 @@ export interface StripShape {
   readonly spoken: string;
   readonly box: Box;
   readonly tiles: readonly TileShape[];
+  /** The frame around the writes in its backlog, while one of its replicas catches up. */
+  readonly backlog: Box | null;
+  readonly catchUp: NonNullable<TileRow['catchUp']>['kind'] | null;
   /** New tiles come from the strip of that server, or along this line from the clients. */
   readonly source: string | null;
   readonly inlet: readonly [Point, Point] | null;
@@ -46,9 +55,9 @@ export interface TextShape extends Point {
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
 }
 
-/** A bracket below tiles, the box of a zone, the line between two shards, or the sign of a disk. */
+/** A bracket below tiles, the frame of a backlog, the box of a zone, the line between two shards, or the sign of a disk. */
 export interface StrokeShape {
-  readonly kind: 'bracket' | 'frame' | 'rule' | 'disk';
+  readonly kind: 'bracket' | 'backlog' | 'frame' | 'rule' | 'disk';
   readonly path: string;
   readonly tone: Tone;
 }

@@ -2,16 +2,18 @@
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
+import { isServer } from '../diagram/servers';
 import type { NodeShape, Tone } from '../diagram/shapes';
 import { storesIn } from '../diagram/data';
 import type { WriteState } from '../run';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
 import type { StripShape, TextShape, TileShape } from './shapes';
+import { isLost, writesOf } from './stretches';
 import type { Words } from './words';
 
 interface Note extends Pick<TextShape, 'tone' | 'pile'> {
-  readonly tiles: readonly TileShape[];
+  readonly tiles: readonly Pick<TileShape, 'x' | 'width'>[];
   /** The longest first. */
   readonly wordings: readonly string[];
 }
@@ -19,8 +21,25 @@ interface Note extends Pick<TextShape, 'tone' | 'pile'> {
 const joined = (wordings: readonly (readonly string[])[]): string[] =>
   wordings.map((lines) => lines.join(' '));
 
+const catchUpTones = {
+  behind: 'quiet',
+  needsPartial: 'ink',
+  needsFull: 'suspected',
+  gotPartial: 'agreed',
+  gotFull: 'agreed',
+} as const;
+
+/** What a replica lacks, or what a resync has just sent. */
+function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest): Note | null {
+  const isDone = catchUp === 'gotPartial' || catchUp === 'gotFull';
+  const tiles = all.filter(({ state, isSent }) => (isDone ? isSent : state === 'missing'));
+  if (!catchUp || tiles.length === 0) return null;
+  return { tone: catchUpTones[catchUp], tiles, wordings: input.texts.flow.catchUp[catchUp](writesOf(tiles)) };
+}
+
 /** The one thing that matters most about a strip. Lost writes are named for as long as the ring shows their pile. */
-function noteOf({ key, server, tiles }: StripShape, { input }: FlowRequest): Note | null {
+function noteOf(strip: StripShape, request: FlowRequest): Note | null {
+  const [{ key, server, tiles }, { input }] = [strip, request];
   const { data, texts } = input;
   const inState = (wanted: WriteState) => tiles.filter(({ state }) => state === wanted);
   const own = <T extends { readonly name: string }>(all: readonly T[] = []) =>
@@ -38,12 +57,18 @@ function noteOf({ key, server, tiles }: StripShape, { input }: FlowRequest): Not
     );
     return { pile: 'lost', tone: 'failed', tiles: inState('lost'), wordings };
   }
+  const catchUp = catchUpNote(strip, request);
+  if (catchUp) return catchUp;
+  if (data?.lost.length && inState('dropped').length > 0)
+    return { tone: 'failed', tiles: tiles.filter(isLost), wordings: [texts.flow.states.dropped] };
   if (alone) {
     const wordings = joined(texts.data.unreplicated(alone.writes, name, alone.isPartial ? '+' : ''));
     return { pile: 'unreplicated', tone: 'quiet', tiles: inState('only-here'), wordings };
   }
   const pending = storesIn(input).find(({ kind }) => (kind === 'disk') === (key !== server))?.pending;
   if (pending) return { tone: 'quiet', tiles: inState('only-here'), wordings: [pending] };
+  const moved = inState('moved');
+  if (moved.length > 0) return { tone: 'quiet', tiles: moved, wordings: [texts.flow.states.moved] };
   const dotted = tiles.filter(({ hasDot }) => hasDot);
   const isMaster = input.nodes.some((node) => node.name === key && node.role === 'master');
   return isMaster && dotted.length > 0
@@ -52,7 +77,8 @@ function noteOf({ key, server, tiles }: StripShape, { input }: FlowRequest): Not
 }
 
 /** Below its tiles, with a bracket; in a low row, after the label or after the tiles. */
-export function noteAt(
+function placed(
+  note: Note | null,
   strip: StripShape,
   row: PlacedRow,
   nodes: readonly NodeShape[],
@@ -60,7 +86,6 @@ export function noteAt(
 ): Words {
   const { layout, type, measure } = request;
   const { hasNotes, isWide } = layout.sizes;
-  const note = noteOf(strip, request);
   if (!note) return { texts: [], strokes: [] };
   const { tone, pile, tiles, wordings } = note;
   const { box } = strip;
@@ -94,18 +119,58 @@ export function noteAt(
   };
 }
 
-/** Above the first strip: how many writes a tile stands for, and that a single server's first strip is its memory. */
+/** The backlog decides what happens next: a replica has lost its connection, or old writes have left the backlog. */
+function isDeciding({ server }: StripShape, { input: { data, nodes } }: FlowRequest): boolean {
+  const follows = (name: string) =>
+    nodes.filter(isServer).some((node) => node.name === name && node.master === server);
+  return (data?.tiles?.rows ?? []).some(({ name, backlog, catchUp }) =>
+    name === server ? (backlog?.from ?? 0) > 0 : catchUp && catchUp.kind !== 'behind' && follows(name),
+  );
+}
+
+/** A backlog is drawn only with its name. If there is no room for both, the strip's note gives way, unless it matters more. */
+export function noteAt(
+  strip: StripShape,
+  row: PlacedRow,
+  nodes: readonly NodeShape[],
+  request: FlowRequest,
+): Words {
+  const { input, layout, type, measure } = request;
+  const note = noteOf(strip, request);
+  const usual = placed(note, strip, row, nodes, request);
+  const [{ backlog }, word, [other]] = [strip, input.texts.flow.backlog, usual.texts];
+  if (!backlog || !word || (note && note.tone !== 'quiet')) return usual;
+  const { left, right, top, bottom } = backlog;
+  const path = `M${rounded(left)},${rounded(top)}H${rounded(right)}V${rounded(bottom)}H${rounded(left)}Z`;
+  const frame = { kind: 'backlog', path, tone: 'agreed' } as const;
+  const named: Note = { tone: 'agreed', tiles: [{ x: left, width: right - left }], wordings: [word] };
+  const [name] = placed(named, strip, row, nodes, request).texts;
+  if (!name) return usual;
+  if (!other || isDeciding(strip, request)) return { texts: [name], strokes: [frame] };
+  const half = measure(other.text, 'plain', type.facts) / 2;
+  const x = Math.max(other.x, left + measure(word, 'strong', type.facts) + type.facts + half);
+  if (!layout.sizes.hasNotes || x + half > strip.box.right) return usual;
+  return {
+    texts: [
+      { ...name, key: `backlog ${strip.key}`, anchor: 'start', x: left },
+      { ...other, x },
+    ],
+    strokes: [frame, ...usual.strokes],
+  };
+}
+
+/** Above the first strip: that tiles are writes and not keys, and that a single server's first strip is its memory. */
 export function captionOf(strips: readonly StripShape[], { input, layout, type }: FlowRequest): TextShape[] {
   const { data, texts } = input;
   const [island] = layout.islands;
   const [first] = island?.rows ?? [];
   if (!data?.tiles || !island || !first || strips.length === 0) return [];
   const { isWide, strip, right, tile } = layout.sizes;
-  const { perTile, isNamed } = data.tiles;
-  const isBundled = !isNamed && strips.some(({ tiles }) => tiles.some(({ place }) => place >= 0));
+  const isBundled =
+    data.tiles.pace !== 'few' && strips.some(({ tiles }) => tiles.some(({ place }) => place >= 0));
   const text = [
     ...(data.disk && !strips[0]?.isDead ? [texts.flow.inMemory] : []),
-    ...(isBundled ? [texts.flow.scale(perTile)] : []),
+    ...(isBundled ? [texts.flow.scale] : []),
   ].join(' · ');
   const above = isWide ? first.y - tile / 2 - 4 : first.label.top;
   const y =

@@ -1,4 +1,4 @@
-// The strips of Flow: the ledger's tiles in their columns. Pure.
+// The strips of Flow: the ledger's writes as tiles, with the backlog as a frame around them. Pure.
 import { keyText } from '../key/text';
 import { isServer } from '../diagram/servers';
 import { shortened } from '../diagram/type';
@@ -8,97 +8,159 @@ import type { Tile, TileRow, TilesView } from '../run';
 import { lineTo } from './clients';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
+import type { Ruler } from './scale';
 import type { StripShape, TileShape } from './shapes';
+import { isLost, isSent, stretchesOf } from './stretches';
+import type { Stretch } from './stretches';
 
-/** The least share of a column that a tile gets beside others. */
-const LEAST_SHARE = 0.35;
-/** The share of a column's height that is left above lost writes. */
-const ABOVE_LOST = 0.32;
+/** The least share of a stretch that a state gets beside others. */
+const LEAST_SHARE = 0.2;
+/** The share of a strip's height that is left above lost writes. */
+const ABOVE_LOST = 0.42;
+/** The initial keys take at most this share of a strip. */
+const MOST_INITIAL = { few: 0.45, surge: 0.45, many: 0.2 };
+/** A short strip has narrower tiles in its bars, so that about so many fit. */
+const CELLS = 12;
+/** Around the text of a tile, and between the tiles and the frame of the backlog, px. */
+const PAD = 6;
+const FRAME = 5;
 
 const sizeOf = ({ writes, initialKeys }: Tile): number => writes + initialKeys;
+const widthOf = (text: string, { type, measure }: FlowRequest): number =>
+  measure(text, 'mono', type.mono) + PAD;
 
-/** The tiles of one column side by side. Lost writes lie beneath those that have taken their place. */
-function boxesIn(cell: Box, tiles: readonly Tile[], isDead: boolean): Map<Tile, Box> {
-  const lost = isDead || tiles.length === 1 ? undefined : tiles.find(({ state }) => state === 'lost');
-  const beside = tiles.filter((tile) => tile !== lost);
-  const middle = cell.top + (cell.bottom - cell.top) * ABOVE_LOST;
-  const total = beside.reduce((sum, tile) => sum + sizeOf(tile), 0);
-  const shares = beside.map((tile) => Math.max(LEAST_SHARE, sizeOf(tile) / total));
-  const unit = (cell.right - cell.left + 2) / shares.reduce((sum, share) => sum + share, 0);
-  const boxes = new Map<Tile, Box>(lost ? [[lost, { ...cell, top: middle + 1.5 }]] : []);
-  let { left } = cell;
-  beside.forEach((tile, at) => {
-    const right = left + (shares[at] ?? 0) * unit - 2;
-    boxes.set(tile, { left, right, top: cell.top, bottom: lost ? middle - 1.5 : cell.bottom });
-    left = right + 2;
-  });
-  return boxes;
+/** It is the same for all strips. `head` is the length of the tile with the initial keys. */
+function rulerOf(view: TilesView, request: FlowRequest): Ruler & { readonly head: number } {
+  const { input, layout } = request;
+  const { tile, gap } = layout.sizes;
+  const lengthOf = (text: string): number => widthOf(text, request) + gap + 2;
+  const square = tile + gap;
+  const heads = input.texts.flow.initial.map(lengthOf);
+  const head = view.hasInitialKeys
+    ? (heads.find((each) => each <= layout.stripLength * MOST_INITIAL[view.pace]) ?? square)
+    : 0;
+  const room = Math.max(square, layout.stripLength - head);
+  const cell = Math.min(square, Math.max(lengthOf('!'), room / CELLS));
+  const fold = Math.min(room / 3, lengthOf('+99'));
+  const named = Math.min(room - fold, Math.max(square, lengthOf(keyText(view.longestKey))));
+  return { pace: view.pace, isPartial: view.isPartial, head, room, cell, named, fold };
 }
 
-/** A server that has another history in this column has no room for the writes that it lacks. */
-const withoutRivals = (tiles: readonly Tile[]): readonly Tile[] =>
-  tiles[0]?.column && tiles.some(({ state }) => state === 'at-risk')
-    ? tiles.filter(({ state }) => state !== 'missing')
-    : tiles;
-
-function textOf(tile: Tile, box: Box, isNamed: boolean, { input, type, measure }: FlowRequest): string {
-  const [width, height] = [box.right - box.left, box.bottom - box.top];
-  if (height < type.mono * 1.15 || width < type.mono * 0.8 || tile.state === 'missing') return '';
-  const [key] = tile.keys;
-  const isCut = key !== undefined && measure(keyText(key), 'mono', type.mono) > width - 5;
-  if (isNamed && tile.column > 0 && key !== undefined && !(input.isBare && isCut))
-    return shortened(keyText(key), width - 5, 'mono', type.mono, measure);
-  if (tile.state === 'lost') return '';
-  return tile.state === 'at-risk' ? '!' : tile.column === 0 && width > type.mono * 1.2 ? '…' : '';
+function sideBySide(tiles: readonly Tile[], box: Box): [Tile, Box][] {
+  const total = tiles.reduce((sum, tile) => sum + sizeOf(tile), 0);
+  const shares = tiles.map((tile) => Math.max(LEAST_SHARE, sizeOf(tile) / total));
+  const unit = (box.right - box.left) / shares.reduce((sum, share) => sum + share, 0);
+  let { left } = box;
+  return tiles.map((tile, at) => [tile, { ...box, left, right: (left += (shares[at] ?? 0) * unit) }]);
 }
 
-function toldOf(tile: Tile, { isPartial }: TilesView, { input: { texts } }: FlowRequest): string[] {
-  const { writes, initialKeys, state, column, keys } = tile;
-  const isOpen = isPartial && column === 0 && state !== 'lost' && state !== 'at-risk';
+/** Lost writes lie beneath those that have taken their place. */
+function boxesIn(tiles: readonly Tile[], box: Box): [Tile, Box][] {
+  const [lost, others] = [tiles.filter(isLost), tiles.filter((tile) => !isLost(tile))];
+  if (lost.length === 0 || others.length === 0) return sideBySide(tiles, box);
+  const middle = box.top + (box.bottom - box.top) * ABOVE_LOST;
+  return [
+    ...sideBySide(others, { ...box, bottom: middle - 1.5 }),
+    ...sideBySide(lost, { ...box, top: middle + 1.5 }),
+  ];
+}
+
+/** A bar is cut along one grid for all strips, so its tiles stand still while it grows. None is a sliver, or without a write. */
+function edgesOf({ left, right }: Box, origin: number, cell: number, writes: number): number[] {
+  const edges = [left];
+  let x = origin + Math.ceil((left - origin) / cell + 0.4) * cell;
+  for (; x < right - cell * 0.4 && edges.length < writes; x += cell) edges.push(x);
+  return [...edges, right];
+}
+
+/** The best first. */
+function wordingsOf(tile: Tile, kind: Stretch['kind'], { input }: FlowRequest): readonly string[] {
+  const { state, place, writes, keys } = tile;
+  if (state === 'missing') return [];
+  const signs = state === 'at-risk' ? ['!'] : state === 'moved' ? ['→'] : [];
+  if (place < 0) return input.texts.flow.initial;
+  const names = kind !== 'bar' && writes === 1 ? keys.map(keyText) : [];
+  return [...names, ...(kind === 'fold' && !isLost(tile) ? [`+${writes}`, '…'] : signs)];
+}
+
+function toldOf(tile: Tile, isOpen: boolean, { input: { texts } }: FlowRequest): string[] {
+  const { writes, initialKeys, state, keys } = tile;
   const names = [...(writes > keys.length ? ['…'] : []), ...keys.map(keyText)].join(' ');
   return [
-    `${texts.flow.bundle(writes, initialKeys, isOpen)} · ${texts.flow.states[state]}`,
+    `${texts.flow.bundle(writes, initialKeys, isOpen && state !== 'lost' && state !== 'at-risk')} · ${texts.flow.states[state]}`,
     ...(keys.length > 0 ? [names] : []),
   ];
 }
 
-function tileShapes(row: TileRow, strip: Box, view: TilesView, request: FlowRequest): TileShape[] {
+interface Laid {
+  readonly row: TileRow;
+  readonly strip: Box;
+  readonly view: TilesView;
+  readonly ruler: ReturnType<typeof rulerOf>;
+  readonly stretch: Stretch;
+}
+
+function shapesOf(
+  tile: Tile,
+  box: Box,
+  { row, strip, view, ruler, stretch }: Laid,
+  request: FlowRequest,
+): TileShape[] {
   const { input, layout, type } = request;
-  const { tile: side, gap } = layout.sizes;
-  const all = view.rows.flatMap(({ tiles }) => tiles.map(({ column }) => column));
-  const [first, last] = [all.includes(0) ? 0 : 1, Math.max(0, ...all)];
-  const columns = Math.max(last + 1, (view.isNamed ? layout.tiles?.named : layout.tiles?.columns) ?? 1);
-  const widest = view.isNamed ? type.mono * 6.6 : Math.max(side, type.facts * 1.6);
-  const step = Math.min(widest + gap, layout.stripLength / columns);
-  const isDead =
-    !row.isDisk && input.nodes.some(({ name, process }) => name === row.name && process === 'dead');
-  return [...new Set(row.tiles.map(({ column }) => column))].flatMap((column) => {
-    const left = strip.left + (column - first) * step;
-    const tiles = withoutRivals(row.tiles.filter((tile) => tile.column === column));
-    const isSplit = (tile: Tile): boolean =>
-      tile.state !== 'copied' && tiles.some(({ state }) => state === 'copied');
-    return [...boxesIn({ ...strip, left, right: left + step - gap }, tiles, isDead)].map(
-      ([tile, box]): TileShape => {
-        const { state, writes, place, isPromoted } = tile;
-        const isHeld = state === 'copied' || (state === 'only-here' && !isSplit(tile));
-        const key = `${row.name}${row.isDisk ? ' disk' : ''} ${place} ${isHeld ? 'held' : state}`;
-        return {
-          key,
-          x: box.left,
-          y: box.top,
-          width: box.right - box.left,
-          height: box.bottom - box.top,
-          state,
-          writes,
-          place,
-          text: textOf(tile, box, view.isNamed, request),
-          hasDot: isPromoted && (state === 'copied' || state === 'only-here'),
-          isPicked: input.pickedTile?.key === key,
-          told: toldOf(tile, view, request),
-        };
-      },
-    );
+  const [{ gap }, { kind, left }, origin] = [layout.sizes, stretch, strip.left + ruler.head];
+  // Squeezed tiles lose their names together.
+  const nameWidth = Math.min(widthOf(keyText(view.longestKey), request), ruler.named - gap - 1);
+  const { state, writes, place, isPromoted } = tile;
+  const isHeld = state === 'copied' || state === 'only-here';
+  const bundle = `${row.name}${row.isDisk ? ' disk' : ''} ${place} ${isHeld && kind === 'single' ? 'held' : state}`;
+  const edges = kind === 'bar' ? edgesOf(box, origin, ruler.cell, writes) : [box.left, box.right];
+  const [height, told] = [box.bottom - box.top, toldOf(tile, view.isPartial && left === 0, request)];
+  const isSqueezed = kind === 'single' && box.right - box.left - gap < nameWidth;
+  const wordings = height < type.mono * 1.15 ? [] : wordingsOf(tile, isSqueezed ? 'bar' : kind, request);
+  const upTo = (at: number): number => Math.round((writes * at) / (edges.length - 1));
+  return edges.slice(1).map((end, at) => {
+    const width = Math.max(1, end - (edges[at] ?? 0) - gap);
+    const text = wordings.find((each) => widthOf(each, request) <= width) ?? '';
+    return {
+      key: `${bundle} ${at}`,
+      bundle,
+      x: Math.max(strip.left, end - gap - width),
+      y: box.top,
+      width,
+      height,
+      state,
+      writes: upTo(at + 1) - upTo(at),
+      place,
+      text,
+      isSingle: kind === 'single',
+      isSent: isHeld && isSent(row, place),
+      hasDot: isPromoted && isHeld && kind !== 'fold',
+      isPicked: input.pickedTile?.key === bundle,
+      told,
+    };
   });
+}
+
+function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowRequest) {
+  const { gap } = request.layout.sizes;
+  const ruler = rulerOf(view, request);
+  const { stretches, spanOf } = stretchesOf(row, ruler);
+  const origin = strip.left + ruler.head;
+  const head: Stretch = {
+    kind: 'fold',
+    tiles: row.tiles.filter(({ place }) => place < 0),
+    left: -ruler.head,
+    right: 0,
+  };
+  const tiles = [head, ...stretches].flatMap((stretch) =>
+    boxesIn(stretch.tiles, { ...strip, left: origin + stretch.left, right: origin + stretch.right }).flatMap(
+      ([tile, box]) => shapesOf(tile, box, { row, strip, view, ruler, stretch }, request),
+    ),
+  );
+  const [from, to] = row.backlog ? spanOf(row.backlog) : [0, 0];
+  const [left, right] = [origin + from - gap / 2, origin + to - gap + FRAME];
+  const backlog = to > from ? { left, right, top: strip.top - FRAME, bottom: strip.bottom + FRAME } : null;
+  return { tiles, backlog, catchUp: row.catchUp?.kind ?? null };
 }
 
 export function stripShape(
@@ -127,7 +189,7 @@ export function stripShape(
     isDead: !isDisk && node.process === 'dead',
     spoken: [input.texts.flow.strip(server, isDisk), ...picked].join(', '),
     box: strip,
-    tiles: tileShapes(row, strip, view, request),
+    ...contentOf(row, strip, view, request),
     source: isDisk ? server : node.master,
     inlet: clients && seat && !isDisk && node.role === 'master' ? lineTo(clients.box, seat) : null,
   };

@@ -25,7 +25,7 @@ const RADIUS = { master: 25, replica: 21, sentinel: 15 };
 const INSET = { node: 48, strip: 86 };
 /** Their tiles are always asked for, so that the next world has them in its first frame. */
 const FIRST_SERVERS = ['n1', 'n2'];
-const TILE = { height: 30, gap: 4, columns: 4 };
+const TILE = { height: 30, gap: 4 };
 
 /** It has room for two servers and three sentinels, and cannot show a partition among them. */
 export function fitsPlain({ nodes, cuts }: StageInput): boolean {
@@ -99,8 +99,6 @@ export function plainLayout(request: Arranging): PlainLayout {
     taken: rows.flatMap(({ strip }) => strip ?? []),
     tiles: {
       servers: [...new Set([...FIRST_SERVERS, ...names])],
-      columns: TILE.columns * 2,
-      named: TILE.columns - (sentinels.length > 0 ? 1 : 0),
       keys: 1,
     },
     sizes,

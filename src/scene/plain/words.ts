@@ -15,7 +15,7 @@ const unsaid: ReadonlySet<StateKind> = new Set([
 export const plainWords = (texts: StageTexts, { app, server }: TourTexts, isAlone: boolean): StageTexts => ({
   ...texts,
   idle: app,
-  flow: { ...texts.flow, clients: app },
+  flow: { ...texts.flow, clients: app, backlog: '' },
   slot: () => '',
   role: (node, standing) =>
     isAlone && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),

@@ -3,16 +3,16 @@ import { select } from 'd3';
 import type { PickedTile } from '../../scene/diagram/stage';
 import type { StripShape, TileShape } from '../../scene/flow/shapes';
 
-/** A click picks its tile, or lets it go. Enter on a strip picks its newest tile, and then each older one. */
+/** A click picks its tile, or lets it go. Enter on a strip picks its newest bundle, and then each older one. */
 export function tileAt(target: Element, before: PickedTile | null): PickedTile | null {
   const [row, element] = [target.closest('.hs-strip'), target.closest('.hs-tile')];
   if (!row) return null;
   const { key: strip, tiles, box } = select<Element, StripShape>(row).datum();
-  const at = tiles.findIndex(({ key }) => key === before?.key);
+  const at = tiles.findIndex(({ bundle }) => bundle === before?.key);
   const tile = element
     ? select<Element, TileShape>(element).datum()
     : tiles[(at < 0 ? tiles.length : at) - 1];
-  if (!tile || tile.key === before?.key) return null;
-  const { key, told, x, width } = tile;
+  if (!tile || tile.bundle === before?.key) return null;
+  const { bundle: key, told, x, width } = tile;
   return { strip, key, told, box: { ...box, left: x, right: x + width } };
 }

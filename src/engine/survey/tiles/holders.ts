@@ -10,6 +10,7 @@ import type { RunState } from '../../kernel/state';
 import type { Instant } from '../../kernel/time';
 import { diskAfterKill, fileToLoad } from '../../server/persistence/disk';
 import type { Extent } from '../../server/persistence/shapes';
+import type { ServerState } from '../../server/state';
 import { ledgerOf } from '../observers';
 import type { ServerView } from '../view';
 import { countWhile } from './places';
@@ -18,11 +19,15 @@ import type { Sequence } from './places';
 export interface Holder {
   readonly name: string;
   readonly index: number;
+  readonly view: ServerView;
+  readonly server: ServerState;
   readonly isDisk: boolean;
   readonly isDead: boolean;
   readonly has: Extent | null;
   /** What it should have: the data of its master, or of the memory above a disk. For a dead process, what it had. */
   readonly expected: Extent | null;
+  /** The copies that it has lost. */
+  readonly had: readonly Extent[];
   /** It takes writes, or receives them. */
   readonly grows: boolean;
 }
@@ -49,12 +54,14 @@ export function holdersOf(run: RunState, views: readonly ServerView[], isSingle:
     const chain = chainAbove(view, views);
     const [master, top] = [chain[0], chain.at(-1)];
     const isFed = linkUp && master?.process === 'up' && !isCut(run.paths, master.index, index);
-    const ended = ledgerOf(run).past.departures.findLast(
-      (each) => each.index === index && each.way === 'ended',
-    );
+    const departures = ledgerOf(run).past.departures.filter((each) => each.index === index);
+    const ended = departures.findLast(({ way }) => way === 'ended');
     const own: Holder = {
       name,
       index,
+      view,
+      server,
+      had: departures.flatMap(({ had }) => had),
       isDisk: false,
       isDead,
       has: isSingle ? memory : (memory ?? file),
@@ -64,7 +71,10 @@ export function holdersOf(run: RunState, views: readonly ServerView[], isSingle:
     if (!isSingle) return [own];
     const kind = server.configFile.parameters.appendonly ? 'aof' : 'rdb';
     const has = isDead ? file : (diskAfterKill(server, now)[kind]?.aside ?? null);
-    return [own, { name, index, isDisk: true, isDead: false, has, expected: has && memory, grows: false }];
+    return [
+      own,
+      { ...own, had: [], isDisk: true, isDead: false, has, expected: has && memory, grows: false },
+    ];
   });
 }
 

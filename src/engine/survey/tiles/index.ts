@@ -1,46 +1,41 @@
-// The ledger as tiles: for each server its latest writes, the same write in the same column. Source: SPEC W16.
+// The ledger as tiles: for each server its writes, the same write in the same column. Source: SPEC W16.
 // Boundary: reads only, on request. It keeps no account of its own.
-import { rowAt, rowCount } from '../../checkers/rows';
-import type { ClientState } from '../../client/state';
+import type { Write } from '../../checkers/write';
+import type { Config } from '../../config';
 import type { RunState } from '../../kernel/state';
 import { eachAtRiskOf, ledgerOf } from '../observers';
-import type { ServerView, TilesView, TilesWanted } from '../view';
-import { columnsOf, scaleFor } from './columns';
-import type { Scale } from './columns';
+import type { ServerView, TileRow, TilesView, TilesWanted } from '../view';
+import { catchUpsIn } from './catchUp';
+import { columnsOf } from './columns';
 import { holdersOf } from './holders';
-import { sequencesIn } from './places';
+import { migratedIn } from './migrated';
+import { sequencesOf, writesIn } from './places';
 import type { Unpacked } from './places';
 import { shardOf } from './shard';
 import type { Troubles } from './shard';
 import { stripOf } from './strip';
 
-/** `views` are those of a survey of the same instant. With `isPlaying`, the scale may depend on the last readings. */
+/** `views` are those of a survey of the same instant. */
 export type TileReader = (
   run: RunState,
   views: readonly ServerView[],
   wanted: TilesWanted,
-  isPlaying: boolean,
+  config: Config,
 ) => TilesView;
 
-/** An eye can follow so many new tiles in a second. */
-const TILES_PER_SECOND = 3;
-/** A coarse scale stays for so long after it was needed, µs. Otherwise a lag that varies would make the strips flicker. */
-const KEEP_SCALE_US = 6_000_000;
-/** The rate of real programs is measured over so many writes. */
-const SAMPLE = 100;
+/** An eye can follow so many writes a second on one master. */
+const FEW_PER_SECOND = 3;
+/** A surge is measured over so many writes for each master. */
+const SAMPLE = 40;
 
-/** Writes a second: what the workload is set to, or what real programs have sent lately. */
-function rateOf(run: RunState): number {
-  const { rows } = ledgerOf(run);
-  const sampled = rowAt(rows, Math.max(0, rowCount(rows) - SAMPLE));
-  const measured = sampled?.sender
-    ? (Math.min(SAMPLE, rowCount(rows)) * 1e6) / Math.max(2e6, run.now - sampled.at)
-    : 0;
-  return run.processes.reduce((sum, { kind, status, state }) => {
-    const workload = kind === 'workload' && status === 'up' ? (state as ClientState).workload : null;
-    return sum + (workload ? workload.rate * (1 - workload.reads) : 0);
-  }, measured);
+function paceOf({ rate, reads, masters }: Config, writes: readonly Write[]): TilesView['pace'] {
+  if (rate * (1 - reads) > FEW_PER_SECOND * masters) return 'many';
+  const tookUs = (writes.at(-1)?.at ?? 0) - (writes.at(-SAMPLE * masters)?.at ?? -Infinity);
+  return (SAMPLE * 1e6) / tookUs > 2 * FEW_PER_SECOND ? 'surge' : 'few';
 }
+
+const longestKeyOf = (writes: readonly Write[]): string =>
+  writes.reduce((longest, { key }) => (key.length > longest.length ? key : longest), '');
 
 function troublesIn(run: RunState): Troubles {
   const [atRisk, atRiskOn] = [new Map<number, string>(), new Map<string, number>()];
@@ -53,39 +48,40 @@ function troublesIn(run: RunState): Troubles {
 
 export function createTileReader(): TileReader {
   const unpacked: Unpacked = new WeakMap();
-  let kept: (Scale & { readonly at: number }) | null = null;
-  return (run, views, wanted, isPlaying) => {
-    const { now } = run;
+  return (run, views, { servers, keys }, config) => {
     const ledger = ledgerOf(run);
     const isCluster = run.processes.some(({ kind }) => kind === 'node');
     const groupOf = ({ shard }: ServerView): number => (isCluster ? shard : 0);
-    const groups = new Set(views.filter(({ name }) => wanted.servers.includes(name)).map(groupOf));
-    const [troubles, sequences] = [troublesIn(run), sequencesIn(ledger.rows, unpacked)];
-    const shards = [...groups].map((group) => {
+    const groups = new Set(views.filter(({ name }) => servers.includes(name)).map(groupOf));
+    const [troubles, writes] = [troublesIn(run), writesIn(ledger.rows, unpacked)];
+    const { arrivals, homes } = migratedIn(run, ledger, views, isCluster ? writes : []);
+    // A write that is lost or at risk has one tile only.
+    const arrived = arrivals.filter(
+      ({ number }) => !troubles.atRisk.has(number) && !ledger.rows.losses.has(number),
+    );
+    const [sequences, pace] = [sequencesOf(writes.concat(arrived)), paceOf(config, writes)];
+    const rows = [...groups].flatMap((group) => {
       const members = views.filter((view) => groupOf(view) === group);
-      return shardOf(
-        { ledger, now, troubles },
-        holdersOf(run, members, !isCluster && views.length === 1),
-        sequences,
-      );
+      const holders = holdersOf(run, members, !isCluster && views.length === 1);
+      const shard = shardOf({ ledger, now: run.now, troubles }, holders, sequences);
+      const catchUps = catchUpsIn(run, shard);
+      const { starts, news } = columnsOf(shard.span, catchUps, pace === 'few');
+      return holders
+        .filter(({ name }) => servers.includes(name))
+        .map((holder): TileRow => ({
+          name: holder.name,
+          isDisk: holder.isDisk,
+          tiles: stripOf({ ledger, troubles, shard, homes, starts, keys }, holder),
+          news,
+          ...catchUps.get(holder),
+        }));
     });
-    const owners = Math.max(1, views.filter(({ slots }) => slots.length > 0).length);
-    const spans = shards.map(({ span }) => span);
-    const needed = scaleFor(spans, rateOf(run) / owners / TILES_PER_SECOND, wanted);
-    const isKept = isPlaying && kept && kept.perTile > needed.perTile && now - kept.at < KEEP_SCALE_US;
-    const scale = isKept && kept ? kept : (kept = { ...needed, at: now });
-    const rows = shards.flatMap((shard) => {
-      const reading = {
-        ledger,
-        troubles,
-        shard,
-        starts: columnsOf(shard.span, scale, wanted),
-        keys: wanted.keys,
-      };
-      return shard.holders.flatMap((holder) =>
-        wanted.servers.includes(holder.name) ? stripOf(reading, holder) : [],
-      );
-    });
-    return { rows, perTile: scale.perTile, isNamed: scale.isNamed, isPartial: ledger.rows.foldedRows > 0 };
+    return {
+      rows,
+      pace,
+      longestKey: pace === 'many' ? '' : longestKeyOf(writes),
+      hasInitialKeys: ledger.preloaded.shares.length > 0,
+      isPartial: ledger.rows.foldedRows > 0,
+    };
   };
 }

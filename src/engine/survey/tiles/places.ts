@@ -19,20 +19,24 @@ export interface History {
 /** Blocks never change, so each is unpacked once. */
 export type Unpacked = WeakMap<Block, readonly Write[]>;
 
-/** In the order of their first acknowledgement. */
-export function sequencesIn({ blocks, open }: Rows, unpacked: Unpacked): Sequence[] {
-  const byReplid = new Map<string, [Write, ...Write[]]>();
+/** In the order of acknowledgement. */
+export function writesIn({ blocks, open }: Rows, unpacked: Unpacked): Write[] {
   const writesOf = (block: Block): readonly Write[] => {
     const writes = unpacked.get(block) ?? block.keys.map((_, i) => unpackWrite(block, i));
     unpacked.set(block, writes);
     return writes;
   };
-  for (const writes of [...blocks.map(writesOf), open])
-    for (const write of writes) {
-      const known = byReplid.get(write.replid);
-      if (known) known.push(write);
-      else byReplid.set(write.replid, [write]);
-    }
+  return ([] as Write[]).concat(...blocks.map(writesOf), open);
+}
+
+/** In the order of their first write. */
+export function sequencesOf(all: readonly Write[]): Sequence[] {
+  const byReplid = new Map<string, [Write, ...Write[]]>();
+  for (const write of all) {
+    const known = byReplid.get(write.replid);
+    if (known) known.push(write);
+    else byReplid.set(write.replid, [write]);
+  }
   const sequences = [...byReplid.values()];
   for (const writes of sequences) writes.sort((a, b) => a.offset - b.offset || a.unheard - b.unheard);
   return sequences;

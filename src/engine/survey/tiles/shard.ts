@@ -2,7 +2,6 @@
 import { beganWithPromotion } from '../../checkers/histories';
 import type { Ledger } from '../../checkers/ledger';
 import type { Write } from '../../checkers/write';
-import type { Span } from './columns';
 import { heldBy } from './holders';
 import type { Holder } from './holders';
 import { placed } from './places';
@@ -25,10 +24,18 @@ export interface HeldHistory extends History {
   readonly atRiskOn: readonly (string | undefined)[];
 }
 
+export interface Span {
+  /** The earliest place that matters now, and the one after the last. */
+  readonly from: number;
+  readonly end: number;
+  /** Where histories begin and end, where a copy ends, and around the writes that are lost or at risk. */
+  readonly breaks: readonly number[];
+}
+
 export interface Shard {
   readonly holders: readonly Holder[];
   readonly histories: readonly HeldHistory[];
-  /** The latest that began with a promotion. */
+  /** The latest that began with a promotion, while that is news. */
   readonly promoted: HeldHistory | undefined;
   readonly span: Span;
 }
@@ -60,15 +67,20 @@ export function shardOf(
   const own = sequences
     .map((writes) => ({ writes, ...whereabouts(ledger, troubles, holders, writes) }))
     .filter(
-      ({ copies, lostOn, atRiskOn }) =>
-        copies.some(Boolean) || lostOn.some(Boolean) || atRiskOn.some(Boolean),
+      ({ writes, copies, lostOn, atRiskOn }) =>
+        copies.some(Boolean) ||
+        holders.some(({ has }) => has?.replid === writes[0].replid) ||
+        lostOn.some(Boolean) ||
+        atRiskOn.some(Boolean),
     );
   const places = placed(
     ledger,
     own.map(({ writes }) => writes),
   );
   const histories = own.map((each, i) => ({ ...each, start: places[i]?.start ?? 0 }));
-  const promoted = histories.findLast(({ writes }) => beganWithPromotion(ledger.histories, writes[0]));
+  const latest = histories.findLast(({ writes }) => beganWithPromotion(ledger.histories, writes[0]));
+  const isSplit = histories.some(({ atRiskOn }) => atRiskOn.some(Boolean));
+  const promoted = latest && (isSplit || now - latest.writes[0].at < RECENT_US) ? latest : undefined;
   const end = Math.max(0, ...histories.map(({ start, writes }) => start + writes.length));
   const placesOf = (find: (history: HeldHistory) => number): number[] =>
     histories.flatMap((history) => [find(history)].flatMap((i) => (i < 0 ? [] : history.start + i)));
@@ -79,15 +91,18 @@ export function shardOf(
   const isNews = ({ number }: Write): boolean => now - (ledger.rows.losses.get(number)?.at ?? 0) < RECENT_US;
   const from = Math.min(
     Math.max(0, end - 1),
-    ...tips.flatMap(({ tip, isDead }) => (tip < 0 || isDead ? [] : tip)),
+    ...tips.flatMap(({ tip, isDead }) => (tip < 0 || isDead ? [] : tip + 1)),
     ...placesOf(({ atRiskOn }) => atRiskOn.findIndex(Boolean)),
     ...placesOf(({ lostOn, writes }) => lostOn.findIndex((on, i) => on && isNews(writes[i] as Write))),
-    promoted && now - promoted.writes[0].at < RECENT_US ? promoted.start : Infinity,
+    isSplit && promoted ? promoted.start : Infinity,
   );
-  const stops = tips.flatMap(({ tip, grows }) => (grows || tip + 1 >= end ? [] : tip + 1));
-  const forks = histories.flatMap(({ start, writes }) =>
-    ledger.rows.foldedIn.has(writes[0].replid) ? [] : start,
-  );
-  const breaks = [...new Set([0, ...forks, ...stops])].sort((a, b) => a - b);
+  const breaks = [
+    ...tips.map(({ tip }) => tip + 1),
+    ...histories.flatMap(({ start, writes }) => [start, start + writes.length]),
+    ...(['lostOn', 'atRiskOn'] as const).flatMap((trouble) => [
+      ...placesOf((history) => history[trouble].findIndex(Boolean)),
+      ...placesOf((history) => history[trouble].findLastIndex(Boolean)).map((last) => last + 1),
+    ]),
+  ];
   return { holders, histories, promoted, span: { from, end, breaks } };
 }

@@ -1,17 +1,26 @@
 // The tiles of one copy of the data. Source: SPEC W16. Boundary: counts; shard.ts knows where each write is.
-import { holds } from '../../checkers/histories';
+import { hasHad, holds } from '../../checkers/histories';
 import type { Ledger } from '../../checkers/ledger';
 import { keysIn } from '../../checkers/preloaded';
 import type { Write } from '../../checkers/write';
 import { countKeys } from '../../server/persistence/rdbFile';
 import type { Extent } from '../../server/persistence/shapes';
-import type { Tile, TileRow, WriteState } from '../view';
+import type { Tile, WriteState } from '../view';
 import { heldBy } from './holders';
 import type { Holder } from './holders';
+import type { Migrated } from './migrated';
 import type { HeldHistory, Shard, Troubles } from './shard';
 
 /** In their order within a column. */
-const states: readonly WriteState[] = ['copied', 'only-here', 'at-risk', 'lost', 'missing'];
+const states: readonly WriteState[] = [
+  'moved',
+  'copied',
+  'only-here',
+  'at-risk',
+  'lost',
+  'dropped',
+  'missing',
+];
 
 type Counted = { -readonly [Field in keyof Tile]: Tile[Field] } & { readonly keys: string[] };
 type TileAt = (column: number, state: WriteState) => Counted;
@@ -20,7 +29,8 @@ interface Reading {
   readonly ledger: Ledger;
   readonly troubles: Troubles;
   readonly shard: Shard;
-  /** The first place of each column after the first bundle. */
+  readonly homes: Migrated['homes'];
+  /** The first place of each column after that of the initial keys. */
   readonly starts: readonly number[];
   /** How many keys a tile names. */
   readonly keys: number;
@@ -28,15 +38,20 @@ interface Reading {
 
 /** From the newest write back, so that a tile names its latest keys. */
 function countWrites(reading: Reading, holder: Holder, history: HeldHistory, tileAt: TileAt): void {
-  const { ledger, shard, starts, keys } = reading;
+  const { ledger, shard, starts, keys, homes } = reading;
   const { writes, start, copies, lostOn, atRiskOn } = history;
   const held = history.held[shard.holders.indexOf(holder)] as Uint8Array;
   const expected = heldBy(ledger.histories, holder.expected, writes);
   const own = holder.isDisk ? null : holder.name;
-  const isPromoted = history === shard.promoted && start >= (starts[0] ?? 0);
+  const isPromoted = history === shard.promoted;
   function stateAt(i: number): WriteState | null {
-    if (lostOn[i] !== undefined) return lostOn[i] === own ? 'lost' : null;
+    const write = writes[i] as Write;
+    if (lostOn[i] === own) return 'lost';
+    if (lostOn[i] !== undefined)
+      return holder.had.some((extent) => holds(ledger.histories, extent, write)) ? 'dropped' : null;
     if (atRiskOn[i] === own) return 'at-risk';
+    const hasLeft = homes.size > 0 && (homes.get(write.number) ?? holder.view.shard) !== holder.view.shard;
+    if (hasLeft && holder.has && hasHad(ledger.histories, holder.has, write)) return 'moved';
     if (held[i]) return copies[i] === 1 ? 'only-here' : 'copied';
     return expected[i] && copies[i] ? 'missing' : null;
   }
@@ -45,7 +60,7 @@ function countWrites(reading: Reading, holder: Holder, history: HeldHistory, til
     while (column > 0 && start + i < (starts[column - 1] as number)) column--;
     const state = stateAt(i);
     if (state === null) continue;
-    if (tile?.column !== column || tile.state !== state) tile = tileAt(column, state);
+    if (!tile || tile.place !== starts[column - 1] || tile.state !== state) tile = tileAt(column, state);
     tile.writes += 1;
     tile.isPromoted ||= isPromoted;
     if (tile.keys.length < keys) tile.keys.unshift((writes[i] as Write).key);
@@ -55,23 +70,24 @@ function countWrites(reading: Reading, holder: Holder, history: HeldHistory, til
 /** W12. */
 function countInitialKeys({ ledger, shard }: Reading, holder: Holder, tileAt: TileAt): void {
   const { shares, losses } = ledger.preloaded;
+  const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ index }) => index === holder.index));
   for (const { mark, dataset } of shares) {
     const isIn = (extent: Extent | null): boolean => extent !== null && holds(ledger.histories, extent, mark);
     const copies = shard.holders.filter(({ has }) => isIn(has)).length;
     if (isIn(holder.has)) tileAt(0, copies > 1 ? 'copied' : 'only-here').initialKeys += countKeys(dataset);
     else if (copies > 0 && isIn(holder.expected)) tileAt(0, 'missing').initialKeys += countKeys(dataset);
+    else if (copies === 0 && lost === 0 && losses.length > 0 && holder.had.some(isIn))
+      tileAt(0, 'dropped').initialKeys += countKeys(dataset);
   }
-  const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ index }) => index === holder.index));
   if (lost > 0) tileAt(0, 'lost').initialKeys += lost;
 }
 
-export function stripOf(reading: Reading, holder: Holder): TileRow {
+export function stripOf(reading: Reading, holder: Holder): Tile[] {
   const { ledger, troubles, shard, starts } = reading;
   const { name, isDisk } = holder;
   const cells: Counted[] = [];
   const tileAt: TileAt = (column, state) =>
     (cells[column * states.length + states.indexOf(state)] ??= {
-      column,
       place: starts[column - 1] ?? -1,
       state,
       writes: 0,
@@ -89,7 +105,7 @@ export function stripOf(reading: Reading, holder: Holder): TileRow {
   for (const [state, byServer] of isDisk ? [] : totals) {
     const shown = cells.reduce((sum, tile) => sum + (tile.state === state ? tile.writes : 0), 0);
     const rest = (byServer.get(name) ?? 0) - shown;
-    if (rest > 0) tileAt(0, state).writes += rest;
+    if (rest > 0) tileAt(1, state).writes += rest;
   }
-  return { name, isDisk, tiles: cells.filter(Boolean) };
+  return cells.filter(Boolean);
 }

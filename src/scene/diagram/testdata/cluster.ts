@@ -195,7 +195,9 @@ export function flightsOf(sent: readonly Sent[], processes: readonly string[], a
 }
 
 function metricsFor(nodes: readonly NodeView[]): Float64Array {
-  const metrics = new Float64Array((nodes.length + 2) * metricStride).fill(Number.NaN);
+  const metrics = new Float64Array(
+    (Math.max(nodes.length, ...nodes.map(({ index }) => index)) + 2) * metricStride,
+  ).fill(Number.NaN);
   for (const { index, offset, lag, behind, keys } of nodes.filter(isServer))
     metrics.set([offset, lag ?? Number.NaN, keys, 0, behind ?? Number.NaN], index * metricStride);
   return metrics;

@@ -1,0 +1,100 @@
+// How each replica of a shard catches up, and which writes its master's backlog has. Source: SPEC R8, W17.
+// Boundary: reads only. It turns offsets into places.
+import type { Write } from '../../checkers/write';
+import type { RunState } from '../../kernel/state';
+import { replicasOf } from '../../server/replication/attached';
+import type { ServerState } from '../../server/state';
+import { resyncsOf } from '../observers';
+import type { CatchUp, Places, TileRow } from '../view';
+import type { Holder } from './holders';
+import type { Shard } from './shard';
+
+/** On a working link, a smaller lag is only a write on its way, µs. */
+const LAG_US = 500_000;
+/** What a resync has sent is shown for so long, µs. */
+const SHOWN_US = 3_000_000;
+
+/** From the first to the last of the holder's writes that pass the test. */
+function placesOf(shard: Shard, holder: Holder, test: (write: Write) => boolean): Places | null {
+  let [from, to] = [Infinity, 0];
+  for (const { writes, start, held } of shard.histories) {
+    const own = held[shard.holders.indexOf(holder)];
+    const passes = (write: Write, i: number): boolean => own?.[i] === 1 && test(write);
+    const first = writes.findIndex(passes);
+    if (first < 0) continue;
+    from = Math.min(from, start + first);
+    to = Math.max(to, start + writes.findLastIndex(passes) + 1);
+  }
+  return from < to ? { from, to } : null;
+}
+
+/** The writes of the server's stream that end after that offset. */
+const endsAfter =
+  ({ replid, replid2 }: ServerState, offset: number) =>
+  (write: Write): boolean =>
+    write.offset > offset && (write.replid === replid || write.replid === replid2);
+
+const sharesStream = (replica: ServerState, master: ServerState): boolean =>
+  replica.master?.continues === true &&
+  replica.offset <= master.offset &&
+  (replica.replid === master.replid ||
+    (replica.replid === master.replid2 && replica.offset < master.secondOffset));
+
+/** R8. */
+const canContinue = (replica: ServerState, master: ServerState): boolean =>
+  sharesStream(replica, master) && replica.offset + 1 >= (master.backlog?.firstByte ?? Infinity);
+
+function catchUpOf(run: RunState, shard: Shard, replica: Holder, master: Holder): CatchUp | null {
+  const { server, view } = replica;
+  const link = server.master;
+  if (!link || (server.persistence.loading && link.state !== 'transfer')) return null;
+  const isAttached = replicasOf(master.server).some(({ connection }) => connection === link.connection);
+  if (link.state !== 'connected' || !isAttached)
+    return {
+      kind: link.state !== 'transfer' && canContinue(server, master.server) ? 'needsPartial' : 'needsFull',
+    };
+  if ((view.behind ?? 0) > (replica.grows ? LAG_US : 0)) return { kind: 'behind' };
+  const [resync, since] = [resyncsOf(run).get(replica.name), link.upSince];
+  if (!resync || run.now - since > SHOWN_US) return null;
+  const isLater = endsAfter(master.server, resync.offset);
+  if (resync.isFull)
+    return { kind: 'gotFull', from: -1, to: placesOf(shard, replica, (write) => !isLater(write))?.to ?? 0 };
+  const sent = placesOf(shard, replica, (write) => isLater(write) && write.at <= since);
+  return sent && { kind: 'gotPartial', ...sent };
+}
+
+/** A trimmed backlog begins within a command. That write is not in it, unless a replica's offset shows that it is whole. */
+function backlogOf(shard: Shard, master: Holder, replicas: readonly Holder[]): Places | null {
+  const { server } = master;
+  if (!server.backlog) return null;
+  const { firstByte, length } = server.backlog;
+  const touched = placesOf(shard, master, endsAfter(server, firstByte - 1));
+  if (!touched || firstByte === 1 || length <= server.parameters['repl-backlog-size']) return touched;
+  const isWhole = replicas.some(
+    (replica) =>
+      canContinue(replica.server, server) &&
+      placesOf(shard, master, endsAfter(server, replica.server.offset))?.from === touched.from,
+  );
+  return isWhole ? touched : { ...touched, from: touched.from + 1 };
+}
+
+export type CatchUps = ReadonlyMap<Holder, Pick<TileRow, 'backlog' | 'catchUp'>>;
+
+export function catchUpsIn(run: RunState, shard: Shard): CatchUps {
+  const found = new Map<Holder, Pick<TileRow, 'backlog' | 'catchUp'>>();
+  const living = shard.holders.filter(({ isDead, isDisk }) => !isDead && !isDisk);
+  for (const master of living) {
+    const replicas = living.filter(({ view }) => view.master === master.name);
+    let isNeeded = false;
+    for (const replica of replicas) {
+      const catchUp = catchUpOf(run, shard, replica, master);
+      if (!catchUp) continue;
+      found.set(replica, { ...found.get(replica), catchUp });
+      // The backlog explains nothing to a replica with another history.
+      isNeeded ||= catchUp.kind !== 'gotFull' && sharesStream(replica.server, master.server);
+    }
+    const backlog = isNeeded && backlogOf(shard, master, replicas);
+    if (backlog) found.set(master, { ...found.get(master), backlog });
+  }
+  return found;
+}

@@ -1,0 +1,21 @@
+// The latest resync of each replica, remembered from its notes. Source: SPEC W17. Boundary: knows offsets, not writes.
+import type { NoteBody } from '../../kernel/process';
+
+interface Resync {
+  readonly immutable: true;
+  readonly isFull: boolean;
+  /** Where a partial resync began, or where the full copy ends. */
+  readonly offset: number;
+}
+
+/** By the name of the replica. */
+export type Resyncs = Map<string, Resync>;
+
+export function followResyncs(resyncs: Resyncs, process: string, body: NoteBody): void {
+  if ((body.type === 'partialResync' || body.type === 'fullResync') && 'offset' in body)
+    resyncs.set(process, {
+      immutable: true,
+      isFull: body.type === 'fullResync',
+      offset: Number(body.offset),
+    });
+}

@@ -1,0 +1,89 @@
+// Lays the columns of one strip along its scale, and joins neighbours that look alike. Pure.
+// Boundary: lengths are px from the strip's first write. strips.ts cuts the stretches into tiles.
+import type { Places, Tile, TileRow } from '../run';
+import { scaleOf } from './scale';
+import type { Ruler } from './scale';
+
+export interface Stretch {
+  /** One for each state. */
+  tiles: readonly Tile[];
+  /** `single`: one write. `fold`: the oldest of few writes, or the initial keys. `bar`: many writes. */
+  readonly kind: 'single' | 'fold' | 'bar';
+  left: number;
+  right: number;
+}
+
+/** A narrower write gets no tile of its own, and no stretch is narrower while there is room, px. */
+const LEAST = 11;
+/** How many keys a joined tile keeps. */
+const KEYS = 3;
+
+export const isLost = ({ state }: Pick<Tile, 'state'>): boolean => state === 'lost' || state === 'dropped';
+export const writesOf = (tiles: readonly Pick<Tile, 'writes'>[]): number =>
+  tiles.reduce((sum, { writes }) => sum + writes, 0);
+
+export const isSent = ({ catchUp }: TileRow, place: number): boolean =>
+  catchUp !== undefined && 'from' in catchUp && place >= catchUp.from && place < catchUp.to;
+
+/** Lost writes lie beneath those that have taken their place. A server with another history has no room for what it lacks. */
+function columnsIn({ tiles: all }: TileRow) {
+  return [...new Set(all.flatMap(({ place }) => (place < 0 ? [] : place)))].map((place) => {
+    const own = all.filter((tile) => tile.place === place);
+    const hasRival = own.some(({ state }) => state === 'at-risk');
+    const tiles = own.filter(({ state }) => !hasRival || state !== 'missing');
+    const lost = writesOf(tiles.filter(isLost));
+    return { place, tiles, size: Math.max(lost, writesOf(tiles) - lost) };
+  });
+}
+
+const joined = (older: Tile, newer: Tile): Tile => ({
+  ...older,
+  writes: older.writes + newer.writes,
+  keys: [...older.keys, ...newer.keys].slice(-KEYS),
+});
+
+/** One lost write among thousands can still be seen. The strip keeps its length. */
+function widen(stretches: readonly Stretch[]): void {
+  let right = stretches.at(-1)?.right ?? 0;
+  const least = Math.min(LEAST, right / stretches.length);
+  for (const [at, stretch] of [...stretches.entries()].toReversed()) {
+    stretch.right = right;
+    right = stretch.left = Math.max(at * least, Math.min(stretch.left, right - least));
+  }
+}
+
+/** `spanOf` says where the writes of those places begin and end. */
+export function stretchesOf(row: TileRow, ruler: Ruler) {
+  const columns = columnsIn(row);
+  const before = (limit: number): number =>
+    columns.reduce((sum, { place, size }) => sum + (place < limit ? size : 0), 0);
+  const total = before(Infinity);
+  const scale = scaleOf(ruler, total, total - before(row.news));
+  const stretches: Stretch[] = [];
+  let [count, lastLook] = [0, ''];
+  for (const { place, tiles, size } of columns) {
+    const [left, right] = [scale.at(count), scale.at((count += size))];
+    const isOld = count <= scale.bundled;
+    const kind =
+      isOld && ruler.pace === 'few'
+        ? 'fold'
+        : !isOld && size === 1 && right - left >= LEAST
+          ? 'single'
+          : 'bar';
+    const look = `${kind} ${isSent(row, place)} ${tiles.map(({ state, isPromoted }) => `${state} ${isPromoted && kind !== 'fold'}`).join()}`;
+    const last = stretches.at(-1);
+    if (last && kind !== 'single' && look === lastLook) {
+      last.tiles = last.tiles.map((tile, at) => joined(tile, tiles[at] as Tile));
+      last.right = right;
+    } else stretches.push({ tiles, kind, left, right });
+    lastLook = look;
+  }
+  widen(stretches);
+  /** An edge within a stretch keeps clear of its beginning, so it is seen to leave something out. */
+  function edgeAt(place: number): number {
+    const stretch = stretches.findLast(({ tiles }) => (tiles[0]?.place ?? 0) < place);
+    if (!stretch) return 0;
+    return Math.min(stretch.right, Math.max(stretch.left + LEAST, scale.at(before(place))));
+  }
+  return { stretches, spanOf: ({ from, to }: Places) => [edgeAt(from), edgeAt(to)] as const };
+}

@@ -1,0 +1,63 @@
+// What strips say about amounts, names, losses and migrated keys. The judges `tiles` and `backlog` try random runs.
+import { expect, test } from 'vitest';
+import { scaleOf } from './scale';
+import type { FlowScene } from './shapes';
+import { after, flowOf } from './testdata/drawn';
+
+const phone = { width: 390, height: 400 };
+const told = ({ strips }: FlowScene): string[] =>
+  strips.map(({ tiles }) => tiles.map(({ text, state }) => `${text} ${state}`).join(', '));
+
+test.for(['few', 'surge', 'many'] as const)('at the pace %s, more writes are never shorter', (pace) => {
+  const ruler = { pace, isPartial: false, room: 300, cell: 30, named: 50, fold: 35 };
+  for (const before of [0, 3, 80, 10_000]) {
+    const lengths = [1, 2, 5, 6, 20, 123, 231, 375, 5000].map((latest) => {
+      const scale = scaleOf(ruler, before + latest, latest);
+      const whole = scale.at(before + latest);
+      return { whole: Math.round(whole), latest: Math.round(whole - scale.at(before)) };
+    });
+    expect(lengths).toEqual(lengths.toSorted((a, b) => a.whole - b.whole));
+    expect(lengths).toEqual(lengths.toSorted((a, b) => a.latest - b.latest));
+    expect(lengths.at(-1)?.whole).toBeLessThanOrEqual(ruler.room);
+    expect(lengths[6]?.latest).toBeGreaterThan(2 * ruler.cell);
+  }
+});
+
+test('a tile grows to fit its key, and a full strip folds its oldest writes', () => {
+  const sets = ['user:1', 'cart:42', 'session'].map((key) => `client c1 SET ${key} 1`);
+  const first = (...lines: string[]) => told(flowOf(after('replication', ...lines, 'run for=1s'), phone))[0];
+  expect(first(...sets)).toBe('user:1 copied, cart:42 copied, session copied');
+  expect(first(...sets, ...sets)).toMatch(/^\+\d copied, .*cart:42 copied, session copied$/);
+});
+
+test('[W16] every wiped copy shows the loss, and one of them counts it', () => {
+  const world = 'replication replicas=2 save=no repl-diskless-sync-delay=0 preload=30';
+  const run = after(world, 'client c1 SET a 1', 'run for=1s', 'kill n1', 'restart n1', 'run for=4s');
+  expect(told(flowOf(run)).toSorted()).toEqual(
+    ['dropped', 'dropped', 'lost'].map((state) => `initial keys ${state}, a ${state}`),
+  );
+});
+
+test.for([
+  [
+    'node n2 CLUSTER SETSLOT 12182 IMPORTING <n3>',
+    'node n3 CLUSTER SETSLOT 12182 MIGRATING <n2>',
+    'node n3 MIGRATE 127.0.0.1 7001 foo 0 1000',
+  ],
+  ['node n2 CLUSTER MIGRATION IMPORT 12182 12182'],
+])('[W16] a migrated key leaves its strip for that of the target: %s', (move) => {
+  const world = ['cluster replicas=0 version=redis-8.8', 'client c1 SET foo 1', 'client c1 SET a 1'];
+  const run = after(...world, 'run for=1s', ...move, 'run for=2s');
+  expect(told(flowOf(run))).toEqual(['', 'foo only-here', 'foo moved, a only-here']);
+});
+
+test.for([
+  [['run for=2s'], /backlog.*2 writes behind/],
+  [['run for=12s'], /backlog.*12 writes behind/], // its connection still has them
+  [['node n2 CLIENT KILL TYPE master', 'run for=2s'], /backlog.*still in the backlog/],
+  [['node n2 CLIENT KILL TYPE master', 'run for=12s'], /backlog.*needs a full copy/],
+] as const)('[W17] after a cut and %j, the notes say %s', ([lines, notes]) => {
+  const world = 'replication rate=1 reads=0% value-size=5000 repl-backlog-size=16384';
+  const { texts } = flowOf(after(world, 'run for=2700ms', 'cut n1 | n2', ...lines));
+  expect(texts.map(({ text }) => text).join()).toMatch(notes);
+});
