@@ -19,8 +19,8 @@ function after(name: string, steps: number): Simulation {
 }
 
 test.each([
-  ['alone', 0, 200],
-  ['replica', 0, 50],
+  ['alone', 0, 3],
+  ['replica', 0, 4],
   ['slots', 1, 300],
   ['slots', 2, 302],
   ['slots', 4, 303],

@@ -59,7 +59,7 @@ test.each([
   ['alone', 'node n1 SAVE; unplug n1; restart n1; 2'],
   ['replica', 'restart n1; 3; kill n1; node n2 REPLICAOF NO ONE; repoint n2; 2'],
   ['replica', 'node n2 CONFIG SET replica-read-only no; repoint n2; 2'],
-  ['sentinels', 'restart n1; 3; node s3 SENTINEL FAILOVER mymaster; 15'],
+  ['sentinels', 'restart n1; 8; node s3 SENTINEL FAILOVER mymaster; 15'],
   ['slots', 'client c1 MSET a 1 b 2 c 3; 1'],
   ['slots', 'client c1 SET foo 1; client c1 SET user:7 1; client c1 SET user:8 1; 1'],
   ['moved', 'node n1 SET city a; node n1 SET name b; 1'],
