@@ -139,7 +139,9 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
     // The voter's label may say it already.
     if (
       kind === 'vote' &&
-      scene?.nodes.some(({ name, label }) => name === from && label?.lines.some(({ tone }) => tone === 'agreed'))
+      scene?.nodes.some(
+        ({ name, label }) => name === from && label?.lines.some(({ tone }) => tone === 'agreed'),
+      )
     )
       return [];
     const same = kept.find((caption) => caption.key === key);
