@@ -41,7 +41,7 @@ export const flow: FlowTexts = {
     missing: 'not here',
   },
   watches: (master) => `watches ${master}`,
-  lostPlace: (place) => `${place} is lost`,
+  lostPlace: (place) => `${place} is down`,
   outside: 'not in the cluster',
   noClients: ['no clients', 'here'],
   others: (others, areMasters) =>

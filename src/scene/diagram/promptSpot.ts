@@ -15,15 +15,22 @@ const tiny = 160;
 const upTo = (end: number): number[] =>
   Array.from({ length: Math.max(0, Math.floor(end / step) - 1) }, (_, at) => (at + 1) * step);
 
+/** Where rows leave no place free, it covers the far end of its node's row, which fills last. */
+function inRows(beside: Spot, { labels, shown = [] }: Places, name: string, size: Size): Spot {
+  const own = labels.get(name)?.box;
+  const isFree = [...labels.values(), ...shown].every(({ box }) => !overlaps(boxAt(beside, size), box));
+  return isFree || !own ? beside : { left: Math.max(step, own.right - size.width), top: own.bottom };
+}
+
 /** Null if the ring has room only at another node. The node's menu has the same action. */
 export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
   const beside = spot(layout, name, size);
   const { geometry, seats, labels, shown = [] } = layout;
   const seat = seats.get(name);
   if (!seat) return beside;
-  const { ring = 0, ringInner = 0, client = 0, road = 0, lane = 0 } = geometry ?? {};
-  const touches = (box: Box, r: number): boolean =>
-    geometry !== undefined && touchesCircle(box, { ...geometry, r });
+  if (!geometry) return inRows(beside, layout, name, size);
+  const { ring, ringInner, client, road, lane } = geometry;
+  const touches = (box: Box, r: number): boolean => touchesCircle(box, { ...geometry, r });
   const isAtOwn = (at: Spot): boolean =>
     [...seats.values()].every((other) => gapTo(boxAt(at, size), other) >= gapTo(boxAt(at, size), seat));
   if (!touches(boxAt(beside, size), ring) && isAtOwn(beside)) return beside;
@@ -62,6 +69,6 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     onRing(ringInner) ??
     onRing(client + step) ??
     (layout.height < tiny ? closest() : undefined) ??
-    (isAtOwn(beside) || !geometry ? beside : null)
+    (isAtOwn(beside) ? beside : null)
   );
 }

@@ -79,7 +79,7 @@ test('a zone is a named box around its server and its sentinel, and a lost one s
     scene.nodes.flatMap((node) => (overlaps(boxAround(node), box) ? node.name : [])).join(' '),
   );
   expect(inside).toEqual(['n1 s1', 'n2 s2', 'n3 s3']);
-  expect(scene?.texts.map(({ text }) => text)).toEqual(['zone 1 is lost', 'zone 2', 'zone 3']);
+  expect(scene?.texts.map(({ text }) => text)).toEqual(['zone 1 is down', 'zone 2', 'zone 3']);
 });
 
 const cluster = inputAfter('cluster masters=6 replicas=1 seed=7', 'kill n1', 'run for=1ms');

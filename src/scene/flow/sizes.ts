@@ -72,7 +72,7 @@ export function watchColumnOn(width: number, { facts: em }: TypeScale): WatchCol
 /** The width of a client, and of its arrows. Without room for its word, a client is drawn only where it can be redirected. */
 function clientColumn(width: number, em: number, { word, hasSentinels, hasRedirects }: Contents) {
   if (width < (widths.client + (hasSentinels ? 4.5 : 0)) * em)
-    return hasRedirects ? { client: em * 2.3, arrow: em * 2.8 } : { client: 0, arrow: em * 0.8 };
+    return hasRedirects ? { client: em * 2.3, arrow: em * 2.8 } : { client: 0, arrow: em * 0.65 };
   const spare = width / em - (hasSentinels ? 16 : 0);
   const [client, arrow] =
     spare >= widths.roomy

@@ -91,7 +91,7 @@ export function absences({ input, layout, type }: FlowRequest): TextShape[] {
         ...style,
         key: `clients ${names[0]} ${at}`,
         text,
-        x: left + client / 2 + type.facts / 2,
+        x: left + client / 2,
         y: y + (at - 0.5) * type.line,
       })),
     ),

@@ -3,19 +3,14 @@ import { zoneName } from '../../i18n/stage';
 import { rounded } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
-import { hasSlots, isServer } from '../diagram/servers';
-import type { NodeView, StageInput } from '../diagram/stage';
+import { outsidersIn } from '../diagram/servers';
+import type { StageInput } from '../diagram/stage';
 import type { FlowRequest } from './clients';
 import type { Zone } from './rows';
 import type { Words } from './words';
 
-function outsiders({ nodes, deployment }: StageInput): NodeView[] {
-  const servers = deployment === 'cluster' ? nodes.filter(isServer) : [];
-  return servers.some(hasSlots) ? servers.filter((node) => node.knows === 1 && !hasSlots(node)) : [];
-}
-
 export function zonesOf(input: StageInput): Zone[] {
-  const outside = outsiders(input).map(({ name }) => name);
+  const outside = input.deployment === 'cluster' ? [...outsidersIn(input.nodes, input.deployment)] : [];
   const inside = input.nodes.filter(({ name }) => !outside.includes(name));
   const groupedBy = (kind: 'zone' | 'host'): Zone[] => {
     const groups = new Map<string | null, string[]>();
