@@ -22,11 +22,7 @@ const continues = (node: string): string => `${node} gets only the writes that i
 export const resyncs: Pick<SituationTexts, ResyncSituation['type']> = {
   copying: ({ node, master, isPastBacklog }) => ({
     headline: `${node} copies all data from ${master}`,
-    line: isPastBacklog
-      ? gap(master)
-      : isPastBacklog
-        ? gap(master)
-        : 'When it is done, it follows write by write.',
+    line: isPastBacklog ? gap(master) : 'When it is done, it follows write by write.',
   }),
   resynced: ({ node, master, isPastBacklog }) =>
     isPastBacklog

@@ -27,11 +27,7 @@ const continues = (node: string): string => `${josa(node, '이/가')} 놓친 쓰
 export const resyncs: Pick<SituationTexts, ResyncSituation['type']> = {
   copying: ({ node, master, isPastBacklog }) => ({
     headline: `${josa(node, '이/가')} ${master}의 데이터를 모두 복사하고 있습니다`,
-    line: isPastBacklog
-      ? gap(master)
-      : isPastBacklog
-        ? gap(master)
-        : '복사가 끝나면 이후의 쓰기를 이어서 복제합니다.',
+    line: isPastBacklog ? gap(master) : '복사가 끝나면 이후의 쓰기를 이어서 복제합니다.',
   }),
   resynced: ({ node, master, isPastBacklog }) =>
     isPastBacklog
