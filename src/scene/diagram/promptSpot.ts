@@ -72,3 +72,11 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     (isAtOwn(beside) ? beside : null)
   );
 }
+
+/** A place from the first screen, which is a scaled picture, moved just enough to leave the labels in sight. */
+export function offLabels({ labels, shown = [] }: Places, { left, top }: Spot, size: Size): Spot | undefined {
+  const words = [...labels.values(), ...shown];
+  return [0, 1, -1, 2, -2, 3, 4, 5]
+    .map((steps) => ({ left, top: top + steps * step }))
+    .find((at) => !words.some(({ box }) => overlaps(box, boxAt(at, size))));
+}

@@ -5,7 +5,7 @@ import type { Box } from '../diagram/geometry';
 import { isLong, shownName } from '../diagram/marks';
 import { wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
-import { isSentinel } from '../diagram/servers';
+import { isServer } from '../diagram/servers';
 import type { Line, NodeLabel, NodeShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { isUsual, statusContextOf, toneOf, votesOf } from '../diagram/status';
@@ -26,16 +26,9 @@ const MOST_ROLES = 8;
 /** Half a phone is narrower, px. */
 const LEAST_WIDTH = 220;
 
-/** Those who have said yes to a node that still asks. */
+/** The masters that have said yes to a replica that still asks. A sentinel's vote is part of its state. */
 const votersIn = ({ nodes }: StageInput): readonly string[] =>
-  nodes.filter(votesOf).flatMap((asker) =>
-    isSentinel(asker)
-      ? nodes
-          .filter(isSentinel)
-          .filter(({ vote }) => vote?.for === asker.name && vote.epoch === asker.failover?.epoch)
-          .map(({ name }) => name)
-      : (asker.election?.voters ?? []),
-  );
+  nodes.filter(isServer).flatMap((node) => (votesOf(node) && node.election?.voters) ?? []);
 
 /** The ring has no room for a line from each sentinel to its master. */
 function withWatched(node: Worded, { texts }: StageInput): Worded {
@@ -102,11 +95,12 @@ function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request
     vote: reason === 'vote' ? input.texts.says('vote', name, null) : null,
   });
   const rank = reasons.indexOf(reason);
+  const isFramed = cutOff || input.nodes.some(({ zone }) => zone !== null);
   const claim: Claim = {
     name,
     x,
     y,
-    r: cutOff ? Math.max(r, layout.geometry.masterRadius) : r, // a border runs around it
+    r: isFramed ? Math.max(r, layout.geometry.masterRadius) : r,
     need: isSubject ? 'subject' : rank < reasons.indexOf('master') ? 'needed' : 'wanted',
     grows: layout.labels.get(name)?.lines === 2 || (isSubject && !hasLoss),
     sizes: wordings.map((wording) => sizeOf(wording, node, request)),

@@ -115,6 +115,7 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
   const onRing = { ...onArrows, disc: { ...all.disc, r: geometry.client + APART } };
   return {
     atHome,
+    outwards: around({ ...outside, disc: { ...all.disc, r: geometry.nodes } }),
     usual: [atHome, around(outside), around(onTrack)],
     forced: [around(onArrows), around(onArrows, FAR), around(onRing, FAR), around(onRing, FAR, [])],
   };
@@ -150,15 +151,15 @@ function placeAll({ claims, fixed, before }: Round, layout: RingLayout): Places 
     const now = placed.get(one.name);
     if (!now || !one.grows) return;
     const fullest = [...one.sizes.entries()].filter(([, { width }]) => width <= widestOn(layout));
+    const whole = fullest.filter(([, { isTight }]) => !isTight);
     // A label would jump about if it left its place for each longer wording.
-    const atHome =
-      layout.labels.get(one.name)?.lines === 2 ? fullest.filter(([, { isTight }]) => !isTight) : [];
-    if (!put(one, atHome, [one.atHome]))
-      put(
-        one,
-        fullest.filter(([at]) => at < now.wording),
-        one.usual,
-      );
+    if (layout.labels.get(one.name)?.lines === 2 && put(one, whole, [one.atHome])) return;
+    if (put(one, whole, [one.atHome, one.outwards])) return;
+    put(
+      one,
+      fullest.filter(([at]) => at < now.wording),
+      one.usual,
+    );
   };
   const those = (...needs: Claim['need'][]): One[] => all.filter(({ need }) => needs.includes(need));
   those('subject', 'needed').forEach(reserve);

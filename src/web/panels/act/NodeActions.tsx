@@ -3,8 +3,7 @@ import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
-import { overlaps } from '../../../scene/diagram/geometry';
-import { promptSpot } from '../../../scene/diagram/promptSpot';
+import { offLabels, promptSpot } from '../../../scene/diagram/promptSpot';
 import { boxAt } from '../../../scene/diagram/spot';
 import { setPromptBox } from '../../store/promptBox';
 import { firstSpot } from '../../firstScreen/take';
@@ -32,10 +31,7 @@ function AtNode(props: AtNodeProps) {
   useEffect(() => () => setPromptBox(null), []);
   const place: typeof promptSpot = (layout, node, size) => {
     const first = isFirstRun && isUntouched ? firstSpot(layout) : null;
-    // The first screen is a scaled picture, so its labels may stand elsewhere.
-    const words = [...layout.labels.values(), ...(layout.shown ?? [])];
-    const isClear = first && !words.some(({ box }) => overlaps(box, boxAt(first, size)));
-    const at = isClear ? first : promptSpot(layout, node, size);
+    const at = (first && offLabels(layout, first, size)) ?? promptSpot(layout, node, size);
     setPromptBox(at && boxAt(at, size));
     return at;
   };
