@@ -76,6 +76,10 @@ function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['si
   };
 }
 
+/** Among several versions, a wording without the whole name of one, such as Redis 7.0, lacks a part. */
+const markedForVersion = (wording: Wording): Wording =>
+  wording.lines.some(({ text }) => /[A-Z]\w+ \d+\.\d/.test(text)) ? wording : { ...wording, isTight: true };
+
 function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request) {
   const { input, layout } = request;
   const { name, x, y, r, recedes, cutOff } = node.shape;
@@ -89,7 +93,7 @@ function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request
     (!isMixed && reason === 'role' && (isTiny || layout.seats.size > MOST_ROLES)) ||
     (!isMixed && reason === 'master' && isTiny && recedes);
   if (isLeftOut && !isSubject && !hasHome) return [];
-  const wordings = wordingsOf(node, {
+  const wordings = wordingsOf(isTiny ? { ...node, keys: null } : node, {
     isSubject,
     isBrief: !isSubject && !hasHome && !isMixed && (recedes || isTiny || reason === 'role'),
     vote: reason === 'vote' ? input.texts.says('vote', name, null) : null,
@@ -103,7 +107,7 @@ function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request
     r: isFramed ? Math.max(r, layout.geometry.masterRadius) : r,
     need: isSubject ? 'subject' : rank < reasons.indexOf('master') ? 'needed' : 'wanted',
     grows: layout.labels.get(name)?.lines === 2 || (isSubject && !hasLoss),
-    sizes: wordings.map((wording) => sizeOf(wording, node, request)),
+    sizes: wordings.map((wording) => sizeOf(isMixed ? markedForVersion(wording) : wording, node, request)),
   };
   const isEarly = isSubject || hasHome || isBarePort(node) || reason === 'masterInTrouble';
   return [{ claim, wordings, isEarly, rank: isSubject ? named - LABELLED : rank }];

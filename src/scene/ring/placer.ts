@@ -153,8 +153,8 @@ function placeAll({ claims, fixed, before }: Round, layout: RingLayout): Places 
     const fullest = [...one.sizes.entries()].filter(([, { width }]) => width <= widestOn(layout));
     const whole = fullest.filter(([, { isTight }]) => !isTight);
     // A label would jump about if it left its place for each longer wording.
-    if (layout.labels.get(one.name)?.lines === 2 && put(one, whole, [one.atHome])) return;
-    if (put(one, whole, [one.atHome, one.outwards])) return;
+    const stays = layout.labels.get(one.name)?.lines === 2;
+    if (put(one, whole, stays ? [one.atHome] : [one.atHome, one.outwards])) return;
     put(
       one,
       fullest.filter(([at]) => at < now.wording),
