@@ -140,7 +140,7 @@ function shapeOf(
   const isHome = (box: Box): boolean => isOwn(box) && isAtShard(box, seat.shard, layout);
   // The pile of a whole shard needs no names while it stands there.
   const needsNoName = pile.isTotal || (pile.sharers !== undefined && fit === 'low' && !isWalled);
-  const slides = fit === 'own' && kind === 'lost'; // else it would take the place of the server's chip
+  const slides = fit === 'anywhere' || (fit === 'own' && kind === 'lost'); // else it would take the place of the server's chip
   for (const places of pile.avoidsTrack ? [[outside], [onTrack]] : [[outside, onTrack]])
     for (const search of searches(geometry.masterRadius + 60, fit === 'anywhere' ? isOwn : isHome, fit))
       for (const [wording, size] of sizes.entries())
