@@ -10,10 +10,10 @@ interface Measured {
   readonly length: number;
 }
 
-/** Lost writes may lie beneath those that took their place, and then a strip has no single amount. */
+/** Lost writes may lie beneath those that took their place, and then a strip has no single amount. A disk follows its memory. */
 const measured = ({ strips, layout }: FlowScene): Measured[] =>
   strips
-    .filter(({ tiles }) => new Set(tiles.map(({ y }) => y)).size === 1)
+    .filter(({ key, server, tiles }) => key === server && new Set(tiles.map(({ y }) => y)).size === 1)
     .map(({ key, tiles, box }) => ({
       name: key,
       room: `${layout.stripLength} ${layout.sizes.tile}`,

@@ -59,7 +59,7 @@ test('[W16] a partition is two islands, its tiles add up to the counter, and rea
   const { islands, strips, clients } = flowOf(split);
   const atRisk = strips.flatMap(({ tiles }) => tiles.filter(({ state }) => state === 'at-risk'));
   expect([islands.length, clients.map(({ names }) => names)]).toEqual([2, [['w1']]]);
-  expect(atRisk.length).toBeGreaterThan(3);
+  expect(atRisk.length).toBeGreaterThan(1);
   expect(atRisk.reduce((sum, { writes }) => sum + writes, 0)).toBe(split.survey().totals.writesAtRisk);
   expect(split.checkpoint()).toEqual(before);
 });

@@ -19,11 +19,11 @@ export interface Scale {
 }
 
 /** So many writes fill this share of a strip evenly. Later ones approach its end. */
-const EVEN = { writes: 300, share: 0.55 };
+const EVEN = { writes: 500, share: 0.62 };
 /** About so many first writes get this share besides, so that a small amount can be seen. */
-const FIRST = { writes: 15, share: 0.14 };
+const FIRST = { writes: 15, share: 0.08 };
 /** However long a run lasts, its latest writes are as wide as if they had followed so many. */
-const YOUNG = 220;
+const YOUNG = 240;
 
 /** The share of a strip that so many writes fill, in every run. */
 function shareOf(writes: number): number {

@@ -30,6 +30,15 @@ test('a tile grows to fit its key, and a full strip folds its oldest writes', ()
   expect(first(...sets, ...sets)).toMatch(/^\+\d copied, .*cart:42 copied, session copied$/);
 });
 
+test('after a loss, a write on the disk is still below the same write in memory', () => {
+  const crash = ['node n1 SET a 1', 'kill n1', 'restart n1', 'run for=1s'];
+  const { strips } = flowOf(after('standalone', ...crash, 'node n1 SET b 1', 'node n1 SAVE', 'run for=1s'));
+  const [memory, disk] = strips.map(
+    ({ tiles }) => tiles.find(({ text }) => text === 'b')?.x ?? expect.fail(),
+  );
+  expect(disk).toBe(memory);
+});
+
 test('[W16] every wiped copy shows the loss, and one of them counts it', () => {
   const world = 'replication replicas=2 save=no repl-diskless-sync-delay=0 preload=30';
   const run = after(world, 'client c1 SET a 1', 'run for=1s', 'kill n1', 'restart n1', 'run for=4s');

@@ -142,9 +142,10 @@ function shapesOf(
 }
 
 function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowRequest) {
-  const { gap } = request.layout.sizes;
+  const { gap, isWide } = request.layout.sizes;
   const ruler = rulerOf(view, request);
-  const { stretches, spanOf } = stretchesOf(row, ruler);
+  const memory = row.isDisk ? view.rows.find(({ isDisk }) => !isDisk) : undefined;
+  const { stretches, spanOf } = stretchesOf(row, ruler, memory);
   const origin = strip.left + ruler.head;
   const head: Stretch = {
     kind: 'fold',
@@ -159,7 +160,10 @@ function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowReque
   );
   const [from, to] = row.backlog ? spanOf(row.backlog) : [0, 0];
   const [left, right] = [origin + from - gap / 2, origin + to - gap + FRAME];
-  const backlog = to > from ? { left, right, top: strip.top - FRAME, bottom: strip.bottom + FRAME } : null;
+  const backlog =
+    to > from
+      ? { left, right, top: strip.top - (isWide ? FRAME : FRAME / 2), bottom: strip.bottom + FRAME }
+      : null;
   return { tiles, backlog, catchUp: row.catchUp?.kind ?? null };
 }
 
