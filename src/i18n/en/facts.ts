@@ -22,7 +22,13 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 /** One, and several. */
 const things: Readonly<
   Record<
-    Exclude<Quantity, 'outage'> | 'unplugged' | 'cut' | 'restarted' | 'manualFailoverStarted',
+    | Exclude<Quantity, 'outage'>
+    | 'unplugged'
+    | 'cut'
+    | 'restarted'
+    | 'manualFailoverStarted'
+    | 'partialResync'
+    | 'fullResync',
     readonly [string, string]
   >
 > = {
@@ -45,6 +51,8 @@ const things: Readonly<
   synced: ['master has a replica that keeps up', 'masters have a replica that keeps up'],
   unplugged: ['server has lost its power', 'servers have lost their power'],
   manualFailoverStarted: ['manual failover was started', 'manual failovers were started'],
+  partialResync: ['partial resync was made', 'partial resyncs were made'],
+  fullResync: ['full resync was made', 'full resyncs were made'],
   restarted: ['server was restarted', 'servers were restarted'],
 };
 

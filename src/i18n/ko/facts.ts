@@ -26,7 +26,13 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 /** What is counted, and in which unit. */
 const things: Readonly<
   Record<
-    Exclude<Quantity, 'outage'> | 'unplugged' | 'cut' | 'restarted' | 'manualFailoverStarted',
+    | Exclude<Quantity, 'outage'>
+    | 'unplugged'
+    | 'cut'
+    | 'restarted'
+    | 'manualFailoverStarted'
+    | 'partialResync'
+    | 'fullResync',
     readonly [string, string]
   >
 > = {
@@ -49,6 +55,8 @@ const things: Readonly<
   synced: ['정상 복제 중인 레플리카가 있는 마스터', '대'],
   unplugged: ['전원 차단', '회'],
   manualFailoverStarted: ['수동 페일오버', '회'],
+  partialResync: ['부분 재동기화', '회'],
+  fullResync: ['전체 재동기화', '회'],
   restarted: ['서버 재시작', '회'],
 };
 

@@ -86,7 +86,7 @@ export const labels: Labels = {
     replicas: '마스터 1대, 레플리카 2대',
     'stale-reads': '오래된 값 읽기(stale read)',
     chain: '레플리카 체인',
-    'catching-up': '부분 동기화와 전체 동기화',
+    'catching-up': '부분 재동기화와 전체 재동기화',
     'min-replicas': '레플리카가 없으면 쓰기 거부',
     sentinel: '센티널 3대',
     'split-brain': '스플릿 브레인',

@@ -59,7 +59,7 @@ function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging):
 }
 
 function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
-  const { type, size } = request;
+  const { input, type, size } = request;
   const { isWide, tile, lines, hasNotes } = sizes;
   const words = lines * type.line;
   const isShared = row.kind === 'others';
@@ -67,7 +67,7 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
   const seats = seatsIn(row, isWide || hasNotes ? y : middle, sizes, request);
   const button = addButtonOn(size);
   const endAt = (level: number): number =>
-    Math.min(sizes.right, level > button.y - button.r ? button.x - button.r - 4 : Infinity);
+    Math.min(sizes.right, !input.isBare && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
   const end = endAt(y + tile / 2);
   const last = seats.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
