@@ -25,6 +25,7 @@ import { truthOf } from './truth';
 import type { Truth } from './truth';
 import { isVersionOf } from './version';
 import { wordingClauses } from './wordings';
+import { isPromoted } from '../../../../src/scene/diagram/servers';
 
 /** What an accessible name says besides role and state. */
 function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {
@@ -47,7 +48,8 @@ function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {
 function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth: Truth): Statement[] {
   const { name } = node;
   const stage = (words: Catalogue) => (world.slotted ? words.stage : words.slotless.stage);
-  const standing = standingOf(node, world);
+  const usual = standingOf(node, world);
+  const standing = usual === 'master' && isPromoted(node, [...world.nodes.values()]) ? 'promoted' : usual;
   const [status, plain] = [
     statusOf(node, node, doubtOf(node, world), world),
     statusOf(node, noMetrics, null, world),

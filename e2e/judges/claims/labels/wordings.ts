@@ -44,6 +44,7 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: Worded, truth: 
     ({ name, figure, screen }) =>
       figure === segmentsOf(name, screen).reduce((sum, { first, last }) => sum + last - first + 1, 0),
   ],
+  [/^not a member$/, ({ name }, truth) => truth.cluster(name).table.members.ids.length === 1],
   [/^no slots$|^슬롯 없음$/, ({ name }, truth) => truth.slots(name).length === 0],
   [/^\d{1,3} down\?$|^\d{1,3}대 의심 중$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
   [/ \+\d{1,3} down\?$/, ({ name, figure }, truth) => figure + 1 === countDown(name, truth)],
