@@ -221,7 +221,7 @@ test('nothing keeps people out of chooser, form and commands in any theme', asyn
 
 test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no&lang=ko');
-  await expect(sentence(page)).toContainText('센티널 3대가 마스터 n1을');
+  await expect(sentence(page)).toContainText('센티널 3대가 마스터를');
   await page.locator('header > .world-door').click();
   await expect(page.getByRole('dialog')).toContainText('시나리오 더 보기');
 });

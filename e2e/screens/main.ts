@@ -16,7 +16,7 @@ import { serveSite } from './site';
 import type { Site } from './site';
 import { newPage } from './tab';
 
-const USAGE = `usage: npm run screens -- [NAME …] [--site FOLDER] [--dark] [--inside] [--no-sheets]
+const USAGE = `usage: npm run screens -- [NAME …] [--site FOLDER] [--dark] [--no-sheets]
 names: ${knownNames.filter((name) => !name.includes('/')).join(' ')}`;
 
 function refuse(message: string): never {
@@ -31,7 +31,6 @@ function readArguments() {
       options: {
         site: { type: 'string', default: 'dist' },
         dark: { type: 'boolean', default: false },
-        inside: { type: 'boolean', default: false },
         'no-sheets': { type: 'boolean', default: false },
         report: { type: 'string' }, // a file for the tally of scripts/test.mjs
       },

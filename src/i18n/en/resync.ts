@@ -14,8 +14,7 @@ export const lagging: SituationTexts['lagging'] = ({ replicas, masters, node, ma
     : { headline: cause, line };
 };
 
-const gap = (master: string): string =>
-  `Full resync: the writes that it missed had left the backlog of ${master}.`;
+const gap = (master: string): string => `Full resync: the gap was too long for ${master}'s backlog.`;
 const kept = (master: string): string => `Partial resync: they were still in the backlog of ${master}.`;
 const continues = (node: string): string => `${node} gets only the writes that it missed`;
 

@@ -7,11 +7,12 @@ import type {
   CutLine,
   Loss,
   RepeatedCopy,
+  Said,
   UnreadableCopy,
   WrongPassword,
-  Said,
 } from '../situation';
 import { count, length, list, number } from './format';
+import { zoneName } from '../stage';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
@@ -111,4 +112,4 @@ export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
 export const SERVED_AGAIN = 'All keys are served again';
 
 export const inLostZone = (zone: string, headline: string): string =>
-  `Zone ${zone} is down: ${headline.replace(/^[A-Z](?=[a-z]+ )/, (first) => first.toLowerCase())}`;
+  `Zone ${zoneName(zone)} is down: ${headline.replace(/^[A-Z](?=[a-z]+ )/, (first) => first.toLowerCase())}`;

@@ -8,11 +8,12 @@ import type {
   CutLine,
   Loss,
   RepeatedCopy,
+  Said,
   UnreadableCopy,
   WrongPassword,
-  Said,
 } from '../situation';
 import { length, list, number } from './format';
+import { zoneName } from '../stage';
 
 /** A length that somebody has set: 5초, not 5.0초. */
 export const waiting = (us: number): string => length(us).replace('.0초', '초');
@@ -99,4 +100,5 @@ export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
 
 export const SERVED_AGAIN = '모든 키를 읽고 쓸 수 있습니다';
 
-export const inLostZone = (zone: string, headline: string): string => `존 ${zone} 장애: ${headline}`;
+export const inLostZone = (zone: string, headline: string): string =>
+  `존 ${zoneName(zone)} 장애: ${headline}`;

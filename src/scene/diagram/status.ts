@@ -202,6 +202,7 @@ function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: 
 /** A process looks at its timers ten times a second, so a countdown may stand at its end for a moment. */
 export function timerOf(node: NodeView, { at, retired }: StatusContext): Timer | null {
   if (at === null || !isServer(node) || !node.countdown || retired.has(node.name)) return null;
+  if (node.process === 'dead' && isFormer(node)) return null; // it has been replaced, so nothing waits for this timeout
   const { kind, from, until } = node.countdown;
   return { kind, elapsed: Math.min(until, Math.max(from, at)) - from, length: until - from };
 }

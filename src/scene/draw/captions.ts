@@ -150,9 +150,10 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
     const size = type.title * scale;
     const text = texts.says(kind, from, about);
     const width = measure(text, 'strong', size);
-    // The word stays while its dot moves on, so it would seem to belong to a node half way.
-    const sender = playing && !isCrowd(input) ? layout.seats.get(from) : undefined;
-    const share = !playing ? progress : sender ? Math.min(0.5, (3 * sender.r) / lengthOf(path)) : 0.5;
+    // Half way, the word would seem to belong to another node.
+    const sender =
+      (playing || kind === 'voteRequest') && !isCrowd(input) ? layout.seats.get(from) : undefined;
+    const share = sender ? Math.min(0.5, (3 * sender.r) / lengthOf(path)) : playing ? 0.5 : progress;
     const at = placeFor(pointAt(path, share), width, size * 1.2, layout, taken, sender);
     if (!at) return [];
     taken.push(boxOf(at, width, size * 1.2));

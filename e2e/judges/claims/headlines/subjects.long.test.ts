@@ -23,9 +23,9 @@ test.each([
     { nodes: ['n4', 'n1', 'n2', 'n3'], message: 'vote' },
   ],
   [`${cluster}; node n1 GET foo`, /^Wrong server/, { nodes: ['n1', 'n3'], message: 'request' }],
-  [`${cluster} zones=3; kill z1`, /^Zone z1 is down: n1/, { nodes: ['n1', 'n6'], place: 'z1' }],
+  [`${cluster} zones=3; kill z1`, /^Zone 1 is down: n1/, { nodes: ['n1', 'n6'], place: 'z1' }],
   [`${cluster} zones=3; kill n1`, /^n1 is dead/, { nodes: ['n1'] }],
-  [`${sentinel} zones=3; kill z1`, /^Zone z1 is down: n1/, { nodes: ['n1', 's1'], place: 'z1' }],
+  [`${sentinel} zones=3; kill z1`, /^Zone 1 is down: n1/, { nodes: ['n1', 's1'], place: 'z1' }],
   [
     `${cluster} ${writing}; cut n1 | n2 n3 n4 n5 n6; run for=4s; heal; run for=10s`,
     /^\d+ writes are lost/,
