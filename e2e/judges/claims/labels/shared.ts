@@ -114,7 +114,12 @@ export const standings: { readonly [Kind in Standing]: Claim } = {
       (wasReplaced(said.name, said.screen) || diedAside(said, truth)) &&
       segmentsOf(said.name, said.screen).length === 0,
   }),
-  promoted: master,
+  promoted: (said, truth) => ({
+    ...master(said, truth),
+    'another master has been replaced': truth
+      .named('server')
+      .some((other) => other !== said.name && wasReplaced(other, said.screen)),
+  }),
   dead: unserved,
   left: hasLeft,
   second: (said, truth) => ({

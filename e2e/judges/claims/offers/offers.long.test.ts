@@ -67,11 +67,7 @@ const outages: [what: string, lines: string, pressed: string[]][] = [
     `${replicas}; node n1#2 CONFIG SET requirepass x; node n1#2 CLIENT KILL TYPE normal; run for=1s`,
     ['Restart n1 with its redis.conf'],
   ],
-  [
-    'six dead nodes',
-    `${cluster}; kill n1; kill n2; kill n3; kill n4; kill n5; kill n6`,
-    ['Bring n1 back', 'Bring n2 back'],
-  ],
+  ['six dead nodes', `${cluster}; kill n1; kill n2; kill n3; kill n4; kill n5; kill n6`, ['Bring all back']],
   ['new addresses', allMoved, ['Introduce the nodes to each other', 'Restart n4 at its old address']],
   [
     'a slot without an owner',
