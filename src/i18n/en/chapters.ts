@@ -194,6 +194,6 @@ export const chapters: ChapterTexts = {
   moreSteps: (steps) => `Show ${number(steps)} more steps`,
   fewerSteps: 'Show fewer steps',
   saidYes: (node) => `${node} says yes`,
-  notAnswered: (node) => `No vote from ${node} yet`,
+  notAnswered: (node) => `Waiting for the vote of ${node}`,
   votes: (have, need) => `${number(have)} of ${count(need, 'vote', 'votes')} so far`,
 };

@@ -159,7 +159,9 @@ export function clientShapes(request: FlowRequest) {
       ...clientWords(isTold ? exchange : null, name, box, request),
     };
     const pills = isTold ? answerPill(exchange, rays, box, request) : [];
-    return { client, isTold, rays: [...steadyRays(placed, rays, request), ...rays], pills };
+    // Beside a question to a sentinel, the arrow to the master would pass for its ray.
+    const steady = isTold && rays.length === 0 ? [] : steadyRays(placed, rays, request);
+    return { client, isTold, rays: [...steady, ...rays], pills };
   });
   return {
     clients: parts.map(({ client }) => client),
