@@ -44,7 +44,7 @@ test('an author’s words are about the servers that they name, and not about ke
 
 test.each([
   ['replication replicas=1 seed=7', 'n2', 1, /Partial resync/],
-  ['replication replicas=1 seed=7', 'n2', 12, /Full resync: .* left the backlog of n1/],
+  ['replication replicas=1 seed=7', 'n2', 12, /Full resync: .* too long for n1's backlog/],
   [cluster, 'n4', 1, /Partial resync/],
 ])('%s: %s misses %i large writes', (world, replica, writes, reason) => {
   const lines = [

@@ -34,7 +34,7 @@ test('a dead server that is not in charge is not labelled as the master', () => 
   const roles = labels.statements(screenAfter(lines)).filter(({ kind }) => kind.startsWith('role:'));
   expect(roles.map((each) => each.text(en))).toEqual([
     'n1: former master',
-    'n2: master',
+    'n2: new master',
     'n3: former master',
   ]);
   expect(roles.flatMap((each) => each.check() ?? [])).toEqual([]);
