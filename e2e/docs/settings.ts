@@ -61,7 +61,10 @@ const descriptions: Readonly<Record<Name, Description>> = {
     'how many of these keys exist at time 0, in memory and on the disks that save; at most 1,000,000 with all copies',
   ],
   reads: ['clients', 'share of its requests that are reads'],
-  'value-size': ['clients', 'bytes to which the workload pads each value that it writes'],
+  'value-size': [
+    'clients',
+    'bytes to which the workload pads each value; at most 2 MB in all `keys`, and 400 kB a second',
+  ],
   distribution: ['clients', `how it chooses keys: ${distributions.join(', ')}`],
   'read-from': ['clients', 'without a cluster: the servers that clients read from'],
   'client-timeout': ['clients', 'how long a client waits for a reply'],

@@ -13,10 +13,11 @@ interface Measured {
 /** Lost writes may lie beneath those that took their place, and then a strip has no single amount. A disk follows its memory. */
 const measured = ({ strips, layout }: FlowScene): Measured[] =>
   strips
+    .map((strip) => ({ ...strip, tiles: strip.tiles.filter(({ x }) => x < strip.end - 0.01) }))
     .filter(({ key, server, tiles }) => key === server && new Set(tiles.map(({ y }) => y)).size === 1)
-    .map(({ key, tiles, box }) => ({
+    .map(({ key, tiles, box, end }) => ({
       name: key,
-      room: `${layout.stripLength} ${layout.sizes.tile}`,
+      room: `${layout.stripLength} ${layout.sizes.tile} ${end - box.left}`,
       writes: tiles.reduce((sum, { writes }) => sum + writes, 0),
       length: Math.max(...tiles.map(({ x, width }) => x + width)) - box.left,
     }));

@@ -39,7 +39,7 @@ function wrongAtBreak(simulation: Simulation, heal: () => boolean): string | nul
   if (kept < least || kept > most) return `the frame has ${least} to ${most} writes, the backlog ${kept}`;
   const isFull = heal();
   if (missing.every(isFramed) === isFull) return 'the frame foretold the other resync';
-  if (replica.catchUp !== (isFull ? 'needsFull' : 'needsPartial')) return `the note was ${replica.catchUp}`;
+  if (replica.catchUp !== (isFull ? 'pastBacklog' : 'needsPartial')) return `the note was ${replica.catchUp}`;
   const sent = sum(stripsOf(simulation)[1].tiles.filter(({ isSent }) => isSent));
   return sent === sum(isFull ? tiles : missing) ? null : `${sent} writes travel`;
 }
@@ -49,7 +49,7 @@ export function checkBacklog(seed: number, reached: Map<string, number>): Findin
   const rate = seed % 2 === 0 ? 2 : 20;
   const size = Math.round((4000 + chance(12_000)) / rate);
   const lines = [
-    `replication version=${versions[chance(versions.length)]} rate=${rate} reads=0% value-size=${size} repl-backlog-size=16384 repl-diskless-sync-delay=0 seed=${seed}`,
+    `replication version=${versions[chance(versions.length)]} rate=${rate} reads=0% keys=200 value-size=${size} repl-backlog-size=16384 repl-diskless-sync-delay=0 seed=${seed}`,
   ];
   const simulation = after(...lines);
   const server = (name: string) => truthOf(simulation).server(name);

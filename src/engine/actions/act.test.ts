@@ -37,6 +37,11 @@ describe('an action that makes no sense is refused and changes nothing', () => {
   }
 });
 
+test('a workload with large values cannot grow beyond the limit later', () => {
+  const refusal = create({ 'value-size': 16_000, keys: 9 }, 7).act({ type: 'workload', keys: 126 });
+  expect(refusal && refusalText(refusal)).toBe('keys: expected at most 125 with value-size=16000');
+});
+
 test('a dead process can only be restarted; a frozen one can be thawed or killed', () => {
   const { simulation } = world();
   const refused = (type: 'kill' | 'freeze' | 'thaw' | 'restart'): boolean =>

@@ -11,6 +11,7 @@ import { toTerminal } from './terminal';
 import { checkAction } from './check';
 import { conditions } from './conditions';
 import { MAX_NODES } from '../config';
+import { checkVolume } from './ranges';
 import { tamper } from './tamper';
 import { followUnsent } from './unsent';
 import { copyCuts } from '../kernel/paths';
@@ -162,6 +163,8 @@ function changeWorkload(context: Context, action: Extract<Action, { type: 'workl
   const { loop } = context;
   const { type: _, ...change } = action;
   if (!hasServer(context.run)) return refuse('noServer', '');
+  const excess = checkVolume(change, context.config['value-size']);
+  if (excess) return { why: 'outOfRange', about: excess.field, allowed: excess.allowed };
   const index = context.workload();
   const cause = noteAction(context, 'w1', { type: 'workloadChanged', ...change });
   loop.give(index, { type: 'action', action, cause });

@@ -12,7 +12,7 @@ export type Quantity =
   | { readonly kind: 'flag' };
 
 /** How a workload chooses its keys. */
-export const distributions = ['uniform', 'zipf', 'hot', 'tagged'] as const;
+export const distributions = ['uniform', 'zipf', 'hot', 'tagged', 'alphabet'] as const;
 export const MINUTE = 60_000_000;
 export const time = (min: number, max = Infinity) => ({ kind: 'integer', unit: 'us', min, max }) as const;
 export const count = (min: number, max = Infinity) => ({ kind: 'integer', min, max }) as const;
@@ -27,4 +27,20 @@ export interface ConfigError {
   readonly value: string;
   /** What is allowed, in words fit for a message: "1 to 1000", "0 us to 60 s", "yes or no". */
   readonly allowed: string;
+}
+
+/** Padded values take real memory, in each checkpoint. Their bytes in all keys of a workload, and in one second of its requests. */
+const MOST_BYTES = { keys: 2_000_000, rate: 400_000 } as const;
+
+/** Null if a workload with values of that size stays within the limits. */
+export function checkVolume(
+  workload: { keys?: number; rate?: number },
+  valueSize: number,
+): ConfigError | null {
+  for (const field of ['keys', 'rate'] as const) {
+    const [value, most] = [workload[field] ?? 0, Math.floor(MOST_BYTES[field] / valueSize)];
+    if (value > most)
+      return { field, value: String(value), allowed: `at most ${most} with value-size=${valueSize}` };
+  }
+  return null;
 }

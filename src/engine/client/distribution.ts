@@ -24,24 +24,34 @@ const names: readonly string[] = Array.from({ length: 1000 }, (_, number) => spe
 const taggedName = (number: number): string =>
   `{user:${Math.floor(number / parts.length) + 1}}:${parts[number % parts.length] ?? ''}`;
 
+/** C79. a … z, a2 … z2, a3 … */
+const letterName = (number: number): string =>
+  `${String.fromCharCode(97 + (number % 26))}${number < 26 ? '' : Math.floor(number / 26) + 1}`;
+
+const nameIn = (distribution: Distribution, number: number): string =>
+  (distribution === 'tagged' ? taggedName : distribution === 'alphabet' ? letterName : keyName)(number);
+
 /** The first so many keys of a workload. */
 export const keyNames = (distribution: Distribution, count: number): readonly string[] =>
-  Array.from({ length: count }, (_, number) => (distribution === 'tagged' ? taggedName : keyName)(number));
+  Array.from({ length: count }, (_, number) => nameIn(distribution, number));
 
 /** C79. In a hot distribution, one request in two uses the first key. */
 const HOT_IN = 2;
 
-/** The name of the next key out of `keys`. `octaves` is zipfOctaves(keys). */
+/** The name of the next key out of `keys`, after `sent` requests. `octaves` is zipfOctaves(keys). */
 export function nextKey(
   distribution: Distribution,
   { keys, octaves }: { readonly keys: number; readonly octaves: readonly number[] },
   draw: Draw,
+  sent = 0,
 ): string {
   switch (distribution) {
     case 'uniform':
       return keyName(draw(keys));
     case 'tagged':
       return taggedName(draw(keys));
+    case 'alphabet':
+      return letterName(sent % keys);
     case 'hot':
       return keyName(keys === 1 || draw(HOT_IN) === 0 ? 0 : 1 + draw(keys - 1));
     case 'zipf':
@@ -54,7 +64,7 @@ export function hottestKey(
   distribution: Distribution,
   { keys, octaves }: { readonly keys: number; readonly octaves: readonly number[] },
 ): { readonly key: string; readonly share: number } | null {
-  if (keys === 1) return { key: distribution === 'tagged' ? taggedName(0) : keyName(0), share: 1 };
+  if (keys === 1) return { key: nameIn(distribution, 0), share: 1 };
   if (distribution === 'zipf') return { key: keyName(0), share: (octaves[0] ?? 0) / FULL };
   return distribution === 'hot' && keys > HOT_IN ? { key: keyName(0), share: 1 / HOT_IN } : null;
 }

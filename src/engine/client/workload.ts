@@ -44,7 +44,11 @@ function scheduleNext(workload: Workload, out: Outbox): void {
 export function onRequestDue(client: ClientState, workload: Workload, out: Outbox): void {
   scheduleNext(workload, out);
   if (client.exchanges.length < MOST_UNANSWERED) {
-    askByTable(client, beginExchange(client, { argv: nextCommand(workload, out) }, NO_NOTE, out), out);
+    askByTable(
+      client,
+      beginExchange(client, { argv: nextCommand(workload, client.requests, out) }, NO_NOTE, out),
+      out,
+    );
   } else {
     client.requests += 1;
     client.errors += 1;
@@ -52,8 +56,8 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
 }
 
 /** Each value ends in the number of its write, so that a later read shows which write survived. */
-function nextCommand(workload: Workload, out: Outbox): readonly string[] {
-  const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below));
+function nextCommand(workload: Workload, sent: number, out: Outbox): readonly string[] {
+  const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below), sent);
   if (out.random('workload', SECOND) < workload.reads * SECOND) return ['GET', key];
   workload.writes += 1;
   return ['SET', key, `write${`-${workload.writes}`.padStart(workload.valueSize - 'write'.length, '-')}`];

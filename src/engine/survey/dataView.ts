@@ -82,10 +82,10 @@ export interface Places {
 
 /**
  * W17. A replica is `behind` while its connection stands. Without one, it needs a partial or a full resync. For a moment after
- * that, the places are those that were sent.
+ * that, the places are those that were sent. `pastBacklog` needs a full one only because the backlog is too short.
  */
 export type CatchUp =
-  | { readonly kind: 'behind' | 'needsPartial' | 'needsFull' }
+  | { readonly kind: 'behind' | 'needsPartial' | 'pastBacklog' | 'needsFull' }
   | (Places & { readonly kind: 'gotPartial' | 'gotFull' });
 
 export interface TileRow {

@@ -11,9 +11,10 @@ export const flow: FlowTexts = {
   catchUp: {
     behind: (writes) => [`쓰기 ${number(writes)}개 뒤처짐`, `${number(writes)}개 뒤처짐`],
     needsPartial: (writes) => [`놓친 ${number(writes)}개가 백로그에 있음`, '백로그에 있음'],
+    pastBacklog: () => ['놓친 쓰기가 백로그 범위를 벗어남', '백로그 범위 초과'],
     needsFull: () => ['전체 복사 필요'],
     gotPartial: (writes) => [`놓친 쓰기 ${number(writes)}개만 받음`, `${number(writes)}개만 받음`],
-    gotFull: () => ['전체 복사 완료'],
+    gotFull: () => ['전체 복사: 모두 새로 받음', '전체 복사'],
   },
   inMemory: '메모리',
   promoted: ['승격 후 받은 쓰기', '승격 후'],

@@ -9,6 +9,7 @@ export const allowedInKorean = (allowed: string): string =>
   allowed
     .replace(/ to (?=\d)/g, '~')
     .replace(/^at most (\d+) nodes in all, not (\d+)$/, '전체 노드 $1대 이하(입력값 $2대)')
+    .replace(/^at most (\d+) with (\S+)$/, '$2일 때 $1 이하')
     .replace('nothing, since the name is unknown', '없음(알 수 없는 항목)')
     .replace('an IP address', 'IP 주소')
     .replace('names and texts of redis.conf', 'redis.conf의 이름과 값')

@@ -167,19 +167,20 @@ const worlds: readonly Preset[] = [
     parameters: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' },
   }),
   group(
-    'catching-up', // the smallest backlog holds three to seven of these writes
+    'catching-up', // a write is as large as a block of the backlog, so it always holds four
     {
       ...copied,
       replicas: 1,
       rate: 1,
       reads: 0,
-      keys: 36,
+      keys: 26,
+      distribution: 'alphabet',
       preload: 0,
-      'value-size': 5000,
+      'value-size': 20_480,
       'repl-ping-replica-period': 1,
-      parameters: { 'repl-backlog-size': '16384', 'repl-timeout': '2', 'repl-diskless-sync-delay': '2' },
+      parameters: { 'repl-backlog-size': '81920', 'repl-timeout': '2', 'repl-diskless-sync-delay': '0' },
     },
-    [...interrupted(2.7, 5.7), ...interrupted(9.7, 15.7)],
+    [...interrupted(2.7, 5.7), ...interrupted(9.7, 17.7)],
   ),
   group('sentinel', { ...watched, sentinels: 3, quorum: 2 }),
   group('split-brain', halfWrites, [cutMaster], at(3)),

@@ -12,12 +12,12 @@ import { isLost, writesOf } from './stretches';
 
 /** Wall ms. */
 const TRAVEL = 320;
-const RESYNC = 900;
+const RESYNC = 1200;
 /** On its way from the clients, a tile has this share of its size. It is at the node after this share of the time. */
 const SMALL = 0.34;
 const AT_NODE = 0.7;
 
-type Placed = SVGGElement & { hsAt?: Point };
+type Placed = SVGGElement & { hsAt?: TileShape; hsIsDescending?: boolean };
 type Counted = SVGGElement & { hsHeld?: number; hsIsSent?: boolean };
 
 function put(element: Element, { x, y }: Point, scale = 1): void {
@@ -60,9 +60,11 @@ function fill(
   write(words.attr('class', isNamed ? 'hs-mono' : null).node(), text);
 }
 
-function slide(element: Element, from: Point, to: Point, duration = TRAVEL): void {
+function slide(element: Element, from: Point, to: Point): void {
   put(element, from);
-  tween(element, 'move', { duration, ease: arriving }, (share) => put(element, between(from, to, share)));
+  tween(element, 'move', { duration: TRAVEL, ease: arriving }, (share) =>
+    put(element, between(from, to, share)),
+  );
 }
 
 /** A copy grows on its way from the strip at `top`, so that it does not merge with the original. */
@@ -132,18 +134,31 @@ function sendParcel(group: Counted, strip: StripShape, strips: readonly StripSha
   tween(parcel, 'move', { duration: TRAVEL }, draw, () => parcel.remove());
 }
 
-/** What a resync has sent comes down from the master together, at full size. */
+/** What a resync has sent comes down from the master together, at full size. The strip may move on meanwhile. */
+function descend(element: Placed, top: number, tile: TileShape): void {
+  function draw(share: number): void {
+    const to = element.hsAt ?? tile;
+    put(element, between({ x: to.x, y: top }, to, share));
+    element.hsIsDescending = share < 1;
+  }
+  draw(0);
+  tween(element, 'move', { duration: RESYNC }, draw);
+}
+
+/** A tile that changes its width does not slide, since it would cover its neighbours. */
 function move(element: Placed, tile: TileShape, moving: Moving, still: boolean): void {
   const before = element.hsAt;
   const source = moving.strips.find(({ key }) => key === moving.strip.source);
   const isArriving = source && tile.isSent && moving.resynced.has(moving.strip);
   element.hsAt = tile;
   if (!isArriving && before?.x === tile.x && before.y === tile.y) return;
+  if (element.hsIsDescending && tile.isSent && !still) return;
   stopTween(element, 'move');
+  element.hsIsDescending = false;
   if (still) put(element, tile);
-  else if (isArriving) slide(element, { x: tile.x, y: source.box.top }, tile, RESYNC);
+  else if (isArriving) descend(element, source.box.top, tile);
   else if (!before) enter(element, tile, moving);
-  else if (tile.isSingle) slide(element, before, tile);
+  else if (tile.isSingle && Math.abs(tile.width - before.width) < 1) slide(element, before, tile);
   else put(element, tile);
 }
 

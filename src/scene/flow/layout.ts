@@ -71,7 +71,7 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
   const end = endAt(y + tile / 2);
   const last = seats.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
-  const bottom = isWide || isShared ? y + words / 2 : y - tile / 2 - 3;
+  const bottom = isWide || isShared ? y + words / 2 : y - tile / 2 - sizes.lift;
   const right = isWide && !isShared ? sizes.strip - 6 : endAt(bottom);
   const label: Box = { left, right, top: bottom - words, bottom };
   const strip = isShared ? null : { left: sizes.strip, right: end, top: y - tile / 2, bottom: y + tile / 2 };

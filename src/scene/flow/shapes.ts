@@ -36,6 +36,8 @@ export interface StripShape {
   readonly spoken: string;
   readonly box: Box;
   readonly tiles: readonly TileShape[];
+  /** Where the scale of its writes ends. Lost writes may stand beyond it. */
+  readonly end: number;
   /** The frame around the writes in its backlog, while one of its replicas catches up. */
   readonly backlog: Box | null;
   readonly catchUp: NonNullable<TileRow['catchUp']>['kind'] | null;

@@ -22,6 +22,8 @@ export interface Sizes {
   readonly strip: number;
   readonly tile: number;
   readonly gap: number;
+  /** Between a strip and the label above it. */
+  readonly lift: number;
   /** Words fit below a strip. */
   readonly hasNotes: boolean;
   readonly watch: WatchColumn;
@@ -124,6 +126,7 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, contents:
     strip,
     tile,
     gap: Math.round(within(3, tile / 6, 8)),
+    lift: within(3, (pitch - words - tile + 3) / 2, 4 + em * 0.3),
     hasNotes: pitch >= tile + words,
     watch,
   };

@@ -15,6 +15,8 @@ export interface Stretch {
 
 /** A narrower write gets no tile of its own, and no stretch is narrower while there is room, px. */
 const LEAST = 11;
+/** The greatest share of a strip that a loss takes from the other writes. */
+const MOST_LOST = 0.65;
 /** How many keys a joined tile keeps. */
 const KEYS = 3;
 
@@ -27,10 +29,10 @@ export const isSent = ({ catchUp }: TileRow, place: number): boolean =>
 
 /** Lost writes lie beneath those that have taken their place. A server with another history has no room for what it lacks. */
 function columnsIn({ tiles: all }: TileRow) {
-  return [...new Set(all.flatMap(({ place }) => (place < 0 ? [] : place)))].map((place) => {
-    const own = all.filter((tile) => tile.place === place);
-    const hasRival = own.some(({ state }) => state === 'at-risk');
-    const tiles = own.filter(({ state }) => !hasRival || state !== 'missing');
+  const parted = all.find(({ state }) => state === 'at-risk')?.place ?? Infinity;
+  const shown = all.filter(({ state, place }) => state !== 'missing' || place < parted);
+  return [...new Set(shown.flatMap(({ place }) => (place < 0 ? [] : place)))].map((place) => {
+    const tiles = shown.filter((tile) => tile.place === place);
     const lost = writesOf(tiles.filter(isLost));
     return { place, tiles, size: Math.max(lost, writesOf(tiles) - lost) };
   });
@@ -41,6 +43,25 @@ const joined = (older: Tile, newer: Tile): Tile => ({
   writes: older.writes + newer.writes,
   keys: [...older.keys, ...newer.keys].slice(-KEYS),
 });
+
+/**
+ * Among many writes, a loss would dwindle beneath those that take its place. So it leaves the scale, and keeps the `length` that it
+ * had at the end of the strip. `rest` is the row without it.
+ */
+export function lossApart(row: TileRow, ruler: Ruler) {
+  const lost = row.tiles.filter((tile) => isLost(tile) && tile.place >= 0);
+  const others = row.tiles.filter((tile) => !lost.includes(tile));
+  const isReplaced = lost.some(({ place }) => others.some((tile) => tile.place === place));
+  if (ruler.pace === 'few' || !isReplaced) return { rest: row, tiles: [], length: 0 };
+  const tiles = [...new Set(lost.map(({ state }) => state))].map((state) =>
+    lost.filter((tile) => tile.state === state).reduce(joined),
+  );
+  const before = ruler.isPartial ? writesOf(others) : (lost[0]?.place ?? 0);
+  const total = before + writesOf(lost);
+  const scale = scaleOf(ruler, total, 0);
+  const length = Math.min(ruler.room * MOST_LOST, Math.max(LEAST, scale.at(total) - scale.at(before)));
+  return { rest: { ...row, tiles: others }, tiles, length };
+}
 
 /** One lost write among thousands can still be seen. The strip keeps its length. */
 function widen(stretches: readonly Stretch[]): void {

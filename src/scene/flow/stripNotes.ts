@@ -24,6 +24,7 @@ const joined = (wordings: readonly (readonly string[])[]): string[] =>
 const catchUpTones = {
   behind: 'quiet',
   needsPartial: 'ink',
+  pastBacklog: 'suspected',
   needsFull: 'suspected',
   gotPartial: 'agreed',
   gotFull: 'agreed',

@@ -1,5 +1,6 @@
 // What strips say about amounts, names, losses and migrated keys. The judges `tiles` and `backlog` try random runs.
 import { expect, test } from 'vitest';
+import type { Instant } from '../../engine';
 import { scaleOf } from './scale';
 import type { FlowScene } from './shapes';
 import { after, flowOf } from './testdata/drawn';
@@ -64,9 +65,48 @@ test.for([
   [['run for=2s'], /backlog.*2 writes behind/],
   [['run for=12s'], /backlog.*12 writes behind/], // its connection still has them
   [['node n2 CLIENT KILL TYPE master', 'run for=2s'], /backlog.*still in the backlog/],
-  [['node n2 CLIENT KILL TYPE master', 'run for=12s'], /backlog.*needs a full copy/],
+  [['node n2 CLIENT KILL TYPE master', 'run for=12s'], /backlog.*beyond the backlog/],
 ] as const)('[W17] after a cut and %j, the notes say %s', ([lines, notes]) => {
-  const world = 'replication rate=1 reads=0% value-size=5000 repl-backlog-size=16384';
+  const world = 'replication rate=1 reads=0% keys=26 value-size=5000 repl-backlog-size=16384';
   const { texts } = flowOf(after(world, 'run for=2700ms', 'cut n1 | n2', ...lines));
   expect(texts.map(({ text }) => text).join()).toMatch(notes);
+});
+
+test('a backlog of three blocks frames three writes, and a full copy sends every tile', () => {
+  const run = after(
+    'replication rate=1 reads=0% distribution=alphabet keys=26 value-size=20480 repl-backlog-size=60kb repl-diskless-sync-delay=0',
+    'cut n1 | n2',
+    'node n2 CLIENT KILL TYPE master',
+  );
+  const framed = [2.9, 3.9, 4.9, 5.9].map((seconds) => {
+    run.runUntil((seconds * 1e6) as Instant);
+    const { tiles, backlog } = flowOf(run, phone).strips[0] ?? expect.fail();
+    return tiles.flatMap(({ x, text }) => (backlog && x >= backlog.left ? text : [])).join('');
+  });
+  expect(framed).toEqual(['abc', 'bcd', 'cde', 'def']);
+  run.act({ type: 'workload', rate: 0 });
+  run.act({ type: 'heal' });
+  const copy = () => flowOf(run).strips[1]?.tiles ?? [];
+  while (copy().some(({ state }) => state === 'missing')) run.step();
+  expect(copy().filter(({ isSent }) => isSent)).toHaveLength(6);
+});
+
+test('a loss stays as large as it was at risk, and no other strip has writes in its place', () => {
+  const run = after(
+    'replication rate=50 reads=0%',
+    'run for=2s',
+    'node n2 REPLICAOF NO ONE',
+    'run for=4s',
+    'repoint n2',
+    'node n1 REPLICAOF 127.0.0.1 7001',
+  );
+  const [atRisk, ...lost] = [8, 15, 30].map((seconds) => {
+    run.runUntil((seconds * 1e6) as Instant);
+    const [own = [], other = []] = flowOf(run).strips.map(({ tiles }) => tiles);
+    const tiles = own.filter(({ state }) => state === (seconds === 8 ? 'at-risk' : 'lost'));
+    const [first, last] = [tiles[0] ?? expect.fail(), tiles.at(-1) ?? expect.fail()];
+    const size = [Math.round(last.x + last.width - first.x), first.height];
+    return { size, isAlone: other.every(({ x }) => x < first.x) };
+  });
+  for (const each of lost) expect(each).toEqual({ size: atRisk?.size, isAlone: true });
 });

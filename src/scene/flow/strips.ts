@@ -10,7 +10,7 @@ import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
 import type { Ruler } from './scale';
 import type { StripShape, TileShape } from './shapes';
-import { isLost, isSent, stretchesOf } from './stretches';
+import { isLost, isSent, lossApart, stretchesOf } from './stretches';
 import type { Stretch } from './stretches';
 
 /** The least share of a stretch that a state gets beside others. */
@@ -21,6 +21,8 @@ const ABOVE_LOST = 0.42;
 const MOST_INITIAL = { few: 0.45, surge: 0.45, many: 0.2 };
 /** A short strip has narrower tiles in its bars, so that about so many fit. */
 const CELLS = 12;
+/** The same for tiles with short keys. */
+const NAMED = 8;
 /** Around the text of a tile, and between the tiles and the frame of the backlog, px. */
 const PAD = 6;
 const FRAME = 5;
@@ -42,7 +44,10 @@ function rulerOf(view: TilesView, request: FlowRequest): Ruler & { readonly head
   const room = Math.max(square, layout.stripLength - head);
   const cell = Math.min(square, Math.max(lengthOf('!'), room / CELLS));
   const fold = Math.min(room / 3, lengthOf('+99'));
-  const named = Math.min(room - fold, Math.max(square, lengthOf(keyText(view.longestKey))));
+  const named = Math.min(
+    room - fold,
+    Math.max(Math.min(square, room / NAMED), lengthOf(keyText(view.longestKey))),
+  );
   return { pace: view.pace, isPartial: view.isPartial, head, room, cell, named, fold };
 }
 
@@ -145,7 +150,14 @@ function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowReque
   const { gap, isWide } = request.layout.sizes;
   const ruler = rulerOf(view, request);
   const memory = row.isDisk ? view.rows.find(({ isDisk }) => !isDisk) : undefined;
-  const { stretches, spanOf } = stretchesOf(row, ruler, memory);
+  const loss = lossApart(row, ruler);
+  const room = ruler.room - Math.max(...view.rows.map((each) => lossApart(each, ruler).length));
+  const { stretches, spanOf } = stretchesOf(
+    loss.rest,
+    { ...ruler, room },
+    memory && lossApart(memory, ruler).rest,
+  );
+  const lost: Stretch = { kind: 'bar', tiles: loss.tiles, left: room, right: room + loss.length };
   const origin = strip.left + ruler.head;
   const head: Stretch = {
     kind: 'fold',
@@ -153,7 +165,7 @@ function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowReque
     left: -ruler.head,
     right: 0,
   };
-  const tiles = [head, ...stretches].flatMap((stretch) =>
+  const tiles = [head, ...stretches, lost].flatMap((stretch) =>
     boxesIn(stretch.tiles, { ...strip, left: origin + stretch.left, right: origin + stretch.right }).flatMap(
       ([tile, box]) => shapesOf(tile, box, { row, strip, view, ruler, stretch }, request),
     ),
@@ -164,7 +176,7 @@ function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowReque
     to > from
       ? { left, right, top: strip.top - (isWide ? FRAME : FRAME / 2), bottom: strip.bottom + FRAME }
       : null;
-  return { tiles, backlog, catchUp: row.catchUp?.kind ?? null };
+  return { tiles, end: origin + room, backlog, catchUp: row.catchUp?.kind ?? null };
 }
 
 export function stripShape(

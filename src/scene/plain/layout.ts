@@ -60,6 +60,7 @@ const sizesIn = ({ left, right }: Box, hasSentinels: boolean): Sizes => ({
   strip: left + INSET.strip,
   tile: TILE.height,
   gap: TILE.gap,
+  lift: 0,
   hasNotes: true,
   watch: { isBeside: false, left: right - WATCH.width, right },
 });

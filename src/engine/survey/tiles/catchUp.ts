@@ -49,10 +49,14 @@ function catchUpOf(run: RunState, shard: Shard, replica: Holder, master: Holder)
   const link = server.master;
   if (!link || (server.persistence.loading && link.state !== 'transfer')) return null;
   const isAttached = replicasOf(master.server).some(({ connection }) => connection === link.connection);
-  if (link.state !== 'connected' || !isAttached)
-    return {
-      kind: link.state !== 'transfer' && canContinue(server, master.server) ? 'needsPartial' : 'needsFull',
-    };
+  if (link.state === 'transfer')
+    return server.persistence.loading
+      ? { kind: 'gotFull', from: -1, to: placesOf(shard, replica, () => true)?.to ?? 0 }
+      : { kind: 'needsFull' };
+  if (link.state !== 'connected' || !isAttached) {
+    if (!master.server.backlog || !sharesStream(server, master.server)) return { kind: 'needsFull' };
+    return { kind: canContinue(server, master.server) ? 'needsPartial' : 'pastBacklog' };
+  }
   if ((view.behind ?? 0) > (replica.grows ? LAG_US : 0)) return { kind: 'behind' };
   const [resync, since] = [resyncsOf(run).get(replica.name), link.upSince];
   if (!resync || run.now - since > SHOWN_US) return null;
@@ -90,8 +94,8 @@ export function catchUpsIn(run: RunState, shard: Shard): CatchUps {
       const catchUp = catchUpOf(run, shard, replica, master);
       if (!catchUp) continue;
       found.set(replica, { ...found.get(replica), catchUp });
-      // The backlog explains nothing to a replica with another history.
-      isNeeded ||= catchUp.kind !== 'gotFull' && sharesStream(replica.server, master.server);
+      // The backlog explains nothing to a replica that has caught up, or has another history.
+      isNeeded ||= !('from' in catchUp) && sharesStream(replica.server, master.server);
     }
     const backlog = isNeeded && backlogOf(shard, master, replicas);
     if (backlog) found.set(master, { ...found.get(master), backlog });

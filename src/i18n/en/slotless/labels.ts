@@ -103,6 +103,7 @@ export const labels: SlotlessLabels = {
     zipf: 'Zipf: few often, many rarely',
     hot: 'one hot key takes half',
     tagged: 'groups with a hash tag',
+    alphabet: 'a, b, c in turn',
   },
   start: 'Start',
   threeMasters:

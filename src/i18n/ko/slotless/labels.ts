@@ -97,6 +97,7 @@ export const labels: SlotlessLabels = {
     zipf: 'Zipf(일부 키에 집중)',
     hot: '핫 키 1개에 요청 절반',
     tagged: '해시 태그별 그룹',
+    alphabet: 'a, b, c 순서대로',
   },
   start: '시작',
   threeMasters:
