@@ -3,6 +3,8 @@
 import type { Puzzle } from '../../src/lessons/lesson';
 import type { Landmarks } from './geometry';
 import type { Tab } from './tab';
+import { storedStep } from '../../src/lessons/places';
+import { versionsOf } from '../../src/lessons/known';
 
 const STEP_BUTTON = '[data-press]';
 
@@ -42,8 +44,9 @@ export async function openLessonList(tab: Tab): Promise<void> {
   await tab.press('.header-end > :first-child, .present-tools > :nth-child(2)');
 }
 
-/** The step that is shown, from 1. */
-export const stepNumber = async (tab: Tab): Promise<number> => Number((await tab.query()).get('step') ?? 1);
+/** `step` counts from 1. The address has the name of a step that a later version has added or moved. */
+export const isAtStep = async (tab: Tab, lesson: string, step: number): Promise<boolean> =>
+  ((await tab.query()).get('step') ?? '1') === String(step === 1 ? 1 : storedStep(versionsOf(lesson), step));
 
 /** A case shows its terminal first. */
 export async function showQuestion(tab: Tab): Promise<void> {

@@ -119,12 +119,11 @@ async function walkLesson(tab: Tab, look: Look, id: string): Promise<void> {
   for (const [index, step] of steps.entries()) {
     const number = index + 1;
     // An event without an explanation may have led on by itself.
-    if ((await page.stepNumber(tab)) < number) {
+    if (!(await page.isAtStep(tab, id, number))) {
       await page.nextStep(tab);
       await tab.pass(AFTER_MS);
     }
-    const shown = await page.stepNumber(tab);
-    if (shown !== number) throw new Error(`expected step ${number}, but the page is at ${shown}`);
+    if (!(await page.isAtStep(tab, id, number))) throw new Error(`the page is not at step ${number}`);
     await walkStep(tab, within(look, `step ${number}`, { isTextOnly: step.isCard }), step, {
       id,
       step: number,
