@@ -148,9 +148,9 @@ export function wordingsOf(
 }
 
 /** The number of a step stands to the right of its ray, where the opposite ray is not. */
-export function stepBadge({ from, to }: RayShape, { mono }: TypeScale): Circle {
+export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: TypeScale): Circle {
   const r = mono * 0.68;
-  return { ...pointAt(straight(from, to, r + 1), 0.5), r };
+  return { ...pointAt(straight(from, to, r + 1), stepAt), r };
 }
 
 /** Whether the request is drawn without text, because the headline is about something else. */

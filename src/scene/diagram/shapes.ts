@@ -163,6 +163,8 @@ export interface RayShape {
   readonly past: boolean;
   /** Its place in a redirect: asked, redirected, asked again. */
   readonly step?: number;
+  /** The share of its length at which that number stands; half by default. */
+  readonly stepAt?: number;
 }
 
 export interface PillShape {

@@ -2,8 +2,8 @@
 // Boundary: pure.
 import { isClientName, isTrafficName } from '../../engine/names';
 import { cutTest, isCutFromClients } from '../diagram/cuts';
-import { answeredHop, isMuted, isOutward, raysAlong, wordingsOf } from '../diagram/exchange';
-import { fenceRadius, slotAngle, towards } from '../diagram/geometry';
+import { answeredHop, isMuted, isOutward, raysAlong, stepBadge, wordingsOf } from '../diagram/exchange';
+import { fenceRadius, slotAngle, touchesCircle, towards } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
 import { centreOf } from './centre';
@@ -22,7 +22,8 @@ export function clientShapes(
   drawn: Drawn,
   world: World,
 ): ClientShapes {
-  const rays = exchange && !quiet ? raysOf(exchange, drawn, world) : [];
+  const rays =
+    exchange && !quiet ? raysOf(exchange, drawn, world).map((ray) => withFreeStep(ray, drawn)) : [];
   // A terminal or a node's own redis-cli is not in the middle: its command has crossed no cut on the way from there.
   const isInMiddle = exchange && (isClientName(exchange.client) || isTrafficName(exchange.client));
   const shown = rays.filter(({ server }) => isInMiddle || !isCutFromClients(server, world.cuts));
@@ -39,6 +40,11 @@ export function clientShapes(
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
     centre: centreOf(exchange, drawn),
   };
+}
+
+function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
+  const moved = ray.step ? [0.5, 0.3, 0.7, 0.15, 0.85].map((stepAt) => ({ ...ray, stepAt })) : [];
+  return moved.find((each) => !taken.some((box) => touchesCircle(box, stepBadge(each, type)))) ?? ray;
 }
 
 function raysOf(exchange: Exchange, drawn: Drawn, { cuts }: World): RayShape[] {

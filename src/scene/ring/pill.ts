@@ -13,8 +13,8 @@ export interface Drawn {
   readonly texts: StageTexts;
   readonly type: TypeScale;
   readonly measure: Measure;
-  /** The values of the followed key, which the pill leaves in sight. */
-  readonly chips?: readonly { readonly box: Box }[];
+  /** Labels and chips, which the pill and the numbers of a redirect leave in sight. */
+  readonly taken?: readonly Box[];
   readonly covered?: Box | null;
 }
 
@@ -52,7 +52,7 @@ function spotFor(
   marks: readonly Circle[],
   width: number,
   height: number,
-  { layout, type, chips = [], covered }: Drawn,
+  { layout, type, taken = [], covered }: Drawn,
 ): Point | null {
   const { geometry, seats } = layout;
   const { ringInner, client } = geometry;
@@ -77,7 +77,7 @@ function spotFor(
       numbers.filter((number) => overlaps(box, number)).length * 30 +
       Math.abs(distance(at, geometry) - (client + ringInner) / 2) * 0.4;
     if (cost >= least || [...seats.values(), ...marks].some((each) => touchesCircle(box, each))) continue;
-    if (chips.some((chip) => overlaps(box, chip.box)) || (covered && overlaps(box, covered))) continue;
+    if (taken.some((other) => overlaps(box, other)) || (covered && overlaps(box, covered))) continue;
     [best, least] = [at, cost];
   }
   return best;

@@ -1,13 +1,16 @@
 // The ring as data: scene(state) -> shapes. Pure, so that it is tested as text.
 // Boundary: no DOM and no time; motion.ts moves things between two scenes.
 import { clientIn } from '../diagram/exchange';
+import { boxesOf } from '../diagram/gaps';
 import { normal, polar, slotAngle, turnTo } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
 import { dotsFrom } from '../diagram/layout';
 import { linkShapes, threadOf } from '../diagram/links';
 import { isServer, outsidersIn, shardOf } from '../diagram/servers';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import { withSymptomTexts } from '../diagram/symptomTexts';
 import { roughly } from '../diagram/type';
+import type { Letters } from '../diagram/type';
 import type { SceneRequest } from '../diagram/view';
 import { clientShapes } from './client';
 import { migrationShapes, segmentShapes } from './segments';
@@ -55,6 +58,11 @@ function clientOf({ processes, selection, texts }: StageInput, exchange: Exchang
   return name === null ? null : { name, spoken: texts.client(name), selected: selection === name };
 }
 
+const wordBoxes = ({ nodes, chips }: Pick<RingScene, 'nodes' | 'chips'>, letters: Letters): Box[] => [
+  ...chips.map(({ box }) => box),
+  ...nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
+];
+
 export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Request>): RingScene {
   const { layout, type, exchange, quiet = false, measure = roughly } = request;
   const input = withSymptomTexts(request.input);
@@ -71,7 +79,12 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
     thread: threadOf(input, layout),
     client,
     ...words,
-    ...clientShapes(exchange, quiet, { ...drawn, covered: input.covered, chips: words.chips }, input),
+    ...clientShapes(
+      exchange,
+      quiet,
+      { ...drawn, covered: input.covered, taken: wordBoxes(words, drawn) },
+      input,
+    ),
     ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
   };
 }
@@ -80,6 +93,6 @@ export function withRequest({ input, exchange, quiet, ...drawn }: Request, befor
   const { texts, covered } = input;
   return {
     ...before,
-    ...clientShapes(exchange, quiet, { ...drawn, texts, covered, chips: before.chips }, input),
+    ...clientShapes(exchange, quiet, { ...drawn, texts, covered, taken: wordBoxes(before, drawn) }, input),
   };
 }
