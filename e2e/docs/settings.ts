@@ -63,7 +63,7 @@ const descriptions: Readonly<Record<Name, Description>> = {
   reads: ['clients', 'share of its requests that are reads'],
   'value-size': [
     'clients',
-    'bytes to which the workload pads each value; at most 2 MB in all `keys`, and 400 kB a second',
+    'bytes to which the workload pads each value; at most 20 MB in all `keys`, and 1 MB a second',
   ],
   distribution: ['clients', `how it chooses keys: ${distributions.join(', ')}`],
   'read-from': ['clients', 'without a cluster: the servers that clients read from'],

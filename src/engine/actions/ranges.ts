@@ -30,7 +30,7 @@ export interface ConfigError {
 }
 
 /** Padded values take real memory, in each checkpoint. Their bytes in all keys of a workload, and in one second of its requests. */
-const MOST_BYTES = { keys: 2_000_000, rate: 400_000 } as const;
+const MOST_BYTES = { keys: 20_000_000, rate: 1_000_000 } as const;
 
 /** Null if a workload with values of that size stays within the limits. */
 export function checkVolume(

@@ -167,7 +167,7 @@ const worlds: readonly Preset[] = [
     parameters: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' },
   }),
   group(
-    'catching-up', // a write is as large as a block of the backlog, so it always holds four
+    'catching-up', // the smallest backlog is freed in blocks, and holds three to seven of these writes
     {
       ...copied,
       replicas: 1,
@@ -176,9 +176,9 @@ const worlds: readonly Preset[] = [
       keys: 26,
       distribution: 'alphabet',
       preload: 0,
-      'value-size': 20_480,
+      'value-size': 5000,
       'repl-ping-replica-period': 1,
-      parameters: { 'repl-backlog-size': '81920', 'repl-timeout': '2', 'repl-diskless-sync-delay': '0' },
+      parameters: { 'repl-backlog-size': '16384', 'repl-timeout': '2', 'repl-diskless-sync-delay': '0' },
     },
     [...interrupted(2.7, 5.7), ...interrupted(9.7, 17.7)],
   ),
