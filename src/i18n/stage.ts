@@ -186,6 +186,8 @@ export interface StageTexts {
   readonly wroteAndFailed: string;
   /** The same for a client that asks a sentinel for the master. */
   readonly seeks: string;
+  /** In place of the role, at the source and at the target of a migration. */
+  readonly migrationEnds: readonly string[];
   /** Follows MOVED or ASK. */
   readonly redirectTo: (server: string, how: 'moved' | 'ask') => string;
   /** The same for a request without an answer. */

@@ -2,7 +2,7 @@
 export interface Subject {
   /** Servers and sentinels, the most important first. The first `LABELLED` have a label at every size. */
   readonly nodes: readonly string[];
-  /** The two ends of a replication link or of a cut. */
+  /** The two ends of a replication link, a cut or a migration. */
   readonly link?: readonly [from: string, to: string];
   readonly key?: string;
   /** `request` is a client's command with its answers, such as a redirect. */

@@ -253,6 +253,7 @@ export const stage: StageTexts = {
   wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
   seeks: 'who is master?',
+  migrationEnds: ['gives slots', 'gets slots'],
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind, from, about) =>
     ({

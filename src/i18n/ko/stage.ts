@@ -252,6 +252,7 @@ export const stage: StageTexts = {
   wroteAndFailed: '쓰기 후 실패',
   stale: (from) => `${from}의 오래된 값`,
   seeks: '마스터 조회',
+  migrationEnds: ['슬롯 보내는 중', '슬롯 받는 중'],
   redirectTo: (server) => `→ ${server}`,
   says: (kind, from, about) =>
     ({

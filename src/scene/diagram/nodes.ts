@@ -3,6 +3,7 @@
 import { versionName } from '../../engine/versions';
 import { isBystander, isLabelled } from './bystanders';
 import { spokenData } from './data';
+import type { Box } from './geometry';
 import { bandHue } from './hues';
 import { keyCountOf } from './keyCounts';
 import type { KeyCount } from './keyCounts';
@@ -98,6 +99,11 @@ function masterStanding(
   return subject?.nodes.includes(node.name) && isPromoted(node, nodes) ? 'promoted' : 'master';
 }
 
+const migrationEnd = ({ name }: ServerView, { subject, texts }: StageInput): string | undefined =>
+  subject?.message === 'migration' && subject.link
+    ? texts.migrationEnds[subject.link.indexOf(name)]
+    : undefined;
+
 function ofServer(
   node: ServerView,
   world: StatusContext,
@@ -129,7 +135,8 @@ function ofServer(
     const status: Status = isMasked ? { ...found, kind: 'serves' } : found;
     const told = standing === 'master' ? masterStanding(node, world, input) : standing;
     const isToldByRole = standing === 'dead' || standing === 'candidate';
-    const role = [node, { ...node, master: null }].map((each) => texts.role(each, told));
+    const end = own.look === 'master' ? migrationEnd(node, input) : undefined;
+    const role = [node, { ...node, master: null }].map((each) => end ?? texts.role(each, told));
     return {
       status,
       role: [...new Set(role)],
@@ -267,4 +274,10 @@ export interface Worded extends Pick<Said, 'status' | 'keys' | 'isToldByRole'> {
   readonly roles: readonly string[];
   readonly titles: readonly string[];
   readonly states: readonly string[];
+}
+
+export function ballotBoxes({ votes, ballots, x, y, r }: NodeShape): Box[] {
+  if (!votes) return [];
+  const [half, middle] = [Math.min(4, votes.need) * r * 0.45, y + ballots * r * 1.67];
+  return [{ left: x - half, right: x + half, top: middle - r * 0.35, bottom: middle + r * 0.35 }];
 }

@@ -6,6 +6,7 @@ import type { Box, Circle, Point } from '../diagram/geometry';
 import { CAPTION_GAP } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
 import type { Motion, Mover } from '../diagram/motion';
+import { ballotBoxes } from '../diagram/nodes';
 import { lengthOf, pointAt } from '../diagram/paths';
 import { saidIn } from '../diagram/said';
 import type { Scene, Tone } from '../diagram/shapes';
@@ -125,7 +126,9 @@ export function captionsOf(motion: Motion, worded: Worded): Caption[] {
   const { texts, playing } = input;
   const speaking = speakers(motion, input);
   if (speaking.length === 0) return [];
-  const taken = scene ? shownIn(scene, worded).map(({ box }) => box) : [];
+  const taken = scene
+    ? [...shownIn(scene, worded).map(({ box }) => box), ...scene.nodes.flatMap(ballotBoxes)]
+    : [];
   const boxOfCaption = ({ at, width, size }: Caption): Box => boxOf(at, width, size * 1.2);
   const kept = before.filter(
     (caption) =>

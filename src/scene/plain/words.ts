@@ -16,6 +16,7 @@ export const plainWords = (texts: StageTexts, { app, server }: TourTexts, isAlon
   ...texts,
   idle: app,
   flow: { ...texts.flow, clients: app, backlog: '' },
+  migrationEnds: [],
   slot: () => '',
   role: (node, standing) =>
     isAlone && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),

@@ -3,7 +3,7 @@
 import { boxesOf } from '../diagram/gaps';
 import type { Box } from '../diagram/geometry';
 import { isLong, shownName } from '../diagram/marks';
-import { wordedNodes } from '../diagram/nodes';
+import { ballotBoxes, wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
 import { isServer } from '../diagram/servers';
 import type { Line, NodeLabel, NodeShape } from '../diagram/shapes';
@@ -14,7 +14,6 @@ import type { SceneRequest } from '../diagram/view';
 import { LABELLED } from '../subject';
 import { placeClaims } from './placer';
 import type { Claim, Placed } from './placer';
-import { boxAt } from './room';
 import type { RingLayout } from './shapes';
 import { isBarePort, wordingsOf } from './wordings';
 import type { Wording } from './wordings';
@@ -25,6 +24,8 @@ type Request = Omit<SceneRequest<RingLayout>, 'exchange' | 'quiet'>;
 const MOST_ROLES = 8;
 /** Half a phone is narrower, px. */
 const LEAST_WIDTH = 220;
+/** A lower stage needs its free room for the suggested action, px. */
+const LEAST_HEIGHT = 160;
 
 /** The masters that have said yes to a replica that still asks. A sentinel's vote is part of its state. */
 const votersIn = ({ nodes }: StageInput): readonly string[] =>
@@ -90,6 +91,7 @@ function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request
   const isTiny = layout.width < LEAST_WIDTH;
   const isLeftOut =
     layout.detail !== 'labels' ||
+    (layout.height < LEAST_HEIGHT && (reason === 'role' || reason === 'sentinel')) ||
     (!isMixed && reason === 'role' && (isTiny || layout.seats.size > MOST_ROLES)) ||
     (!isMixed && reason === 'master' && isTiny && recedes);
   if (isLeftOut && !isSubject && !hasHome) return [];
@@ -133,11 +135,6 @@ function labelAt({ anchor, box }: Placed, { lines, isWrapped = false }: Wording,
   };
 }
 
-const ballotBoxes = ({ shape: { votes, ballots, x, y, r } }: Worded): Box[] =>
-  votes
-    ? [boxAt({ x, y: y + ballots * r * 1.67 }, { width: Math.min(4, votes.need) * r * 0.9, height: r * 0.7 })]
-    : [];
-
 interface Labelling {
   /** With only the labels that have their places before cuts, piles and chips do. */
   readonly early: readonly NodeShape[];
@@ -164,7 +161,7 @@ export function ringNodes(request: Request, taken: readonly Box[]): Labelling {
         label: wording ? labelAt(place, wording, shape.lost) : null,
       };
     });
-  const fixed = [...taken, ...all.flatMap(ballotBoxes)];
+  const fixed = [...taken, ...all.flatMap(({ shape }) => ballotBoxes(shape))];
   const first = wishes.flatMap(({ claim, isEarly }) => (isEarly ? claim : []));
   const early = placeClaims({ claims: first, fixed, before: [] }, layout);
   const claims = wishes.map(({ claim }) => ({ ...claim, grows: true }));

@@ -33,6 +33,7 @@ export const plainTexts: StageTexts = {
   wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
   seeks: 'who is master?',
+  migrationEnds: ['gives slots', 'gets slots'],
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind, from) => `${from}: ${kind}`,
   place: (zone, host) => `zone ${zone ?? '-'} host ${host ?? '-'}`,

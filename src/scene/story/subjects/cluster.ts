@@ -22,6 +22,11 @@ function move({ from, to }: { from: string | null; to: string | null }, { nodes 
   return { ...about(from, to, all), message: 'migration' };
 }
 
+const transfer: typeof move = ({ from, to }, known) => ({
+  ...move({ from, to }, known),
+  ...(from && to && { link: [from, to] }),
+});
+
 export const clusterSubjects: Subjects<Situation> = {
   ...sharedSubjects,
   quiet: () => wholeWorld,
@@ -62,8 +67,8 @@ export const clusterSubjects: Subjects<Situation> = {
   manualFailover: link,
   handedOver: ({ node, master }) => about(node, master),
   notHandedOver: link,
-  moving: move,
-  migrating: move,
+  moving: transfer,
+  migrating: transfer,
   openSlot: move,
   astray: atRisk,
   drained: link,
