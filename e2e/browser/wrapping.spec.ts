@@ -87,8 +87,8 @@ test('two worlds on a phone show their whole sentences', async ({ page }) => {
 
 test('two worlds on a phone show their whole names, and no answer covers a ring', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
-  await openPage(page, '?scenario=partition&compare=guarded&t=9s&autoplay=no');
-  await expect(page.locator('.other-pane')).toContainText('GET');
+  await openPage(page, '?scenario=partition&compare=guarded&t=3s&autoplay=no');
+  await expect(page.locator('.other-pane')).toContainText(/[GS]ET/);
   const hidden = await page
     .locator('.world-name')
     .evaluateAll((all) =>

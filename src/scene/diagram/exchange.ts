@@ -153,6 +153,13 @@ export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: TypeSc
   return { ...pointAt(straight(from, to, r + 1), stepAt), r };
 }
 
+/** The number of a client library's own question to a sentinel. */
+const LOOKUP = 0;
+
 /** Whether the request is drawn without text, because the headline is about something else. */
-export const isMuted = ({ client, hops }: Exchange, { subject }: Pick<StageInput, 'subject'>): boolean =>
-  mutesRequests(subject) && (isTrafficName(client) || hops.length === 0 || subject?.message === 'vote');
+export const isMuted = (
+  { client, hops, number }: Exchange,
+  { subject }: Pick<StageInput, 'subject'>,
+): boolean =>
+  mutesRequests(subject) &&
+  (isTrafficName(client) || number === LOOKUP || hops.length === 0 || subject?.message === 'vote');

@@ -73,7 +73,7 @@ function spotFor(
     const outside = outsideOf(box, geometry);
     const cost =
       awayFrom(ray, at) +
-      outside * 2.5 +
+      outside * (ray.step ? 1 : 2.5) + // far from its ray, a redirect would seem to come from another server
       numbers.filter((number) => overlaps(box, number)).length * 30 +
       Math.abs(distance(at, geometry) - (client + ringInner) / 2) * 0.4;
     if (cost >= least || [...seats.values(), ...marks].some((each) => touchesCircle(box, each))) continue;
