@@ -42,9 +42,15 @@ export function clientShapes(
   };
 }
 
+/** Moves the number along its ray, or leaves it out rather than hide a word. */
 function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
-  const moved = ray.step ? [0.5, 0.3, 0.7, 0.15, 0.85].map((stepAt) => ({ ...ray, stepAt })) : [];
-  return moved.find((each) => !taken.some((box) => touchesCircle(box, stepBadge(each, type)))) ?? ray;
+  const moved = ray.step ? [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1].map((stepAt) => ({ ...ray, stepAt })) : [];
+  return (
+    moved.find((each) => !taken.some((box) => touchesCircle(box, stepBadge(each, type)))) ?? {
+      ...ray,
+      step: undefined,
+    }
+  );
 }
 
 function raysOf(exchange: Exchange, drawn: Drawn, { cuts }: World): RayShape[] {
