@@ -116,9 +116,11 @@ export const standings: { readonly [Kind in Standing]: Claim } = {
   }),
   promoted: (said, truth) => ({
     ...master(said, truth),
-    'another master has been replaced': truth
-      .named('server')
-      .some((other) => other !== said.name && wasReplaced(other, said.screen)),
+    'it was promoted, or chosen by sentinels': said.screen.run.notes.some((note) =>
+      note.type === '+switch-master'
+        ? note.to === said.name
+        : note.process === said.name && (note.type === 'promoted' || note.type === 'becameMaster'),
+    ),
   }),
   dead: unserved,
   left: hasLeft,
