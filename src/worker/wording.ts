@@ -15,6 +15,8 @@ export interface Exchange extends Pick<
 > {
   /** As typed: `SET foo bar`, shortened for the eye. */
   readonly text: string;
+  /** The distinct keys of a person's command, as bytes. */
+  readonly keys?: readonly string[];
   readonly hops: readonly Hop[];
 }
 

@@ -31,6 +31,8 @@ export interface Layout {
   readonly taken?: readonly Box[];
   readonly arrows?: readonly Circle[];
   readonly geometry?: Geometry;
+  /** The slots as a straight bar, with slot 0 at its left edge. */
+  readonly bar?: Box;
 }
 
 /** The places where cuts cross the track. */

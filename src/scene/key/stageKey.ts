@@ -30,6 +30,7 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
 export function stageKeyOf(view: KeyView | null, found: number | null, words: Catalogue): StageKey | null {
   if (!view && found === null) return null;
   return {
+    name: view?.key,
     slot: found ?? view?.slot ?? null,
     master: view?.master ?? null,
     chips: view ? chipsOf(view, words) : [],
