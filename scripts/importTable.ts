@@ -64,6 +64,7 @@ const inOrder = (names: readonly string[]) =>
 const viewParts = [
   'type:engine/survey/relationsView',
   'type:engine/survey/dataView',
+  'type:engine/survey/placementView',
   'type:engine/survey/clientView',
   'type:engine/survey/timerView',
 ];
@@ -96,7 +97,8 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/checkers': [...processes, 'type:engine/record'],
   'engine/survey/facts': [],
   'engine/survey/relationsView': ['type:engine/versions'],
-  'engine/survey/dataView': [],
+  'engine/survey/placementView': [],
+  'engine/survey/dataView': ['type:engine/survey/placementView'],
   'engine/survey/clientView': [],
   'engine/survey/timerView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],

@@ -42,6 +42,7 @@ export const inWords = ({
   argv,
   key,
   slot,
+  keys,
   hops,
   done,
   changedAt,
@@ -52,6 +53,7 @@ export const inWords = ({
   text: commandLine(withoutScript(argv, key)),
   key: key === null ? null : shorten(toText(headOf(key)) ?? quoteText(headOf(key))),
   slot,
+  ...(keys && { keys }),
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
     answer: reply ? replyLine(argv, reply) : '',

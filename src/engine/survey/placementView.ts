@@ -30,7 +30,7 @@ export interface ServerKeys {
 }
 
 /** A slot that is marked as migrating or importing. */
-export interface OpenSlot {
+export interface MovingSlot {
   readonly slot: number;
   readonly from: string;
   readonly to: string;
@@ -39,5 +39,5 @@ export interface OpenSlot {
 export interface PlacementView {
   /** Without dead servers. */
   readonly servers: readonly ServerKeys[];
-  readonly open: readonly OpenSlot[];
+  readonly open: readonly MovingSlot[];
 }

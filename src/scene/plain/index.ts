@@ -14,7 +14,7 @@ const isPlain = (layout: Layout): layout is PlainLayout => 'app' in layout;
 
 export const plainFlow: StageView<FlowLayout, PlainScene> = {
   name: flow.name,
-  tiles: ({ tiles }) => tiles,
+  wants: ({ tiles }) => ({ tiles }),
   bareHeight: () => PLAIN_SIZE.height,
   createLayout() {
     const usual = flow.createLayout();

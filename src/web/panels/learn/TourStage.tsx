@@ -7,7 +7,7 @@ import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
 import { subjectIn, subjects } from '../story/subjects';
-import { wantTiles } from '../../store/tiles';
+import { wantData } from '../../store/wanted';
 import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
@@ -27,7 +27,7 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
     const diagram = createDiagram(place.current, {
       view: isRing ? ring : plainFlow,
       onSelect: () => undefined,
-      onTiles: (wanted) => wantTiles(front, wanted),
+      onWanted: (wanted) => wantData(front, wanted),
     });
     let generation = 0;
     const draw = (latest: Latest | null): void => {
@@ -62,6 +62,6 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
       diagram.destroy();
     };
   }, [deployment, isRing, texts, words]);
-  useEffect(() => () => wantTiles(front, null), []);
+  useEffect(() => () => wantData(front, null), []);
   return <div ref={place} className="stage" />;
 }

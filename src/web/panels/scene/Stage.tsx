@@ -8,7 +8,7 @@ import { promptBox } from '../../store/promptBox';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
 import { subjectIn, subjects } from '../story/subjects';
-import { wantTiles } from '../../store/tiles';
+import { wantData } from '../../store/wanted';
 import { useLater } from '../../ui/part';
 import type { StageView } from '../../../scene/diagram/view';
 import { createDiagram } from '../../view/diagram';
@@ -94,7 +94,7 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
         controls.select(name);
         onPress(name);
       },
-      onTiles: (wanted) => wantTiles(stores, wanted),
+      onWanted: (wanted) => wantData(stores, wanted),
       onLayout(layout, { deployment }) {
         onLayout(layout);
         if (isRingLayout(layout)) setRing(stores, { ring: layout.fullRadius, deployment });
@@ -143,7 +143,7 @@ const loadViews = () => import('../../../scene/views').then(({ stageViews }) => 
 function Loaded(props: Props) {
   const stores = useRunStores();
   const { value, isMissing } = useLater(loadViews, views);
-  useEffect(() => () => wantTiles(stores, null), [stores]);
+  useEffect(() => () => wantData(stores, null), [stores]);
   return value || isMissing ? <Drawn {...props} view={value?.[props.name] ?? ring} /> : null;
 }
 
