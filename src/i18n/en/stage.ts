@@ -27,6 +27,7 @@ import {
 import { data } from './data';
 import { flow } from './flow';
 import { list, namedSlots, number } from './format';
+import { shards } from './shards';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: 'up',
@@ -230,6 +231,7 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
+  shards,
   role: (node, standing) =>
     inZone(
       node,

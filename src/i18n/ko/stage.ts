@@ -28,6 +28,7 @@ import {
 import { data } from './data';
 import { flow } from './flow';
 import { list, number } from './format';
+import { shards } from './shards';
 
 export const role: Readonly<Record<NodeView['role'], string>> = {
   master: '마스터',
@@ -231,6 +232,7 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
+  shards,
   role: (node, standing) =>
     inZone(
       node,

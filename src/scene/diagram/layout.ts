@@ -81,3 +81,9 @@ export const footprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => 
 
 /** Between the dot of a message and its caption, px. */
 export const CAPTION_GAP = 13;
+
+const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
+
+/** The layout before, if nothing has moved. */
+export const keptIfSame = <L extends Layout>(before: L | null, layout: L): L =>
+  before && printed(before) === printed(layout) ? before : layout;

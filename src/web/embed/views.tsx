@@ -11,6 +11,7 @@ const Finder = part(() => import('../panels/slots/KeyFinder').then((parts) => pa
 /** What takes the place of the ring, below the sentence. Null: the stage stays. */
 export const inPlaceOfRing: Readonly<Record<View, ReactNode>> = {
   ring: null,
+  shards: null,
   flow: null,
   sequence: <Sequence looks={false} />,
   terminal: <Terminal showsClients />,
