@@ -8,6 +8,7 @@ const base = [
   'engine/names',
   'engine/servers',
   'engine/actions/ranges',
+  'engine/server/keyspace/slot',
 ];
 const onServer = [...base, 'engine/server'];
 const processes = [
@@ -35,6 +36,7 @@ const publicFiles = [
   'engine/actions/refusals',
   'engine/survey/facts',
   'engine/survey/view',
+  'engine/server/keyspace/slot',
 ];
 
 /** Outside the engine, a folder imports only those before it in this list. */
@@ -85,6 +87,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/names': [],
   'engine/servers': ['engine/names', 'engine/versions', 'type:engine/actions/ranges'],
   'engine/actions/ranges': [],
+  'engine/server/keyspace/slot': [],
   'engine/server': [...base, 'engine/lua'],
   'engine/cluster': onServer,
   'engine/sentinel': onServer,

@@ -61,6 +61,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
 }) => {
   await openPage(page, await openSlotAt());
   const slots = page.getByRole('region', { name: 'Slots' });
+  await expect(slots.getByRole('form', { name: 'Move slots' })).toBeVisible(); // the stored run names the tool
   await expect(slots).toContainText('Slot 15495 is open for a move from n3 to n1');
   const line = ray(page, 'ask').locator('line').first();
   await expect(line).toBeAttached(told);

@@ -35,7 +35,7 @@ function watchStage({ frames, state }: RunStores) {
     const texts =
       state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
     const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
-    const key = stageKeyOf(state.getState().keyView, null, catalogue);
+    const key = stageKeyOf(state.getState().keyView, catalogue);
     const { scene } = updateStaging(staging, { ...input, key }, (wall += TICK_MS));
     advance(motion, TICK_MS, false);
     captions = captionsOf(motion, {

@@ -40,7 +40,7 @@ export function inputFrom(
     deployment,
     subject,
     processes: run.processes,
-    key: stageKeyOf(keyView, null, words),
+    key: stageKeyOf(keyView, words),
     texts: deployment === 'cluster' ? words.stage : words.slotless.stage,
     playing: false,
     speed: 1,

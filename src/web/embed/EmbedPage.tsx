@@ -22,7 +22,7 @@ import { followDirection, takeColours } from './direction';
 import { isScripted, watchEnd } from './ending';
 import { WrongAttributes, WrongTranscript } from './Mistakes';
 import { hasTranscript } from './transcript';
-import { KeyRow, inPlaceOfRing } from './views';
+import { inPlaceOfRing } from './views';
 
 const moreKeys = { f: toggleFullScreen };
 const noActions: readonly string[] = [];
@@ -65,6 +65,7 @@ function Layout(props: Props) {
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const findsSlots = view === 'key' && hasSlots;
   const isDefault = useRunState(({ nodes }) => nodes.every(({ version }) => version === DEFAULT_VERSION));
   const isWatched = useRunState(isScripted) || view === 'key' || query.bare;
   return (
@@ -87,10 +88,9 @@ function Layout(props: Props) {
         view={inPlaceOfRing[view]}
         picture={stageViewIn(view)}
         acts={query.actions ?? (isWatched ? noActions : true)}
-        field={query.field ?? (view === 'key' && !hasSlots)}
+        field={findsSlots || (query.field ?? view === 'key')}
         isEnd={isEnd}
       />
-      {view === 'key' && hasSlots && <KeyRow />}
       {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
       {shown === 'none' && !query.bare && (query.version !== null || !isDefault) && <RunVersion />}
       {isThere && <Announcer />}

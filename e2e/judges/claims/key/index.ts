@@ -166,7 +166,7 @@ function lostValue({ run, now }: Truth): string | null {
 }
 
 function chipChecks(view: KeyView, truth: Truth): Checks {
-  const chips = stageKeyOf(view, null, en)?.chips ?? [];
+  const chips = stageKeyOf(view, en)?.chips ?? [];
   const master = truth.now.get(view.master ?? '');
   const wrong = chips.find(({ node, wordings: [text], spoken }) => {
     const found = truth.now.get(node);
@@ -258,7 +258,7 @@ function statements(screen: Screen): readonly Statement[] {
   say(
     'chips',
     (words) =>
-      stageKeyOf(view, null, words)
+      stageKeyOf(view, words)
         ?.chips.map(({ node, spoken }) => `${node} ${spoken}`)
         .join('; ') ?? '',
     chipChecks(view, truth),

@@ -41,7 +41,7 @@ export const labels: SlotlessLabels = {
   tools: {
     terminal: 'redis-cli, on any server',
     network: 'Cut, slow down or lose messages',
-    slots: 'See who serves which keys, and move them',
+    slots: 'Move slots from one master to another',
     writes: 'What became of each write',
     figures: 'Requests, errors and lag, second by second',
     compare: 'Two worlds with the same faults',

@@ -39,7 +39,7 @@ export const labels: SlotlessLabels = {
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',
     network: '연결 차단, 지연, 메시지 유실',
-    slots: '키를 맡은 노드 확인과 슬롯 이동',
+    slots: '마스터 간 슬롯 이동',
     writes: '쓰기별 결과 확인',
     figures: '초당 요청, 오류, 복제 지연',
     compare: '두 구성에 같은 장애 재현',

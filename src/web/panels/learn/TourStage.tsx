@@ -48,7 +48,7 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
         exchanges,
         selection: null,
         subject: subjectIn(front),
-        key: stageKeyOf(now.keyView, null, words),
+        key: stageKeyOf(now.keyView, words),
       });
     };
     const stop = frames.subscribe((latest) => {

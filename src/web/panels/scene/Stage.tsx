@@ -44,7 +44,7 @@ function inputFrom(
   });
   const input: StageInput = isSlide() ? { ...usual, settings: { ...usual.settings, theme: 'slide' } } : usual;
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
-  const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
+  const key = stageKeyOf(now.as === null ? now.keyView : null, words);
   const largestRing = ringBeside(stores, input.deployment);
   const { only, isBare } = useDirection.getState();
   const covered = stores === front ? promptBox.getState() : null;
@@ -53,7 +53,7 @@ function inputFrom(
 }
 
 /** What changes the picture without a new frame. */
-const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'foundSlot', 'settings'] as const;
+const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'draftKeys', 'settings'] as const;
 
 interface Props {
   readonly looks: boolean;
