@@ -29,7 +29,7 @@ test('the headline tells a refused command, and one without a key', async ({ pag
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   for (const [line, place, text] of [
     ['FLUSHALL', '.headline', /^n\d answered FLUSHALL/],
-    ['MSET owner 1 name 2', '.headline', /^n\d refused MSET with CROSSSLOT$/],
+    ['MSET owner 1 name 2', '.headline', /^CROSSSLOT: owner and name are in different slots$/],
     ['SET name “Ada L”', '.key-reply', /^Use straight quotes/],
   ] as const) {
     await field.fill(line);

@@ -19,6 +19,7 @@ export const shapes = {
   promoted: 'promoted',
   lost: 'lost',
   reset: 'action',
+  migrated: 'action',
   released: 'fault',
   // The conditions of a server, which make no notes.
   busy: 'fault',
@@ -66,6 +67,8 @@ export function sayingOf(note: Note): Saying | null {
       return 'promoted';
     case 'writeLost':
       return 'lost';
+    case 'replicaMigrated':
+      return 'migrated';
     case 'nodeReset':
       return 'reset';
     case 'slotsReleased':

@@ -75,7 +75,7 @@ function whoIn(note: Note): string {
  */
 function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | 'who'> & { by: string }) {
   if (kind !== 'pfail' && kind !== 'fail') return true;
-  const turns = marks.filter(({ says }) => says !== 'reset' && says !== 'released');
+  const turns = marks.filter(({ kind: shape, says }) => shape !== 'action' && says !== 'released');
   const isAbout = (mark: Mark, name: string): boolean =>
     mark.who === '' || mark.who.split(', ').includes(name);
   const own = turns.findLast(

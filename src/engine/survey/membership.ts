@@ -7,6 +7,7 @@ import { votePause } from '../cluster/voting';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
 import { gossipFlags, gossipId } from '../cluster/messages';
 import type { BusMessage } from '../cluster/messages';
+import { awaitedOrphan } from '../cluster/orphans';
 import { NOBODY, eachRun, ownerOf } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
 import {
@@ -225,6 +226,7 @@ export function membershipIn(
       mayLoseKeysToFix: endangered.has(index),
       ...stalenessOf(seen, membersById.get(master), run.now as Instant),
       ...verdictsOf(run, seen, membersById),
+      spareFor: membersById.get(awaitedOrphan(node))?.name ?? null,
       mustWait:
         isNewReplica(run, node, membersById) ||
         voted.has(master) ||

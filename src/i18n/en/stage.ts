@@ -91,7 +91,7 @@ function serverName(node: ServerView, status: Status): string {
     node.cutOff ? 'cut off' : '',
     node.election === null ? '' : `${node.election.votes} of ${node.election.needed} votes`,
     `address ${node.address}`,
-    node.zone ? `zone ${node.zone}` : '',
+    node.zone ? `zone ${zoneName(node.zone)}` : '',
     node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
     slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
     `epoch ${node.configEpoch}`,

@@ -25,6 +25,7 @@ export const time: TimeTexts = {
     promoted: (who) => `${who} becomes master`,
     lost: () => 'acknowledged writes are lost',
     reset: (who) => `${who} is reset and forgets all other nodes`,
+    migrated: (who) => `${who} moves to another master`,
     released: (who) => `${who} unassigns slots`,
     busy: (who) => `${who} is busy`,
     loading: (who) => `${who} loads its data`,

@@ -25,6 +25,7 @@ export const time: TimeTexts = {
     promoted: (who) => `${who} 마스터 승격`,
     lost: () => 'OK 받은 쓰기 유실',
     reset: (who) => `${who} 노드 목록 초기화`,
+    migrated: (who) => `${who} 다른 마스터로 이동`,
     released: (who) => `${who} 슬롯 할당 해제`,
     busy: (who) => `${who} 오래 걸리는 작업 처리`,
     loading: (who) => `${who} 데이터 로딩`,

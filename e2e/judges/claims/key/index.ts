@@ -18,6 +18,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
+import { routingStatements } from '../routing';
 import { subjectStatement } from '../subject';
 import { answerKinds, answerStatements } from './answer';
 import { chapterStatements } from './dated';
@@ -295,11 +296,13 @@ function statements(screen: Screen): readonly Statement[] {
     ...moveStatements(view, context, screen),
     ...fieldStatements(screen),
     ...answerStatements(view, screen),
+    ...routingStatements(screen, view.key),
   ];
 }
 
 const others = [
   'subject',
+  'routing',
   'chips',
   'loss',
   'kill',

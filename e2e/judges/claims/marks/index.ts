@@ -92,6 +92,7 @@ const claims: Readonly<Record<Exclude<Saying, Condition>, Claim>> = {
   promoted: did('promoted', 'becameMaster'),
   lost: did('writeLost'),
   reset: did('nodeReset'),
+  migrated: did('replicaMigrated'),
   released: did('slotsReleased'),
 };
 
