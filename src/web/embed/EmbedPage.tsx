@@ -11,6 +11,7 @@ import { Scene } from '../panels/scene/Scene';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { controls, useStore } from '../store';
 import { useEnding } from '../store/ending';
+import { figureViewOf } from '../store/views';
 import { MissingNotice } from '../ui/Missing';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
@@ -61,7 +62,7 @@ function Layout(props: Props) {
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
   const shown = query.controls ?? (query.bare ? 'none' : 'full');
-  const view = query.view ?? 'ring';
+  const view = query.view ?? figureViewOf(query.scenario);
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
@@ -86,7 +87,7 @@ function Layout(props: Props) {
           </>
         }
         view={inPlaceOfRing[view]}
-        picture={stageViewIn(view)}
+        picture={findsSlots ? 'shards' : stageViewIn(view)}
         acts={query.actions ?? (isWatched ? noActions : true)}
         field={findsSlots || (query.field ?? view === 'key')}
         isEnd={isEnd}

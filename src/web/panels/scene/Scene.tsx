@@ -22,7 +22,7 @@ import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
 import { beside, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
-import { usualView } from '../../store/views';
+import { usualView, viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
 
 const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
@@ -69,7 +69,8 @@ function useView({ view, looks = true }: Props): ReactNode {
 /** A verdict is drawn on the ring only. */
 function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
-  return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usualView(state)) : 'ring'));
+  const usual = viewBeside(useStore(usualView), useRunState(usualView));
+  return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
 }
 
 /** The node whose menu is open. */
