@@ -3,9 +3,13 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, node, openPage, seriousViolations, test } from './fixtures';
 
 const valuesOf = (all: Locator, name: string) =>
-  expect.poll(async () => new Set(await all.evaluateAll((found, of) => found.map((each) => each.getAttribute(of)), name)));
+  expect.poll(
+    async () =>
+      new Set(await all.evaluateAll((found, of) => found.map((each) => each.getAttribute(of)), name)),
+  );
 
-const expectView = (page: Page, view: string) => expect(page.locator('.hs-stage')).toHaveAttribute('data-view', view);
+const expectView = (page: Page, view: string) =>
+  expect(page.locator('.hs-stage')).toHaveAttribute('data-view', view);
 
 async function middleOf(element: Locator): Promise<readonly [number, number]> {
   const box = await element.boundingBox();
@@ -13,7 +17,12 @@ async function middleOf(element: Locator): Promise<readonly [number, number]> {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-async function drag(page: Page, from: readonly [number, number], to: readonly [number, number], preview: string) {
+async function drag(
+  page: Page,
+  from: readonly [number, number],
+  to: readonly [number, number],
+  preview: string,
+) {
   await page.mouse.move(...from);
   await page.mouse.down();
   await page.mouse.move(...to, { steps: 2 });
@@ -21,7 +30,9 @@ async function drag(page: Page, from: readonly [number, number], to: readonly [n
   await page.mouse.up();
 }
 
-test('a typed key is pinned, stored, moved by a drag, kept after a kill, and gone after rewinding', async ({ page }) => {
+test('a typed key is pinned, stored, moved by a drag, kept after a kill, and gone after rewinding', async ({
+  page,
+}) => {
   await openPage(page, '?view=shards&speed=5');
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   const pins = valuesOf(page.locator('.hs-pin'), 'data-slot');
@@ -51,15 +62,18 @@ test('a replica and a piece of the bar are dragged onto a server @nightly', asyn
   const bodyOf = (name: string) => middleOf(node(page, name).locator('circle').first());
   await drag(page, await bodyOf('n4'), await bodyOf('n2'), 'Make n4 a replica of n2');
   await page.getByRole('button', { name: 'Add a server' }).click();
-  await page.locator('.next-acts').getByText(/as a master/).click();
-  await expect(page.locator('.next-acts').getByText(/slots/)).toBeVisible();
+  await page.getByRole('button', { name: 'Add n7 to the cluster' }).click();
+  await expect(page.locator('.next-acts')).toContainText('Give n7 a share');
   const [x, y] = await middleOf(page.locator('.boundary').first());
-  await drag(page, [x - 60, y], await bodyOf('n7'), 'slots from n1 to n7');
+  const [left, top] = await bodyOf('n7');
+  await drag(page, [x - 60, y], [left + 80, top + 50], 'slots from n1 to n7');
   await expect(node(page, 'n7')).toHaveAttribute('data-slots', /^2730/);
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('a link opens the view that was shown, and released figures keep the ring @nightly', async ({ page }) => {
+test('a link opens the view that was shown, and released figures keep the ring @nightly', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1000, height: 700 });
   for (const view of ['shards', 'ring']) {
     await openPage(page, '?scenario=zones&autoplay=no');

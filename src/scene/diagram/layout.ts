@@ -33,6 +33,8 @@ export interface Layout {
   readonly geometry?: Geometry;
   /** The slots as a straight bar, with slot 0 at its left edge. */
   readonly bar?: Box;
+  /** The box of each node, in a view that has them. They leave no corner free, only a row at the foot. */
+  readonly cards?: readonly { readonly name: string; readonly box: Box }[];
 }
 
 /** The places where cuts cross the track. */

@@ -3,7 +3,15 @@
 import { paperAt } from './scheme';
 
 /** px. Pictures have the same figures: `bareHeight` of each view. */
-const heights = { boxed: 560, ringOrShards: 380, margin: 30, row: 90, sentinels: 60, headline: 46, bar: 56 } as const;
+const heights = {
+  boxed: 560,
+  ringOrShards: 380,
+  margin: 30,
+  row: 90,
+  sentinels: 60,
+  headline: 46,
+  bar: 56,
+} as const;
 /** Without `only`, Flow gets room for so many servers. */
 const USUAL_ROWS = 3;
 

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { clamped, halfAt, isSameBoundary } from '../../../scene/diagram/boundaries';
 import type { Boundary, Half } from '../../../scene/diagram/boundaries';
-import { distance } from '../../../scene/diagram/geometry';
+import { distance, touchesCircle } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { boundaryNear, slotNear } from '../../../scene/diagram/slotBand';
@@ -58,6 +58,11 @@ function seatNear(at: Point, { seats }: Layout, least: number): string | null {
   return near.toSorted((a, b) => distance(at, a) - distance(at, b))[0]?.name ?? null;
 }
 
+/** A drop anywhere on a node's card counts. */
+const targetAt = (at: Point, layout: Layout): string | null =>
+  layout.cards?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
+  seatNear(at, layout, reach.finger);
+
 function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
   let by = 0;
   function slotsTo(point: Point): number {
@@ -84,7 +89,7 @@ function grabHalf(
   seen: () => Seen,
   show: (drag: Drag | null) => void,
 ): Grab {
-  const overAt = (at: Point) => seatNear(at, seen().layout, reach.finger);
+  const overAt = (at: Point) => targetAt(at, seen().layout);
   const isOnEmpty = (at: Point) => emptyMastersIn(seen().context).some(({ name }) => name === overAt(at));
   return {
     move(at) {
@@ -106,7 +111,7 @@ function halfNear(at: Point, { band, context }: Seen, near: number): Half | null
 }
 
 function grabReplica(name: string, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
-  const overAt = (at: Point) => seatNear(at, seen().layout, reach.finger);
+  const overAt = (at: Point) => targetAt(at, seen().layout);
   return {
     move: (at) => show({ kind: 'replica', node: name, at, over: overAt(at) }),
     drop(at) {

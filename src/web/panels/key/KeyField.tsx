@@ -106,7 +106,12 @@ export function KeyField({ layout, onReply }: Props) {
   const [hint, name] = [isShort ? texts.shortHint : texts.hint, followed === null ? null : keyText(followed)];
   const room = corner === null ? undefined : ({ '--corner': `${corner}px` } as CSSProperties);
   return (
-    <form className="key-field" style={room} onSubmit={(event) => void submit(event)}>
+    <form
+      className="key-field"
+      style={room}
+      data-in-row={layout?.cards !== undefined && hasCorner(layout)}
+      onSubmit={(event) => void submit(event)}
+    >
       <div className="key-input">
         <input
           aria-label={texts.name}

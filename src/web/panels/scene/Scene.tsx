@@ -116,7 +116,8 @@ export function Scene(props: Props) {
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const hasField = field && !isJudged && !isEmpty;
-  const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasField || isBeside };
+  const hasControls = hasField || isBeside || (shown === 'shards' && !looks && acts === true); // a figure's "+"
+  const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
     <div

@@ -57,7 +57,8 @@ export async function currentRun(): Promise<SharedRun | null> {
 }
 
 /** An address leaves the ring out where it is shown anyway. */
-const named = (view: Choices['view'], usual: Choices['view']) => (view === 'ring' && view === usual ? null : view);
+const named = (view: Choices['view'], usual: Choices['view']) =>
+  view === 'ring' && view === usual ? null : view;
 const namedOnPage = (view: Choices['view'], { config, timeline }: SharedRun) =>
   named(view, config.lab ? 'ring' : pageViewOf(presetOf(config, timeline), config.deployment));
 
