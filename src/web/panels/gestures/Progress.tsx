@@ -51,7 +51,7 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   const [isOpen, open] = useState(false);
   const said = notes.filter((note) => typeof note === 'string');
   const whole = [spoken, ...said].join(' ');
-  usePlace(box, layout, onStop ? '' : said.join());
+  usePlace(box, layout, onStop && !layout.cards ? '' : said.join());
   useEffect(() => {
     const timer = setTimeout(announce, 100, whole); // a live region announces only changes
     return () => clearTimeout(timer);

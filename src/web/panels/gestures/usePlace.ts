@@ -14,8 +14,8 @@ const room = { width: 250, height: 100 };
 const footOf = ({ height, cards = [], shown = [] }: Layout & Pick<Places, 'shown'>): number =>
   height - Math.max(0, ...[...cards, ...shown].map(({ box }) => box.bottom));
 
-/** It keeps its place while nodes move, and looks for another when an `error` has made it taller. */
-export function usePlace(box: RefObject<HTMLElement | null>, layout: Layout, error: string): void {
+/** It keeps its place while nodes move, and looks for another when its `notes` change its height. */
+export function usePlace(box: RefObject<HTMLElement | null>, layout: Layout, notes: string): void {
   const [width, hasCards] = [layout.width, layout.cards !== undefined];
   const places = useRef(layout);
   useLayoutEffect(() => void (places.current = layout));
@@ -28,8 +28,8 @@ export function usePlace(box: RefObject<HTMLElement | null>, layout: Layout, err
       if (element.offsetHeight > footOf(places.current)) element.dataset['place'] = 'below';
       return;
     }
-    if (error !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
+    if (notes !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
     const size = { ...room, height: tallest.current };
     element.dataset['place'] = (width >= narrow && freeCorner(places.current, size)) || 'below';
-  }, [box, width, hasCards, error]);
+  }, [box, width, hasCards, notes]);
 }

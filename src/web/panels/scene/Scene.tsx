@@ -73,6 +73,12 @@ function useStageView({ picture }: Props): StageViewName {
   return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
 }
 
+/** A stage without the field may still leave room for it: to be level with the other world, or for the "+" below cards. */
+function useHasControls(view: StageViewName, isBeside: boolean, acts: Props['acts']): boolean {
+  const presenting = useStore((state) => state.presenting);
+  return view === 'shards' ? !presenting && (isBeside || acts === true) : isBeside;
+}
+
 /** The node whose menu is open. */
 function usePressed() {
   const [pressed, press] = useState<string | null>(null);
@@ -98,7 +104,8 @@ function useFirstWidth() {
 /** The layout, with the field and its reply among what the red button should leave in sight. */
 function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layout & Pick<Places, 'shown'> {
   if (!hasCorner(layout)) return layout;
-  const box = cornerBox(layout, freeCorner(layout), reply);
+  const isRow = layout.cards && reply > 0; // the reply stands beside the field
+  const box = isRow ? cornerBox(layout, layout.width) : cornerBox(layout, freeCorner(layout), reply);
   return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
 }
 
@@ -116,7 +123,7 @@ export function Scene(props: Props) {
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const hasField = field && !isJudged && !isEmpty;
-  const hasControls = hasField || isBeside || (shown === 'shards' && !looks && acts === true); // a figure's "+"
+  const hasControls = useHasControls(shown, isBeside, acts) || hasField;
   const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
