@@ -2,7 +2,7 @@
 import { SLOTS, TURN, pathThrough } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
-import type { AreaShape, PieceShape, PinShape, ShardsRequest } from './shapes';
+import type { AreaShape, PieceShape, ShardsRequest } from './shapes';
 import { slotX } from './slots';
 
 /** Of more pieces, only those at even steps are drawn. */
@@ -12,10 +12,8 @@ const LEAST_WIDTH = 3;
 
 const slotAt = (angle: number): number => Math.round((angle / TURN) * SLOTS);
 
-/** At the left of its piece, or after a pin that would cross it. */
 function titleOf(
   { first, last, shard, service, box }: Omit<PieceShape, 'title'>,
-  pins: readonly PinShape[],
   { input: { texts }, type, measure }: ShardsRequest,
 ): PieceShape['title'] {
   const range = `${first}–${last}`;
@@ -27,20 +25,15 @@ function titleOf(
         : service === 'readOnly' || service === 'writeOnly'
           ? texts.partly[service]
           : texts.shards.unserved;
-  const pad = type.facts * 0.45;
-  const starts = [box.left, ...pins.map(({ x }) => x).filter((x) => x > box.left)].map((x) => x + pad);
+  const left = box.left + type.facts * 0.45;
   for (const text of trouble ? [`${range} · ${trouble}`, trouble] : [range]) {
-    const width = measure(text, 'strong', type.facts);
-    const x = starts.find(
-      (left) =>
-        left + width < box.right - 1 && pins.every((pin) => pin.x < left - 2 || pin.x > left + width + 2),
-    );
-    if (x !== undefined) return { text, x };
+    const right = left + measure(text, 'strong', type.facts);
+    if (right < box.right - 1) return { text, left, right };
   }
   return null;
 }
 
-export function piecesOf(bar: Box, pins: readonly PinShape[], request: ShardsRequest): PieceShape[] {
+export function piecesOf(bar: Box, request: ShardsRequest): PieceShape[] {
   const all = segmentShapes(request.input, false);
   const step = all.length > MOST_PIECES ? SLOTS / MOST_PIECES : 1;
   const snapped = (angle: number): number => Math.ceil(slotAt(angle) / step) * step;
@@ -53,7 +46,7 @@ export function piecesOf(bar: Box, pins: readonly PinShape[], request: ShardsReq
       const piece = { ...segment, first: slotAt(from), last: slotAt(to) - 1, box };
       return {
         ...piece,
-        title: right - left < request.type.facts * 3 ? null : titleOf(piece, pins, request),
+        title: right - left < request.type.facts * 3 ? null : titleOf(piece, request),
       };
     });
 }

@@ -56,12 +56,17 @@ function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[
 
 /** A ray ends above the grid. This is the rest of its way. */
 const tailsOf = (rays: readonly RayShape[], layout: ShardsLayout): ArrowShape[] =>
-  [...new Map(rays.map((ray) => [ray.server, ray])).values()].flatMap(({ server, kind, from, to }) => {
+  [...new Map(rays.map((ray) => [ray.server, ray])).values()].flatMap(({ server, kind, from, to, past }) => {
     const [first, ...rest] = wayTo(server, layout);
     if (!first || rest.length === 0) return [];
     const isAsked = rays.some((ray) => ray.server === server && isOutward(ray.kind));
     const points = [isOutward(kind) ? to : from, ...smooth([{ ...first, y: first.y + 4 }, ...rest])];
-    return { kind: 'request', tone: toneOf[kind], ...arrowAlong(points, isAsked ? layout.head : 0) };
+    return {
+      kind: 'request',
+      recedes: past,
+      tone: toneOf[kind],
+      ...arrowAlong(points, isAsked ? layout.head : 0),
+    };
   });
 
 /** The longest command and answer that have room side by side. */
@@ -105,8 +110,12 @@ export function clientShapes(
     : Math.min(centred, line.right - pill - gap - width);
   const box = { ...line, left, right: left + width };
   const all = exchange ? raysFrom(box, exchange, layout) : [];
-  const rays =
-    quiet && !words ? [] : all.map((ray) => (words ? ray : { ...ray, step: undefined, past: true }));
+  const isToMaster = ({ server }: RayShape): boolean => layout.seats.get(server)?.front ?? false;
+  const rays = words
+    ? all
+    : quiet
+      ? []
+      : all.filter(isToMaster).map((ray) => ({ ...ray, step: undefined, past: true }));
   const client: ClientShape = {
     name,
     names: name === null ? [] : [name],

@@ -5,7 +5,7 @@ import type { NodeShape } from '../diagram/shapes';
 import { mend, moveMs, rectOf, setAll, setAttribute, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import { drawChips } from '../draw/drawChips';
-import { drawPills, drawRays } from '../draw/drawExchange';
+import { LARGE_FROM, drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
 import { drawClients, drawTexts } from '../draw/drawNotes';
@@ -47,7 +47,7 @@ function drawBar(layer: Layer, { bar }: ShardsScene, { type }: Brush): void {
       });
       setAll(group.select<SVGRectElement>('rect').node(), rectOf(box, type.facts * 0.3));
       const text = group.select<SVGTextElement>('text').node();
-      setAll(text, { x: title?.x ?? box.left, y: (box.top + box.bottom) / 2, 'font-size': type.facts });
+      setAll(text, { x: title?.left ?? box.left, y: (box.top + box.bottom) / 2, 'font-size': type.facts });
       write(text, title?.text ?? '');
     },
   );
@@ -69,8 +69,12 @@ function drawArrows(layer: Layer, { arrows }: ShardsScene, { type }: Brush): voi
   mend(
     groups,
     (arrow) => JSON.stringify(arrow),
-    (group, { kind, tone, path, head }) => {
-      group.text('').attr('class', `hs-watch hs-tone-${tone}`).attr('data-watch', kind);
+    (group, { kind, tone, path, head, recedes }) => {
+      group
+        .text('')
+        .attr('class', `hs-watch hs-tone-${tone}`)
+        .attr('data-watch', kind)
+        .attr('opacity', recedes ? 0.4 : null);
       group
         .append('path')
         .attr('class', 'hs-shaft')
@@ -106,6 +110,7 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: Brush): vo
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
   drawArrows(layers.watching, scene, brush);
+  layers.links.attr('data-large', brush.type.facts >= LARGE_FROM || null);
   drawLinks(layers.links, scene);
   drawWalls(layers.walls, scene, brush);
   drawPins(layers.mark, scene, brush);

@@ -50,11 +50,17 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   groups.call(settle, brush, ({ box }: KeyShape) => ({ transform: moveTo(box) }));
 }
 
-export function drawPins(layer: Layer, { pins, layout: { bar } }: ShardsScene, { type }: Brush): void {
+export function drawPins(
+  layer: Layer,
+  { pins, bar: pieces, layout: { bar } }: ShardsScene,
+  { type }: Brush,
+): void {
+  const crossesTitle = (x: number): boolean =>
+    pieces.some(({ title }) => title && title.left - 2 < x && x < title.right + 2);
   const groups = layer.selectAll<SVGGElement, PinShape>('g.hs-pin').data(pins).join('g');
   mend(
     groups,
-    (pin) => JSON.stringify([pin, bar]),
+    (pin) => JSON.stringify([pin, bar, crossesTitle(pin.x)]),
     (group, { slot, shard, parts, box, x }) => {
       group
         .text('')
@@ -67,7 +73,14 @@ export function drawPins(layer: Layer, { pins, layout: { bar } }: ShardsScene, {
       };
       group
         .append('path')
-        .attr('d', pathThrough([...(foot ? [foot] : []), { x, y: bar.top - 3 }, { x, y: bar.bottom + 4 }]));
+        .attr(
+          'd',
+          pathThrough([
+            ...(foot ? [foot] : []),
+            { x, y: bar.top - 3 },
+            { x, y: crossesTitle(x) ? bar.top + type.facts * 0.25 : bar.bottom + 4 },
+          ]),
+        );
       if (!box) return;
       const name = group.append('g').attr('transform', moveTo(box));
       setAll(name.append('rect').node(), centredRect(box, type.facts));

@@ -1,4 +1,4 @@
-// Shares the height of the stage among pins, bar, client and cards. As it gets lower, keys go first, then the client, then the pins.
+// Shares the height of the stage among pins, bar, client and cards. As it gets lower, the client goes, then the keys, then the pins.
 // Boundary: all lengths are in em of a label, and none depends on what happens in the run.
 
 export const KEY_LINE = 1.9;
@@ -46,8 +46,10 @@ function headsFor({ cardWidth }: Room): Head[] {
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];
 }
 
-const bands = { pins: 2.5, bar: 1.8, client: 5.8, funnel: 1 } as const;
-const gapOf = ({ hasZones }: Room): number => (hasZones ? 1.9 : 1.5);
+export const bands = { pins: 2.4, bar: 1.7, client: 5.6, funnel: 1 } as const;
+const gapOf = ({ hasZones }: Room): number => (hasZones ? 2.1 : 1.35);
+/** The first zone's name may stand above it. */
+const titleOf = ({ hasZones }: Room): number => (hasZones ? 0.8 : 0);
 
 /** The height that is left for keys. */
 function spare(
@@ -56,7 +58,7 @@ function spare(
   head: Head,
   { pins, funnel }: Pick<Heights, 'pins' | 'funnel'>,
 ): number {
-  const above = funnel + (room.isSlotted ? pins + bands.bar : 0);
+  const above = funnel + titleOf(room) + (room.isSlotted ? pins + bands.bar : 0);
   return room.height - above - rows * headHeight(head) - (rows - 1) * gapOf(room);
 }
 
@@ -79,9 +81,10 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room):
 
 export function heightsOf(room: Room, rows: number): Heights {
   const heads = headsFor(room);
+  const fewest = room.hasZones ? rows : 1;
   const wishes = [
-    ...[rows + 2, rows, 0].map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
-    { ...least, pins: bands.pins },
+    ...[rows + 2, rows, fewest].map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
+    ...[rows, fewest, 0].map((lines) => ({ ...least, pins: bands.pins, lines })),
     least,
   ];
   const { head, pins, funnel, left } = wishes
@@ -95,7 +98,7 @@ export function heightsOf(room: Room, rows: number): Heights {
     keyLines,
     pins: room.isSlotted ? pins : 0,
     bar: room.isSlotted ? bands.bar + air / 2 : 0,
-    funnel: funnel + 3 * air,
+    funnel: funnel + titleOf(room) + 3 * air,
     hasClient: funnel === bands.client,
     gap: gapOf(room) + air,
     unused: rest - air * (rows + 2.5),

@@ -124,6 +124,9 @@ export function contentsOf(
     votes && ballots === 1
       ? { ...whole, keys: { ...whole.keys, left: node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) } }
       : whole;
+  // Keys cross between masters. Among the many keys of a replica, they would only distract.
+  const isMuted = node.role === 'replica' && held.keys.length < count;
+  const keys = held.keys.filter(({ reason }) => !isMuted || reason !== 'migration');
   const total = input.texts.data.keys(count);
   const isCounted = label?.lines.some(({ text }) => text.endsWith(total));
   const tailsOf = (shown: readonly Item[]): readonly string[] => {
@@ -131,7 +134,7 @@ export function contentsOf(
     if (named === count) return [''];
     return named > 0 ? input.texts.shards.more(count - named) : [isCounted ? '' : total];
   };
-  const { items, boxes, tail } = fitted(itemsOf(card, held.keys, pinned, request), tailsOf, card, request);
+  const { items, boxes, tail } = fitted(itemsOf(card, keys, pinned, request), tailsOf, card, request);
   const placed = items.map((item, at) => ({ ...item, box: boxes[at] ?? card.keys }));
   const [chip, end] = [input.key?.chips.find((each) => each.node === server), boxes[items.length]];
   return {

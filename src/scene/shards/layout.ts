@@ -8,7 +8,17 @@ import { shardOf } from '../diagram/servers';
 import type { NodeView } from '../diagram/stage';
 import type { Arranging } from '../diagram/view';
 import { columnsOf, gridOf } from './grid';
-import { CROWN, KEY_HEIGHT, KEY_LINE, LABEL_LINE, PAD, headHeight, heightsOf, mostRows } from './heights';
+import {
+  CROWN,
+  KEY_HEIGHT,
+  KEY_LINE,
+  LABEL_LINE,
+  PAD,
+  bands,
+  headHeight,
+  heightsOf,
+  mostRows,
+} from './heights';
 import type { Head, Heights } from './heights';
 import { route } from './routes';
 import type { Card, ShardsLayout } from './shapes';
@@ -24,7 +34,7 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
   return {
     left: side,
     right: size.width - side,
-    top: input.hasField ? SWITCH_BOX.bottom + 4 : 3,
+    top: input.hasField && hasCorner(size) ? SWITCH_BOX.bottom + 4 : 3,
     bottom: input.hasField ? controls : size.height - em * 1.3,
   };
 }
@@ -58,7 +68,7 @@ function seatIn({ box }: Card, node: NodeView, { r, isStacked }: Head, em: numbe
 function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head, em: number): Label {
   const half = (lines * LABEL_LINE * em) / 2;
   const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
-  const left = isStacked ? card.left + 1 : seat.x + (r * 1.5 - 0.15) * em;
+  const left = isStacked ? card.left + 1 : seat.x + r * 1.48 * em;
   const box = { left, right: card.right - 1, top: y - half, bottom: y + half };
   const [anchor, x] = isStacked ? (['middle', seat.x] as const) : (['start', left] as const);
   return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
@@ -94,14 +104,14 @@ function down(stage: Box, { unused, pins, bar, funnel, head, gap, keyLines }: He
   const rowTop = (row: number): number =>
     barBottom +
     em * keyLines.slice(0, row).reduce((y, lines) => y + headHeight(head) + lines * KEY_LINE + gap, funnel);
-  const client = barBottom + (0.9 + (funnel - 5.8) / 4) * em;
+  const client = barBottom + (0.9 + (funnel - bands.client) / 4) * em;
   return {
     pins: { top, bottom: top + KEY_HEIGHT * em },
     bar: { top: top + pins * em, bottom: barBottom },
     client: { top: client, bottom: client + 1.9 * em },
-    rows: (first: number, last: number, margin = 0) => ({
-      top: rowTop(first) - margin,
-      bottom: rowTop(last + 1) - gap * em + margin,
+    rows: (first: number, last: number) => ({
+      top: rowTop(first),
+      bottom: rowTop(last + 1) - gap * em,
     }),
   };
 }
@@ -152,7 +162,12 @@ function layoutOf(request: Arranging): ShardsLayout {
     client: heights.hasClient ? { ...stage, ...y.client } : null,
     zones: grid.zones.map(({ first, last, ...zone }) => ({
       ...zone,
-      box: { left: x.left - x.names - margin, right: x.right + margin, ...y.rows(first, last, margin) },
+      box: {
+        left: x.left - x.names - margin,
+        right: x.right + margin,
+        top: y.rows(first, last).top - (x.names > 0 ? margin : 1.45 * em),
+        bottom: y.rows(first, last).bottom + margin,
+      },
     })),
   };
 }

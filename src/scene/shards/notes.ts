@@ -41,12 +41,12 @@ export function zoneShapes({
           ...(isLost ? [texts.shards.down] : []),
         ].slice(-3)
       : [shortened(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
-    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top - em * 0.25;
+    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.75;
     return {
       area: {
         kind: isLost ? 'lost-zone' : 'zone',
         shard: -1,
-        path: outline({ ...box, top: box.top - (isBeside ? 0 : em * 0.85) }),
+        path: outline(box),
       },
       texts: lines.map((text, at) => ({
         ...note(`zone ${name} ${at}`, text, { x, y: top + at * type.line }, type),

@@ -37,7 +37,7 @@ export const cardOf = (name: string, { cards }: ShardsLayout): Card | undefined 
 export const isClearTo = ({ column, row }: Card, goal: number, { cards }: ShardsLayout): boolean =>
   !cards.some((other) => other.column === column && (other.row - row) * (other.row - goal) < 0);
 
-type End = Card & Point;
+type End = Card & Seat;
 
 function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
   if (isClearTo(from, to.row, layout)) {
@@ -47,13 +47,14 @@ function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
     const ends = from.row < to.row ? [from.box.bottom, to.box.top] : [from.box.top, to.box.bottom];
     return ends.map((y) => ({ x, y }));
   }
-  const { left } = from.box;
-  const x = left - layout.gap.x * 0.6;
+  // Sentinels have the lines to their master at the left.
+  const [edge, side] = from.shard < 0 ? [from.box.right, 1] : [from.box.left, -1];
+  const x = edge + side * layout.gap.x * 0.6;
   return [
-    { x: left, y: from.y },
+    { x: edge, y: from.y },
     { x, y: from.y },
     { x, y: to.y },
-    { x: left + 5, y: to.y },
+    { x: edge - side * 5, y: to.y },
   ];
 }
 

@@ -46,7 +46,7 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       return { name, shard, box, look, count, keys };
     },
   );
-  const bar = layout.bar ? piecesOf(layout.bar, pins, request) : [];
+  const bar = layout.bar ? piecesOf(layout.bar, request) : [];
   const [links, zones, client] = [linkShapes(input, layout), zoneShapes(request), clientShapes(request)];
   const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...hiddenNote(request)];
   return {

@@ -59,7 +59,7 @@ export interface PieceShape extends Omit<SegmentShape, 'from' | 'to'> {
   readonly first: number;
   readonly last: number;
   readonly box: Box;
-  readonly title: { readonly text: string; readonly x: number } | null;
+  readonly title: { readonly text: string; readonly left: number; readonly right: number } | null;
 }
 
 /** A `funnel` leads from slots to their shard. An atomic migration is a `range` under the bar that fills with `copied`. */
@@ -83,6 +83,7 @@ export interface PinShape {
 /** `keys` migrate. A `request` is the rest of a ray to a lower row. */
 export interface ArrowShape {
   readonly kind: Tie['kind'] | 'keys' | 'request';
+  readonly recedes?: boolean;
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;
