@@ -21,8 +21,9 @@ test.describe('on a phone', () => {
     for (let step = 2; step <= 22; step++) {
       await main.tap();
       await expectStep(page, step);
-      if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('likes');
+      if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('score');
       if (step === 10) expect(await node(page, 'n1').locator('text').boundingBox()).toEqual(first);
+      if (step === 14) await expect(page.locator('[data-key="cart"][data-on="n3"]')).toBeVisible();
       if (step <= 12) await expect(page.locator('.hs-segment')).toHaveCount(0);
     }
     await expect(page.getByRole('rowheader')).toHaveText(['단일 서버', '복제', '센티널', '클러스터']);

@@ -1,5 +1,5 @@
-// The picture of a tour: Flow or the ring with few words. Nothing in it can be pressed.
-import { useEffect, useMemo, useRef } from 'react';
+// The picture of a tour: Flow, Shards or the ring with few words. Nothing in it can be pressed.
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
@@ -12,20 +12,28 @@ import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
-import { ring } from '../../../scene/ring';
+import { stageViews } from '../../../scene/views';
+import type { StageViewName } from '../../../runs/share/query';
+import { createBend } from './bend';
 
-export function TourStage({ deployment }: { readonly deployment: string }) {
+interface Props {
+ readonly deployment: string;
+ readonly view: StageViewName;
+}
+
+export function TourStage({ deployment, view }: Props) {
   const words = useWords();
-  const isRing = deployment === 'cluster';
   const texts = useMemo(
-    () => plainWords(isRing ? words.stage : words.slotless.stage, words.tour, deployment === 'standalone'),
-    [words, isRing, deployment],
+    () => plainWords(deployment === 'cluster' ? words.stage : words.slotless.stage, words.tour, deployment === 'standalone'),
+    [words, deployment],
   );
+  const [bend] = useState(createBend);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!place.current) return;
     const diagram = createDiagram(place.current, {
-      view: isRing ? ring : plainFlow,
+      view: view === 'flow' ? plainFlow : stageViews[view],
+onLayout: (layout, input) => bend(place.current, layout, input),
       onSelect: () => undefined,
       onWanted: (wanted) => wantData(front, wanted),
     });
@@ -61,7 +69,7 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
       stopSubjects();
       diagram.destroy();
     };
-  }, [deployment, isRing, texts, words]);
+  }, [deployment, view, bend, texts, words]);
   useEffect(() => () => wantData(front, null), []);
   return <div ref={place} className="stage" />;
 }
