@@ -16,6 +16,7 @@ export const shapes = {
   election: 'election',
   lead: 'election',
   forced: 'election',
+  elected: 'election',
   promoted: 'promoted',
   lost: 'lost',
   reset: 'action',
@@ -62,6 +63,8 @@ export function sayingOf(note: Note): Saying | null {
       return 'election';
     case '+try-failover':
       return note.context?.isManual ? 'forced' : 'lead';
+    case '+elected-leader':
+      return note.context?.isManual ? null : 'elected';
     case 'promoted':
     case 'becameMaster':
       return 'promoted';

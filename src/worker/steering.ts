@@ -1,6 +1,6 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
 import { isClientName } from '../engine/names';
-import { messageBefore, noteBefore, turnBeside } from './backward';
+import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
 import type { Found } from './backward';
 import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
 import type { Clock } from './clock';
@@ -116,7 +116,7 @@ function stepBack(clock: Clock, by: StepBy): void {
     case 'message':
       return goTo(clock, Math.max(0, ...sides.map((side) => messageBefore(side, now))));
     case 'event':
-      return goToFound(clock, turnBeside(sides, now, true));
+      return goToFound(clock, stopBefore(sides, now, clock.director.scriptEnd));
     case 'note':
       return goToFound(clock, noteBefore(sides, now));
   }

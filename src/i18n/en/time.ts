@@ -21,6 +21,7 @@ export const time: TimeTexts = {
     declared: (who) => `${who} counts as failed`,
     election: (who) => `${who} asks for votes`,
     lead: (who) => `${who} asks to lead the failover`,
+    elected: (who) => `${who} is elected to lead the failover`,
     forced: (who) => `${who} begins a forced failover`,
     promoted: (who) => `${who} becomes master`,
     lost: () => 'acknowledged writes are lost',

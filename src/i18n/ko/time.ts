@@ -21,6 +21,7 @@ export const time: TimeTexts = {
     declared: (who) => `${who} 장애 판정`,
     election: (who) => `${who} 투표 요청`,
     lead: (who) => `${who} 리더 투표 요청`,
+    elected: (who) => `${who} 리더 선출`,
     forced: (who) => `${who} 강제 페일오버 시작`,
     promoted: (who) => `${who} 마스터 승격`,
     lost: () => 'OK 받은 쓰기 유실',
