@@ -78,3 +78,22 @@ test('a file with the same markers is a tour, too', async ({ page }) => {
   await expect(page.locator('.lesson-body')).toHaveText('After.');
   await expect(page.locator('.hs-strip')).toHaveCount(4);
 });
+
+for (const reducedMotion of ['no-preference', 'reduce'] as const)
+  test(
+    `the bar bends into the ring, unless motion is reduced: ${reducedMotion}`,
+    { tag: '@nightly' },
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion });
+      await openPage(page, '?tour&step=found');
+      const bends = page.waitForFunction(
+        () =>
+          document.querySelector('[data-view="ring"] .hs-segment') && [
+            document.querySelector('.tour-bend') !== null,
+          ],
+      );
+      await mainButton(page).click();
+      expect(await (await bends).jsonValue()).toEqual([reducedMotion !== 'reduce']);
+      await expect(page.locator('.hs-picture')).toHaveCSS('opacity', '1');
+    },
+  );

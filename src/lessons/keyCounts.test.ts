@@ -38,18 +38,25 @@ test('the failover in the lesson on lost writes ends when all slots are served a
 });
 
 function keysIn(world: string): readonly string[] {
-  const script = parseTranscript([world, ...['n1', 'n2', 'n3'].map((name) => `node ${name} KEYS *`)].join('\n'));
+  const script = parseTranscript(
+    [world, ...['n1', 'n2', 'n3'].map((name) => `node ${name} KEYS *`)].join('\n'),
+  );
   const notes: Note[] = [];
   if (!isMistake(script)) runTranscript(script, { onNote: (note) => notes.push(note) });
-  return notes.flatMap((note) => (note.type === 'reply' ? (JSON.stringify(note.reply).match(/\w+:\d+/g) ?? []) : []));
+  return notes.flatMap((note) =>
+    note.type === 'reply' ? (JSON.stringify(note.reply).match(/\w+:\d+/g) ?? []) : [],
+  );
 }
 
-test.for(languageCodes)('the lesson on slots counts the keys that a fourth server moves, in %s', (language) => {
-  const part = builtInLessons(language).get('slots')?.parts[1];
-  const [modulo, rebalance] = part?.steps ?? [];
-  const hashes = keysIn(part?.world.lines[0] ?? '').map((key) => crc16(key, 0, key.length));
-  expect(hashes).toHaveLength(1000);
-  expect(modulo?.because.join()).toContain(`${hashes.filter((hash) => hash % 3 !== hash % 4).length}`);
-  const [fact] = rebalance?.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
-  expect(fact?.text).toBe(`n4 keys = ${rebalance?.outcome?.match(/\d{3}/)?.[0]}`);
-});
+test.for(languageCodes)(
+  'the lesson on slots counts the keys that a fourth server moves, in %s',
+  (language) => {
+    const part = builtInLessons(language).get('slots')?.parts[1];
+    const [modulo, rebalance] = part?.steps ?? [];
+    const hashes = keysIn(part?.world.lines[0] ?? '').map((key) => crc16(key, 0, key.length));
+    expect(hashes).toHaveLength(1000);
+    expect(modulo?.because.join()).toContain(`${hashes.filter((hash) => hash % 3 !== hash % 4).length}`);
+    const [fact] = rebalance?.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
+    expect(fact?.text).toBe(`n4 keys = ${rebalance?.outcome?.match(/\d{3}/)?.[0]}`);
+  },
+);

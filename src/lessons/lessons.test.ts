@@ -19,7 +19,7 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
     world: world.lines,
     steps: steps.map(({ name, question, does, chips, challenge, isShards }) => ({
       name,
-isShards,
+      isShards,
       answers: question?.answers.map((answer) => [
         answer.name,
         answer.isRight,

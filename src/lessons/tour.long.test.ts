@@ -74,7 +74,11 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['Replacing a dead master', 'n1 dead, masters = 1, lost = 0'],
   ],
   sharding: [
-    ['When the data outgrows', 'n1 keys > 0, n2 keys > 0, n3 keys > 0', 'workload rate=50 reads=0%\nrun for=1s'],
+    [
+      'When the data outgrows',
+      'n1 keys > 0, n2 keys > 0, n3 keys > 0',
+      'workload rate=50 reads=0%\nrun for=1s',
+    ],
     ['The bar shows 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
   ],
   cluster: [

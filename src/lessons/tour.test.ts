@@ -23,7 +23,19 @@ test('view: shards holds until its part ends, and before the first world for eac
     const read = parseLesson(['# Mine (1 minute)', ...lines].join('\n'));
     return 'parts' in read && read.parts.flatMap(({ steps }) => steps.map(({ isShards }) => !!isShards));
   };
-  const steps = (view: string) => ['```world', 'cluster', '```', 'A', '---', view, 'B', '---', 'C', '## D', 'E'];
+  const steps = (view: string) => [
+    '```world',
+    'cluster',
+    '```',
+    'A',
+    '---',
+    view,
+    'B',
+    '---',
+    'C',
+    '## D',
+    'E',
+  ];
   expect(views(...steps('view: shards'))).toEqual([false, true, true, false]);
   expect(views('view: shards', ...steps('view: ring'))).toEqual([true, false, false, true]);
 });

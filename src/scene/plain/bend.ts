@@ -11,9 +11,9 @@ export function bentPiece(
   ring: Pick<Geometry, 'x' | 'y' | 'ring' | 'ringInner'>,
   share: number,
 ): Point[] {
-  const between = (a: number, b: number): number => a + (b - a) * share;
+  const between = (a: number, b: number, way = share): number => a + (b - a) * way;
   const sweep = TURN * Math.max(share, 1e-6);
-  const radius = between(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2) / sweep;
+  const radius = between(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2, share ** 2) / sweep;
   const half = between(bar.bottom - bar.top, ring.ring - ring.ringInner) / 2;
   // It turns late, when it is round enough to stay on the stage, and around its centre of gravity.
   const turn = (TURN / 2) * share ** 4;

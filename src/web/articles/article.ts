@@ -155,7 +155,10 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
 }
 
 /** Everything is where the live figure has it, so that nothing moves when that comes. */
-function figureOf({ step, run, until, follows, isShards, headline, line, seen }: Figure, article: Article): string {
+function figureOf(
+  { step, run, until, follows, isShards, headline, line, seen }: Figure,
+  article: Article,
+): string {
   const { language } = article;
   const { width, height } = wideSize;
   const end = until === null ? '' : ` until="${until}"`;

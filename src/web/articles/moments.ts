@@ -41,8 +41,8 @@ export function momentsOf(part: Part): readonly Moment[] {
       const placement = { servers: seen.nodes.map(({ name }) => name) };
       moments.push({
         ...seen,
- ...(isShards && { data: yield* watcher.dataWith({ placement }) }),
-isShards,
+        ...(isShards && { data: yield* watcher.dataWith({ placement }) }),
+        isShards,
         ...(i < first ? { keyView: null, follows: null } : { follows: key }),
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,

@@ -28,7 +28,10 @@ export function createPainter(words: Catalogue): (moment: Moment) => Picture {
     return (moment: Moment, title: string) => {
       const input = inputFrom(moment, words);
       const { layers, scene } = (moment.isShards ? shards : ring)(input);
-      return { seen: seenIn(scene, input), svg: printer.file({ ...size, title, body: layers.flat().join('') }) };
+      return {
+        seen: seenIn(scene, input),
+        svg: printer.file({ ...size, title, body: layers.flat().join('') }),
+      };
     };
   };
   const [wide, narrow] = [painterOf(wideSize), painterOf(narrowSize)];

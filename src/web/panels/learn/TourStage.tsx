@@ -17,14 +17,19 @@ import type { StageViewName } from '../../../runs/share/query';
 import { createBend } from './bend';
 
 interface Props {
- readonly deployment: string;
- readonly view: StageViewName;
+  readonly deployment: string;
+  readonly view: StageViewName;
 }
 
 export function TourStage({ deployment, view }: Props) {
   const words = useWords();
   const texts = useMemo(
-    () => plainWords(deployment === 'cluster' ? words.stage : words.slotless.stage, words.tour, deployment === 'standalone'),
+    () =>
+      plainWords(
+        deployment === 'cluster' ? words.stage : words.slotless.stage,
+        words.tour,
+        deployment === 'standalone',
+      ),
     [words, deployment],
   );
   const [bend] = useState(createBend);
@@ -33,7 +38,7 @@ export function TourStage({ deployment, view }: Props) {
     if (!place.current) return;
     const diagram = createDiagram(place.current, {
       view: view === 'flow' ? plainFlow : stageViews[view],
-onLayout: (layout, input) => bend(place.current, layout, input),
+      onLayout: (layout, input) => bend(place.current, layout, input),
       onSelect: () => undefined,
       onWanted: (wanted) => wantData(front, wanted),
     });

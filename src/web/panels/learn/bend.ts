@@ -27,7 +27,10 @@ export function createBend(): (place: HTMLElement | null, layout: Layout, input:
       .attr('class', ({ shard }) => hueClass(shard));
     // The ring may still change its size, when the next world arrives.
     const draw = (share: number): void =>
-      void pieces.attr('d', (piece) => `${pathThrough(bentPiece(piece, bar, latest?.geometry ?? geometry, share))}Z`);
+      void pieces.attr(
+        'd',
+        (piece) => `${pathThrough(bentPiece(piece, bar, latest?.geometry ?? geometry, share))}Z`,
+      );
     draw(0);
     for (const element of sheet) tween(element, 'bend', TEMPO, draw, () => element.remove());
   };
