@@ -66,7 +66,9 @@ const isLossMarked = (marks: readonly Mark[], at: number): boolean =>
 function whoIn(note: Note): string {
   if (note.type === 'cut' || note.type === 'healed')
     return (note.to.length < note.from.length ? note.to : note.from).join(', ');
-  return 'about' in note && note.type !== '+try-failover' ? note.about : note.process;
+  return 'about' in note && note.type !== '+try-failover' && note.type !== '+elected-leader'
+    ? note.about
+    : note.process;
 }
 
 /**

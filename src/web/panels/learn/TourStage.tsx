@@ -14,7 +14,7 @@ import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
 import { stageViews } from '../../../scene/views';
 import type { StageViewName } from '../../../runs/share/query';
-import { createBend } from './bend';
+import { createBend } from '../../view/bend';
 
 interface Props {
   readonly deployment: string;

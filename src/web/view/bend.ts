@@ -1,12 +1,12 @@
 // When a tour goes from Shards to the ring, the bar of slots bends into it. Boundary: scene/plain/bend.ts has the shapes.
 import { select } from 'd3';
-import { hueClass } from '../../../scene/diagram/hues';
-import type { Layout } from '../../../scene/diagram/layout';
-import { segmentShapes } from '../../../scene/diagram/segments';
-import type { StageInput } from '../../../scene/diagram/stage';
-import { pathThrough } from '../../../scene/diagram/geometry';
-import { tween } from '../../../scene/draw/tween';
-import { bentPiece } from '../../../scene/plain/bend';
+import { hueClass } from '../../scene/diagram/hues';
+import type { Layout } from '../../scene/diagram/layout';
+import { segmentShapes } from '../../scene/diagram/segments';
+import type { StageInput } from '../../scene/diagram/stage';
+import { pathThrough } from '../../scene/diagram/geometry';
+import { tween } from '../../scene/draw/tween';
+import { bentPiece } from '../../scene/plain/bend';
 
 const TEMPO = { duration: 1400 };
 
