@@ -1,7 +1,7 @@
 // A box in a free corner of the stage, at its foot, or below it: how far a reshard or a moved replica has come, or what an atomic migration
 // has moved, and on request the commands that were sent. It stays until it is closed, or until the next action after its end.
 // An interrupted reshard comes back when it can be finished.
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
@@ -46,12 +46,11 @@ const Command = ({ line }: { readonly line: string }) => (
 
 function Box({ layout, text, spoken, notes, commands, onStop, onClose, children }: BoxProps) {
   const { gestures: texts, labels } = useWords();
-  const box = useRef<HTMLElement>(null);
   const [announced, announce] = useState('');
   const [isOpen, open] = useState(false);
   const said = notes.filter((note) => typeof note === 'string');
   const whole = [spoken, ...said].join(' ');
-  usePlace(box, layout, onStop && !layout.cards ? '' : said.join());
+  const box = usePlace(layout, onStop && !layout.cards ? '' : said.join());
   useEffect(() => {
     const timer = setTimeout(announce, 100, whole); // a live region announces only changes
     return () => clearTimeout(timer);

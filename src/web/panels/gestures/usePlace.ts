@@ -15,7 +15,8 @@ const footOf = ({ height, cards = [], shown = [] }: Layout & Pick<Places, 'shown
   height - Math.max(0, ...[...cards, ...shown].map(({ box }) => box.bottom));
 
 /** It keeps its place while nodes move, and looks for another when its `notes` change its height. */
-export function usePlace(box: RefObject<HTMLElement | null>, layout: Layout, notes: string): void {
+export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement | null> {
+  const box = useRef<HTMLElement>(null);
   const [width, hasCards] = [layout.width, layout.cards !== undefined];
   const places = useRef(layout);
   useLayoutEffect(() => void (places.current = layout));
@@ -31,5 +32,6 @@ export function usePlace(box: RefObject<HTMLElement | null>, layout: Layout, not
     if (notes !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
     const size = { ...room, height: tallest.current };
     element.dataset['place'] = (width >= narrow && freeCorner(places.current, size)) || 'below';
-  }, [box, width, hasCards, notes]);
+  }, [width, hasCards, notes]);
+  return box;
 }

@@ -128,13 +128,7 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
             value={Number.isNaN(move.count) ? '' : move.count}
             aria-invalid={wrong === 'count'}
             aria-describedby={`${id}-says`}
-            onChange={({ target }) =>
-              choose({
-                ...move,
-                range: null,
-                count: typedNumber(target.value),
-              })
-            }
+            onChange={({ target }) => choose({ ...move, range: null, count: typedNumber(target.value) })}
           />
         </label>
         <Which
