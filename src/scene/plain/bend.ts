@@ -25,5 +25,5 @@ export function bentPiece(
       const along = (from + ((to - from) * i) / POINTS) / TURN;
       return polar({ x, y }, turn + (along - 0.5) * sweep, radius + offset);
     });
-  return [...edge(half), ...edge(-half).reverse()];
+  return [...edge(half), ...edge(-half).toReversed()];
 }

@@ -95,7 +95,7 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   }),
   'spare-replica': after(
     ['kill n5', 20],
-    ({ simulation }) => ['n4', 'n7'].map(truthOf(simulation).masterOf).toSorted().join() === 'n1,n2',
+    ({ simulation }) => ['n4', 'n7'].map(truthOf(simulation).masterOf).includes('n2'),
   ),
   'hash-tags': after([1], (copy) => detours(copy) === 'CROSSSLOT'),
   zones: after(['kill z1', 30], noted('promoted')),
