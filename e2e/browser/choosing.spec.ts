@@ -37,7 +37,7 @@ test('the menu lists eight scenarios and the present one, and another one closes
   await chooseScenario(page, 'Zones');
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
   await page.locator('.header > .world-door').click();
-  await expect(page.locator('.presets button')).toHaveCount(11);
+  await expect(page.locator('.presets button')).toHaveCount(9);
   await expect(page.locator('.presets [aria-pressed="true"]')).toContainText('Zones');
 });
 
