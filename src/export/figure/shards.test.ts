@@ -98,7 +98,7 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     const { scene } = drawn(large, stage);
     expect(scene.bar).toHaveLength(9);
     expect(namesOf(scene)).toBe(stage === 'phone' ? 'n1 n2 n3 n9' : 'n1 n2 n3 n4 n5 n9');
-    expect(textsOf(scene)).toContain(`${stage === 'phone' ? 5 : 3} more nodes not shown`);
+    expect(textsOf(scene)).toContain(`+${stage === 'phone' ? 5 : 3} nodes`);
   });
 
   test.each([en, ko])('no words overlap or leave the stage: $language', ({ stage: texts }) => {

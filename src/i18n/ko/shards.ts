@@ -9,7 +9,7 @@ export const shards: ShardsTexts = {
     const found = `슬롯 ${slot}${owner === null ? '' : ` → ${owner}`}`;
     return [`CRC16(${hashed}) mod 16384 = ${found}`, found, `슬롯 ${slot}`, `${slot}`];
   },
-  bar: '해시 슬롯 16384개',
+  bar: '해시 슬롯 16,384개',
   takes: (slot) => [`슬롯 ${slot} 받는 중`, '슬롯 받는 중', '받는 중'],
   gives: (slot) => [`아직 슬롯 ${slot} 담당`, '아직 담당'],
   copies: ['먼저 복사하는 중', '복사 중'],

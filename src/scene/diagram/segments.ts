@@ -1,9 +1,9 @@
 // The slots as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
-import { ringFacts } from '../ring/histogram';
 import { slotAngle } from './geometry';
 import { bandHue } from './hues';
 import { slotsName } from './picked';
 import { isPromoted, isServer } from './servers';
+import { ringFacts } from './slotFacts';
 import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];

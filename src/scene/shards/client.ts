@@ -75,7 +75,9 @@ function wordsOf(exchange: Exchange, room: number, { input, type, measure }: Sha
   const [hop, detail] = [answeredHop(exchange), detailOf(exchange, input.texts)];
   const words = exchange.text.split(' ');
   const commands =
-    detail.kind === 'seeks' ? [detail.text] : [exchange.text, words.slice(0, 2).join(' '), words[0] ?? ''];
+    detail.kind === 'seeks'
+      ? [detail.text]
+      : [exchange.text, words.slice(0, (exchange.keys?.length ?? 0) > 1 ? 1 : 2).join(' '), words[0] ?? ''];
   const failure = detail.tone === 'failed' ? [detail.text] : [];
   const answers =
     hop && detail.kind !== 'seeks' ? wordingsOf(hop, input).map((lines) => lines.join(' ')) : failure;
