@@ -8,7 +8,6 @@ const base = [
   'engine/names',
   'engine/servers',
   'engine/actions/ranges',
-  'engine/server/keyspace/slot',
 ];
 const onServer = [...base, 'engine/server'];
 const processes = [
@@ -36,7 +35,6 @@ const publicFiles = [
   'engine/actions/refusals',
   'engine/survey/facts',
   'engine/survey/view',
-  'engine/server/keyspace/slot',
 ];
 
 /** Outside the engine, a folder imports only those before it in this list. */
@@ -66,7 +64,6 @@ const inOrder = (names: readonly string[]) =>
 const viewParts = [
   'type:engine/survey/relationsView',
   'type:engine/survey/dataView',
-  'type:engine/survey/placementView',
   'type:engine/survey/clientView',
   'type:engine/survey/timerView',
 ];
@@ -87,7 +84,6 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/names': [],
   'engine/servers': ['engine/names', 'engine/versions', 'type:engine/actions/ranges'],
   'engine/actions/ranges': [],
-  'engine/server/keyspace/slot': [],
   'engine/server': [...base, 'engine/lua'],
   'engine/cluster': onServer,
   'engine/sentinel': onServer,
@@ -100,8 +96,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/checkers': [...processes, 'type:engine/record'],
   'engine/survey/facts': [],
   'engine/survey/relationsView': ['type:engine/versions'],
-  'engine/survey/placementView': [],
-  'engine/survey/dataView': ['type:engine/survey/placementView'],
+  'engine/survey/dataView': [],
   'engine/survey/clientView': [],
   'engine/survey/timerView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],

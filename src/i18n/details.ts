@@ -212,7 +212,7 @@ export interface DetailsTexts {
     readonly replicas: string;
     readonly keys: string;
     readonly share: string;
-    readonly move: string;
+    readonly map: string;
   };
   readonly stream: {
     readonly history: string;

@@ -149,8 +149,6 @@ export type PresetName =
   | 'partition'
   | 'zones'
   | 'upgrade'
-  | 'spare-replica'
-  | 'hash-tags'
   | 'reshard'
   | 'atomic-migration'
   | 'lab'

@@ -17,9 +17,8 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, question, does, chips, challenge, isShards }) => ({
+    steps: steps.map(({ name, question, does, chips, challenge }) => ({
       name,
-      isShards,
       answers: question?.answers.map((answer) => [
         answer.name,
         answer.isRight,

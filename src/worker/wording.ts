@@ -15,8 +15,6 @@ export interface Exchange extends Pick<
 > {
   /** As typed: `SET foo bar`, shortened for the eye. */
   readonly text: string;
-  /** The distinct keys of a person's command, as bytes. */
-  readonly keys?: readonly string[];
   readonly hops: readonly Hop[];
 }
 
@@ -42,7 +40,6 @@ export const inWords = ({
   argv,
   key,
   slot,
-  keys,
   hops,
   done,
   changedAt,
@@ -53,7 +50,6 @@ export const inWords = ({
   text: commandLine(withoutScript(argv, key)),
   key: key === null ? null : shorten(toText(headOf(key)) ?? quoteText(headOf(key))),
   slot,
-  ...(keys && { keys }),
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
     answer: reply ? replyLine(argv, reply) : '',

@@ -35,8 +35,8 @@ import { readScreen } from './screen';
 import type { ScreenPage, ScreenQuestion } from './screen';
 import { readObjection, readSettings } from './settings';
 import type { ObjectionQuestion, SeenObjection, SettingsPage, SettingsQuestion } from './settings';
-import { readSlots } from './slots';
-import type { SlotMap, SlotsQuestion } from './slots';
+import { readKeySlot, readSlots } from './slots';
+import type { KeySlot, KeySlotQuestion, SlotMap, SlotsQuestion } from './slots';
 import { readStream } from './stream';
 import { readWire } from './wire';
 import type { Wire, WireQuestion } from './wire';
@@ -55,6 +55,7 @@ export type Question =
   | DiskQuestion
   | DisputesQuestion
   | FactsQuestion
+  | KeySlotQuestion
   | KeysQuestion
   | LedgerQuestion
   | LinksQuestion
@@ -80,6 +81,7 @@ export type Answer =
   | Disputes
   | SeenDisk
   | SeenFacts
+  | KeySlot
   | KeysPage
   | LedgerPage
   | Links
@@ -115,7 +117,7 @@ export type { SaidLine, SaidPage } from './said';
 export type { ScreenPage } from './screen';
 export type { SeenDisk } from './disk';
 export type { SeenSetting } from './settings';
-export type { OpenSlot, SlotMap } from './slots';
+export type { KeySlot, OpenSlot, SlotMap } from './slots';
 export type { SeenMessage, Wire } from './wire';
 export type { StreamTail } from './stream';
 export type { Cause, SeenWhy } from './why';
@@ -161,6 +163,8 @@ export function answer(question: Question, looked: Looked): Answer | null {
       return readScreen(question, looked);
     case 'settings':
       return readSettings(question, looked);
+    case 'keySlot':
+      return readKeySlot(question, looked);
     case 'slots':
       return readSlots(question, looked);
     case 'watched':

@@ -56,5 +56,4 @@ export const noRelations: Relations = {
   heldSuspect: [],
   agrees: true,
   mustWait: false,
-  spareFor: null,
 };

@@ -40,7 +40,7 @@ export function inputFrom(
     deployment,
     subject,
     processes: run.processes,
-    key: stageKeyOf(keyView, words),
+    key: stageKeyOf(keyView, null, words),
     texts: deployment === 'cluster' ? words.stage : words.slotless.stage,
     playing: false,
     speed: 1,
@@ -56,14 +56,9 @@ export function inputFrom(
 /** What the nodes are, as their labels and chips say. */
 export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
   nodes
-    .flatMap(({ name, label, contents = [] }) => {
+    .flatMap(({ name, label }) => {
       const chips = input.key?.chips.flatMap(({ node, spoken }) => (node === name ? spoken : [])) ?? [];
-      const said = [
-        ...(label?.lines.map(({ text }) => text) ?? []),
-        ...contents,
-        ...dataBeside(name, input),
-        ...chips,
-      ];
+      const said = [...(label?.lines.map(({ text }) => text) ?? []), ...dataBeside(name, input), ...chips];
       return said.length > 0 ? `${name}: ${said.join(', ')}.` : [];
     })
     .join(' ');

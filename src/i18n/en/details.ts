@@ -238,7 +238,7 @@ export const details: DetailsTexts = {
     replicas: 'Replicas',
     keys: 'Keys',
     share: 'Of all slots',
-    move: 'Move slots',
+    map: 'Open the slot map',
   },
   stream: {
     history: 'History',

@@ -1,6 +1,5 @@
 // The network tool, in English.
 import type { NetworkTexts } from '../network';
-import { zoneName } from '../stage';
 
 export const network: NetworkTexts = {
   cut: {
@@ -10,7 +9,7 @@ export const network: NetworkTexts = {
       lasso: 'A click adds or removes one node. Clients are in the middle.',
       wall: 'Drag a line across the picture. The smaller side is chosen.',
     },
-    zone: (name) => `Zone ${zoneName(name)}`,
+    zone: (name) => `Zone ${name}`,
     clear: 'Choose none',
     way: 'What gets lost',
     ways: { both: 'Everything, both ways', to: 'Only what they send', from: 'Only what they receive' },

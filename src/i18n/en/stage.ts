@@ -27,7 +27,6 @@ import {
 import { data } from './data';
 import { flow } from './flow';
 import { list, namedSlots, number } from './format';
-import { shards } from './shards';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: 'up',
@@ -91,7 +90,7 @@ function serverName(node: ServerView, status: Status): string {
     node.cutOff ? 'cut off' : '',
     node.election === null ? '' : `${node.election.votes} of ${node.election.needed} votes`,
     `address ${node.address}`,
-    node.zone ? `zone ${zoneName(node.zone)}` : '',
+    node.zone ? `zone ${node.zone}` : '',
     node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
     slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
     `epoch ${node.configEpoch}`,
@@ -231,7 +230,6 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
-  shards,
   role: (node, standing) =>
     inZone(
       node,

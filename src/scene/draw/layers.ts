@@ -9,7 +9,6 @@ const below = [
     'spokes',
     'segments',
     'strips',
-    'cards',
     'keys',
     'watching',
     'links',

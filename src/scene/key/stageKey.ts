@@ -26,5 +26,12 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
   });
 }
 
-export const stageKeyOf = (view: KeyView | null, words: Catalogue): StageKey | null =>
-  view && { name: view.key, slot: view.slot, master: view.master, chips: chipsOf(view, words) };
+/** `found` is the slot of the key in the Slots tool. */
+export function stageKeyOf(view: KeyView | null, found: number | null, words: Catalogue): StageKey | null {
+  if (!view && found === null) return null;
+  return {
+    slot: found ?? view?.slot ?? null,
+    master: view?.master ?? null,
+    chips: view ? chipsOf(view, words) : [],
+  };
+}

@@ -39,6 +39,7 @@ export type {
   Beliefs,
   Dispute,
   Held,
+  KeySlot,
   KeysPage,
   LedgerPage,
   Question,

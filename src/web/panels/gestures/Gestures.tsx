@@ -1,12 +1,11 @@
 // The layer above the stage on which slots and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { boundariesOf, isSameBoundary } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
+import { boundariesOf, isSameBoundary } from '../../../scene/ring/boundaries';
+import type { Boundary } from '../../../scene/ring/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { readSlots } from '../../../scene/diagram/picked';
-import { slotBandOf } from '../../../scene/diagram/slotBand';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
@@ -14,8 +13,9 @@ import { Handle } from './Handle';
 import { BoundaryPreview, Centre, HalfPreview, Pin, ReplicaPreview } from './Preview';
 import { moveBoundary, outcome, tell, whyFixed } from '../act/gesturing';
 import { cancel, useDrag } from './useDrag';
+import { isRingLayout } from '../../../scene/ring';
 
-/** With more boundaries, only those of the selection are tab stops. */
+/** On a ring with more boundaries, only those of the selection are tab stops. */
 const mostHandles = 8;
 const REFUSAL_MS = 5000;
 
@@ -53,15 +53,11 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   const selection = useStore((state) => state.selection);
   const [overlay, help] = [useRef<HTMLDivElement>(null), useId()];
   const { ring, deployment } = context;
-  const band = deployment === 'cluster' ? slotBandOf(layout) : null;
-  const isClosed = band?.isClosed;
-  const boundaries = useMemo(
-    () => (isClosed === undefined ? [] : boundariesOf(ring, isClosed)),
-    [isClosed, ring],
-  );
+  const hasSlots = deployment === 'cluster' && isRingLayout(layout);
+  const boundaries = useMemo(() => (hasSlots ? boundariesOf(ring) : []), [hasSlots, ring]);
   const selected = selectedIn(boundaries, selection);
   const handles = boundaries.length > mostHandles ? selected : boundaries;
-  const { drag, show, hovered } = useDrag(overlay, { layout, band, context, boundaries, handles });
+  const { drag, show, hovered } = useDrag(overlay, { layout, context, boundaries, handles });
   const moved = drag?.kind === 'boundary' ? drag : null;
   const byOf = (boundary: Boundary) => (moved && isSameBoundary(moved.boundary, boundary) ? moved.by : null);
   const shown = boundaries.filter(
@@ -80,17 +76,15 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   }
   return (
     <div ref={overlay} className="gestures" data-dragging={drag !== null}>
-      {band && moved && <BoundaryPreview drag={moved} band={band} layout={layout} context={context} />}
-      {band && drag?.kind === 'half' && (
-        <HalfPreview drag={drag} band={band} layout={layout} context={context} />
-      )}
+      {hasSlots && moved && <BoundaryPreview drag={moved} layout={layout} context={context} />}
+      {hasSlots && drag?.kind === 'half' && <HalfPreview drag={drag} layout={layout} context={context} />}
       {drag?.kind === 'replica' && <ReplicaPreview drag={drag} layout={layout} context={context} />}
-      {band &&
+      {hasSlots &&
         shown.map((boundary) => (
           <Handle
             key={boundaries.indexOf(boundary)}
             boundary={boundary}
-            band={band}
+            geometry={layout.geometry}
             by={byOf(boundary)}
             isShown={selected.includes(boundary) || (boundary.at === hovered && !drag)}
             help={help}
@@ -98,7 +92,7 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
             onEnd={end}
           />
         ))}
-      {band && drag && <Pin band={band} />}
+      {hasSlots && drag && <Pin layout={layout} />}
       <span id={help} hidden>
         {texts.keys}
       </span>

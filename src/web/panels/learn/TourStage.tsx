@@ -1,5 +1,5 @@
-// The picture of a tour: Flow, Shards or the ring with few words. Nothing in it can be pressed.
-import { useEffect, useMemo, useRef, useState } from 'react';
+// The picture of a tour: Flow or the ring with few words. Nothing in it can be pressed.
+import { useEffect, useMemo, useRef } from 'react';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
@@ -7,40 +7,27 @@ import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
 import { subjectIn, subjects } from '../story/subjects';
-import { wantData } from '../../store/wanted';
+import { wantTiles } from '../../store/tiles';
 import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
-import { stageViews } from '../../../scene/views';
-import type { StageViewName } from '../../../runs/share/query';
-import { createBend } from '../../view/bend';
+import { ring } from '../../../scene/ring';
 
-interface Props {
-  readonly deployment: string;
-  readonly view: StageViewName;
-}
-
-export function TourStage({ deployment, view }: Props) {
+export function TourStage({ deployment }: { readonly deployment: string }) {
   const words = useWords();
+  const isRing = deployment === 'cluster';
   const texts = useMemo(
-    () =>
-      plainWords(
-        deployment === 'cluster' ? words.stage : words.slotless.stage,
-        words.tour,
-        deployment === 'standalone',
-      ),
-    [words, deployment],
+    () => plainWords(isRing ? words.stage : words.slotless.stage, words.tour, deployment === 'standalone'),
+    [words, isRing, deployment],
   );
-  const [bend] = useState(createBend);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!place.current) return;
     const diagram = createDiagram(place.current, {
-      view: view === 'flow' ? plainFlow : stageViews[view],
-      onLayout: (layout, input) => bend(place.current, layout, input),
+      view: isRing ? ring : plainFlow,
       onSelect: () => undefined,
-      onWanted: (wanted) => wantData(front, wanted),
+      onTiles: (wanted) => wantTiles(front, wanted),
     });
     let generation = 0;
     const draw = (latest: Latest | null): void => {
@@ -61,7 +48,7 @@ export function TourStage({ deployment, view }: Props) {
         exchanges,
         selection: null,
         subject: subjectIn(front),
-        key: stageKeyOf(now.keyView, words),
+        key: stageKeyOf(now.keyView, null, words),
       });
     };
     const stop = frames.subscribe((latest) => {
@@ -74,7 +61,7 @@ export function TourStage({ deployment, view }: Props) {
       stopSubjects();
       diagram.destroy();
     };
-  }, [deployment, view, bend, texts, words]);
-  useEffect(() => () => wantData(front, null), []);
+  }, [deployment, isRing, texts, words]);
+  useEffect(() => () => wantTiles(front, null), []);
   return <div ref={place} className="stage" />;
 }

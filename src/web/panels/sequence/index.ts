@@ -2,4 +2,4 @@
 import { part } from '../../ui/part';
 
 export const Sequence = part(() => import('./SequenceView').then((parts) => parts.SequenceView));
-export { ViewList, ViewSwitch } from './ViewSwitch';
+export { ViewSwitch } from './ViewSwitch';

@@ -3,8 +3,8 @@ import { useId, useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
 import type { SlotTexts } from '../../../i18n';
-import { countOf } from './owners';
-import type { Move, Mapped, Owner } from './owners';
+import { between } from './cells';
+import type { Drag, Mapped, Owner } from './cells';
 import { typedNumber } from '../../ui/typedNumber';
 import { useAtomicMoves } from '../../store/atomicMoves';
 
@@ -13,43 +13,45 @@ interface Props {
   readonly map: Mapped;
   /** Masters that may take slots, with those that have none. */
   readonly masters: readonly string[];
-  readonly onMove: (move: Move) => void;
+  /** The slots that were dragged over, while their new owner is not chosen. */
+  readonly chosen: Drag | null;
+  readonly choose: (drag: Drag) => void;
+  readonly move: (drag: Drag) => void;
   /** What stands before and after the button. */
   readonly children: ReactNode;
   readonly after: ReactNode;
 }
 
 /** Reads `100-690`, `100 – 690` or `100`; null for anything else. */
-function readRange(text: string): Move['range'] {
+function readRange(text: string): Drag['range'] {
   const [first = Number.NaN, last = first, ...more] = text.split(/[-–—~]|\.\./).map(typedNumber);
   return more.length === 0 && Number.isInteger(first) && Number.isInteger(last) && first <= last
     ? [first, last]
     : null;
 }
 
-interface EndsProps extends Pick<Props, 'texts'> {
-  readonly choose: (move: Move) => void;
-  readonly move: Move;
+interface EndsProps extends Pick<Props, 'texts' | 'choose'> {
+  readonly drag: Drag;
   readonly owners: Mapped['owners'];
   readonly targets: readonly string[];
 }
 
-function Ends({ texts, move, owners, targets, choose }: EndsProps) {
+function Ends({ texts, drag, owners, targets, choose }: EndsProps) {
   const options = (names: readonly string[]) => names.map((name) => <option key={name}>{name}</option>);
   return (
     <>
       <label className="field">
         {texts.from}
         <select
-          value={move.from}
-          onChange={({ target }) => choose({ ...move, from: target.value, range: null })}
+          value={drag.from}
+          onChange={({ target }) => choose({ ...drag, from: target.value, range: null })}
         >
           {options(owners.map(({ name }) => name))}
         </select>
       </label>
       <label className="field">
         {texts.to}
-        <select value={move.to} onChange={({ target }) => choose({ ...move, to: target.value })}>
+        <select value={drag.to ?? ''} onChange={({ target }) => choose({ ...drag, to: target.value })}>
           {options(targets)}
         </select>
       </label>
@@ -57,28 +59,28 @@ function Ends({ texts, move, owners, targets, choose }: EndsProps) {
   );
 }
 
-interface WhichProps extends Pick<EndsProps, 'texts' | 'move' | 'choose'> {
-  readonly map: Mapped;
+interface WhichProps extends Pick<Props, 'texts' | 'map' | 'choose'> {
+  readonly drag: Drag;
   readonly wrong: boolean;
   /** Id of the element with the error message. */
   readonly says: string;
 }
 
-/** A range of slots. */
-function Which({ texts, map, move, choose, wrong, says }: WhichProps) {
+/** A range of slots, typed or dragged over. */
+function Which({ texts, map, drag, choose, wrong, says }: WhichProps) {
   const [typed, setTyped] = useState('');
-  const isTyped = String(readRange(typed)) === String(move.range);
+  const isTyped = String(readRange(typed)) === String(drag.range);
   const name = (text: string) => {
     const range = readRange(text);
     setTyped(text);
-    choose({ ...move, range, count: range ? countOf(map, { ...move, range }) : move.count });
+    choose({ ...drag, range, count: range ? between(map, drag.from, range).size : drag.count });
   };
   return (
     <label className="field">
       {texts.which}
       <input
         name="which"
-        value={isTyped ? typed : (move.range?.join('-') ?? '')}
+        value={isTyped ? typed : (drag.range?.join('-') ?? '')}
         placeholder={texts.whichHelp}
         aria-invalid={wrong}
         aria-describedby={says}
@@ -95,10 +97,9 @@ function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, 
   return isNamed ? texts.named(from.name) : texts.lowest;
 }
 
-export function Reshard({ texts, map, masters, onMove, children, after }: Props) {
+export function Reshard({ texts, map, masters, chosen, choose, move, children, after }: Props) {
   const { owners } = map;
   const [wrong, setWrong] = useState<'count' | 'range' | null>(null);
-  const [chosen, choose] = useState<Move | null>(null);
   const id = useId();
   const isAtomic = useAtomicMoves((state) => state.isChosen);
   const from = owners.find(({ name }) => name === chosen?.from) ?? owners[0];
@@ -106,35 +107,39 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
   const targets = masters.filter((name) => name !== from.name);
   const to = chosen?.to && chosen.to !== from.name ? chosen.to : (targets[0] ?? '');
   const range = chosen?.range ?? null;
-  const move: Move = { from: from.name, to, count: chosen?.count ?? 100, range };
+  const drag: Drag = { from: from.name, to, count: chosen?.count ?? 100, range };
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const isRight = Number.isInteger(move.count) && move.count >= 1 && move.count <= from.count;
+    const isRight = Number.isInteger(drag.count) && drag.count >= 1 && drag.count <= from.count;
     const isNamed = new FormData(event.currentTarget).get('which') !== '';
     setWrong(isNamed && !(range && isRight) ? 'range' : isRight ? null : 'count');
-    if (!isRight || (isNamed && !range) || to === '') return;
-    onMove(move);
-    choose(null);
+    if (isRight && (range || !isNamed) && to !== '') move(drag);
   };
   return (
     <form className="slots-reshard" aria-label={texts.reshard} onSubmit={submit}>
       <h3>{texts.reshard}</h3>
       <div className="fields">
-        <Ends texts={texts} move={move} owners={owners} targets={targets} choose={choose} />
+        <Ends texts={texts} drag={drag} owners={owners} targets={targets} choose={choose} />
         <label className="field">
           {texts.count}
           <input
             inputMode="numeric"
-            value={Number.isNaN(move.count) ? '' : move.count}
+            value={Number.isNaN(drag.count) ? '' : drag.count}
             aria-invalid={wrong === 'count'}
             aria-describedby={`${id}-says`}
-            onChange={({ target }) => choose({ ...move, range: null, count: typedNumber(target.value) })}
+            onChange={({ target }) =>
+              choose({
+                ...drag,
+                range: null,
+                count: typedNumber(target.value),
+              })
+            }
           />
         </label>
         <Which
           texts={texts}
           map={map}
-          move={move}
+          drag={drag}
           choose={choose}
           wrong={wrong === 'range'}
           says={`${id}-says`}

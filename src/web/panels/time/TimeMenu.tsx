@@ -10,7 +10,7 @@ import { actionText } from './actionText';
 import { exactText } from '../../ui/clock';
 import { Events } from './Events';
 import { stepTo } from './moves';
-import { Speed } from './Speed';
+import { Director, Speed } from './Pace';
 import { useBarSize } from './barSize';
 import { otherChances, restart } from './runs';
 import { isLong } from './view';
@@ -128,9 +128,12 @@ export function TimeMenu() {
   return (
     <div className="time-menu">
       {size !== 'wide' && !isLive && (
-        <Row name={transport.speed}>
-          <Speed />
-        </Row>
+        <div>
+          <Director />
+          <Row name={transport.speed}>
+            <Speed />
+          </Row>
+        </div>
       )}
       {size === 'small' && (
         <Row name={transport.events}>

@@ -1,4 +1,4 @@
-// How fast time passes: a native list of speeds, whose first entry slows down for events, and the present speed as text.
+// How fast time passes: a switch that lets it slow down for events, and the speed as text over a native list.
 import { useCallback } from 'react';
 import { speedText } from '../../../i18n';
 import { controls, useStore } from '../../store';
@@ -7,6 +7,23 @@ import { LatestText } from '../../ui/live';
 import { useWords } from '../../ui/words';
 import { paceText } from '../../ui/clock';
 import { speeds } from '../../ui/speeds';
+
+export function Director() {
+  const { transport } = useWords().labels;
+  const on = useStore((state) => state.director);
+  return (
+    <button
+      type="button"
+      className="switch"
+      role="switch"
+      aria-checked={on}
+      title={transport.directorHelp}
+      onClick={() => controls.director(!on)}
+    >
+      {transport.director}
+    </button>
+  );
+}
 
 /** The list covers the text and is invisible until it is used. */
 export function Speed() {
@@ -19,15 +36,13 @@ export function Speed() {
   );
   return (
     <span className="speed">
-      <LatestText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>
+      <LatestText read={read} className="speed-text" />
       <select
         aria-label={transport.speed}
         value={directed ? '' : String(chosen)}
-        onChange={({ target }) =>
-          target.value === '' ? controls.director(true) : controls.speed(Number(target.value))
-        }
+        onChange={({ target }) => target.value !== '' && controls.speed(Number(target.value))}
       >
-        <option value="" title={transport.directorHelp}>
+        <option value="" disabled hidden>
           {transport.director}
         </option>
         {speeds.map((speed) => (
@@ -37,5 +52,14 @@ export function Speed() {
         ))}
       </select>
     </span>
+  );
+}
+
+export function Pace() {
+  return (
+    <div className="pace">
+      <Director />
+      <Speed />
+    </div>
   );
 }
