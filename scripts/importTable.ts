@@ -8,6 +8,7 @@ const base = [
   'engine/names',
   'engine/servers',
   'engine/actions/ranges',
+  'engine/server/keyspace/slot',
 ];
 const onServer = [...base, 'engine/server'];
 const processes = [
@@ -35,6 +36,7 @@ const publicFiles = [
   'engine/actions/refusals',
   'engine/survey/facts',
   'engine/survey/view',
+  'engine/server/keyspace/slot',
 ];
 
 /** Outside the engine, a folder imports only those before it in this list. */
@@ -64,6 +66,7 @@ const inOrder = (names: readonly string[]) =>
 const viewParts = [
   'type:engine/survey/relationsView',
   'type:engine/survey/dataView',
+  'type:engine/survey/placementView',
   'type:engine/survey/clientView',
   'type:engine/survey/timerView',
 ];
@@ -84,6 +87,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/names': [],
   'engine/servers': ['engine/names', 'engine/versions', 'type:engine/actions/ranges'],
   'engine/actions/ranges': [],
+  'engine/server/keyspace/slot': [],
   'engine/server': [...base, 'engine/lua'],
   'engine/cluster': onServer,
   'engine/sentinel': onServer,
@@ -96,7 +100,8 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/checkers': [...processes, 'type:engine/record'],
   'engine/survey/facts': [],
   'engine/survey/relationsView': ['type:engine/versions'],
-  'engine/survey/dataView': [],
+  'engine/survey/placementView': [],
+  'engine/survey/dataView': ['type:engine/survey/placementView'],
   'engine/survey/clientView': [],
   'engine/survey/timerView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],

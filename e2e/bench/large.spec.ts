@@ -98,6 +98,15 @@ const framesFor = (page: Page, ms: number) =>
 const rateOf = (times: readonly number[]): number =>
   (1000 * times.length) / times.reduce((sum, ms) => sum + ms, 0);
 
+async function reportFrames(page: Page, name: string): Promise<void> {
+  const work = await workOf(page);
+  const before = await work();
+  const { times } = await framesFor(page, STEADY_MS);
+  report(`${name}-work-a-frame`, ((await work()) - before) / times.length, 'ms');
+  report(`${name}-frames`, rateOf(times), 'a second');
+  report(`${name}-frame-p95`, quantile(times, 0.95), 'ms');
+}
+
 const filled = { rate: 1000, keys: 100_000, preload: 100_000 };
 
 for (const [name, world] of Object.entries({
@@ -107,12 +116,7 @@ for (const [name, world] of Object.entries({
   test(`the frame rate with ${name}`, async ({ page }) => {
     await openPage(page, await linkTo(parseConfig(world) as Config, 1_000_000));
     report(`steady-${name}-first-picture`, await page.evaluate(() => performance.now()), 'ms');
-    const work = await workOf(page);
-    const before = await work();
-    const { times } = await framesFor(page, STEADY_MS);
-    report(`steady-${name}-work-a-frame`, ((await work()) - before) / times.length, 'ms');
-    report(`steady-${name}-frames`, rateOf(times), 'a second');
-    report(`steady-${name}-frame-p95`, quantile(times, 0.95), 'ms');
+    await reportFrames(page, `steady-${name}`);
     await expect(page.locator('.headline')).toContainText('masters share all keys');
   });
 
@@ -146,14 +150,27 @@ for (const [name, cuts] of [
       `#${await printLink({ rules: RULES, config, seed: SEED, timeline: acts, at, hash: null, view })}`,
     );
     await expect(page.locator('.transport')).toContainText(/0:2[3-9]/);
-    const work = await workOf(page);
-    const before = await work();
-    const { times } = await framesFor(page, STEADY_MS);
-    report(`${name}-work-a-frame`, ((await work()) - before) / times.length, 'ms');
-    report(`${name}-frames`, rateOf(times), 'a second');
-    report(`${name}-frame-p95`, quantile(times, 0.95), 'ms');
+    await reportFrames(page, name);
     await expect(page.locator('.hs-tile').first()).toBeVisible();
   });
+
+test('the frame rate of a reshard under traffic in Shards', async ({ page }) => {
+  const config = parseConfig({
+    masters: 3,
+    replicas: 1,
+    rate: 1000,
+    keys: 10_000,
+    preload: 10_000,
+  }) as Config;
+  const at = 1_000_000 as Instant;
+  const line = 'reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 5000 --cluster-yes';
+  const acts: TimedAction[] = [{ at, action: { type: 'operate', argv: line.split(' ') } }];
+  await openPage(page, `?view=shards&speed=1${await linkTo(config, at, acts)}`);
+  const progress = page.locator('.progress');
+  await expect(progress).toContainText('of 5,000 slots');
+  await reportFrames(page, 'shards-reshard');
+  await expect(progress).toContainText('of 5,000 slots'); // it has lasted all the while
+});
 
 test('frames while the rows of 120 pasted servers are simulated', async ({ page }) => {
   await openPage(page, '');

@@ -99,18 +99,31 @@ for (const { address, size, kind } of places) {
   });
 }
 
-test('the first screen has at most 16 things to press outside the scene', async ({ page }) => {
+test('the first screen has at most 12 things to press outside the scene, and 20 with those around the diagram', async ({
+  page,
+}) => {
   await openPage(page, '?scenario=three-masters&seed=7');
   await expect(page.locator('#story')).toBeVisible(); // the last part to come
-  const names = await page.evaluate(() =>
-    [...document.querySelectorAll<HTMLElement>('a, button, select, input, textarea, summary, [tabindex="0"]')]
-      .filter(
-        (element) => !element.closest('.scene') && element.checkVisibility({ visibilityProperty: true }),
-      )
-      .filter((element) => element.getBoundingClientRect().bottom > 0)
-      .map((element) => element.ariaLabel ?? element.textContent),
-  );
-  expect(names.length, names.join(' | ')).toBeLessThanOrEqual(16);
+  for (const [outside, most] of [
+    ['.scene', 12],
+    ['.stage, .gestures', 20],
+  ] as const) {
+    const names = await page.evaluate(
+      (left) =>
+        [
+          ...document.querySelectorAll<HTMLElement>(
+            'a, button, select, input, textarea, summary, [tabindex="0"]',
+          ),
+        ]
+          .filter(
+            (element) => !element.closest(left) && element.checkVisibility({ visibilityProperty: true }),
+          )
+          .filter((element) => element.getBoundingClientRect().bottom > 0)
+          .map((element) => element.ariaLabel ?? element.textContent),
+      outside,
+    );
+    expect(names.length, names.join(' | ')).toBeLessThanOrEqual(most);
+  }
 });
 
 test('a tool stands in the place of the story, and the ring keeps its size', async ({ page }) => {
@@ -126,8 +139,6 @@ test('a tool stands in the place of the story, and the ring keeps its size', asy
   await page.keyboard.press('Escape'); // lets go of the tool's own choice
   await page.keyboard.press('Escape');
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
-  await page.locator('.counters').getByRole('button').click();
-  await expect(page.getByRole('region', { name: 'Writes' })).toBeVisible();
 });
 
 test('the panel is made wider by keyboard, and stays so', async ({ page }) => {

@@ -106,7 +106,7 @@ for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'val
 
 for (const address of [
   'scenario=partition&version=valkey&compare=redis-8.8&t=25s',
-  'scenario=reshard&compare=atomic-migration&t=3s', // only one has a box below it
+  'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a box below it
 ])
   test(`both rings have the same size: ${address}`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });

@@ -129,9 +129,9 @@ test('the step about reading from a replica ends on the old value', async ({ pag
 });
 
 test('a task that begins where the step before it ended shows its goal as it stands', async ({ page }) => {
-  await openPage(page, '?lesson=growing&step=ask&speed=100');
+  await openPage(page, '?lesson=growing&step=rest&speed=100');
   await page.getByRole('radio').first().check();
-  await page.getByRole('button', { name: 'Read it twice' }).click();
+  await page.getByRole('button', { name: 'Move the rest' }).click();
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.locator('.goal [data-holds="false"]')).toHaveText([/owns the slot/, /half moved/]);
 });

@@ -1,5 +1,5 @@
 // A person types a key, kills its master, and sees whether it survived.
-import { expect, jumpTo, node, openPage, openTool, test } from './fixtures';
+import { expect, jumpTo, node, openPage, test } from './fixtures';
 
 test('a key is set while paused, is in the address, and survives its master', async ({ page }) => {
   await openPage(page, '?t=2s&autoplay=no');
@@ -20,8 +20,7 @@ test('a key is set while paused, is in the address, and survives its master', as
   await page.reload();
   await page.getByRole('button', { name: 'Stop following owner' }).click();
   await expect(page.locator('.hs-pin')).toHaveCount(0);
-  await openTool(page, 'Slots');
-  await page.locator('.slots-key input').fill('owner');
+  await field.fill('owner');
   await expect(page.locator('.hs-pin')).toHaveCount(1);
 });
 
@@ -30,7 +29,7 @@ test('the headline tells a refused command, and one without a key', async ({ pag
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   for (const [line, place, text] of [
     ['FLUSHALL', '.headline', /^n\d answered FLUSHALL/],
-    ['MSET owner 1 name 2', '.headline', /^n\d refused MSET with CROSSSLOT$/],
+    ['MSET owner 1 name 2', '.headline', /^CROSSSLOT: owner and name are in different slots$/],
     ['SET name “Ada L”', '.key-reply', /^Use straight quotes/],
   ] as const) {
     await field.fill(line);

@@ -34,7 +34,7 @@ test('every visitor sees a client that asks the wrong server, is told MOVED, and
 });
 
 test('a click on a redirect shows the raw reply', async ({ page }) => {
-  await openPage(page, '?scenario=reshard&t=3.5s&autoplay=no');
+  await openPage(page, '?scenario=reshard&view=ring&t=3.5s&autoplay=no');
   await expect(pill(page)).toHaveText('ASK n2');
   await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
   await pill(page).click();
@@ -61,6 +61,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
 }) => {
   await openPage(page, await openSlotAt());
   const slots = page.getByRole('region', { name: 'Slots' });
+  await expect(slots.getByRole('form', { name: 'Move slots' })).toBeVisible(); // the stored run names the tool
   await expect(slots).toContainText('Slot 15495 is open for a move from n3 to n1');
   const line = ray(page, 'ask').locator('line').first();
   await expect(line).toBeAttached(told);

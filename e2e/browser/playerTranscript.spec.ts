@@ -137,7 +137,7 @@ test('command() returns replies, which the terminal shows; the key view finds a 
   await expect(scene(page).locator('.terminal')).toContainText('MGET foo');
   await set(page, { view: 'key', t: '3s' });
   await scene(page).getByRole('textbox').fill('foo');
-  await expect(scene(page).locator('.key-row')).toContainText(/12182.*n3/);
+  await expect(scene(page).locator('.hs-pin[data-slot="12182"]')).toBeAttached();
   await expect(node(scene(page), 'n6')).toHaveAttribute('data-process', 'dead'); // commands have not dropped the kill
 });
 

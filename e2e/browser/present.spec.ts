@@ -113,3 +113,20 @@ test('two worlds on a slide have counters of their own, and the clicker goes thr
   const outages = await page.locator('.present-totals [data-figure="unserved"] dd').allTextContents();
   expect(new Set(outages).size).toBe(2);
 });
+
+test(
+  'a clicker stops at each reply of a script, in both directions',
+  { tag: '@nightly' },
+  async ({ page }) => {
+    await openPage(page, '?present&scenario=hash-tags&autoplay=no&t=4.5s');
+    await expect(page.locator('.headline')).toContainText('score belongs');
+    for (const [key, headline] of [
+      ['PageDown', 'CROSSSLOT'],
+      ['PageDown', 'in braces'],
+      ['PageUp', 'CROSSSLOT'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(page.locator('.headline')).toContainText(headline);
+    }
+  },
+);

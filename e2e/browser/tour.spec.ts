@@ -21,8 +21,9 @@ test.describe('on a phone', () => {
     for (let step = 2; step <= 22; step++) {
       await main.tap();
       await expectStep(page, step);
-      if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('likes');
+      if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('score');
       if (step === 10) expect(await node(page, 'n1').locator('text').boundingBox()).toEqual(first);
+      if (step === 14) await expect(page.locator('[data-key="cart"][data-on="n3"]')).toBeVisible();
       if (step <= 12) await expect(page.locator('.hs-segment')).toHaveCount(0);
     }
     await expect(page.getByRole('rowheader')).toHaveText(['단일 서버', '복제', '센티널', '클러스터']);
@@ -77,3 +78,22 @@ test('a file with the same markers is a tour, too', async ({ page }) => {
   await expect(page.locator('.lesson-body')).toHaveText('After.');
   await expect(page.locator('.hs-strip')).toHaveCount(4);
 });
+
+for (const reducedMotion of ['no-preference', 'reduce'] as const)
+  test(
+    `the bar bends into the ring, unless motion is reduced: ${reducedMotion}`,
+    { tag: '@nightly' },
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion });
+      await openPage(page, '?tour&step=found');
+      const bends = page.waitForFunction(
+        () =>
+          document.querySelector('[data-view="ring"] .hs-segment') && [
+            document.querySelector('.tour-bend') !== null,
+          ],
+      );
+      await mainButton(page).click();
+      expect(await (await bends).jsonValue()).toEqual([reducedMotion !== 'reduce']);
+      await expect(page.locator('.hs-picture')).toHaveCSS('opacity', '1');
+    },
+  );

@@ -1,9 +1,9 @@
 // The writes tool: what became of all writes, opened from the figure as well; one by one, and as a file.
-import { expect, node, openPage, seriousViolations, test } from './fixtures';
+import { expect, node, openPage, openTool, seriousViolations, test } from './fixtures';
 
 test('a loss is said once, has a reason for each write, and is saved as a file', async ({ page }) => {
   await openPage(page, '?scenario=lagging-replica&seed=7&speed=10');
-  await page.getByRole('button', { name: 'writes lost' }).click();
+  await openTool(page, 'Writes');
   const tool = page.getByRole('region', { name: 'Writes' });
   await expect(tool.locator('[data-verdict="safe"]')).toContainText(/^None of the [\d,]+ acknowledged/);
   const [total = 0, ...places] = await tool

@@ -240,9 +240,9 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     site.drops = null;
     await page.click('.missing button');
     // Some browsers never ask twice for a module. There the page offers a reload.
-    const hasTool = () => page.has('.panel canvas');
+    const hasTool = () => page.has('.slots-reshard');
     await soon(async () => (await hasTool()) || page.has('.missing button', 'Reload')).toBe(true);
     await page.evaluate(() => document.querySelector<HTMLElement>('.missing button')?.click());
-    await page.find('.panel canvas');
+    await page.find('.slots-reshard');
   });
 });

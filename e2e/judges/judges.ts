@@ -23,6 +23,7 @@ import { profileNames } from './profiles';
 import type { ProfileName } from './profiles';
 import { runForClaims } from './randomRun';
 import { checkSequence } from './sequence/checkSequence';
+import { checkShards } from './shards/checkShards';
 import { checkBacklog } from './backlog';
 import { checkTiles } from './tiles';
 
@@ -96,6 +97,14 @@ export const judges = {
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkTiles(seed, profile, reached), reached };
+    },
+  },
+  shards: {
+    profiles: ['plain', 'cache', 'versions', 'lab'],
+    kinds: ['stored', 'sending', 'copy', 'gone', 'promoted', 'becameMaster', 'replicaMigrated'],
+    check({ seed, profile }) {
+      const reached = new Map<string, number>();
+      return { findings: checkShards(seed, profile, reached), reached };
     },
   },
   backlog: {

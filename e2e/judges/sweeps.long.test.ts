@@ -9,6 +9,7 @@ const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
   claims: sweep(16),
   sequence: sweep(8),
   tiles: sweep(40, 4),
+  shards: isNight ? sweep(16) : [7], // a short run with a failover
   backlog: sweep(100, 6),
   service: sweep(100, 24),
   migrations: sweep(60, 10),

@@ -38,6 +38,11 @@ export const openLesson = (tab: Tab, name: string) => open(tab, `lesson=${name}`
 export const openScenario = (tab: Tab, name: string) => open(tab, `scenario=${name}`);
 export const openCompare = (tab: Tab) => open(tab, 'scenario=sentinel&compare=three-masters');
 export const openSequence = (tab: Tab) => open(tab, 'scenario=three-masters&view=sequence');
+export const openShards = (tab: Tab, scenario: string) => open(tab, `scenario=${scenario}&view=shards`);
+export const openBothMoves = (tab: Tab) =>
+  open(tab, 'scenario=reshard&compare=atomic-migration&t=3.5s&autoplay=no');
+export const openShardsFigure = (tab: Tab) =>
+  tab.open(`embed.html?scenario=reshard&view=shards&t=3.5s&autoplay=no&lang=${tab.language}`);
 
 export async function openLessonList(tab: Tab): Promise<void> {
   await open(tab, '');

@@ -165,6 +165,15 @@ const views: Readonly<Record<string, Walk['go']>> = {
   },
   compare: failoverIn(page.openCompare),
   sequence: failoverIn(page.openSequence),
+  // The scenarios with a reshard and with zones open in Shards by themselves.
+  shards: failoverIn((tab) => page.openShards(tab, 'three-masters')),
+  'shards-six': (tab, look) => page.openShards(tab, 'six-masters-two-replicas').then(() => look('start')),
+  'shards-compare': (tab, look) => page.openBothMoves(tab).then(() => look('half moved')),
+  async 'shards-figure'(tab, look) {
+    if (tab.device.name === 'present') return; // a figure has no such mode
+    await page.openShardsFigure(tab);
+    await look('half moved');
+  },
 };
 
 export const walks: readonly Walk[] = [

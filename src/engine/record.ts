@@ -143,6 +143,8 @@ export interface NoteContext extends Inheritance {
   readonly isOperating?: boolean;
   /** The slot of a command's first key. */
   readonly slot?: number;
+  /** Its distinct keys, in a cluster. Of an ASK: the key that a person reads, if the target has it. */
+  readonly keys?: readonly string[];
   /** The target of a redirect has the highest claim to the slot, is not handing it over, and is at that address. */
   readonly isOwner?: boolean;
   /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */

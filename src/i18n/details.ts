@@ -212,7 +212,7 @@ export interface DetailsTexts {
     readonly replicas: string;
     readonly keys: string;
     readonly share: string;
-    readonly map: string;
+    readonly move: string;
   };
   readonly stream: {
     readonly history: string;

@@ -90,11 +90,25 @@ export interface KeySaid extends Said {
 
 /** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. `wrote` is the error of a script that has written. */
 export interface Answer {
-  readonly type: 'crossSlot' | 'error' | 'wrote' | 'keyless' | 'anyNode';
+  readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode';
   readonly node: string;
   /** Its name. */
   readonly command: string;
   readonly reply: string;
+}
+
+/** What the slots of its keys mean for the person's last command. Keys are text. */
+export interface Routing {
+  readonly type: 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
+  /** The server that has answered, or else the slot's owner. */
+  readonly node: string;
+  readonly command: string;
+  /** The first key, the part of it that is hashed, and its slot. */
+  readonly key: string;
+  readonly tag: string;
+  readonly slot: number;
+  /** The first key in another slot, if there is one. */
+  readonly other: string;
 }
 
 interface Told {
@@ -133,6 +147,7 @@ export interface KeyTexts {
     readonly needsTerminal: (command: string) => string;
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeySaid };
+  readonly routing: Readonly<Record<Routing['type'], (routing: Routing) => Said>>;
   readonly answers: Readonly<Record<Answer['type'], (answer: Answer) => Said>>;
   readonly chapters: {
     readonly set: (of: SetChapter) => Told;

@@ -149,6 +149,8 @@ export type PresetName =
   | 'partition'
   | 'zones'
   | 'upgrade'
+  | 'spare-replica'
+  | 'hash-tags'
   | 'reshard'
   | 'atomic-migration'
   | 'lab'

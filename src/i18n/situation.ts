@@ -307,6 +307,8 @@ export type Situation =
       readonly how: 'MOVED' | 'ASK';
       readonly slot: number;
       readonly client: 'learns' | 'follows' | 'stops';
+      /** With ASK: the key that a person reads, if `to` has it. As text. */
+      readonly key?: string;
     }
 
   // Other problems.
@@ -322,6 +324,14 @@ export type Situation =
       readonly masters: readonly string[];
       readonly alone: boolean;
       readonly atRisk: number;
+    }
+  /** No replica of `node` runs, and `master` has `count`. `isDue`: they count the delay of a migration. */
+  | {
+      readonly type: 'orphaned';
+      readonly node: string;
+      readonly master: string;
+      readonly count: number;
+      readonly isDue: boolean;
     }
   /** These masters answer CLUSTERDOWN; `everywhere`: for all slots; `reads`: also to reads. */
   | {

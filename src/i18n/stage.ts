@@ -11,6 +11,7 @@ import type {
 } from '../engine/survey/view';
 import type { DataTexts } from './data';
 import type { FlowTexts } from './flow';
+import type { ShardsTexts } from './shards';
 
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
@@ -166,6 +167,7 @@ export interface StageTexts {
   readonly state: StateText;
   readonly data: DataTexts;
   readonly flow: FlowTexts;
+  readonly shards: ShardsTexts;
   /** Missing where there are no sentinels. */
   readonly sentinel?: SentinelTexts;
   /** Accessible names of a piece of the ring, of the client in the middle and of a replication arrow. */

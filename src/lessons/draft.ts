@@ -33,6 +33,8 @@ export interface Draft {
   version: number;
   rotation?: Rotation;
   isTour?: true;
+  /** Each part begins in Shards. */
+  isShards?: boolean;
   readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
   readonly summary: string[];
   readonly parts: OpenPart[];

@@ -1,8 +1,9 @@
 // Masters show how many keys they hold, so the numbers in the lessons have to be those of the picture.
 import { expect, test } from 'vitest';
 import { isMistake, parseTranscript, runTranscript } from '../runs/transcript';
-import { create } from '../engine';
-import type { Simulation } from '../engine';
+import { crc16, create } from '../engine';
+import type { Note, Simulation } from '../engine';
+import { languageCodes } from '../runs/share/languages';
 import { builtInLessons } from './known';
 
 /** The run after so many steps of a lesson's first part. */
@@ -35,3 +36,27 @@ test('the failover in the lesson on lost writes ends when all slots are served a
   const { ring } = after('lost', 2).survey();
   expect(ring.filter(({ blocker }) => blocker)).toEqual([]);
 });
+
+function keysIn(world: string): readonly string[] {
+  const script = parseTranscript(
+    [world, ...['n1', 'n2', 'n3'].map((name) => `node ${name} KEYS *`)].join('\n'),
+  );
+  const notes: Note[] = [];
+  if (!isMistake(script)) runTranscript(script, { onNote: (note) => notes.push(note) });
+  return notes.flatMap((note) =>
+    note.type === 'reply' ? (JSON.stringify(note.reply).match(/\w+:\d+/g) ?? []) : [],
+  );
+}
+
+test.for(languageCodes)(
+  'the lesson on slots counts the keys that a fourth server moves, in %s',
+  (language) => {
+    const part = builtInLessons(language).get('slots')?.parts[1];
+    const [modulo, rebalance] = part?.steps ?? [];
+    const hashes = keysIn(part?.world.lines[0] ?? '').map((key) => crc16(key, 0, key.length));
+    expect(hashes).toHaveLength(1000);
+    expect(modulo?.because.join()).toContain(`${hashes.filter((hash) => hash % 3 !== hash % 4).length}`);
+    const [fact] = rebalance?.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
+    expect(fact?.text).toBe(`n4 keys = ${rebalance?.outcome?.match(/\d{3}/)?.[0]}`);
+  },
+);

@@ -17,8 +17,9 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, question, does, chips, challenge }) => ({
+    steps: steps.map(({ name, question, does, chips, challenge, isShards }) => ({
       name,
+      isShards,
       answers: question?.answers.map((answer) => [
         answer.name,
         answer.isRight,

@@ -20,7 +20,7 @@ const markers = [
   ['number', /^\d{1,2}[.)]\s+/],
   ['headline', /^headline\s*[:：]\s*/],
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
-  ['view', /^view:\s+(?=(?:sequence|ring|card)$)/],
+  ['view', /^view:\s+(?=(?:sequence|ring|shards|card)$)/],
   ['style', /^style:\s+(?=tour$)/],
   ['story', /^story:\s+(?=hidden$)/],
   ['rotate', /^rotate:\s+(?=[ns]\d)/],

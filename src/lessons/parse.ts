@@ -96,7 +96,9 @@ const emptyStep = (line: number): OpenStep => ({
 
 function beginStep(draft: Draft, line: number): void {
   const step = emptyStep(line);
-  partOf(draft, '---').steps.push(step);
+  const { steps } = partOf(draft, '---');
+  if ((steps.at(-1) ?? draft).isShards) step.isShards = true;
+  steps.push(step);
   draft.into = step.text;
 }
 
@@ -125,8 +127,6 @@ function readSetting(step: OpenStep, segment: Segment): void {
   const words = text.slice(begin);
   if (marker === 'headline') headStep(step, words);
   else if (marker === 'follow') step.follows = words.slice(1, -1);
-  else if (marker === 'view' && words === 'card') step.isCard = true;
-  else if (marker === 'view') step.isSequence = words === 'sequence';
   else if (marker === 'story') step.hidesStory = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
   else if (marker === 'moves') step.puzzle = readMoves(segment);
@@ -135,6 +135,12 @@ function readSetting(step: OpenStep, segment: Segment): void {
   else
     for (const action of codesIn(segment, 'lines of a transcript as code, such as `kill n1`, `heal`'))
       step.buttons.push({ line, lines: [action] });
+}
+
+function readView(draft: Draft, name: string): void {
+  if (name === 'card') stepOf(draft, 'view:').isCard = true;
+  else if (name === 'sequence') stepOf(draft, 'view:').isSequence = true;
+  else (draft.parts.length === 0 ? draft : stepOf(draft, 'view:')).isShards = name === 'shards';
 }
 
 function codesIn({ text, begin }: Segment, expected: string): readonly string[] {
@@ -180,12 +186,13 @@ function readSegment(draft: Draft, segment: Segment): void {
       return nameStep(draft, text);
     case 'rotate':
       return readRotation(draft, words, begin);
+    case 'view':
+      return readView(draft, words);
     case 'style':
       draft.isTour = true;
       return;
     case 'headline':
     case 'follow':
-    case 'view':
     case 'story':
     case 'buttons':
     case 'chips':

@@ -13,7 +13,7 @@ import { tableIn } from './table';
 type Claim = readonly [begins: string, facts: string, then?: string];
 
 const WAIT = 'run for=2m';
-const DROP = 'cut n1 | n2\nclient c1 SET likes 7\nkill n1';
+const DROP = 'cut n1 | n2\nclient c1 SET score 7\nkill n1';
 const slotsOf = (names: string, slots: string): string =>
   names
     .split(' ')
@@ -54,10 +54,10 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   ],
   uncopied: [
     ['Your app has its OK', 'acknowledged = 3, cut-off = 2'],
-    ['But likes is only on the master', 'n1 has likes, n2 keys = 2'],
+    ['But score is only on the master', 'n1 has score, n2 keys = 2'],
   ],
   lost: [
-    ['likes never reached the replica', 'acknowledged = 3, lost = 1, n2 has name, n2 has cart, n2 keys = 2'],
+    ['score never reached the replica', 'acknowledged = 3, lost = 1, n2 has name, n2 has cart, n2 keys = 2'],
     ['Even with a copy', 'lost = 1, n2 keys = 2', `heal\n${WAIT}`],
   ],
   sentinel: [
@@ -70,16 +70,20 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['One sentinel alone', '+elected-leader = 0, n2 replica', `kill s2\nkill s3\n${WAIT}`],
   ],
   failover: [
-    ['The sentinels have made n2', '+elected-leader = 1, n2 master, n2 has likes, unserved = 0'],
+    ['The sentinels have made n2', '+elected-leader = 1, n2 master, n2 has score, unserved = 0'],
     ['Replacing a dead master', 'n1 dead, masters = 1, lost = 0'],
   ],
   sharding: [
-    ['When the data outgrows', 'n1 keys < 50, n2 keys < 50, n3 keys < 50, masters = 3'],
-    ['The ring stands for all keys', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
+    [
+      'When the data outgrows',
+      'n1 keys > 0, n2 keys > 0, n3 keys > 0',
+      'workload rate=50 reads=0%\nrun for=1s',
+    ],
+    ['The bar shows 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
   ],
   cluster: [
-    ['Servers that share the keys', 'n1 knows = 3, n1 keys > 0, n2 keys > 0, n3 keys > 0'],
-    ['Each key has its place', 'n2 owns name, n2 has name = Ada'],
+    ["A key's name decides", 'n2 owns name, n2 has name = Ada'],
+    ['Servers that share the keys', 'n1 knows = 3, n1 has score, n2 has name, n3 has cart'],
   ],
   moved: [
     ['n1 does not have this key', 'n2 owns name'],
@@ -94,7 +98,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ],
   ],
   watch: [
-    ['Now each master has a replica', 'masters = 3, synced = 3'],
+    ['This ring is the same bar', 'masters = 3, synced = 3'],
     ['A cluster needs no Sentinel', 'n1 failed', 'kill n1\nrun for=5s'],
   ],
   vote: [
@@ -114,7 +118,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['The new server n7', 'masters = 4, n7 knows = 7, n7 keys = 0'],
   ],
   'scale-out': [
-    ['n7 took a piece', `${slotsOf('n2 n3 n4 n7', '= 4096')}, n7 keys > 20, lost = 0`],
+    ['n7 took slots', `${slotsOf('n2 n3 n4 n7', '= 4096')}, n7 keys > 20, lost = 0`],
     ['Growing by adding servers', 'masters = 4, unsettled = 0'],
   ],
   compare: [

@@ -18,6 +18,28 @@ test('style: tour makes a tour, and view: card a card', () => {
   expect(lesson('style: bold')).not.toHaveProperty('isTour');
 });
 
+test('view: shards holds until its part ends, and before the first world for each part', () => {
+  const views = (...lines: readonly string[]) => {
+    const read = parseLesson(['# Mine (1 minute)', ...lines].join('\n'));
+    return 'parts' in read && read.parts.flatMap(({ steps }) => steps.map(({ isShards }) => !!isShards));
+  };
+  const steps = (view: string) => [
+    '```world',
+    'cluster',
+    '```',
+    'A',
+    '---',
+    view,
+    'B',
+    '---',
+    'C',
+    '## D',
+    'E',
+  ];
+  expect(views(...steps('view: shards'))).toEqual([false, true, true, false]);
+  expect(views('view: shards', ...steps('view: ring'))).toEqual([true, false, false, true]);
+});
+
 test('a tour with a question is refused', () => {
   expect(lesson('style: tour', '? Why?', '- * So')).toMatchObject({
     message: 'a tour has no questions and no tasks',

@@ -4,5 +4,6 @@ import type { StageViewName } from '../runs/share/query';
 import type { StageView } from './diagram/view';
 import { flow } from './flow';
 import { ring } from './ring';
+import { shards } from './shards';
 
-export const stageViews: Readonly<Record<StageViewName, StageView>> = { ring, flow };
+export const stageViews: Readonly<Record<StageViewName, StageView>> = { ring, shards, flow };

@@ -1,6 +1,8 @@
 // Where a step leads through time that is known. Notes are found in the log, messages by running again up to the present instant.
 // Boundary: finds the instant; the clock goes there.
+import type { Note } from '../engine/record';
 import { jumpBefore, runUntil } from '../runs/timeline';
+import { endsCommand } from './answering';
 import { storySoFar } from './frames';
 import type { Side } from './side';
 import { turnsOn } from './strip';
@@ -24,10 +26,17 @@ export function turnBeside(sides: Sides, now: number, back: boolean): Found | nu
   return found.sort((a, b) => (back ? b.at - a.at : a.at - b.at))[0] ?? null;
 }
 
+/** The turning point before now, or a later reply to a scenario's script, which ends at `scriptEnd`. */
+export function stopBefore(sides: Sides, now: number, scriptEnd: number): Found | null {
+  const turn = turnBeside(sides, now, true);
+  const reply = noteBefore(sides, Math.min(now, scriptEnd), endsCommand);
+  return reply && reply.at > (turn?.at ?? 0) ? reply : turn;
+}
+
 /** The latest note before now that the page shows; the last one where several share an instant. */
-export function noteBefore(sides: Sides, now: number): Found | null {
+export function noteBefore(sides: Sides, now: number, isWanted = (_: Note) => true): Found | null {
   const found = sides.flatMap((side) => {
-    const note = storySoFar(side.framing, side.player).findLast(({ at }) => at < now);
+    const note = storySoFar(side.framing, side.player).findLast((each) => each.at < now && isWanted(each));
     return note ? [{ side, at: note.at, n: note.n }] : [];
   });
   return found.sort((a, b) => b.at - a.at)[0] ?? null;

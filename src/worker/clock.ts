@@ -99,6 +99,7 @@ interface Means {
 
 export function createClock(opening: Opening, { create, wall }: Means): Clock {
   const director = createDirector(silenceOf(opening.config), opening.config.lab && LAB_PACE);
+  director.hasWorkload = opening.config.rate > 0;
   director.scriptEnd = opening.scriptEnd ?? 0;
   const moving: Moving = {
     playing: true,

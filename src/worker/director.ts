@@ -2,7 +2,7 @@
 // whole story in about a quarter of a minute. Pure: wall time is handed in, so that tests drive it by hand.
 import { isLabName } from '../engine/names';
 import type { Note } from '../engine/record';
-import { hasteAfter, isNews } from './haste';
+import { hasteAfter, isExchange, isNews } from './haste';
 import type { Brief } from './haste';
 import { isTurnComing } from './situation';
 import type { Situation } from './situation';
@@ -46,6 +46,7 @@ export interface Director {
   scriptEnd: number;
   isScripted: boolean;
   stale: number;
+  hasWorkload: boolean;
   brief: Brief | null;
 }
 
@@ -116,6 +117,7 @@ export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Direct
   scriptEnd: 0,
   isScripted: false,
   stale: 0,
+  hasWorkload: true,
   brief: null,
 });
 
@@ -130,7 +132,7 @@ export function hear(director: Director, note: Note): boolean {
   const hold = holdFor(director, note);
   if (opens || hold > 0) director.changedAt = note.at;
   if (hold <= 0) return false;
-  if (isNews(note, director.promoted)) director.stale = 0;
+  if (isNews(note, director.promoted) || (!director.hasWorkload && isExchange(note))) director.stale = 0;
   if (turns && !('isUnnoticed' in director.situation)) director.waited = 0;
   if (director.left > 0 && hold <= director.weight) {
     director.left = Math.max(director.left, Math.min(SHARE_MS, hold));

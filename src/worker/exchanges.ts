@@ -1,6 +1,6 @@
 // Picks the request in the middle of the stage while the run plays: a person's command first, then redirects and errors, else a
 // sample every two seconds of wall time. Pure; wall time is handed in. Boundary: pausedRequest.ts picks for a paused run.
-import { firstKey, keySlot } from '../engine';
+import { firstKey, keySlot, keysOf } from '../engine';
 import type { Followed, FollowedHop } from './protocol';
 import { OWN_US, endOf, isNotable, isRedirect, withoutEarlyAnswer } from './requests';
 import type { Request } from './requests';
@@ -107,5 +107,16 @@ export function reportRequest(request: Request, slotted: boolean): Followed {
   const { client, program, number, argv, hops, done } = request;
   const key = firstKey(argv);
   const slot = slotted && key !== null ? keySlot(key) : null;
-  return { client, ...(program && { program }), number, argv, key, slot, hops, done };
+  const keys = request.cause > 0 ? keysOf(argv) : [];
+  return {
+    client,
+    ...(program && { program }),
+    number,
+    argv,
+    key,
+    slot,
+    ...(keys.length > 0 && { keys }),
+    hops,
+    done,
+  };
 }

@@ -1,16 +1,15 @@
 // Builds frames: what changed since the last one, what is on the wire, what stands in the middle of the stage.
 // Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
-import { createTileReader } from '../engine';
-import type { TileReader } from '../engine';
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
-import type { Survey, TilesWanted, Totals } from '../engine/survey/view';
+import type { DataWanted, Survey, Totals } from '../engine/survey/view';
 import { redoneOf, nextAt, notesSoFar, print } from '../runs/timeline';
 import type { Branches, Branching, Player } from '../runs/timeline';
 import { changesIn, nothingSent } from './changes';
 import type { Sent } from './changes';
 import { METRIC_STRIDE } from './protocol';
 import type { BranchList, Frame } from './protocol';
+import type { Request } from './requests';
 import type { Served } from './served';
 import { isTurnComing, situationOf } from './situation';
 import { beginsDeployment, isShown, ofPresentDeployment } from './story';
@@ -18,6 +17,8 @@ import { createStrip, markConditions, markNote, paint, printStrip } from './stri
 import type { StripLog } from './strip';
 import { ageTraffic, createTraffic, onNote, printTraffic } from './traffic';
 import type { Traffic } from './traffic';
+import { ask, nothingAsked, readAsked } from './wanted';
+import type { Asked } from './wanted';
 import { keyViewOf } from './key/keyView';
 import type { LostWrites } from './key/lostWrite';
 import type { OwnWrites } from './key/record';
@@ -50,8 +51,9 @@ export interface Framing {
   tree: Branches | null;
   /** The followed key. */
   key: string | null;
-  /** Null unless the page shows tiles. */
-  tiles: { readonly wanted: TilesWanted; readonly read: TileReader } | null;
+  readonly asked: Asked;
+  /** A person's last command, as it stood in the last frame. */
+  own: Request | null;
   ownWrites: OwnWrites;
   lostWrites: LostWrites;
 }
@@ -87,15 +89,26 @@ export function createFraming(names: Traffic['names']): Framing {
     sentBranches: null,
     tree: null,
     key: null,
-    tiles: null,
+    asked: nothingAsked(),
+    own: null,
     ownWrites: new Map(),
     lostWrites: new Map(),
   };
 }
 
-export function wantTiles(framing: Framing, wanted: TilesWanted | null): void {
-  framing.tiles = wanted && { wanted, read: createTileReader() };
+export function wantData(framing: Framing, wanted: DataWanted | null): void {
+  ask(framing.asked, wanted);
   framing.dataAge = Infinity;
+}
+
+export function followKey(framing: Framing, key: string | null): void {
+  framing.key = key;
+  placeKeysSoon(framing);
+}
+
+/** What a person does to a key shows on its server in the next frame. */
+function placeKeysSoon(framing: Framing): void {
+  if (framing.asked.wanted.placement) framing.dataAge = Infinity;
 }
 
 /** True when the page shows the note. */
@@ -104,6 +117,7 @@ export function hearNote(framing: Framing, note: Note): boolean {
   framing.reset ||= beginsDeployment(note);
   markNote(framing.strip, note);
   onNote(framing.traffic, note);
+  if (note.type === 'reply' || note.type === 'answered') placeKeysSoon(framing);
   const told = isShown(note, framing.shown);
   if (told) framing.fresh.push(note);
   return told;
@@ -157,6 +171,7 @@ export function ageFraming(framing: Framing, elapsedMs: number): void {
   framing.surveyAge += elapsedMs;
   framing.stripAge += elapsedMs;
   framing.dataAge += elapsedMs;
+  framing.asked.elapsedMs += elapsedMs;
   ageTraffic(framing.traffic, elapsedMs);
 }
 
@@ -194,6 +209,9 @@ export function frame(
   framing.reset = false;
   const changes = changesIn(framing.sent, survey, isPaused);
   if (isPaused || changes.nodes.length > 0 || changes.ring) framing.dataAge = Infinity;
+  if (reset || movement !== 'flowing') framing.asked.elapsedMs = Infinity;
+  if (framing.own !== traffic.requests.own) placeKeysSoon(framing);
+  framing.own = traffic.requests.own;
   return {
     ...tempo,
     at: now,
@@ -261,15 +279,10 @@ function countsOf(
   { simulation }: Player,
   { nodes, totals }: Survey,
 ): Pick<Frame, 'data' | 'totals'> {
-  const { piled, dataAge, tiles } = framing;
+  const { piled, dataAge, asked, key } = framing;
   if (piled && dataAge < DATA_EVERY_MS && !hasTurned(piled, totals))
     return { totals: { ...totals, writesAtRisk: piled.writesAtRisk } };
-  const data = {
-    ...simulation.data(nodes),
-    ...(tiles && {
-      tiles: simulation.read(({ run }) => tiles.read(run, nodes, tiles.wanted, simulation.config)),
-    }),
-  };
+  const data = { ...simulation.data(nodes), ...readAsked(asked, simulation, nodes, key) };
   framing.dataAge = 0;
   framing.piled = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
   return { data, totals: framing.piled };

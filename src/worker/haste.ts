@@ -30,6 +30,9 @@ const news: ReadonlySet<Note['type']> = new Set([
 export const isNews = ({ type }: Note, promoted: string | null): boolean =>
   promoted === null ? news.has(type) : type === 'promoted';
 
+/** Without a workload, each command and each reply has a headline. */
+export const isExchange = ({ type }: Note): boolean => type === 'command' || type === 'reply';
+
 /** An event of a tour is directed for so many wall ms. The rest then passes at an even pace. */
 export interface Brief {
   directedMs: number;

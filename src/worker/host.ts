@@ -5,7 +5,7 @@ import { answerSoon, createClock, join, settle, tick } from './clock';
 import type { Clock, Wall } from './clock';
 import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
-import { wantTiles } from './frames';
+import { followKey, wantData } from './frames';
 import type { FromWorker, RunNumber, ToWorker } from './protocol';
 import { grow } from './served';
 import { actOn, asSent, lookAt, nameBranch, openedAs, recordOf, totalsAt, tripleOf } from './side';
@@ -108,10 +108,9 @@ function answer(
       return;
     }
     case 'follow':
-      side.framing.key = message.key;
-      return;
-    case 'tiles':
-      return wantTiles(side.framing, message.wanted);
+      return followKey(side.framing, message.key);
+    case 'want':
+      return wantData(side.framing, message.wanted);
     case 'tick':
       return answerTick(holding, clock, message.elapsed);
     case 'hash':

@@ -16,9 +16,11 @@ export const shapes = {
   election: 'election',
   lead: 'election',
   forced: 'election',
+  elected: 'election',
   promoted: 'promoted',
   lost: 'lost',
   reset: 'action',
+  migrated: 'action',
   released: 'fault',
   // The conditions of a server, which make no notes.
   busy: 'fault',
@@ -61,11 +63,15 @@ export function sayingOf(note: Note): Saying | null {
       return 'election';
     case '+try-failover':
       return note.context?.isManual ? 'forced' : 'lead';
+    case '+elected-leader':
+      return note.context?.isManual ? null : 'elected';
     case 'promoted':
     case 'becameMaster':
       return 'promoted';
     case 'writeLost':
       return 'lost';
+    case 'replicaMigrated':
+      return 'migrated';
     case 'nodeReset':
       return 'reset';
     case 'slotsReleased':

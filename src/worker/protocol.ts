@@ -16,7 +16,7 @@ import type {
   NodeView,
   Outlook,
   Segment,
-  TilesWanted,
+  DataWanted,
   Totals,
 } from '../engine/survey/view';
 import type { Saying } from './marks';
@@ -73,8 +73,8 @@ export type ToWorker =
     }
   /** Frames carry this key, a byte string, from now on. Changes nothing in the run. */
   | { readonly type: 'follow'; readonly run: RunNumber; readonly key: string | null }
-  /** The data of frames has these tiles from now on. Changes nothing in the run. */
-  | { readonly type: 'tiles'; readonly run: RunNumber; readonly wanted: TilesWanted | null }
+  /** The data of frames includes this from now on. Changes nothing in the run. */
+  | { readonly type: 'want'; readonly run: RunNumber; readonly wanted: DataWanted | null }
   /**
    * `elapsed` wall milliseconds have passed on the page since the last tick. The answer is exactly one frame of each run under
    * its clock; its own comes last.
@@ -88,7 +88,7 @@ export type ToWorker =
   | { readonly type: 'director'; readonly run: RunNumber; readonly on: boolean }
   /** Goes to the next or the previous turning point, note that the page shows, message or cron tick, and pauses there. */
   | { readonly type: 'step'; readonly run: RunNumber; readonly by: StepBy; readonly back: boolean }
-  /** Skips a wait: pauses at the next turning point, or else plays on from the wait's end or from the next recorded action. */
+  /** Skips a wait: pauses at the next turning point or recorded reply, or else plays on from the wait's end or from the next recorded action. */
   | { readonly type: 'skip'; readonly run: RunNumber }
   /** Shows the run as it was at an instant. */
   | { readonly type: 'seek'; readonly run: RunNumber; readonly at: number }
@@ -224,6 +224,8 @@ export interface Followed {
   readonly argv: readonly string[];
   readonly key: string | null;
   readonly slot: number | null;
+  /** The first distinct keys of a person's command, if it has any. */
+  readonly keys?: readonly string[];
   /** All hops of a person's command; the last ones of a workload's. */
   readonly hops: readonly FollowedHop[];
   readonly done: boolean;

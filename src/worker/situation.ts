@@ -18,7 +18,7 @@ export type Situation =
   | { readonly waiting: 'operation' }
   /** A new master is not yet known to all, or not yet ready. */
   | { readonly waiting: 'gossip' }
-  /** A replica is about to reach its master, or is copying it. */
+  /** A replica is about to migrate or to reach its master, or is copying it. */
   | { readonly waiting: 'copy' };
 
 const turning: ReadonlySet<Situation['waiting']> = new Set([
@@ -58,6 +58,8 @@ export function situationOf(seen: Seen, deployment: Config['deployment'] = 'clus
   if (nodes.some((node) => !judged.has(node.name) && isMissed(node, byName)))
     waits.push({ waiting: 'detection' });
   if (nodes.some((node) => isCopying(node) && byName.get(node.master ?? '')?.state === 'up'))
+    waits.push({ waiting: 'copy' });
+  if (nodes.some(({ process, relations }) => process === 'up' && relations.spareFor))
     waits.push({ waiting: 'copy' });
   if (nodes.some(isReturning)) waits.push({ waiting: 'return' });
   if (newcomerIn(nodes)) waits.push({ waiting: 'gossip' });

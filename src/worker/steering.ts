@@ -1,5 +1,6 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
-import { messageBefore, noteBefore, turnBeside } from './backward';
+import { isClientName } from '../engine/names';
+import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
 import type { Found } from './backward';
 import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
 import type { Clock } from './clock';
@@ -115,7 +116,7 @@ function stepBack(clock: Clock, by: StepBy): void {
     case 'message':
       return goTo(clock, Math.max(0, ...sides.map((side) => messageBefore(side, now))));
     case 'event':
-      return goToFound(clock, turnBeside(sides, now, true));
+      return goToFound(clock, stopBefore(sides, now, clock.director.scriptEnd));
     case 'note':
       return goToFound(clock, noteBefore(sides, now));
   }
@@ -135,6 +136,9 @@ function stepToEvent(clock: Clock): void {
   }
 }
 
+/** Long enough for a redirect on slow links. */
+const REPLY_WITHIN_US = 250_000;
+
 /** Unlike a step, it always moves time. */
 function skip(clock: Clock): void {
   settle(clock);
@@ -149,7 +153,12 @@ function skip(clock: Clock): void {
   const way = due === Infinity ? { until: now + LOOK_EVERY_US, goesOn } : { until: due };
   moving.steppedTo = 0;
   moving.stepWeight = -1;
-  moving.rush = { ...way, to: 'event', playsOn: true };
+  const isAsked = sides[0].player.actions.some(
+    ({ at, action }) => at === due && action.type === 'command' && isClientName(action.id),
+  );
+  // A client's command is shown by its reply.
+  const toReply = isAsked && { until: due + REPLY_WITHIN_US, replies: sides.length };
+  moving.rush = { ...way, ...toReply, to: 'event', playsOn: true };
 }
 
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */

@@ -66,7 +66,9 @@ const isLossMarked = (marks: readonly Mark[], at: number): boolean =>
 function whoIn(note: Note): string {
   if (note.type === 'cut' || note.type === 'healed')
     return (note.to.length < note.from.length ? note.to : note.from).join(', ');
-  return 'about' in note && note.type !== '+try-failover' ? note.about : note.process;
+  return 'about' in note && note.type !== '+try-failover' && note.type !== '+elected-leader'
+    ? note.about
+    : note.process;
 }
 
 /**
@@ -75,7 +77,7 @@ function whoIn(note: Note): string {
  */
 function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | 'who'> & { by: string }) {
   if (kind !== 'pfail' && kind !== 'fail') return true;
-  const turns = marks.filter(({ says }) => says !== 'reset' && says !== 'released');
+  const turns = marks.filter(({ kind: shape, says }) => shape !== 'action' && says !== 'released');
   const isAbout = (mark: Mark, name: string): boolean =>
     mark.who === '' || mark.who.split(', ').includes(name);
   const own = turns.findLast(

@@ -15,6 +15,8 @@ export interface Exchange extends Pick<
 > {
   /** As typed: `SET foo bar`, shortened for the eye. */
   readonly text: string;
+  /** The distinct keys of a person's command, as bytes. */
+  readonly keys?: readonly string[];
   readonly hops: readonly Hop[];
 }
 
@@ -40,6 +42,7 @@ export const inWords = ({
   argv,
   key,
   slot,
+  keys,
   hops,
   done,
   changedAt,
@@ -50,6 +53,7 @@ export const inWords = ({
   text: commandLine(withoutScript(argv, key)),
   key: key === null ? null : shorten(toText(headOf(key)) ?? quoteText(headOf(key))),
   slot,
+  ...(keys && { keys }),
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
     answer: reply ? replyLine(argv, reply) : '',

@@ -17,6 +17,7 @@ import { countdowns } from './labels/countdowns';
 import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
+import { routingJudge } from './routing';
 import { slotlessJudge } from './slotless';
 import { subjectJudge } from './subject';
 import { terminalJudge } from './terminal';
@@ -26,6 +27,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   outlookJudge,
   slotlessJudge,
   labJudge,
+  routingJudge,
   subjectJudge,
   figureEnd,
   labels,

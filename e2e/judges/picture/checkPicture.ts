@@ -1,5 +1,6 @@
 // The judge of paused pictures: one instant of a random run, reached in many ways, looks the same and agrees with the engine.
 import { deepStrictEqual } from 'node:assert';
+import { isNight } from '../../../scripts/seeds';
 import { create } from '../../../src/engine';
 import type { Instant } from '../../../src/engine';
 import { messagesUnderWay } from '../../../src/engine/kernel/tamper';
@@ -43,7 +44,7 @@ export function untrueIn(
 export function checkInstant(picture: Picture, triple: Triple): void {
   const { at } = picture;
   deepStrictEqual(untrueIn(picture, triple), []);
-  const other = openPage(triple, at);
+  const other = openPage(triple, at, { hasShards: picture.shards !== undefined });
   deepStrictEqual(other.picture(), picture);
   for (const away of [at + 1_500_000, Math.floor(at / 4)]) {
     other.press({ type: 'seek', at: away });
@@ -62,7 +63,7 @@ export function checkSeed(seed: number): void {
     chance,
     oneOf<readonly { at: number }[]>(chance, [events, run.timeline]).concat({ at: 6_000_000 }),
   ).at;
-  const page = openPage(triple, 0);
+  const page = openPage(triple, 0, { hasShards: isNight });
   const ways = [
     () => page.play(oneOf(chance, [5, 13, 50]), { until }),
     () => {

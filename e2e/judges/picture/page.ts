@@ -17,6 +17,7 @@ import { createHost } from '../../../src/worker/host';
 import type { FromWorker, RunSoFar, ToWorker } from '../../../src/worker/protocol';
 import type { RingScene } from '../../../src/scene/ring/shapes';
 import { ring } from '../../../src/scene/ring';
+import { shards } from '../../../src/scene/shards';
 
 export type Triple = Omit<RunSoFar, 'end'>;
 export type Page = ReturnType<typeof openPage>;
@@ -26,7 +27,8 @@ type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 const TICK_MS = 100;
 const size = { width: 1092, height: 768 };
 
-function watchStage({ frames, state }: RunStores) {
+function watchStage({ frames, state }: RunStores, hasShards: boolean) {
+  const beside = hasShards ? createStaging(size, roughly, shards) : null;
   const staging = createStaging(size, roughly, ring);
   const { motion } = staging;
   let [generation, wall, captions] = [0, 0, [] as Caption[]];
@@ -35,8 +37,9 @@ function watchStage({ frames, state }: RunStores) {
     const texts =
       state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
     const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
-    const key = stageKeyOf(state.getState().keyView, null, catalogue);
+    const key = stageKeyOf(state.getState().keyView, catalogue);
     const { scene } = updateStaging(staging, { ...input, key }, (wall += TICK_MS));
+    if (beside) updateStaging(beside, { ...input, key }, wall);
     advance(motion, TICK_MS, false);
     captions = captionsOf(motion, {
       input,
@@ -49,6 +52,7 @@ function watchStage({ frames, state }: RunStores) {
   });
   return () => ({
     scene: staging.scene as RingScene,
+    shards: beside?.scene,
     request: staging.showcase.shown,
     captions: captions.map(({ text, at }) => ({ text, at })),
     routine: motion.routine,
@@ -59,10 +63,10 @@ function watchStage({ frames, state }: RunStores) {
   });
 }
 
-/** Opens a run paused at an instant, as a link does. */
-export function openPage(triple: Triple, from: number) {
+/** Opens a run paused at an instant, as a link does. With `hasShards`, that view is drawn besides the ring. */
+export function openPage(triple: Triple, from: number, { hasShards = false } = {}) {
   const stores = createRunStores({ ...defaultSettings, heartbeats: true });
-  const stage = watchStage(stores);
+  const stage = watchStage(stores, hasShards);
   const last = { at: 0, behind: false };
   function post(message: FromWorker): void {
     if (message.type === 'panic') throw new Error(message.error);
@@ -71,9 +75,15 @@ export function openPage(triple: Triple, from: number) {
   }
   let looks = 0; // each look at the clock takes time, so that slices end in the middle of a jump or an instant
   const host = createHost({ post, create, wall: { now: () => looks++, sliceMs: 60, share: 0 } });
+  let asked = '';
   function send(...messages: readonly Unnumbered<ToWorker>[]): void {
     for (const message of messages) host.receive({ ...message, run: 1 });
     host.receive({ type: 'tick', run: 1, elapsed: TICK_MS });
+    const layout = hasShards && stage().shards?.layout;
+    const wanted = layout ? shards.wants?.(layout) : null;
+    if (!wanted || JSON.stringify(wanted) === asked) return;
+    asked = JSON.stringify(wanted);
+    send({ type: 'want', wanted });
   }
   /** Sends the messages, and ticks until the run has arrived. */
   function press(...messages: readonly Unnumbered<ToWorker>[]): void {

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
 import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
+import { figureOf } from '../../../src/export/figure';
+import { catalogue as words } from '../../../src/i18n/en';
 import { actionOf } from '../randomRun';
 import { checkInstant, checkSeed, untrueIn } from './checkPicture';
 import { openPage } from './page';
@@ -11,9 +13,9 @@ test.for(sweep(40, 4))('a random run looks the same, however an instant is reach
   checkSeed(seed),
 );
 
-function paused(world: Partial<Config> = {}) {
+function paused(world: Partial<Config> = {}, hasShards = false) {
   const config = parseConfig({ masters: 3, replicas: 1, rate: 20, ...world }) as Config;
-  const page = openPage({ config, seed: 7, timeline: [] }, 2_000_000);
+  const page = openPage({ config, seed: 7, timeline: [] }, 2_000_000, { hasShards });
   const triple = () => ({ config, seed: 7, timeline: page.timeline() });
   return {
     ...page,
@@ -95,10 +97,15 @@ test('requests for votes travel during the vote, and not after fast play', () =>
   expect(untrueIn({ ...picture(), dots: during.dots }, triple())).toContain('no voteRequest is travelling');
 });
 
-test('nodes stand in the same places after slots have moved', () => {
-  const { act, play, picture, triple } = paused();
+test('nodes and keys stand in the same places after slots have moved', () => {
+  const { act, play, picture, triple } = paused({ keys: 2000, preload: 2000 }, true);
   act('operator reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 100 --cluster-yes');
   play(2, { ticks: 5 });
+  const { at, shards } = picture();
+  const keys = shards?.cards.flatMap((card) => card.keys) ?? [];
+  expect(keys.map(({ state }) => state)).toContain('gone');
+  const { svg } = figureOf({ ...triple(), at }, { words, view: 'shards' });
+  for (const { text } of keys) expect(svg).toContain(`>${text}<`);
   checkInstant(picture(), triple());
 });
 

@@ -1,5 +1,6 @@
 // Which argument of a command decides its slot. Source: SPEC C22; the key positions of COMMAND, which clients ask for.
 // Boundary: an unknown command has no keys and goes to any node.
+import { keySlot } from '../server/keyspace/slot';
 import { commandSpecs } from '../server/specs/all';
 import { findKeys } from '../server/specs/keys';
 import { mayWrite } from '../server/specs/parse';
@@ -15,6 +16,23 @@ export function firstKey(argv: readonly string[]): string | null {
   // MIGRATE with KEYS has an empty word in the place of its key.
   const at = spec.keys[0] > 0 && argv[spec.keys[0]] !== '' ? spec.keys[0] : findKeys(spec, argv)[0]?.position;
   return at === undefined ? null : (argv[at] ?? null);
+}
+
+/** As many as a picture has room for. */
+const MOST_KEYS = 8;
+
+/** The first distinct keys. One of another slot is always among them, since it is the reason for a CROSSSLOT. */
+export function keysOf(argv: readonly string[]): string[] {
+  const command = specOf(argv[0] ?? '');
+  const found = command ? findKeys(subcommandOf(command, argv[1]), argv) : [];
+  const keys = [...new Set(found.flatMap(({ position }) => argv[position] ?? []))];
+  if (keys.length <= MOST_KEYS) return keys;
+  const slot = keySlot(keys[0] ?? '');
+  const last = Math.max(
+    MOST_KEYS - 1,
+    keys.findIndex((key) => keySlot(key) !== slot),
+  );
+  return keys.filter((_, at) => at < MOST_KEYS - 1 || at === last);
 }
 
 /** Whether the command may change something. */

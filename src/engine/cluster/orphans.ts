@@ -112,3 +112,16 @@ function candidate({ table, id: self }: ClusterState, most: number, out: Outbox)
 
 const whyOrphaned = ({ table, why }: ClusterState, master: number): NoteNumber[] =>
   replicasOf(table, master).flatMap((id) => why.fail.get(id) ?? []);
+
+/** For observers: the master without a replica for which this replica counts the delay, or NOBODY. Changes nothing. */
+export function awaitedOrphan({ cluster, server: { parameters } }: NodeState): number {
+  const { table } = cluster;
+  if (table.orphanedAt.size === 0 || cluster.state !== 'ok' || !parameters['cluster-allow-replica-migration'])
+    return NOBODY;
+  const working = workingReplicas(table);
+  if ((working[myMaster(cluster)] ?? 0) <= Math.max(1, parameters['cluster-migration-barrier']))
+    return NOBODY;
+  const isOrphan = (id: number): boolean =>
+    working[id] === 0 && (table.slots[id] as number) > 0 && !hasFlag(table, id, FAIL);
+  return [...table.orphanedAt.keys()].find(isOrphan) ?? NOBODY;
+}

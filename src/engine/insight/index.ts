@@ -35,8 +35,8 @@ import { readScreen } from './screen';
 import type { ScreenPage, ScreenQuestion } from './screen';
 import { readObjection, readSettings } from './settings';
 import type { ObjectionQuestion, SeenObjection, SettingsPage, SettingsQuestion } from './settings';
-import { readKeySlot, readSlots } from './slots';
-import type { KeySlot, KeySlotQuestion, SlotMap, SlotsQuestion } from './slots';
+import { readSlots } from './slots';
+import type { SlotMap, SlotsQuestion } from './slots';
 import { readStream } from './stream';
 import { readWire } from './wire';
 import type { Wire, WireQuestion } from './wire';
@@ -55,7 +55,6 @@ export type Question =
   | DiskQuestion
   | DisputesQuestion
   | FactsQuestion
-  | KeySlotQuestion
   | KeysQuestion
   | LedgerQuestion
   | LinksQuestion
@@ -81,7 +80,6 @@ export type Answer =
   | Disputes
   | SeenDisk
   | SeenFacts
-  | KeySlot
   | KeysPage
   | LedgerPage
   | Links
@@ -117,7 +115,7 @@ export type { SaidLine, SaidPage } from './said';
 export type { ScreenPage } from './screen';
 export type { SeenDisk } from './disk';
 export type { SeenSetting } from './settings';
-export type { KeySlot, OpenSlot, SlotMap } from './slots';
+export type { OpenSlot, SlotMap } from './slots';
 export type { SeenMessage, Wire } from './wire';
 export type { StreamTail } from './stream';
 export type { Cause, SeenWhy } from './why';
@@ -163,8 +161,6 @@ export function answer(question: Question, looked: Looked): Answer | null {
       return readScreen(question, looked);
     case 'settings':
       return readSettings(question, looked);
-    case 'keySlot':
-      return readKeySlot(question, looked);
     case 'slots':
       return readSlots(question, looked);
     case 'watched':

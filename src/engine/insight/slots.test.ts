@@ -1,4 +1,4 @@
-// The slot map: owners, keys, open slots. And one key: its hashed part, its slot, and the nodes that have it.
+// The slot map: owners, keys, open slots.
 import { describe, expect, test } from 'vitest';
 import { world } from './testdata/world';
 
@@ -16,18 +16,6 @@ describe('the slot map', () => {
     ]);
     expect(keys).toEqual([10_778, 1, 15_495, 2]);
     expect(open).toEqual([]);
-  });
-
-  test('[C1] only the part of a key between braces is hashed; owner and replica have the key', () => {
-    const { ask, say } = world();
-    say('c1', 'SET', 'user:{a}:name', 'x');
-    expect(ask({ kind: 'keySlot', key: 'user:{a}:name' })).toMatchObject({
-      slot: 15_495,
-      hashed: [6, 7],
-      owner: 'n3',
-      heldBy: ['n3', 'n6'],
-    });
-    expect(ask({ kind: 'keySlot', key: 'user:{}' })).toMatchObject({ hashed: [0, 7], heldBy: [] });
   });
 
   test('an open slot shows at both ends', () => {

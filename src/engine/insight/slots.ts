@@ -1,11 +1,10 @@
-// All slots: owner, number of keys, and whether they are open. And one key: its slot, and the nodes that have it. Source: SPEC
-// C1, S1, M1; keyHashSlot. Boundary: the owner is the highest claim, as on the ring; keys are counted at the owner.
+// All slots: owner, number of keys, and whether they are open. Source: SPEC S1, M1.
+// Boundary: the owner is the highest claim, as on the ring; keys are counted at the owner.
 import { nodesOf } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
 import { NOBODY } from '../cluster/slots';
 import { highestClaims } from '../survey/ring';
-import { databaseAt, findEntry, slotEntries } from '../server/keyspace/dataset';
-import { hashedPart, keySlot } from '../server/keyspace/slot';
+import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { nameOfId } from '../survey/survey';
 import type { Looked } from './looked';
 
@@ -68,36 +67,4 @@ function counts({ server }: SeenNode, first: number, last: number): number[] {
     if (entries) found.push(slot, entries.length);
   }
   return found;
-}
-
-export interface KeySlotQuestion {
-  readonly kind: 'keySlot';
-  readonly key: string;
-}
-
-export interface KeySlot {
-  readonly kind: 'keySlot';
-  readonly at: number;
-  readonly slot: number;
-  /** The hashed part of the key: start and end, as for `slice`. */
-  readonly hashed: readonly [from: number, to: number];
-  readonly owner: string | null;
-  /** Nodes with the key in memory: the owner, its replicas, and a node from which it is being moved. */
-  readonly heldBy: readonly string[];
-}
-
-export function readKeySlot({ key }: KeySlotQuestion, { run }: Looked): KeySlot {
-  const slot = keySlot(key);
-  const nodes = nodesOf(run);
-  const owner = highestClaims(nodes).runs.find(({ first, last }) => slot >= first && slot <= last)?.owner;
-  const holds = ({ status, server }: SeenNode): boolean =>
-    status !== 'dead' && findEntry(databaseAt(server.dataset, 0), key) !== null;
-  return {
-    kind: 'keySlot',
-    at: run.now,
-    slot,
-    hashed: hashedPart(key),
-    owner: owner === undefined || owner === NOBODY ? null : nameOfId(run, owner) || null,
-    heldBy: nodes.filter(holds).map(({ name }) => name),
-  };
 }

@@ -38,6 +38,8 @@ export const blank: ServerView = {
   host: null,
   id: '',
   shard: 0,
+  row: 0,
+  rows: 1,
   configEpoch: 0,
   currentEpoch: 0,
   slots: [],

@@ -1,4 +1,11 @@
 // Where the data of a run is, as the picture shows it. Source: SPEC W13, V5. Boundary: types only.
+import type { PlacementView, PlacementWanted } from './placementView';
+
+/** What a view needs besides the usual data. */
+export interface DataWanted {
+  readonly tiles?: TilesWanted;
+  readonly placement?: PlacementWanted;
+}
 
 export interface DataView {
   /** The keys in the memory of slot owners and importing nodes, for each 64 slots. Empty without a cluster. */
@@ -15,6 +22,7 @@ export interface DataView {
   readonly hasLostAgain: boolean;
   /** Only if they were asked for. */
   readonly tiles?: TilesView;
+  readonly placement?: PlacementView;
 }
 
 export interface WritesAtRisk extends Writes {

@@ -7,6 +7,7 @@ import { votePause } from '../cluster/voting';
 import { dataAge, deadlines, oldestData } from '../cluster/election';
 import { gossipFlags, gossipId } from '../cluster/messages';
 import type { BusMessage } from '../cluster/messages';
+import { awaitedOrphan } from '../cluster/orphans';
 import { NOBODY, eachRun, ownerOf } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
 import {
@@ -194,17 +195,12 @@ export function membershipIn(
     const seen = nodeAt(run, index) as SeenNode;
     const { node, cluster } = seen;
     const { id, table, ownership, election } = cluster;
-    const hasOldAddress = ({ status, cluster: peer }: SeenNode): boolean =>
-      status === 'up' &&
-      peer !== cluster &&
-      knows(peer.table, id) &&
-      addressOf(peer.table, id) !== cluster.address;
     const lacks = (): string[] =>
       members
         .filter((other) => !knows(table, other.cluster.id))
         .slice(0, MOST_NAMED)
         .map(({ name }) => name);
-    const unaware = movedFrom === null ? [] : members.filter(hasOldAddress).slice(0, MOST_NAMED);
+    const unaware = movedFrom === null ? [] : members.filter(hasOldAddressOf(seen)).slice(0, MOST_NAMED);
     const master = myMaster(cluster);
     const lostIds = once(lost, table.members, () => [...table.members.ids].filter((one) => !slots.has(one)));
     return {
@@ -225,6 +221,7 @@ export function membershipIn(
       mayLoseKeysToFix: endangered.has(index),
       ...stalenessOf(seen, membersById.get(master), run.now as Instant),
       ...verdictsOf(run, seen, membersById),
+      spareFor: membersById.get(awaitedOrphan(node))?.name ?? null,
       mustWait:
         isNewReplica(run, node, membersById) ||
         voted.has(master) ||
@@ -234,3 +231,11 @@ export function membershipIn(
     };
   };
 }
+
+const hasOldAddressOf =
+  ({ cluster }: SeenNode) =>
+  ({ status, cluster: peer }: SeenNode): boolean =>
+    status === 'up' &&
+    peer !== cluster &&
+    knows(peer.table, cluster.id) &&
+    addressOf(peer.table, cluster.id) !== cluster.address;

@@ -56,4 +56,5 @@ export const noRelations: Relations = {
   heldSuspect: [],
   agrees: true,
   mustWait: false,
+  spareFor: null,
 };

@@ -1,7 +1,7 @@
 // What was true when a note was made. The story tells the past, and a survey shows only the present.
 // Boundary: reads only, in the middle of a handler: most notes come just before the change that they report.
 import { hasPrograms } from '../availability/monitor';
-import { firstKey } from '../client/keys';
+import { firstKey, keysOf } from '../client/keys';
 import type { ClientState, Link } from '../client/state';
 import { iAmMaster, myMaster } from '../cluster/cluster';
 import type { ClusterState, NodeState } from '../cluster/cluster';
@@ -30,6 +30,7 @@ import { fullResync, partialResync } from './resyncContext';
 import { whySilent } from './silence';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from './stranded';
+import { askedKey } from './askedKey';
 import { census } from './census';
 import { isIdleBesideWorkload, isOnlooker } from './writers';
 
@@ -325,7 +326,9 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   command(run, { argv, process }) {
     const key = firstKey(argv);
     return {
-      ...(key === null ? { isKeyless: true } : monitorOf(run).isCluster && { slot: keySlot(key) }),
+      ...(key === null
+        ? { isKeyless: true }
+        : monitorOf(run).isCluster && { slot: keySlot(key), keys: keysOf(argv) }),
       ...(isCutFromClients(run, process) && { isCutOff: true }),
     };
   },
@@ -335,6 +338,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const retries = ({ exchanges, nodes, table }: ClientState): boolean =>
       nodes[table[slot] ?? -1]?.name === to && exchanges.some((one) => one.slot === slot && one.attempts > 1);
     return {
+      ...askedKey(run, note),
       barred: barredAmong(run, [to]),
       refusing: refusingAmong(run, [to]),
       isWaiting: waitsInVain(run),

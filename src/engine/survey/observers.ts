@@ -30,6 +30,7 @@ import type { Monitor } from '../availability/monitor';
 import { pastConditions } from '../availability/history';
 import { firstAfter, totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
+import { turns } from '../availability/turns';
 import { EVERYBODY, namesOf } from '../world/zones';
 import { followCopies } from './copyLoops';
 import type { CopyLoops } from './copyLoops';
@@ -50,6 +51,10 @@ import { createPast, followPast, isWrite } from './past';
 import type { Past } from './past';
 import { followPause, pastPauses } from './pauses';
 import type { Pauses } from './pauses';
+import { createTrails, followTrails } from './placement/trails';
+import type { Trails } from './placement/trails';
+import { createRows, followRow } from './rows';
+import type { Rows } from './rows';
 import { createShards, followShard } from './shards';
 import type { Shards } from './shards';
 import { followResyncs } from './tiles/resyncs';
@@ -76,36 +81,10 @@ interface Observed {
   readonly resyncs: Resyncs;
   readonly scalings: Scalings;
   readonly shards: Shards;
+  readonly rows: Rows;
+  readonly trails: Trails;
   readonly pauses: Pauses;
 }
-
-/** Notes after which service may have been lost or restored. */
-const turns: ReadonlySet<string> = new Set([
-  'promoted',
-  'demoted',
-  'becameMaster',
-  'becameReplica',
-  'slotsUpdated',
-  'slotsAssigned',
-  'slotsTakenOver',
-  'slotsReleased',
-  'slotsFound',
-  'forgotten',
-  'nodeReset',
-  'leftShard',
-  'openSlotInherited',
-  'clusterDown',
-  'clusterUp',
-  'exited',
-  'slotOpened',
-  'slotClosed',
-  'foundMaster',
-  'slotTableUpdated',
-  'clientError',
-  'clientTimeout',
-  '+promoted-slave',
-  '+switch-master',
-]);
 
 export interface Observers {
   onNote(n: NoteNumber, process: string, body: NoteBody): void;
@@ -119,6 +98,7 @@ export interface Observers {
 
 function createObserved(run: RunState, config: Config, checks: PromiseChecks | null): Observed {
   const checkers = createCheckers(checks);
+  const shards = createShards(run, config);
   if (config.preload > 0) watchPreloaded(checkers.ledger, run);
   return {
     monitor: createMonitor(run, config),
@@ -130,7 +110,9 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     resyncs: new Map(),
     scalings: new Map(),
     past: createPast(),
-    shards: createShards(run, config),
+    shards,
+    rows: createRows(shards, config),
+    trails: createTrails(),
     pauses: new Map(),
   };
 }
@@ -222,7 +204,9 @@ function followNote(
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
   followPast(state.past, run, process, body);
   if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);
-  followShard(state.shards, run, config, { process, body });
+  const moved = followShard(state.shards, run, config, { process, body });
+  if (moved !== null) followRow(state, run, moved);
+  followTrails(state.trails, run, process, body);
   onNote(state.checkers, n, process, body);
 }
 
@@ -240,6 +224,8 @@ export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
+export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
+export const rowsOf = (run: RunState): Rows => stateOf(run).rows;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 
 /** The conditions that a server has had, in the order of their beginning. */

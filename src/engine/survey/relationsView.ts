@@ -112,6 +112,8 @@ export interface Relations {
    * Or it is about to wait for one by itself.
    */
   readonly mustWait: boolean;
+  /** S25. The master without a replica to which this replica, or another spare one, is about to migrate. */
+  readonly spareFor: string | null;
 }
 
 /** An atomic slot migration, as one of its ends believes it to be. */

@@ -44,15 +44,16 @@ function freeShard(shards: Shards, least: number): number {
 /** Notes of a node that begins to copy another master. */
 const moves: readonly string[] = ['demoted', 'replicates', 'replicaMigrated'];
 
+/** Returns the index of a process whose shard may have changed. */
 export function followShard(
   shards: Shards,
   run: RunState,
   config: Config,
   { process, body }: { readonly process: string; readonly body: NoteBody },
-): void {
+): number | null {
   const { type } = body;
   const isLeaving = type === 'nodeReset' || type === 'leftShard';
-  if (type !== 'added' && !isLeaving && !moves.includes(type)) return;
+  if (type !== 'added' && !isLeaving && !moves.includes(type)) return null;
   const index = indexOf(run, process);
   if (type === 'added' && !shards.has(index))
     shards.set(index, freeShard(shards, config.lab ? 0 : firstShard(config, shards.size)));
@@ -62,4 +63,5 @@ export function followShard(
   const shard =
     'master' in body && moves.includes(type) ? shards.get(indexOf(run, body.master as string)) : undefined;
   if (shard !== undefined) shards.set(index, shard);
+  return index;
 }

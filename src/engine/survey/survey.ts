@@ -24,9 +24,20 @@ import { sentinelOutlook } from '../checkers/sentinelOutlook';
 import { copyLoopOf } from './copyLoops';
 import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
+import { rowIn } from './rows';
 import { behindOf, lagOf, whyUnmeasured } from './lag';
 import { endingOf } from './ending';
-import { copyLoopsOf, cutsOf, historyOf, monitorOf, rolesOf, scalingsOf, shardOf, totals } from './observers';
+import {
+  copyLoopsOf,
+  cutsOf,
+  historyOf,
+  monitorOf,
+  rolesOf,
+  rowsOf,
+  scalingsOf,
+  shardOf,
+  totals,
+} from './observers';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
 import { toInstant } from './candidacy';
@@ -124,6 +135,7 @@ function serverViews(run: RunState, config: Config, master: number): ServerAlone
     ...placementOf(config, seen.name),
     id: seen.server.runId,
     shard: 0,
+    ...rowIn(rowsOf(run), 0, seen.index),
     configEpoch: 0,
     currentEpoch: 0,
     clusterState: 'ok',
@@ -273,6 +285,7 @@ function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
     ...placementOf(whole.config, each.name),
     id: run.texts[cluster.id] ?? '',
     shard: shardOf(run, index),
+    ...rowIn(rowsOf(run), shardOf(run, index), index),
     configEpoch: cluster.table.configEpoch[myMaster(cluster) || cluster.id] as number,
     currentEpoch: cluster.currentEpoch,
     slots: held ?? [],

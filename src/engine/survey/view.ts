@@ -11,6 +11,7 @@ export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checker
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type * from './dataView';
+export type * from './placementView';
 export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
 
 /** A server or a sentinel; `role` tells which. */
@@ -51,6 +52,9 @@ export interface ServerView extends ProcessView {
   readonly master: string | null;
   /** Number of its shard, from 0, which decides its colour. */
   readonly shard: number;
+  /** Its row in the shard, from 0, which it keeps while it belongs to it; and the most rows that the shard has had. */
+  readonly row?: number;
+  readonly rows?: number;
   readonly configEpoch: number;
   readonly currentEpoch: number;
   /** The slots for which running nodes' tables show it with the highest config epoch. Without a cluster, the master has all. */

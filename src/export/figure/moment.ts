@@ -40,7 +40,7 @@ export function inputFrom(
     deployment,
     subject,
     processes: run.processes,
-    key: stageKeyOf(keyView, null, words),
+    key: stageKeyOf(keyView, words),
     texts: deployment === 'cluster' ? words.stage : words.slotless.stage,
     playing: false,
     speed: 1,
@@ -56,9 +56,14 @@ export function inputFrom(
 /** What the nodes are, as their labels and chips say. */
 export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
   nodes
-    .flatMap(({ name, label }) => {
+    .flatMap(({ name, label, contents = [] }) => {
       const chips = input.key?.chips.flatMap(({ node, spoken }) => (node === name ? spoken : [])) ?? [];
-      const said = [...(label?.lines.map(({ text }) => text) ?? []), ...dataBeside(name, input), ...chips];
+      const said = [
+        ...(label?.lines.map(({ text }) => text) ?? []),
+        ...contents,
+        ...dataBeside(name, input),
+        ...chips,
+      ];
       return said.length > 0 ? `${name}: ${said.join(', ')}.` : [];
     })
     .join(' ');

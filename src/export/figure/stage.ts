@@ -40,7 +40,7 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
   const [width, isBare] = [widthOf(options), options.bare === true];
   const printer = stagePrinter(theme);
   const draw = createDrawer({ width, height }, printer, view);
-  /** `moment` is the watcher's last one. Flow knows from its first drawing which tiles it has room for. */
+  /** `moment` is the watcher's last one. A view knows from its first drawing which data it has room for. */
   function* shoot(moment: Moment, isEnd = true): Work<Shot> {
     const { at, hash } = moment;
     const news = saidAt(moment, words, isEnd);
@@ -50,8 +50,8 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
     if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
     const input = { ...inputFrom(moment, words, subject), only, isBare };
     const first = draw(input);
-    const tiles = view.tiles?.(first.scene.layout);
-    const { layers, scene } = tiles ? draw({ ...input, data: yield* watcher.dataWith(tiles) }) : first;
+    const wanted = view.wants?.(first.scene.layout);
+    const { layers, scene } = wanted ? draw({ ...input, data: yield* watcher.dataWith(wanted) }) : first;
     return { at, hash, said, versions, layers, seen: seenIn(scene, input) };
   }
   /** `head` is the room above the stage. */
@@ -107,7 +107,7 @@ function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Wor
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)
     shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === until)), ms });
-  const last = yield* shoot(view.tiles ? yield* watcher.momentAt(until) : end);
+  const last = yield* shoot(view.wants ? yield* watcher.momentAt(until) : end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said, options))));
   const book = createFlipbook(beats.map(({ ms }) => ms));
   const turns = turnsIn(shots);

@@ -4,7 +4,7 @@ import { isSentinel, isServer } from '../../scene/diagram/servers';
 import type { StageInput } from '../../scene/diagram/stage';
 import { figuresOf, justFrom, recentFrom } from '../../scene/story/facts';
 import type { Known } from '../../scene/story/facts';
-import type { TilesWanted } from '../../scene/run';
+import type { DataWanted } from '../../scene/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
 import { shownExchanges } from '../../worker/wording';
@@ -33,8 +33,8 @@ export interface Moment extends Pick<
 export interface Watcher {
   /** `timeline` replaces the run's own from now on. */
   momentAt(at: number, timeline?: readonly TimedAction[]): Work<Moment>;
-  /** The data of the last moment, with these tiles. */
-  dataWith(tiles: TilesWanted): Work<Moment['data']>;
+  /** The data of the last moment, with what a view wants. */
+  dataWith(wanted: DataWanted): Work<Moment['data']>;
   /** Goes to an instant, from which the director plays until another. Each step after it is a frame of that. */
   play(from: number, until: number): Work<Frame>;
 }
@@ -67,7 +67,7 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
       return momentOf(yield* jump(goal, { type: 'pause' }), { ...run, config });
     },
     *dataWith(wanted) {
-      return (yield* jump({ type: 'tiles', wanted })).data;
+      return (yield* jump({ type: 'want', wanted })).data;
     },
     play: (at, until) => jump({ type: 'replaceTimeline', timeline, at, until }),
   };

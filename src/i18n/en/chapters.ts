@@ -176,6 +176,14 @@ export const chapters: ChapterTexts = {
       title: 'A slot is about to move, key by key',
       line: 'Meanwhile a client reads its keys: it gets ASK for one that has left, and TRYAGAIN for two that are apart.',
     },
+    'spare-replica': {
+      title: 'n1 has a replica to spare',
+      line: 'Kill n5, the only replica of n2: one of n1’s two takes its place.',
+    },
+    'hash-tags': {
+      title: 'Three keys are about to be stored',
+      line: 'Reading two at once fails with CROSSSLOT. With a hash tag, it works.',
+    },
     'atomic-migration': {
       title: 'A slot is about to move atomically',
       line: 'Meanwhile a client reads its keys, and n3 answers as usual. Afterwards the client gets one MOVED.',

@@ -238,7 +238,7 @@ export const details: DetailsTexts = {
     replicas: 'Replicas',
     keys: 'Keys',
     share: 'Of all slots',
-    map: 'Open the slot map',
+    move: 'Move slots',
   },
   stream: {
     history: 'History',

@@ -1,5 +1,6 @@
 // The followed key, in English.
 import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
+import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, count, list, number } from './format';
@@ -64,7 +65,8 @@ export const key: KeyTexts = {
     set: (held) => ({
       headline: `You set ${held.key} to ${held.value}`,
       line: sentences(
-        held.slot !== null && `It belongs to slot ${held.slot}, on ${held.master}.`,
+        held.slot !== null &&
+          `${hasTag(held.key) ? 'Its hash tag puts it in' : 'It belongs to'} slot ${held.slot}, on ${held.master}.`,
         spread(held),
       ),
     }),
@@ -127,11 +129,33 @@ export const key: KeyTexts = {
       aside: lossOf(lacked, name),
     }),
   },
-  answers: {
-    crossSlot: ({ node, command }) => ({
-      headline: `${node} refused ${command} with CROSSSLOT`,
-      line: 'Its keys are in different slots. Keys with the same hash tag in { } share a slot.',
+  routing: {
+    placed: ({ key: name, slot, node }) => ({
+      headline: `${name} belongs to slot ${slot}, on ${node}`,
+      line: 'A hash of the key’s name decides its slot.',
     }),
+    tagged: ({ key: name, slot, node }) => ({
+      headline: 'Only the part in braces is hashed',
+      line: `This hash tag puts ${name} in slot ${slot}, on ${node}.`,
+    }),
+    several: ({ command }) => ({
+      headline: `${command} uses several keys at once`,
+      line: 'They have to be in the same slot.',
+    }),
+    together: ({ tag, slot, node, command }) => ({
+      headline: `Braces keep keys together, so ${command} works`,
+      line: `Each key is hashed as ${tag}. That gives slot ${slot}, on ${node}.`,
+    }),
+    crossSlot: ({ key: name, other, node, command }) => ({
+      headline: `CROSSSLOT: ${name} and ${other} are in different slots`,
+      line: `${node} refused ${command}. Keys with the same hash tag in { } share a slot.`,
+    }),
+    tryAgain: ({ slot, node, command }) => ({
+      headline: `TRYAGAIN: slot ${slot} is half moved`,
+      line: `${command} needs all its keys on one server, and ${node} did not have them all.`,
+    }),
+  },
+  answers: {
     error: ({ node, command, reply }) => ({
       headline: `${node} answered ${command} with an error`,
       line: reply,

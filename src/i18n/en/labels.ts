@@ -99,6 +99,8 @@ export const labels: Labels = {
     partition: 'A partition',
     zones: 'Zones',
     reshard: 'Reshard, key by key',
+    'spare-replica': 'A spare replica',
+    'hash-tags': 'Hash tags',
     'atomic-migration': 'Atomic slot migration',
     'sentinel-zones': 'Sentinels in zones',
   },

@@ -1,5 +1,6 @@
 // The network tool, in English.
 import type { NetworkTexts } from '../network';
+import { zoneName } from '../stage';
 
 export const network: NetworkTexts = {
   cut: {
@@ -9,7 +10,7 @@ export const network: NetworkTexts = {
       lasso: 'A click adds or removes one node. Clients are in the middle.',
       wall: 'Drag a line across the picture. The smaller side is chosen.',
     },
-    zone: (name) => `Zone ${name}`,
+    zone: (name) => `Zone ${zoneName(name)}`,
     clear: 'Choose none',
     way: 'What gets lost',
     ways: { both: 'Everything, both ways', to: 'Only what they send', from: 'Only what they receive' },

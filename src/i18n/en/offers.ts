@@ -3,8 +3,9 @@ import type { OfferTexts } from '../offers';
 import { count, length } from './format';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
+import { zoneName } from '../stage';
 
-const named = (who: string): string => (isZoneName(who) ? `zone ${who.replace(/^zone-/, '')}` : who);
+const named = (who: string): string => (isZoneName(who) ? `zone ${zoneName(who)}` : who);
 /** The picture does not show the workload's name. */
 const peer = (name: string): string => (isTrafficName(name) ? 'the client' : name);
 const size = (bytes: number): string =>

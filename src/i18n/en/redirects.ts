@@ -1,8 +1,13 @@
 // The headline of a redirect, in English.
 import type { Said, SituationOf } from '../situation';
 
-export function redirected({ by, to, how, client }: SituationOf<'redirected'>): Said {
+export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): Said {
   const sends = `${by} sends the client to ${to}`;
+  if (key)
+    return {
+      headline: `${key} is already on ${to}, but its slot is not`,
+      line: `${sends} with ASK, for this request only.`,
+    };
   if (how === 'ASK') {
     const asks = client === 'stops' ? 'A cluster client would ask' : 'The client asks';
     return {

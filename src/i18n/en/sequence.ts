@@ -3,7 +3,7 @@ import type { SequenceTexts } from '../sequence';
 import { count } from './format';
 
 export const sequence: SequenceTexts = {
-  views: { name: 'View', ring: 'Ring', flow: 'Flow', sequence: 'Sequence' },
+  views: { name: 'View', ring: 'Ring', shards: 'Shards', flow: 'Flow', sequence: 'Sequence' },
   name: 'Sequence diagram',
   empty: 'The story has no steps yet. The messages that lead to them will be drawn here.',
   computing: 'Finding the messages…',

@@ -366,6 +366,12 @@ export const situations: SituationTexts = {
     const goesOn = `${does(left, 'goes', 'go', 'masters')} on ${alone ? 'without a replica' : 'with fewer replicas'}.`;
     return { headline: replicaIsAway(nodes, away), line: `${USABLE} ${open > 0 ? atRisk(open) : goesOn}` };
   },
+  orphaned: ({ node, master, count: has, isDue }) => ({
+    headline: isDue
+      ? `${master} can spare a replica for ${node}`
+      : `${node} has no replica left, and ${master} has ${has}`,
+    line: isDue ? 'A spare replica waits five seconds before it moves.' : USABLE,
+  }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes`,
     line: {

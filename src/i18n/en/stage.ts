@@ -27,6 +27,7 @@ import {
 import { data } from './data';
 import { flow } from './flow';
 import { list, namedSlots, number } from './format';
+import { shards } from './shards';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: 'up',
@@ -90,7 +91,7 @@ function serverName(node: ServerView, status: Status): string {
     node.cutOff ? 'cut off' : '',
     node.election === null ? '' : `${node.election.votes} of ${node.election.needed} votes`,
     `address ${node.address}`,
-    node.zone ? `zone ${node.zone}` : '',
+    node.zone ? `zone ${zoneName(node.zone)}` : '',
     node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
     slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
     `epoch ${node.configEpoch}`,
@@ -230,6 +231,7 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
+  shards,
   role: (node, standing) =>
     inZone(
       node,

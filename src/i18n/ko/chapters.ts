@@ -180,6 +180,14 @@ export const chapters: ChapterTexts = {
       title: '곧 슬롯 하나를 키 단위로 옮깁니다',
       line: '그동안 이미 옮겨진 키를 읽으면 ASK, 두 노드에 나뉜 키를 함께 읽으면 TRYAGAIN 응답을 받습니다.',
     },
+    'spare-replica': {
+      title: '레플리카가 2대인 n1',
+      line: 'n2의 하나뿐인 레플리카 n5를 종료하면 n1의 레플리카 1대가 옮겨 갑니다.',
+    },
+    'hash-tags': {
+      title: '곧 키 3개를 저장합니다',
+      line: '두 키를 한 번에 읽으면 CROSSSLOT 오류가 납니다. 해시 태그를 쓰면 함께 읽을 수 있습니다.',
+    },
     'atomic-migration': {
       title: '곧 슬롯 하나를 원자적으로 옮깁니다',
       line: '그동안에도 n3이 평소처럼 읽기에 응답합니다. 이동이 끝난 뒤 MOVED를 한 번 받습니다.',

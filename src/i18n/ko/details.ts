@@ -237,7 +237,7 @@ export const details: DetailsTexts = {
     replicas: '레플리카',
     keys: '키',
     share: '전체 슬롯 중',
-    map: '슬롯 맵 열기',
+    move: '슬롯 옮기기',
   },
   stream: {
     history: '복제 이력',

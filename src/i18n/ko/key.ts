@@ -1,6 +1,7 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
 import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
+import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, list, number } from './format';
@@ -74,7 +75,8 @@ export const key: KeyTexts = {
     set: (held) => ({
       headline: `${held.key} 키에 ${held.value} 값을 저장했습니다`,
       line: sentences(
-        held.slot !== null && `슬롯 ${held.slot}에 속하며 ${held.master}에 저장됐습니다.`,
+        held.slot !== null &&
+          `${hasTag(held.key) ? '해시 태그에 따라 ' : ''}슬롯 ${held.slot}에 속하며 ${held.master}에 저장됐습니다.`,
         spread(held),
       ),
     }),
@@ -134,11 +136,33 @@ export const key: KeyTexts = {
       aside: lossOf(lacked, name),
     }),
   },
-  answers: {
-    crossSlot: ({ node, command }) => ({
-      headline: `${josa(node, '이/가')} ${command} 명령을 거부했습니다(CROSSSLOT)`,
-      line: '키가 서로 다른 슬롯에 속합니다. { } 안의 해시 태그가 같은 키는 같은 슬롯에 속합니다.',
+  routing: {
+    placed: ({ key: name, slot, node }) => ({
+      headline: `${name} 키는 ${node}의 슬롯 ${slot}에 속합니다`,
+      line: '키 이름의 해시 값으로 슬롯이 정해집니다.',
     }),
+    tagged: ({ key: name, slot, node }) => ({
+      headline: '중괄호 안의 글자만 해시합니다',
+      line: `이 해시 태그에 따라 ${name} 키는 ${node}의 슬롯 ${slot}에 속합니다.`,
+    }),
+    several: ({ command }) => ({
+      headline: `${command} 명령 하나로 여러 키를 다룹니다`,
+      line: '키가 모두 같은 슬롯에 속해야 합니다.',
+    }),
+    together: ({ tag, slot, node, command }) => ({
+      headline: `중괄호로 키를 모아 ${command} 명령이 성공했습니다`,
+      line: `모두 ${tag} 부분만 해시하므로 ${node}의 슬롯 ${slot}에 속합니다.`,
+    }),
+    crossSlot: ({ key: name, other, node, command }) => ({
+      headline: `${name} 키와 ${other} 키는 슬롯이 다릅니다(CROSSSLOT)`,
+      line: `${josa(node, '이/가')} ${command} 명령을 거부했습니다. { } 안의 해시 태그가 같으면 슬롯도 같습니다.`,
+    }),
+    tryAgain: ({ slot, node, command }) => ({
+      headline: `슬롯 ${josa(slot, '이/가')} 아직 이동 중입니다(TRYAGAIN)`,
+      line: `${command} 명령의 키는 한 서버에 모두 있어야 하는데, ${node}에 없는 키가 있었습니다.`,
+    }),
+  },
+  answers: {
     error: ({ node, command, reply }) => ({
       headline: `${josa(node, '이/가')} ${command} 명령에 오류로 응답했습니다`,
       line: reply,

@@ -100,6 +100,8 @@ export const labels: Labels = {
     partition: '네트워크 파티션',
     zones: '존 3개',
     reshard: '키 단위 리샤딩',
+    'spare-replica': '예비 레플리카',
+    'hash-tags': '해시 태그',
     'atomic-migration': '원자적 슬롯 마이그레이션',
     'sentinel-zones': '존별 센티널',
   },

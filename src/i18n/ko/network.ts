@@ -1,5 +1,6 @@
 // The network tool, in Korean.
 import type { NetworkTexts } from '../network';
+import { zoneName } from '../stage';
 
 export const network: NetworkTexts = {
   cut: {
@@ -9,7 +10,7 @@ export const network: NetworkTexts = {
       lasso: '노드를 클릭하면 하나씩 추가하거나 뺍니다. 클라이언트는 가운데에 있습니다.',
       wall: '화면을 가로질러 선을 그으세요. 노드가 적은 쪽이 선택됩니다.',
     },
-    zone: (name) => `존 ${name}`,
+    zone: (name) => `존 ${zoneName(name)}`,
     clear: '선택 해제',
     way: '차단할 방향',
     ways: { both: '양방향', to: '보내는 메시지만', from: '받는 메시지만' },

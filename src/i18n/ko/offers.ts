@@ -4,8 +4,9 @@ import type { OfferTexts } from '../offers';
 import { length } from './format';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
+import { zoneName } from '../stage';
 
-const named = (who: string): string => (isZoneName(who) ? `존 ${who.replace(/^zone-/, '')}` : who);
+const named = (who: string): string => (isZoneName(who) ? `존 ${zoneName(who)}` : who);
 const peer = (name: string): string => (isTrafficName(name) ? '클라이언트' : name);
 const size = (bytes: number): string =>
   bytes === 0 ? '제한 없음' : bytes < 1 << 20 ? `${bytes >> 10}kB` : `${bytes >> 20}MB`;

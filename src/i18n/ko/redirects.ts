@@ -2,11 +2,13 @@
 import { josa } from '../josa';
 import type { Said, SituationOf } from '../situation';
 
-export function redirected({ by, to, how, client }: SituationOf<'redirected'>): Said {
+export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): Said {
   const tells = `${josa(by, '이/가')} ${how === 'ASK' ? 'ASK로' : 'MOVED로'} ${josa(to, '을/를')} 알려 줍니다.`;
   if (how === 'ASK')
     return {
-      headline: `이 키는 ${to}에 요청해야 합니다`,
+      headline: key
+        ? `${key} 키는 ${to}에 있지만 슬롯은 아직 ${by} 담당입니다`
+        : `이 키는 ${to}에 요청해야 합니다`,
       line: `슬롯이 이동하는 중이라 ${tells} ${client === 'stops' ? '클러스터 ' : ''}클라이언트는 이번 요청만 ${to}에 보냅니다.`,
     };
   if (client === 'follows')

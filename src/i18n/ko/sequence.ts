@@ -4,7 +4,7 @@ import type { SequenceTexts } from '../sequence';
 import { number } from './format';
 
 export const sequence: SequenceTexts = {
-  views: { name: '보기', ring: '링', flow: '흐름', sequence: '시퀀스' },
+  views: { name: '보기', ring: '링', shards: '샤드', flow: '흐름', sequence: '시퀀스' },
   name: '시퀀스 다이어그램',
   empty: '이벤트 목록에 항목이 생기면 원인이 된 메시지를 여기에 표시합니다.',
   computing: '메시지를 찾는 중…',

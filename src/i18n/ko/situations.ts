@@ -362,6 +362,12 @@ export const situations: SituationTexts = {
               ? `서비스는 계속됩니다. ${atRisk(open)}`
               : `서비스 영향은 없지만, ${names(masters, '마스터')}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
         },
+  orphaned: ({ node, master, count: has, isDue }) => ({
+    headline: isDue
+      ? `${master}의 예비 레플리카를 ${node}에 보낼 수 있습니다`
+      : `레플리카가 ${node}에는 없고 ${master}에는 ${has}대 있습니다`,
+    line: isDue ? '예비 레플리카는 5초를 기다린 뒤에 옮겨 갑니다.' : '서비스 영향은 없습니다.',
+  }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${josa(everywhere ? '클러스터' : names(nodes, '마스터'), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,
     line: {

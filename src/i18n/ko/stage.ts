@@ -28,6 +28,7 @@ import {
 import { data } from './data';
 import { flow } from './flow';
 import { list, number } from './format';
+import { shards } from './shards';
 
 export const role: Readonly<Record<NodeView['role'], string>> = {
   master: '마스터',
@@ -100,7 +101,7 @@ function serverName(node: ServerView, status: Status): string {
     node.cutOff ? '네트워크 단절' : '',
     node.election === null ? '' : `${node.election.needed}표 중 ${node.election.votes}표`,
     `주소 ${node.address}`,
-    node.zone ? `존 ${node.zone}` : '',
+    node.zone ? `존 ${zoneName(node.zone)}` : '',
     node.host && !node.address.startsWith(`${node.host}:`) ? `호스트 ${node.host}` : '',
     slots.length > 0 ? `슬롯 ${list(slots)}` : '슬롯 없음',
     `config epoch ${node.configEpoch}`,
@@ -231,6 +232,7 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
+  shards,
   role: (node, standing) =>
     inZone(
       node,

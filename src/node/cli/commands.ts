@@ -63,11 +63,11 @@ export const commands = {
         value: 'TIME',
         help: 'where a moving figure or a sequence diagram starts (a second before the first action)',
       },
-      view: { value: 'NAME', help: 'ring, flow, or sequence for a sequence diagram (ring)' },
+      view: { value: 'NAME', help: 'ring, shards, flow, or sequence for a sequence diagram (ring)' },
       follow: { value: 'KEY', help: 'shows the value of this key at each server' },
       only: {
         value: 'NAMES',
-        help: 'draws only these servers in Flow, such as n1,n4; the ring dims the others',
+        help: 'draws only these servers in Shards or Flow, such as n1,n4; the ring dims the others',
       },
       headline: { value: 'TEXT', help: 'your own headline, or none' },
       bare: { help: 'leaves out background and footer, and fits the height to the picture' },

@@ -97,6 +97,13 @@ test('a bare picture shows a mark with its headline, at the width of a phone', a
   expect(ring.svg).toMatch(/<title>Gone &amp; silent<\/title>.* opacity="0.25"/);
 });
 
+test('a bare picture of Shards names the keys of the chosen servers, and its code names the view', async () => {
+  const file = fileWith('cluster masters=3 replicas=0\nclient c1 SET cart book\nrun for=3s');
+  const { svg, stdout } = await draw(file, '--view', 'shards', '--only', 'n1,n3', '--bare', ...SITE);
+  expect(new Set(svg.match(/(?<=>)(?:n\d|cart)(?=<)/g))).toEqual(new Set(['n1', 'n3', 'cart']));
+  expect(stdout).toMatch(/view=shards#[^]* view="shards" [^]* height="426"/);
+});
+
 test.each([
   ['cluster\nmark a', ['--at', 'b'], 'or a mark (a), not b'],
   ['cluster', ['--only', 'n9'], '--only: there is no n9'],

@@ -65,7 +65,7 @@ export async function figure(args: Arguments): Promise<number> {
   if (values.has('from') && !moves && view !== 'sequence')
     throw new UsageError('--from needs --animate or --view sequence');
   if (moves && view === 'sequence')
-    throw new UsageError('--animate draws the ring or Flow; a sequence diagram is still');
+    throw new UsageError('--animate draws the ring, Shards or Flow; a sequence diagram is still');
   const { run, marks = [] } = input;
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);

@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { create, isConfigError, parseConfig } from '../../engine';
 import type { Instant, TimedAction } from '../../engine/record';
-import { nameless } from './nameless';
+import { hasNames, nameless } from './nameless';
+import { presets } from './presets';
 import type { SharedRun } from './run';
 
 const config = parseConfig({
@@ -151,4 +152,12 @@ test('the copy of a served run has nothing to hide, unless it announces another 
   };
   expect(nameless(copyOn('127.0.0.1'))).toEqual(copyOn('127.0.0.1'));
   expect(JSON.stringify(nameless(copyOn('10.155.161.1')))).not.toContain('155');
+});
+
+test('no scenario counts as a private deployment, so each is shared as it is', () => {
+  const named = presets.filter((preset) => {
+    const parsed = parseConfig(preset.config);
+    return isConfigError(parsed) || hasNames({ ...run, config: parsed });
+  });
+  expect(named.map(({ name }) => name)).toEqual([]);
 });

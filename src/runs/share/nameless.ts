@@ -8,8 +8,10 @@ import type { Config } from '../../engine/config';
 import { isSentinelName, isZoneName } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import type { PlacedServer } from '../../engine/servers';
+import { printServer } from '../transcript/servers';
 import { typedHiding } from './namelessWords';
 import type { OwnIds, TypedHiding } from './namelessWords';
+import { presets } from './presets';
 import type { SharedRun } from './run';
 
 const BUS_OFFSET = 10_000;
@@ -25,9 +27,13 @@ export const isAnonymous = ({ ip, servers }: Config): boolean =>
 export const hasPrograms = ({ timeline }: SharedRun): boolean =>
   timeline.some(({ action }) => action.type === 'socket');
 
-/** `hashslot serve` lists its servers to give them free ports. */
+const isOfScenario = ({ servers }: Config): boolean =>
+  presets.some(({ config }) => config.servers?.map(printServer).join() === servers.map(printServer).join());
+
+/** `hashslot serve` lists its servers to give them free ports, and a scenario may list them, too. */
 const isOwn = (run: SharedRun): boolean =>
-  run.config.servers.length > 0 && !(isAnonymous(run.config) && hasPrograms(run));
+  run.config.servers.length > 0 &&
+  !(isAnonymous(run.config) && (hasPrograms(run) || isOfScenario(run.config)));
 
 export const hasNames = (run: SharedRun): boolean =>
   isOwn(run) || (run.beside !== undefined && hasNames(run.beside));

@@ -24,7 +24,7 @@ function stepsOf({ config, timeline, from }: Preset, seed: number, after: number
   return steps;
 }
 
-describe.each(presets.filter(({ config }) => config.reads !== 0))('$name', (preset) => {
+describe.each(presets.filter(({ config }) => config.rate && config.reads !== 0))('$name', (preset) => {
   test('begins with all keys of its workload', () => {
     const player = createPlayer(create, { config: create(preset.config, 7).config, seed: 7, actions: [] });
     runUntil(player, 0);

@@ -3,6 +3,7 @@
 import { configFields, withVersion } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import type { Duration, Instant, TimedAction } from '../../engine/record';
+import type { PlacedServer } from '../../engine/servers';
 import { DEFAULT_VERSION, NEWEST_VERSION, traitsOf, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 
@@ -26,7 +27,9 @@ export const presetNames = [
   'lagging-replica',
   'partition',
   'zones',
+  'spare-replica',
   'upgrade',
+  'hash-tags',
   'reshard',
   'atomic-migration',
 ] as const;
@@ -148,6 +151,36 @@ const atomicMoves: Readonly<Record<'target' | 'source', TimedAction>> = {
   },
 };
 
+const thirds = [
+  [0, 5460],
+  [5461, 10_922],
+  [10_923, 16_383],
+] as const;
+
+/** The usual six servers, and n7 as a second replica of n1. */
+const withSpare = Array.from({ length: 7 }, (_, i): PlacedServer => ({
+  name: `n${i + 1}`,
+  ip: '127.0.0.1',
+  port: 7000 + i,
+  bus: 17_000 + i,
+  master: i < 3 ? null : `n${(i % 3) + 1}`,
+  slots: thirds.slice(i, i + 1),
+  epoch: i < 3 ? i + 1 : 0,
+  zone: null,
+  host: null,
+  parameters: {},
+}));
+
+/** One key for each master, then two keys in one command: without a hash tag, and with one. */
+const tagging = [
+  'SET name Ada',
+  'SET cart book',
+  'SET score 7',
+  'MGET name cart',
+  'SET {name}:cart book',
+  'MGET name {name}:cart',
+];
+
 const worlds: readonly Preset[] = [
   group('alone', { ...alone, parameters: { save: '', appendonly: 'no' } }),
   group('alone-rdb', { ...alone, parameters: { save: '5 1', appendonly: 'no' } }, [], at(7)), // it has saved once
@@ -248,6 +281,13 @@ const worlds: readonly Preset[] = [
     from: at(1),
   },
   {
+    name: 'spare-replica', // with this seed, n7 has a smaller id than n4, so it is the one that migrates
+    config: { servers: withSpare, rate: 100, parameters: { 'repl-diskless-sync-delay': '0' } },
+    seed: 2,
+    timeline: [],
+    from: at(1),
+  },
+  {
     name: 'upgrade', // a restarted replica gets its full copy at once, so it is in sync long before its failover
     config: {
       masters: 3,
@@ -260,6 +300,13 @@ const worlds: readonly Preset[] = [
     timeline: rollTo(NEWEST_VERSION),
     from: at(0.25),
     isUpgrade: true,
+  },
+  {
+    name: 'hash-tags',
+    config: { masters: 3, replicas: 0, preload: 0 },
+    seed: 7,
+    timeline: tagging.map((line, i) => order(2 + i, 'c1', ...line.split(' '))),
+    from: at(1),
   },
   movingCart('reshard', {
     at: at(2),

@@ -22,7 +22,7 @@ export const themes = ['auto', 'light', 'dark', 'projector'] as const;
 export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
 /** The views of one instant. scene/views.ts has a row for each. */
-export const stageViewNames = ['ring', 'flow'] as const;
+export const stageViewNames = ['ring', 'shards', 'flow'] as const;
 export type StageViewName = (typeof stageViewNames)[number];
 /** The ring stands in for any other view. */
 export const stageViewIn = (view?: string | null): StageViewName =>

@@ -21,7 +21,7 @@ const STEP = 8;
 /** One line of the reply above the field. */
 export const REPLY_LINE = 24;
 
-export const SWITCH_BOX: Box = { left: 0, right: 150, top: 0, bottom: 24 };
+export const SWITCH_BOX: Box = { left: 0, right: 250, top: 0, bottom: 24 };
 
 export const cornerBox = ({ height }: Size, right: number, reply = 0): Box => ({
   left: 0,

@@ -1,7 +1,7 @@
-// A line that leaves gaps for the labels in its way. Boundary: pure.
+// The boxes that words take, and a line that leaves gaps for them. Boundary: pure.
 import { pathThrough, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
-import type { NodeLabel } from './shapes';
+import type { NodeLabel, PillShape, TextShape } from './shapes';
 import type { Letters } from './type';
 
 /** The room that each line of a label takes, as it is written. */
@@ -26,4 +26,17 @@ export function pathWithGaps(points: readonly Point[], boxes: readonly Box[]): s
     else pieces.at(-1)?.push(point);
   }
   return pieces.map(pathThrough).join('');
+}
+
+export const pillBox = ({ x, y, width, height }: PillShape): Box => ({
+  left: x - width / 2,
+  right: x + width / 2,
+  top: y - height / 2,
+  bottom: y + height / 2,
+});
+
+export function textBox({ text, isStrong, size, anchor, x, y }: TextShape, { measure }: Letters): Box {
+  const width = measure(text, isStrong ? 'strong' : 'plain', size);
+  const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
+  return { left, right: left + width, top: y - size * 0.45, bottom: y + size * 0.45 };
 }

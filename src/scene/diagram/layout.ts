@@ -31,6 +31,10 @@ export interface Layout {
   readonly taken?: readonly Box[];
   readonly arrows?: readonly Circle[];
   readonly geometry?: Geometry;
+  /** The slots as a straight bar, with slot 0 at its left edge. */
+  readonly bar?: Box;
+  /** The box of each node, in a view that has them. They leave no corner free, only a row at the foot. */
+  readonly cards?: readonly { readonly name: string; readonly box: Box }[];
 }
 
 /** The places where cuts cross the track. */
@@ -79,3 +83,9 @@ export const footprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => 
 
 /** Between the dot of a message and its caption, px. */
 export const CAPTION_GAP = 13;
+
+const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
+
+/** The layout before, if nothing has moved. */
+export const keptIfSame = <L extends Layout>(before: L | null, layout: L): L =>
+  before && printed(before) === printed(layout) ? before : layout;

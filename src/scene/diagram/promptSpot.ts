@@ -22,8 +22,35 @@ function inRows(beside: Spot, { labels, shown = [] }: Places, name: string, size
   return isFree || !own ? beside : { left: Math.max(step, own.right - size.width), top: own.bottom };
 }
 
+/** Requests are read above the cards. So it stands on its node's card, or else at the foot of that column. */
+function onCard(places: Places, card: Box, name: string, size: Size): Spot {
+  const { width, height, seats, labels, shown = [] } = places;
+  const taken = [
+    ...[...seats.values()].map(boxAround),
+    ...[...labels.values(), ...shown].map(({ box }) => box),
+  ];
+  const label = labels.get(name);
+  const middle = (card.left + card.right - size.width) / 2;
+  const add = addButtonOn(places);
+  const within = (left: number, end: number): number =>
+    Math.max(step, Math.min(left, end - size.width - step));
+  const lefts = [label?.anchor === 'start' ? label.box.left : middle, card.right - size.width - step];
+  const own = upTo(card.bottom - card.top).flatMap((down) =>
+    lefts.map((left) => ({ left: within(left, width), top: card.top + down })),
+  );
+  const foot = [middle, width / 2].map((left) => ({
+    left: within(left, add.x - add.r),
+    top: height - size.height - 1,
+  }));
+  const isFree = (at: Spot): boolean =>
+    at.top + size.height < height && !taken.some((box) => overlaps(grown(boxAt(at, size), 2), box));
+  return [...own, ...foot].find(isFree) ?? spot(places, name, size);
+}
+
 /** Null if the ring has room only at another node. The node's menu has the same action. */
 export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
+  const card = layout.cards?.find((each) => each.name === name);
+  if (card) return onCard(layout, card.box, name, size);
   const beside = spot(layout, name, size);
   const { geometry, seats, labels, shown = [] } = layout;
   const seat = seats.get(name);

@@ -99,6 +99,8 @@ export interface NodeShape {
   readonly spoken: string;
   /** Its keys and piles in words, while the run is paused. Figures that move would drown a screen reader. */
   readonly described: string;
+  /** The keys that are drawn in it, in words. */
+  readonly contents?: readonly string[];
   /** Its name, if there is room for it inside. */
   readonly caption: string;
   readonly crowned: boolean;
@@ -201,4 +203,26 @@ export interface Scene<L extends Layout = Layout> {
   readonly chips: readonly ChipShape[];
   /** The view's own shapes that buttons should leave in sight, if the layout does not know them. */
   readonly taken?: readonly Box[];
+}
+
+export interface TextShape extends Point {
+  readonly key: string;
+  readonly text: string;
+  readonly tone: Tone;
+  readonly anchor: 'start' | 'middle' | 'end';
+  readonly size: number;
+  readonly isStrong: boolean;
+  /** It counts writes, as a pile of the ring does. */
+  readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
+}
+
+export interface ClientShape {
+  /** The one that a click selects, and all that it stands for. */
+  readonly name: string | null;
+  readonly names: readonly string[];
+  readonly spoken: string;
+  readonly selected: boolean;
+  readonly box: Box;
+  readonly lines: readonly { readonly text: string; readonly kind: 'name' | 'command' | 'detail' }[];
+  readonly tone: Tone;
 }

@@ -77,6 +77,8 @@ export interface StageInput {
   readonly isBare?: boolean;
   /** The followed key. */
   readonly key?: StageKey | null;
+  /** The keys of what is being typed in the key field, as bytes. */
+  readonly draftKeys?: readonly string[];
   /** The page's key field covers a corner of the stage. */
   readonly hasField?: boolean;
   readonly pickedTile?: PickedTile | null;
@@ -106,6 +108,8 @@ export interface Chip {
 }
 
 export interface StageKey {
+  /** As bytes. */
+  readonly name?: string;
   /** The slot to mark on the ring. */
   readonly slot: number | null;
   readonly master: string | null;

@@ -84,6 +84,8 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.cuts !== drawn.cuts ||
     !now.data !== !drawn.data ||
     now.data?.tiles !== drawn.data?.tiles ||
+    now.data?.placement !== drawn.data?.placement ||
+    now.draftKeys !== drawn.draftKeys ||
     now.showsRawReply !== drawn.showsRawReply ||
     now.pickedTile !== drawn.pickedTile ||
     (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||

@@ -3,7 +3,7 @@ import type { StageViewName } from '../../runs/share/query';
 import type { Brush } from '../draw/brush';
 import type { Layers } from '../draw/layers';
 import type { Palette } from '../draw/palette';
-import type { TilesWanted } from '../run';
+import type { DataWanted } from '../run';
 import type { Point } from './geometry';
 import type { Layout } from './layout';
 import type { Scene } from './shapes';
@@ -35,7 +35,7 @@ export interface Backdrop<S extends Scene = Scene> {
 export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly name: StageViewName;
   /** What it asks of the worker besides the usual frame. */
-  tiles?(layout: L): TilesWanted;
+  wants?(layout: L): DataWanted;
   /** The function returns the same object for as long as nothing moves. */
   createLayout(): (request: Arranging) => L;
   scene(request: SceneRequest<L>): S;

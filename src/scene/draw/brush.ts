@@ -2,9 +2,10 @@
 // Boundary: d3 selections; no shapes of its own.
 import { select } from 'd3';
 import type { BaseType, Selection } from 'd3';
-import type { Point } from '../diagram/geometry';
-import { between, stopTween, tween } from './tween';
+import { rounded } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
 import type { TypeScale } from '../diagram/type';
+import { between, stopTween, tween } from './tween';
 
 export type Layer = Selection<SVGGElement, unknown, null, undefined>;
 
@@ -16,7 +17,7 @@ export interface Brush {
   readonly still: boolean;
 }
 
-const moveMs = 650;
+export const moveMs = 650;
 
 type Stamped = BaseType & { hsStamp?: string };
 
@@ -78,3 +79,16 @@ export function setLine(line: Element | null, from: Point, to: Point): void {
   setAttribute(line, 'x2', to.x.toFixed(1));
   setAttribute(line, 'y2', to.y.toFixed(1));
 }
+
+export function setAll(element: Element | null, attributes: Readonly<Record<string, string | number>>): void {
+  for (const [name, value] of Object.entries(attributes))
+    setAttribute(element, name, `${typeof value === 'number' ? rounded(value) : value}`);
+}
+
+export const rectOf = ({ left, top, right, bottom }: Box, corner: number) => ({
+  x: left,
+  y: top,
+  width: right - left,
+  height: bottom - top,
+  rx: Math.min(corner, (bottom - top) / 2),
+});

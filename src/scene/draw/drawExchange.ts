@@ -20,8 +20,8 @@ function reach(group: SVGGElement, { from, to, step }: RayShape, share: number, 
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(tip, from, size));
 }
 
-/** Beside letters of this size, px, a ray is thicker. */
-const LARGE_FROM = 18;
+/** Beside letters of this size, px, lines are thicker. */
+export const LARGE_FROM = 18;
 
 const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 

@@ -9,6 +9,7 @@ const below = [
     'spokes',
     'segments',
     'strips',
+    'cards',
     'keys',
     'watching',
     'links',

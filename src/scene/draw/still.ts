@@ -22,6 +22,7 @@ import { penOn } from './sheetPen';
 import data from './data.css?raw';
 import flow from './flow.css?raw';
 import nodes from './nodes.css?raw';
+import shards from './shards.css?raw';
 import stage from './stage.css?raw';
 
 interface StillSize {
@@ -43,7 +44,8 @@ export interface Drawing<S = Scene> {
 }
 
 /** With the page's own style sheets, in the page's order. */
-export const stagePrinter = (scheme: Scheme): Printer => createPrinter(nodes + data + flow + stage, scheme);
+export const stagePrinter = (scheme: Scheme): Printer =>
+  createPrinter(nodes + data + flow + shards + stage, scheme);
 
 /** Draws the ring as whole files. */
 export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {

@@ -1,23 +1,9 @@
 // The room that the shapes of Flow take, and which notes are left out because another text has their place. Pure.
-import { boxesOf } from '../diagram/gaps';
+import { boxesOf, pillBox, textBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import type { PillShape } from '../diagram/shapes';
 import type { Letters } from '../diagram/type';
-import type { FlowScene, TextShape } from './shapes';
-
-export const pillBox = ({ x, y, width, height }: PillShape): Box => ({
-  left: x - width / 2,
-  right: x + width / 2,
-  top: y - height / 2,
-  bottom: y + height / 2,
-});
-
-export function textBox({ text, isStrong, size, anchor, x, y }: TextShape, { measure }: Letters): Box {
-  const width = measure(text, isStrong ? 'strong' : 'plain', size);
-  const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
-  return { left, right: left + width, top: y - size * 0.45, bottom: y + size * 0.45 };
-}
+import type { FlowScene } from './shapes';
 
 const fixedIn = ({ nodes, chips }: FlowScene, letters: Letters): Box[] => [
   ...nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, letters) : [])]),

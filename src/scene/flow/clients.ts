@@ -7,12 +7,11 @@ import { towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
-import type { RayKind, RayShape } from '../diagram/shapes';
+import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import type { Arranging, SceneRequest } from '../diagram/view';
 import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
 import { answerPill, clientWords } from './requestWords';
-import type { ClientShape } from './shapes';
 import type { Sizes } from './sizes';
 
 export type FlowRequest = SceneRequest<FlowLayout>;

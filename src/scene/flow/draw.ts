@@ -1,29 +1,17 @@
 // Draws Flow into the layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as in every view.
 import { rounded } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { mend, setAttribute, write } from '../draw/brush';
+import { rectOf, setAll, setAttribute } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import { drawChips } from '../draw/drawChips';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
+import { drawClients, drawTexts } from '../draw/drawNotes';
 import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { drawStrips } from './drawStrips';
-import type { ClientShape, FlowScene, StrokeShape, TextShape, WatchLine } from './shapes';
-
-function setAll(element: Element | null, attributes: Readonly<Record<string, string | number>>): void {
-  for (const [name, value] of Object.entries(attributes))
-    setAttribute(element, name, `${typeof value === 'number' ? rounded(value) : value}`);
-}
-
-const rectOf = ({ left, top, right, bottom }: Box, corner: number) => ({
-  x: left,
-  y: top,
-  width: right - left,
-  height: bottom - top,
-  rx: Math.min(corner, (bottom - top) / 2),
-});
+import type { FlowScene, StrokeShape, WatchLine } from './shapes';
 
 function drawGround(layer: Layer, { islands, strokes }: FlowScene, { type }: Brush): void {
   layer
@@ -58,62 +46,6 @@ function drawWatching(layer: Layer, lines: readonly WatchLine[], { type }: Brush
         kind === 'cut' ? '6 6' : kind === 'unanswered' ? `${rounded(width)} ${rounded(width * 2)}` : 'none';
       setAll(this.querySelector('.hs-shaft'), { d: path, 'stroke-width': width, 'stroke-dasharray': dashes });
       setAttribute(this.querySelector('.hs-head'), 'd', head || null);
-    });
-}
-
-function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
-  layer
-    .selectAll<SVGTextElement, TextShape>('text')
-    .data(texts, ({ key }) => key)
-    .join('text')
-    .each(function place({ text, tone, pile, anchor, size, isStrong, x, y }) {
-      const classes = `hs-note hs-tone-${tone}${isStrong ? ' hs-strong' : ''}${pile ? ` hs-pile hs-pile-${pile}` : ''}`;
-      setAll(this, { class: classes, 'text-anchor': anchor, 'font-size': size, x, y });
-      write(this, text);
-    });
-}
-
-const lineClasses = {
-  name: 'hs-client-command',
-  command: 'hs-client-command hs-mono',
-  detail: 'hs-client-detail',
-};
-
-function drawClients(layers: Layers, clients: readonly ClientShape[], { type }: Brush): void {
-  const groups = layers.client
-    .selectAll<SVGGElement, ClientShape>('g')
-    .data(clients)
-    .join((enter) => enter.append('g').call((group) => group.append('rect')));
-  mend(
-    groups,
-    (client) => `${type.facts} ${JSON.stringify(client)}`,
-    (group, { names, box, lines, tone }) => {
-      group.attr('class', `hs-client hs-tone-${tone}`).attr('data-clients', names.join(' '));
-      setAll(
-        group.select<SVGRectElement>('rect').node(),
-        rectOf(box, type.line * (lines.length > 1 ? 0.7 : 2)),
-      );
-      group
-        .selectAll<SVGTextElement, ClientShape['lines'][number]>('text')
-        .data(lines)
-        .join('text')
-        .each(function place({ text, kind }, at) {
-          const y = (box.top + box.bottom) / 2 + (at - (lines.length - 1) / 2) * type.mono * 1.2;
-          const size = kind === 'name' ? type.facts : type.mono;
-          setAll(this, { class: lineClasses[kind], 'font-size': size, x: (box.left + box.right) / 2, y });
-          write(this, text);
-        });
-    },
-  );
-  layers['client-button']
-    .selectAll<SVGRectElement, ClientShape>('rect')
-    .data(clients.filter(({ name }) => name !== null))
-    .join((enter) =>
-      enter.append('rect').attr('class', 'hs-client-button').attr('role', 'button').attr('tabindex', -1),
-    )
-    .each(function place({ spoken, selected, box: { left, top, right, bottom } }) {
-      const around = { left: left - 3, top: top - 3, right: right + 3, bottom: bottom + 3 };
-      setAll(this, { 'aria-label': spoken, 'aria-pressed': `${selected}`, ...rectOf(around, Infinity) });
     });
 }
 

@@ -13,7 +13,7 @@ const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
 
 export const flow: StageView<FlowLayout, FlowScene> = {
   name: 'flow',
-  tiles: ({ tiles }) => tiles,
+  wants: ({ tiles }) => ({ tiles }),
   createLayout,
   scene: flowScene,
   draw: drawFlow,

@@ -1,8 +1,8 @@
 // The place of everything in Flow: islands, rows, nodes, labels and strips. Pure.
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
-import { addButtonOn, scalesFor } from '../diagram/layout';
-import type { Layout, Seat } from '../diagram/layout';
+import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
+import type { Seat } from '../diagram/layout';
 import { isLong, radiusFor } from '../diagram/marks';
 import { hasSlots, isSentinel, shardOf } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
@@ -199,12 +199,6 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
   a.data?.disk?.name === b.data?.disk?.name &&
   a.key?.master === b.key?.master &&
   a.key?.chips.length === b.key?.chips.length;
-
-const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
-
-/** The layout before, if nothing has moved. */
-export const keptIfSame = <L extends Layout>(before: L | null, layout: L): L =>
-  before && printed(before) === printed(layout) ? before : layout;
 
 export function createLayout(): (request: Arranging) => FlowLayout {
   let last: { stage: string; input: StageInput; layout: FlowLayout } | null = null;

@@ -2,8 +2,9 @@
 import type { Border } from '../diagram/cuts';
 import type { Box } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
+import type { Zone } from '../diagram/zones';
 import type { TilesWanted } from '../run';
-import type { Row, Zone } from './rows';
+import type { Row } from './rows';
 import type { PlacedSentinels } from './sentinels';
 import type { Sizes } from './sizes';
 

@@ -1,13 +1,12 @@
 // The words of a request in Flow: the command in the clients' box, and the answer in a pill. What has no room is left out. Pure.
 import { answeredHop, detailOf, stepBadge, toneOf, wordingsOf } from '../diagram/exchange';
+import { pillBox } from '../diagram/gaps';
 import { between, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import type { PillShape, RayShape } from '../diagram/shapes';
+import type { ClientShape, PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/stage';
 import type { SceneRequest } from '../diagram/view';
-import { pillBox } from './clashes';
 import type { FlowLayout } from './places';
-import type { ClientShape } from './shapes';
 
 type Request = SceneRequest<FlowLayout>;
 type Lines = ClientShape['lines'];

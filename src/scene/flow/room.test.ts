@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { stepBadge } from '../diagram/exchange';
+import { pillBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { Exchange, StageInput } from '../diagram/stage';
 import { inputAfter } from '../diagram/testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 import { flow } from '.';
-import { boxesIn, pillBox } from './clashes';
+import { boxesIn } from './clashes';
 import type { FlowScene } from './shapes';
 
 const stages = [

@@ -4,18 +4,13 @@ import type { Border } from '../diagram/cuts';
 import { conditionOf, isSentinel, isServer } from '../diagram/servers';
 import type { NodeView, ServerView, StageInput } from '../diagram/stage';
 import { isStanding } from '../diagram/status';
+import type { Zone } from '../diagram/zones';
 import { LABELLED } from '../subject';
 
 /** A server and its disk have a strip of tiles each. Servers that have no room for a row share one. */
 export type Row =
   | { readonly kind: 'server' | 'disk'; readonly nodes: readonly [ServerView] }
   | { readonly kind: 'others'; readonly nodes: readonly NodeView[] };
-
-export interface Zone {
-  readonly kind: 'zone' | 'host' | 'outside';
-  readonly name: string;
-  readonly members: readonly string[];
-}
 
 /** Rows, and the sentinels to their right. */
 export interface Band {

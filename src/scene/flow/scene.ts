@@ -1,19 +1,20 @@
 // Flow as data: nodes, arrows and chips in rows, with strips of tiles. Pure.
+import { textBox } from '../diagram/gaps';
 import { distance, rounded } from '../diagram/geometry';
 import { linkShapes, threadOf } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
 import { shortened } from '../diagram/type';
+import { boxesIn, withoutClashes } from './clashes';
 import { clientShapes } from './clients';
 import type { FlowRequest } from './clients';
 import { wallsOf } from './cuts';
-import { boxesIn, textBox, withoutClashes } from './clashes';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './places';
 import type { FlowScene, StrokeShape } from './shapes';
-import { pickedPill, stripShape } from './strips';
 import { captionOf, noteAt } from './stripNotes';
+import { pickedPill, stripShape } from './strips';
 import { watchLines } from './watching';
 import { absences, labelAt } from './words';
 import { zoneShapes } from './zones';

@@ -1,6 +1,7 @@
 // What Flow draws besides the shapes that it shares with the ring. Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
-import type { Scene, Tone } from '../diagram/shapes';
+import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes';
+import type { Tie } from '../diagram/ties';
 import type { TileRow, WriteState } from '../run';
 import type { FlowLayout } from './places';
 
@@ -46,17 +47,6 @@ export interface StripShape {
   readonly inlet: readonly [Point, Point] | null;
 }
 
-export interface TextShape extends Point {
-  readonly key: string;
-  readonly text: string;
-  readonly tone: Tone;
-  readonly anchor: 'start' | 'middle' | 'end';
-  readonly size: number;
-  readonly isStrong: boolean;
-  /** It counts writes, as a pile of the ring does. */
-  readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
-}
-
 /** A bracket below tiles, the frame of a backlog, the box of a zone, the line between two shards, or the sign of a disk. */
 export interface StrokeShape {
   readonly kind: 'bracket' | 'backlog' | 'frame' | 'rule' | 'disk';
@@ -65,24 +55,10 @@ export interface StrokeShape {
 }
 
 /** A line from a sentinel to a server, or with `vote` to another sentinel. */
-export interface WatchLine {
-  readonly kind: 'answered' | 'unanswered' | 'cut' | 'vote' | 'promotes';
-  readonly from: string;
-  readonly to: string;
+export interface WatchLine extends Tie {
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;
-}
-
-export interface ClientShape {
-  /** The one that a click selects, and all that it stands for. */
-  readonly name: string | null;
-  readonly names: readonly string[];
-  readonly spoken: string;
-  readonly selected: boolean;
-  readonly box: Box;
-  readonly lines: readonly { readonly text: string; readonly kind: 'name' | 'command' | 'detail' }[];
-  readonly tone: Tone;
 }
 
 export interface FlowScene extends Scene<FlowLayout> {

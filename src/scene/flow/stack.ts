@@ -2,11 +2,11 @@
 import { hasCorner } from '../diagram/corner';
 import { addButtonOn } from '../diagram/layout';
 import type { Arranging } from '../diagram/view';
+import { zonesOf } from '../diagram/zones';
 import { MOST_SERVERS, isSubject, islandsOf, shownServers } from './rows';
 import type { Band, Island, Row } from './rows';
 import { columnHeight } from './sentinels';
 import { pitchesOf, watchColumnOn } from './sizes';
-import { zonesOf } from './zones';
 
 /** The key field covers so much of the bottom left corner, px. A low stage cannot spare it. */
 const FIELD = 58;

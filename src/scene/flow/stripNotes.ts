@@ -1,14 +1,14 @@
 // The words at the strips of Flow: a note on what matters most about each, and the caption of their scale. Pure.
+import { storesIn } from '../diagram/data';
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
 import { isServer } from '../diagram/servers';
-import type { NodeShape, Tone } from '../diagram/shapes';
-import { storesIn } from '../diagram/data';
+import type { NodeShape, TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../run';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
-import type { StripShape, TextShape, TileShape } from './shapes';
+import type { StripShape, TileShape } from './shapes';
 import { isLost, writesOf } from './stretches';
 import type { Words } from './words';
 

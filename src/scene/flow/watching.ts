@@ -4,33 +4,15 @@ import { pathThrough } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import { isSentinel } from '../diagram/servers';
-import type { Tone, WallShape } from '../diagram/shapes';
-import type { SentinelView } from '../diagram/stage';
-import { watchOf } from '../diagram/status';
+import type { WallShape } from '../diagram/shapes';
 import type { StatusContext } from '../diagram/status';
+import { tieTones, tiesOf } from '../diagram/ties';
+import type { Tie } from '../diagram/ties';
 import type { FlowRequest } from './clients';
 import { portOf, route } from './routes';
 import type { WatchLine } from './shapes';
 
-type Tie = Pick<WatchLine, 'kind' | 'from' | 'to'>;
-
-/** From back to front. */
-const tones: Readonly<Record<WatchLine['kind'], Tone>> = {
-  cut: 'ink',
-  answered: 'quiet',
-  unanswered: 'suspected',
-  promotes: 'asking',
-  vote: 'agreed',
-};
-const order = Object.keys(tones);
-
-function tiesOf(sentinel: SentinelView, world: StatusContext): Tie[] {
-  const { name: from, process, follows, failover, vote, isUnanswered } = sentinel;
-  if (process !== 'up' || follows === null) return [];
-  if (failover?.promoted) return [{ kind: 'promotes', from, to: failover.promoted }];
-  if (vote && watchOf(sentinel, world).kind === 'voted') return [{ kind: 'vote', from, to: vote.for }];
-  return [{ kind: isUnanswered ? 'unanswered' : 'answered', from, to: follows }];
-}
+const order = Object.keys(tieTones);
 
 /** A line goes on into its server's row, until something is in its way. */
 function tipOf(port: Point, taken: readonly Box[], air: number): Point {
@@ -75,6 +57,6 @@ export function watchLines(
       const [tip = to] = points;
       const [size, back] = [type.facts * 0.65, { x: tip.x + (tie.kind === 'vote' ? -1 : 1), y: tip.y }];
       const head = tie.kind === 'cut' ? '' : arrowHead(tip, back, size);
-      return { ...tie, tone: tones[tie.kind], path: pathThrough(points), head };
+      return { ...tie, tone: tieTones[tie.kind], path: pathThrough(points), head };
     });
 }

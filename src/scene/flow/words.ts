@@ -1,10 +1,10 @@
 // The words of Flow besides the labels of servers: the label of a disk or of a shared row, and what is not there. Pure.
 import { storesIn } from '../diagram/data';
 import { rounded } from '../diagram/geometry';
-import type { Line } from '../diagram/shapes';
+import type { Line, TextShape } from '../diagram/shapes';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
-import type { StrokeShape, TextShape } from './shapes';
+import type { StrokeShape } from './shapes';
 
 export interface Words {
   readonly texts: readonly TextShape[];

@@ -8,7 +8,7 @@ import { isAllServed } from '../run';
 import type { Known } from '../story/facts';
 import { headlineKindOf } from '../story/headline';
 import { endOf, latestDeed } from './news';
-import { cutTo, keyText } from './text';
+import { commandName, cutTo } from './text';
 
 const REPLY_LETTERS = 90;
 
@@ -23,10 +23,10 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
   const phase = isAllServed(known) && headlineKindOf(known).phase;
   if (!phase) return null;
   const { from: node, reply } = end;
-  const command = keyText((sent.argv[0] ?? '').replace(/[a-z]/g, (letter) => letter.toUpperCase()));
+  const command = commandName(sent.argv);
   if (reply.type === 'error') {
     const hasWritten = view?.write?.hasFailed && view.write.causes.includes(sent.n);
-    const type = hasWritten ? 'wrote' : reply.text.startsWith('CROSSSLOT ') ? 'crossSlot' : 'error';
+    const type = hasWritten ? 'wrote' : 'error';
     return { type, node, command, reply: cutTo(printable(reply.text), REPLY_LETTERS) };
   }
   const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key

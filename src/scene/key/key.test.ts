@@ -14,7 +14,7 @@ import { ring } from '../ring';
 import { labelBox } from '../ring/chips';
 import { stageKeyOf } from './stageKey';
 import { keyText, valueText } from './text';
-import { questionOf, readTyped } from './typed';
+import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from './typed';
 
 const simulation = create({ deployment: 'standalone' }, 1);
 
@@ -42,6 +42,20 @@ test.each([
   [' ', { type: 'nothing' }],
 ])('the line %s is read', (line, typed) => {
   expect(read(line)).toMatchObject(typed);
+});
+
+test.each([
+  ['{홍}:1', [toBytes('{홍}:1')]],
+  ['MGET ', []],
+  ['mget a b a', ['a', 'b']],
+  ['MSET a 1 b', ['a', 'b']],
+  ['RENAME a', ['a']],
+  ['RENAME a b', ['a', 'b']],
+  ['DEL a "b c', ['a', 'b c']],
+  ['SET a "b', ['a']],
+])('the half-typed line %s names its keys', (line, keys) => {
+  const known = simulation.read((seen) => answer(draftQuestionOf(line), { ...seen, notes: [] }));
+  expect(known?.kind === 'command' && draftKeysOf(line, known)).toEqual(keys);
 });
 
 test('any line is read, and any key is shown on one line and comes back from an address', () => {
@@ -113,7 +127,7 @@ test.each([
   const drawn = { type: typeScale(width, 'light'), measure: roughly };
   for (const [name, input] of Object.entries(moments)) {
     const view = viewIn(input);
-    const key = stageKeyOf(view, null, en);
+    const key = stageKeyOf(view, en);
     const { scene } = updateStaging(createStaging({ width, height }, roughly, ring), { ...input, key }, 1);
     const labels = scene.nodes.flatMap(({ label }) => (label ? labelBox(label, drawn) : []));
     expect(scene.chips.length, name).toBe(Math.min(12, view.copies.length));
@@ -135,7 +149,7 @@ test.each([
 test('the chips and the answer of a command are drawn at once, as headline and field are', () => {
   const [input] = Object.values(moments);
   if (!input) throw new Error('no moment');
-  const key = stageKeyOf(viewIn(input), null, en);
+  const key = stageKeyOf(viewIn(input), en);
   const staging = createStaging({ width: 1060, height: 670 }, roughly, ring);
   const playing = { ...input, playing: true, settings: { ...input.settings, reducedMotion: false } };
   updateStaging(staging, { ...playing, exchanges: [], key: key && { ...key, chips: [] } }, 1);

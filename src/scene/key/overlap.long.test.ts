@@ -63,7 +63,7 @@ function faultsIn(scene: RingScene, master: string | null): string[] {
 function faultsAt(simulation: Simulation, words: Catalogue): string[] {
   const view = keyViewOf('Mina', simulation, simulation.survey(), new Map());
   const texts = simulation.config.deployment === 'cluster' ? words.stage : words.slotless.stage;
-  const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, null, words) };
+  const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, words) };
   const master = view.copies.find(({ name, value }) => name === view.master && value)?.name ?? null;
   const piles = input.data ? Math.min(6, pilesIn(input.data, texts).length) : 0;
   return sizes.flatMap((size) => {
@@ -83,7 +83,7 @@ test('a long chip stays clear of the switch between ring and sequence', () => {
   simulation.act({ type: 'kill', id: 'n3' });
   simulation.runUntil(6e6 as Instant);
   const view = keyViewOf('{q}:lock', simulation, simulation.survey(), new Map());
-  const input = { ...inputOf(simulation), key: stageKeyOf(view, null, en) };
+  const input = { ...inputOf(simulation), key: stageKeyOf(view, en) };
   const { chips } = sceneOn(input, { width: 985, height: 540 });
   expect(chips.map(({ node }) => node)).toContain('n6');
   expect(chips.filter(({ box }) => overlaps(box, { left: 12, right: 140, top: 0, bottom: 20 }))).toEqual([]);
@@ -132,7 +132,7 @@ test.for(onPhone)(
     simulation.runUntil(1.2e6 as Instant);
     const view = keyViewOf('orders', simulation, simulation.survey(), new Map());
     const texts = name === 'sentinel' ? words.slotless.stage : words.stage;
-    const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, null, words) };
+    const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, words) };
     const { layout } = sceneOn(input, { width: 390, height: 330 });
     const type = typeScale(layout.width, 'light');
     const hop = { to: 'n1', askedAt: 0, answeredAt: 1, how: 'ok', answer: '"1767225600005-0"' } as const;
@@ -184,7 +184,7 @@ test.for(cutReplicas)(
       simulation.act(action);
       simulation.runUntil((simulation.now + 3e6) as Instant);
       const view = keyViewOf(key, simulation, simulation.survey(), new Map());
-      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, null, words) };
+      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, words) };
       const { chips, data, walls, nodes, layout } = sceneOn(input, { width: 390, height: 310 });
       expect(chips).toHaveLength(view.copies.length);
       const border = walls
@@ -228,7 +228,7 @@ test('above an open drawer, long values keep off the ring when both servers of a
   const view = keyViewOf('{b}:doing', simulation, simulation.survey(), new Map());
   for (const words of [en, ko])
     for (const height of [170, 187, 200, 215, 230]) {
-      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, null, words) };
+      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, words) };
       expect(input.data?.lost).toHaveLength(2);
       const { chips, layout } = sceneOn(input, { width: 390, height });
       const ring = { ...layout.geometry, r: layout.geometry.ring };

@@ -26,12 +26,5 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
   });
 }
 
-/** `found` is the slot of the key in the Slots tool. */
-export function stageKeyOf(view: KeyView | null, found: number | null, words: Catalogue): StageKey | null {
-  if (!view && found === null) return null;
-  return {
-    slot: found ?? view?.slot ?? null,
-    master: view?.master ?? null,
-    chips: view ? chipsOf(view, words) : [],
-  };
-}
+export const stageKeyOf = (view: KeyView | null, words: Catalogue): StageKey | null =>
+  view && { name: view.key, slot: view.slot, master: view.master, chips: chipsOf(view, words) };

@@ -1,7 +1,12 @@
 // What each piece of news about the followed key is about, beside the key. Pure.
-import type { KeyNews, Spread } from '../../i18n/key';
+import { keySlot } from '../../engine/server/keyspace/slot';
+import type { KeyNews, Routing, Spread } from '../../i18n/key';
+import { owns } from '../story/cluster/nodes';
+import type { Known } from '../story/facts';
 import { about, link, request } from '../story/subjects/shared';
 import type { Subjects } from '../story/subjects/shared';
+import type { Subject } from '../subject';
+import { latestDeed } from './news';
 
 const copies = ({ master, odd, others }: Spread) => request(master, odd?.node, others);
 
@@ -20,3 +25,15 @@ export const keySubjects: Subjects<KeyNews> = {
   evicted: ({ node, master }) => about(node, master),
   absent: ({ master, odd }) => request(master, odd?.node),
 };
+
+/** The servers that own or import the slots of the command's keys. */
+export function routingSubject({ node }: Routing, { nodes, notes }: Known): Subject {
+  const slots = latestDeed(notes)?.context?.keys?.map(keySlot) ?? [];
+  const holders = nodes.filter((one) =>
+    slots.some((slot) => owns(one, slot) || one.relations.importing.includes(slot)),
+  );
+  return request(
+    node,
+    holders.map(({ name }) => name),
+  );
+}

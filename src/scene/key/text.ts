@@ -18,6 +18,9 @@ export function keyText(key: string): string {
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
 
+export const commandName = ([name = '']: readonly string[]): string =>
+  keyText(name.replace(/[a-z]/g, (letter) => letter.toUpperCase()));
+
 /** `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a hash `{field: value}` or a sorted set `{member (1)}`. */
 export function valueText({ type, elements, count }: ShortValue, most = VALUE_LETTERS): string {
   const texts = elements.map((parts) => {

@@ -27,7 +27,7 @@ export const questionOf = (line: string): CommandQuestion => ({
   argv: splitText(line.trim()) ?? line.trim().split(/\s+/),
 });
 
-export function readTyped(line: string, { isKnown, isBlocking, key }: AnswerTo<CommandQuestion>): Typed {
+export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<CommandQuestion>): Typed {
   const text = line.trim();
   if (text === '') return { type: 'nothing' };
   const [first = '', second] = text.split(/\s+/);
@@ -41,7 +41,19 @@ export function readTyped(line: string, { isKnown, isBlocking, key }: AnswerTo<C
   if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };
   if (!argv) return { type: 'quotes' };
   if (isBlocking || ownConnection.test(first)) return { type: 'needsTerminal', command: first.toUpperCase() };
-  return { type: 'command', argv, key };
+  return { type: 'command', argv, key: keys[0] ?? null };
+}
+
+/** The question about a line that is being typed, with its open quote closed. */
+export const draftQuestionOf = (line: string): CommandQuestion => ({
+  kind: 'command',
+  argv: splitText(line) ?? splitText(`${line}"`) ?? splitText(`${line}'`) ?? toBytes(line).trim().split(/ +/),
+});
+
+/** The keys that a line names so far. */
+export function draftKeysOf(line: string, known: AnswerTo<CommandQuestion>): readonly string[] {
+  const typed = readTyped(line, known);
+  return typed.type === 'key' ? [typed.key] : known.keys;
 }
 
 /** The command that reads a key of this type. */

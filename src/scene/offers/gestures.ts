@@ -2,7 +2,7 @@
 // Boundary: pure. i18n/gestures.ts has the words.
 import type { Action } from '../../engine/record';
 import type { GestureRefusal } from '../../i18n/gestures';
-import type { SlotMove } from '../ring/boundaries';
+import type { SlotMove } from '../diagram/boundaries';
 import { hasSlots, isServer } from '../diagram/servers';
 import { isUp } from '../run';
 import type { NodeView, Range, ServerView } from '../run';

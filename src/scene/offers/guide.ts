@@ -46,6 +46,8 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   reshard: { steps: [], shows: 'moved' },
   'atomic-migration': { steps: [], shows: 'migration' },
   zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
+  'spare-replica': { steps: [kill('n5'), kill('n2')], shows: 'promoted' },
+  'hash-tags': { steps: [], shows: 'asked' },
   upgrade: { steps: [{ kind: 'upgrade', who: 'n1' }], shows: 'copied' },
 };
 

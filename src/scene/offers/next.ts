@@ -26,6 +26,7 @@ import { isHarmless, isSafe } from './safety';
 import { isScaling, isUndoing, nextSteps } from './scaling';
 import { abortFailoverOffers, awaitsHeir } from './serverRepairs';
 import { areReplicasStale, repointOffers } from './slotlessOffers';
+import { spareOffers } from './spare';
 
 const most = 2;
 /** With a thousand nodes, only so many repairs are examined. */
@@ -127,7 +128,7 @@ export function nextOffers(
   isScripted = false,
 ): readonly Offer[] {
   if (isScripted && healsItself(preset)) return [];
-  const ends = handoverEnds(context);
+  const ends = preset === 'spare-replica' ? spareOffers(context) : handoverEnds(context);
   if (ends) return ends;
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);

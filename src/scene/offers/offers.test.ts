@@ -152,10 +152,10 @@ test('zones are killed, cut off and brought back as a whole', () => {
   const nodes = [node('n1', { zone: 'z1', ...dead }), node('n2', { zone: 'z2' })];
   expect(said(offersForAll(context('replication', nodes, ['n2'])))).toEqual([
     'Heal the network',
-    'Bring zone z1 back',
-    'Reconnect zone z1',
-    'Kill zone z2',
-    'Reconnect zone z2',
+    'Bring zone 1 back',
+    'Reconnect zone 1',
+    'Kill zone 2',
+    'Reconnect zone 2',
     'Start another server',
   ]);
 });

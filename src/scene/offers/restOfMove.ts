@@ -1,7 +1,7 @@
 // What is left of a move of slots that a fault or a person has interrupted. Pure.
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
-import type { SlotMove } from '../ring/boundaries';
+import type { SlotMove } from '../diagram/boundaries';
 import { hasSlots } from '../diagram/servers';
 import { isUp } from '../run';
 import type { Range, ServerView } from '../run';

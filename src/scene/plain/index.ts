@@ -1,9 +1,9 @@
 // Flow for the tour. A world that does not fit into it gets the usual Flow.
+import { keptIfSame } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
 import type { StageView } from '../diagram/view';
 import { flow } from '../flow';
 import { drawFlow } from '../flow/draw';
-import { keptIfSame } from '../flow/layout';
 import type { FlowLayout } from '../flow/places';
 import { PLAIN_SIZE, fitsPlain, plainLayout } from './layout';
 import type { PlainLayout } from './layout';
@@ -14,7 +14,7 @@ const isPlain = (layout: Layout): layout is PlainLayout => 'app' in layout;
 
 export const plainFlow: StageView<FlowLayout, PlainScene> = {
   name: flow.name,
-  tiles: ({ tiles }) => tiles,
+  wants: ({ tiles }) => ({ tiles }),
   bareHeight: () => PLAIN_SIZE.height,
   createLayout() {
     const usual = flow.createLayout();

@@ -1,4 +1,4 @@
-// The words of the stage in a tour: roles and trouble, but no slots. A single server is not called a master.
+// The words of the stage in a tour: roles and trouble, but few numbers. A single server is not called a master.
 import type { TourTexts } from '../../i18n/tour';
 import type { StageTexts, StateKind } from '../diagram/stage';
 
@@ -18,6 +18,7 @@ export const plainWords = (texts: StageTexts, { app, server }: TourTexts, isAlon
   flow: { ...texts.flow, clients: app, backlog: '' },
   migrationEnds: [],
   slot: () => '',
+  shards: { ...texts.shards, pin: (...of) => texts.shards.pin(...of).slice(1) }, // without the formula
   role: (node, standing) =>
     isAlone && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
   // The shortest wording has no details.

@@ -1,10 +1,11 @@
 // The value of the followed key at each server: a chip below its label, or in the nearest free place. Pure; it moves nothing else.
+import { keySlot } from '../../engine/server/keyspace/slot';
 import { REPLY_LINE, SWITCH_BOX, cornerBox, freeCorner } from '../diagram/corner';
 import { gapTo, grown, slotAngle, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
 import type { ChipShape, NodeLabel, NodeShape } from '../diagram/shapes';
-import type { Chip, StageKey } from '../diagram/stage';
+import type { Chip, StageInput, StageKey } from '../diagram/stage';
 import { wallBoxes } from '../diagram/wallBoxes';
 import { isFree } from './labels';
 import type { Surroundings } from './labels';
@@ -181,15 +182,17 @@ function chipShapes({ chips, master }: StageKey, parts: Parts, drawn: Drawn): Ch
     });
 }
 
+type Keys = Pick<StageInput, 'draftKeys'> & { readonly key?: Pick<StageKey, 'slot'> | null };
+
+/** The ring has one pin: for the first key that is being typed, or else for the followed one. */
+export const pinnedSlot = ({ draftKeys: [draft] = [], key }: Keys): number | null =>
+  draft === undefined ? (key?.slot ?? null) : keySlot(draft);
+
 /** The pin and the chips. */
-export function keyShapes(
-  key: StageKey | null | undefined,
-  parts: Parts,
-  drawn: Drawn,
-): Pick<RingScene, 'pin' | 'chips'> {
-  if (!key) return { pin: null, chips: [] };
+export function keyShapes(input: StageInput, parts: Parts, drawn: Drawn): Pick<RingScene, 'pin' | 'chips'> {
+  const slot = input.deployment === 'cluster' ? pinnedSlot(input) : null;
   return {
-    pin: key.slot === null ? null : slotAngle(key.slot + 0.5),
-    chips: chipShapes(key, parts, drawn),
+    pin: slot === null ? null : slotAngle(slot + 0.5),
+    chips: input.key ? chipShapes(input.key, parts, drawn) : [],
   };
 }

@@ -3,11 +3,12 @@
 import { pathThrough, pinPath, polar, ringNumbers, ringSlice } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
+import type { MigrationShape, SegmentShape } from '../diagram/segments';
 import type { TypeScale } from '../diagram/type';
 import { mend, setLine, settle } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import { fade } from '../draw/tween';
-import type { MigrationShape, RingScene, SegmentShape, SpokeShape, ZoneShape } from './shapes';
+import type { RingScene, SpokeShape, ZoneShape } from './shapes';
 
 /** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
 export const mostSegments = 500;

@@ -1,17 +1,14 @@
 // Keys and load on the ring: a fine bar for each 64 slots along its inner edge, and a triangle at the slot of a hot key.
 // Boundary: pure. Without slots a key has no place, so the bars are spread evenly.
-import type { DataView } from '../run';
-import { SLOTS, TURN, pathThrough, polar, slotAngle } from '../diagram/geometry';
+import { TURN, pathThrough, polar, slotAngle } from '../diagram/geometry';
 import { keysOf } from '../diagram/metrics';
 import { arrowHead } from '../diagram/paths';
-import type { Drawn } from './pill';
 import { isServer } from '../diagram/servers';
+import { BARS, EVEN, meanOf } from '../diagram/slotFacts';
+import type { StageInput } from '../diagram/stage';
 import type { HistogramShape, HotShape } from './dataShapes';
-import type { StageInput, StageTexts } from '../diagram/stage';
+import type { Drawn } from './pill';
 
-const BARS = 256;
-/** Evenly spread keys fill this part of the highest bar, so that a spike stands out. */
-const EVEN = 1 / 6;
 /** The highest bar, in widths of the ring, and the lowest in px. */
 const TALLEST = 0.86;
 const LOWEST = 2.5;
@@ -32,8 +29,6 @@ export function binsIn({
   const keys = owner ? keysOf(owner, metrics) : 0;
   return turns.map((turn) => (turn < keys ? 1 : 0));
 }
-
-const meanOf = (bins: readonly number[]): number => bins.reduce((sum, keys) => sum + keys, 0) / BARS;
 
 export function histogramShape(input: StageInput, { layout: { geometry } }: Drawn): HistogramShape {
   const { ring, ringInner } = geometry;
@@ -64,29 +59,4 @@ export function hotShape(
     text: middle - reach > client ? texts.data.hot : '',
     ...polar(geometry, angle, middle),
   };
-}
-
-/** Fewer keys can share a bar by chance. */
-const LEAST_SPIKE = 10;
-
-export interface RingFact {
-  readonly kind: 'spike' | 'hotKey';
-  readonly slot: number;
-  readonly text: string;
-}
-
-/** What stands out on the ring, in words. */
-export function ringFacts({ bins, hot }: DataView, { data: texts }: StageTexts): RingFact[] {
-  const peak = Math.max(0, ...bins);
-  const slot = bins.indexOf(peak) * (SLOTS / BARS);
-  const facts: RingFact[] = [];
-  if (peak >= Math.max(LEAST_SPIKE, meanOf(bins) / EVEN))
-    facts.push({ kind: 'spike', slot, text: texts.spike(peak, slot, slot + SLOTS / BARS - 1) });
-  if (hot)
-    facts.push({
-      kind: 'hotKey',
-      slot: hot.slot,
-      text: texts.hotKey(hot.key, hot.slot, Math.round(hot.share * 100)),
-    });
-  return facts;
 }

@@ -3,9 +3,10 @@
 import { distance, normal, turnTo } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { bandHue } from '../diagram/hues';
+import type { SegmentShape } from '../diagram/segments';
 import type { Palette } from '../draw/palette';
 import { bandsOf, mostSegments } from './drawRing';
-import type { RingLayout, RingScene, RingSeat, SegmentShape } from './shapes';
+import type { RingLayout, RingScene, RingSeat } from './shapes';
 
 function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScene, palette: Palette): void {
   const { x, y } = layout.geometry;

@@ -13,7 +13,7 @@ import { roughly } from '../diagram/type';
 import type { Letters } from '../diagram/type';
 import type { SceneRequest } from '../diagram/view';
 import { clientShapes } from './client';
-import { migrationShapes, segmentShapes } from './segments';
+import { migrationShapes, segmentShapes } from '../diagram/segments';
 import type { RingLayout, RingScene, RingSeat, SpokeShape } from './shapes';
 import { whatIfCentre } from './whatIf';
 import { wordShapes } from './words';

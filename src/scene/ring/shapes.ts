@@ -1,6 +1,7 @@
 // The ring as data, besides the shapes that all views have. Boundary: types only.
 import type { Box, Geometry, Point } from '../diagram/geometry';
 import type { Layout, Seat } from '../diagram/layout';
+import type { MigrationShape, SegmentShape } from '../diagram/segments';
 import type { Scene, Tone } from '../diagram/shapes';
 import type { DataShapes } from './dataShapes';
 
@@ -13,27 +14,6 @@ export interface RingLayout extends Layout {
   readonly seats: ReadonlyMap<string, RingSeat>;
   /** The radius that the ring would have without `largestRing`, px. */
   readonly fullRadius: number;
-}
-
-export interface SegmentShape {
-  readonly key: string;
-  /** Its name in a selection. */
-  readonly name: string;
-  /** -1: the slots have no owner. */
-  readonly shard: number;
-  /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
-  readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
-  /** It is down only until its owner hears of a promotion. */
-  readonly resumes: boolean;
-  readonly from: number;
-  readonly to: number;
-  readonly spoken: string;
-  readonly selected: boolean;
-}
-
-/** Slots that migrate atomically, in the colour of their target. The part up to `copied` has been sent. */
-export interface MigrationShape extends Pick<SegmentShape, 'key' | 'shard' | 'from' | 'to'> {
-  readonly copied: number;
 }
 
 /** A line from the ring to the node that serves the slots; or a stub from the track to any other node. */

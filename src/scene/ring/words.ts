@@ -34,7 +34,7 @@ export function wordShapes(
     drawn,
   );
   const data = dataShapes(input, { nodes: early, walls, taken }, drawn);
-  const key = keyShapes(input.key, { nodes: early, walls, taken, links, data }, drawn);
+  const key = keyShapes(input, { nodes: early, walls, taken, links, data }, drawn);
   const [piles = [], stores = [], chips = []] = [data?.piles, data?.stores, key.chips].map((all) =>
     all?.map(({ box }) => box),
   );

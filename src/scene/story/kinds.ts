@@ -63,6 +63,7 @@ export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
     yieldsToRisk: true,
     namesZone: true,
   },
+  orphaned: { tone: 'suspected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
   nobodyLeft: { tone: 'failed' },
   newAddresses: { tone: 'failed' },
   replicaCutOff: { tone: 'failed', phase: 'lasting' },

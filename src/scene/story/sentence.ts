@@ -3,9 +3,11 @@ import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import { answerOf, answerText } from '../key/answer';
 import { keyHeadlineOf, withKey } from '../key/news';
-import { keySubjects } from '../key/subjects';
+import { routingOf } from '../key/routing';
+import { keySubjects, routingSubject } from '../key/subjects';
 import { showIn } from '../key/text';
 import { wholeWorld } from '../subject';
+import { asked } from './cluster/operations';
 import type { Known } from './facts';
 import { headlineKindOf, headlineOf } from './headline';
 import { withLossFirst } from './lossFirst';
@@ -23,9 +25,19 @@ interface Besides {
   readonly isCompared?: boolean;
 }
 
+/** That the key has moved before its slot says more than its value. */
+function isAsk(known: Known): boolean {
+  const redirect = asked(known);
+  return redirect?.type === 'redirected' && redirect.key !== undefined;
+}
+
 export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Told {
   const { keyView, ofStep, isScripted, isCompared } = besides;
-  const answer = keyView || ofStep === null ? answerOf(keyView, known) : null;
+  const tellsReply = keyView !== null || ofStep === null;
+  const routing = tellsReply ? routingOf(known, keyView?.key ?? null) : null;
+  if (routing)
+    return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, known) };
+  const answer = tellsReply ? answerOf(keyView, known) : null;
   if (answer) return { ...answerText(answer, words), subject: request(answer.node) };
   const say = (of: Known): Told =>
     ofStep !== null && headlineKindOf(of).isNoNews
@@ -33,7 +45,7 @@ export function sentenceOf(known: Known, words: Catalogue, besides: Besides): To
       : headlineOf(of, words);
   const usual = isCompared ? withLossFirst(known, say, words) : say(known);
   const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
-  if (!found) return usual;
+  if (!found || isAsk(known)) return usual;
   const news =
     isScripted && found.news.type === 'set' ? { ...found.news, type: 'holds' as const } : found.news;
   const ofKey = subjectFrom(keySubjects, news, known);

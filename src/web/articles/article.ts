@@ -22,6 +22,7 @@ export interface Figure extends Picture {
   readonly run: string;
   readonly until: string | null;
   readonly follows?: string | null;
+  readonly isShards?: boolean;
 }
 
 export interface SolutionStep {
@@ -154,12 +155,16 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
 }
 
 /** Everything is where the live figure has it, so that nothing moves when that comes. */
-function figureOf({ step, run, until, follows, headline, line, seen }: Figure, article: Article): string {
+function figureOf(
+  { step, run, until, follows, isShards, headline, line, seen }: Figure,
+  article: Article,
+): string {
   const { language } = article;
   const { width, height } = wideSize;
   const end = until === null ? '' : ` until="${until}"`;
   const key = follows ? ` follow="${escapeHtml(follows)}"` : '';
-  return `<hashslot-player run="${run}"${end}${key} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
+  const view = isShards ? ' view="shards"' : '';
+  return `<hashslot-player run="${run}"${end}${key}${view} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
 <figcaption><b>${escapeHtml(headline)}</b> ${escapeHtml(line)}</figcaption>
 <picture>
 <source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" />

@@ -17,6 +17,7 @@ export interface Moment extends Seen {
   readonly from: Instant;
   /** The key that the step follows. */
   readonly follows: string | null;
+  readonly isShards: boolean;
   /** The solution of the step's task. */
   readonly moves: readonly Move[];
 }
@@ -36,8 +37,12 @@ export function momentsOf(part: Part): readonly Moment[] {
     const moments: Moment[] = [];
     for (const [i, step] of steps.slice(1).entries()) {
       const seen = yield* watcher.momentAt(step.end, step.timeline);
+      const isShards = part.steps[i]?.isShards === true;
+      const placement = { servers: seen.nodes.map(({ name }) => name) };
       moments.push({
         ...seen,
+        ...(isShards && { data: yield* watcher.dataWith({ placement }) }),
+        isShards,
         ...(i < first ? { keyView: null, follows: null } : { follows: key }),
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,

@@ -1,8 +1,8 @@
 // A moment of a lesson as pictures and in words: what the page would show and say. Pure.
 import { inputFrom, saidAt, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
-import { createStill } from '../../scene/draw/still';
-import type { Draw } from '../../scene/draw/still';
+import { createDrawer, stagePrinter } from '../../scene/draw/still';
+import { stageViews } from '../../scene/views';
 import type { Moment } from './moments';
 
 export interface Picture {
@@ -21,18 +21,23 @@ const narrowSize = { width: 350, height: 390 } as const;
 
 /** For the moments of one part, in which nodes keep their places. */
 export function createPainter(words: Catalogue): (moment: Moment) => Picture {
-  const draw = { wide: createStill(wideSize), narrow: createStill(narrowSize) };
-  return (moment) => pictureOf(moment, words, draw);
-}
-
-interface Drawing {
-  readonly wide: Draw;
-  readonly narrow: Draw;
-}
-
-function pictureOf(moment: Moment, words: Catalogue, draw: Drawing): Picture {
-  const { headline, line } = saidAt(moment, words, false);
-  const input = inputFrom(moment, words);
-  const { svg, scene } = draw.wide(input, headline);
-  return { headline, line, seen: seenIn(scene, input), wide: svg, narrow: draw.narrow(input, headline).svg };
+  const painterOf = (size: typeof wideSize | typeof narrowSize) => {
+    const printer = stagePrinter('target');
+    const ring = createDrawer(size, printer, stageViews.ring);
+    const shards = createDrawer(size, printer, stageViews.shards);
+    return (moment: Moment, title: string) => {
+      const input = inputFrom(moment, words);
+      const { layers, scene } = (moment.isShards ? shards : ring)(input);
+      return {
+        seen: seenIn(scene, input),
+        svg: printer.file({ ...size, title, body: layers.flat().join('') }),
+      };
+    };
+  };
+  const [wide, narrow] = [painterOf(wideSize), painterOf(narrowSize)];
+  return (moment) => {
+    const { headline, line } = saidAt(moment, words, false);
+    const { svg, seen } = wide(moment, headline);
+    return { headline, line, seen, wide: svg, narrow: narrow(moment, headline).svg };
+  };
 }

@@ -89,7 +89,13 @@ async function figuresOf(
     shown.map(async ({ i, paint }) => {
       const moment = moments[i];
       if (!moment) throw new Error(`step ${i + 1} was not lived through`);
-      return { step: i + 1, follows: moment.follows, ...paint(moment), ...(await liveOf(moment)) };
+      return {
+        step: i + 1,
+        follows: moment.follows,
+        isShards: moment.isShards,
+        ...paint(moment),
+        ...(await liveOf(moment)),
+      };
     }),
   );
 }

@@ -11,6 +11,7 @@ import { Scene } from '../panels/scene/Scene';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { controls, useStore } from '../store';
 import { useEnding } from '../store/ending';
+import { figureViewOf } from '../store/views';
 import { MissingNotice } from '../ui/Missing';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
@@ -22,7 +23,7 @@ import { followDirection, takeColours } from './direction';
 import { isScripted, watchEnd } from './ending';
 import { WrongAttributes, WrongTranscript } from './Mistakes';
 import { hasTranscript } from './transcript';
-import { KeyRow, inPlaceOfRing } from './views';
+import { inPlaceOfRing } from './views';
 
 const moreKeys = { f: toggleFullScreen };
 const noActions: readonly string[] = [];
@@ -61,10 +62,11 @@ function Layout(props: Props) {
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
   const shown = query.controls ?? (query.bare ? 'none' : 'full');
-  const view = query.view ?? 'ring';
+  const view = query.view ?? figureViewOf(query.scenario);
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const findsSlots = view === 'key' && hasSlots;
   const isDefault = useRunState(({ nodes }) => nodes.every(({ version }) => version === DEFAULT_VERSION));
   const isWatched = useRunState(isScripted) || view === 'key' || query.bare;
   return (
@@ -85,12 +87,11 @@ function Layout(props: Props) {
           </>
         }
         view={inPlaceOfRing[view]}
-        picture={stageViewIn(view)}
+        picture={findsSlots ? 'shards' : stageViewIn(view)}
         acts={query.actions ?? (isWatched ? noActions : true)}
-        field={query.field ?? (view === 'key' && !hasSlots)}
+        field={findsSlots || (query.field ?? view === 'key')}
         isEnd={isEnd}
       />
-      {view === 'key' && hasSlots && <KeyRow />}
       {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
       {shown === 'none' && !query.bare && (query.version !== null || !isDefault) && <RunVersion />}
       {isThere && <Announcer />}

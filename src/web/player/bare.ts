@@ -3,7 +3,15 @@
 import { paperAt } from './scheme';
 
 /** px. Pictures have the same figures: `bareHeight` of each view. */
-const heights = { boxed: 560, ring: 380, margin: 30, row: 90, sentinels: 60, headline: 46, bar: 56 } as const;
+const heights = {
+  boxed: 560,
+  ringOrShards: 380,
+  margin: 30,
+  row: 90,
+  sentinels: 60,
+  headline: 46,
+  bar: 56,
+} as const;
 /** Without `only`, Flow gets room for so many servers. */
 const USUAL_ROWS = 3;
 
@@ -11,7 +19,7 @@ export const isBare = (element: Element): boolean =>
   !/^(?:no|false|off|0)$/i.test(element.getAttribute('bare') ?? 'no');
 
 function stageHeight(element: Element): number {
-  if (element.getAttribute('view') !== 'flow') return heights.ring;
+  if (element.getAttribute('view') !== 'flow') return heights.ringOrShards;
   const names = element.getAttribute('only')?.match(/[^\s,]+/g);
   const servers = names?.filter((name) => !/^s\d+$/.test(name)).length ?? USUAL_ROWS;
   const sentinels = names && names.length > servers ? heights.sentinels : 0;

@@ -64,5 +64,8 @@ export function readKey(key: string, onSent: (argv: readonly string[]) => void):
   readIfKnown();
 }
 
-/** Marks the slot of the key in the Slots tool on the ring. */
-export const markSlot = (foundSlot: number | null): void => useStore.setState({ foundSlot });
+/** Marks the keys of a line that has not been sent, in both worlds. */
+export function markDraft(draftKeys: readonly string[]): void {
+  if (JSON.stringify(draftKeys) === JSON.stringify(useStore.getState().draftKeys)) return;
+  for (const { state } of [front, beside]) state.setState({ draftKeys });
+}

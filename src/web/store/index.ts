@@ -39,7 +39,6 @@ export type {
   Beliefs,
   Dispute,
   Held,
-  KeySlot,
   KeysPage,
   LedgerPage,
   Question,

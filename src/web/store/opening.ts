@@ -17,7 +17,7 @@ import type { Opening } from './session';
 import type { State } from './state';
 import { beside, emptyRun, front, useStore } from './stores';
 import { followForLesson, tellFollowed } from './following';
-import { tellTiles } from './tiles';
+import { tellWanted } from './wanted';
 import { chosenVersion, openingOn } from './version';
 import { yoursEntries } from './yoursEntry';
 import { scriptEndOf } from '../../scene/offers/guide';
@@ -122,7 +122,7 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
   });
   if (!opening.lesson) followForLesson(null);
   tellFollowed(session.front);
-  tellTiles(front);
+  tellWanted(front);
   send({ type: 'speed', speed: chosen });
   send({ type: 'director', on });
   send({ type: served ? 'goLive' : playing ? 'play' : 'pause' });
@@ -240,5 +240,5 @@ export function openBeside(opening: Opening): void {
     session.beside,
   );
   tellFollowed(session.beside);
-  tellTiles(beside);
+  tellWanted(beside);
 }

@@ -95,7 +95,7 @@ const passive: ReadonlySet<Message['type']> = new Set([
   'hash',
   'look',
   'follow',
-  'tiles',
+  'want',
 ] as const);
 
 export function send(message: Message, to = session.front): void {

@@ -22,6 +22,7 @@ export function stageInputOf(
     texts,
     highlight: highlight?.processes ?? [],
     disputed,
+    draftKeys: state.draftKeys,
     // No process sees the data of the others, and that of a pasted deployment is not known.
     data: belief || verdict ? null : latest.data,
     settings: { heartbeats: settings.heartbeats, theme: settings.theme, reducedMotion },

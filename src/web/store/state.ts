@@ -127,8 +127,8 @@ export interface State extends RunView {
   readonly followed: string | null;
   readonly isLessonKey: boolean;
   readonly keyView: KeyView | null;
-  /** The slot of the key in the Slots tool. */
-  readonly foundSlot: number | null;
+  /** The keys of what is being typed in the key field, as bytes. */
+  readonly draftKeys: readonly string[];
   /** The process through whose eyes the stage is drawn, or null; then what it believes. */
   readonly as: string | null;
   readonly belief: Belief | null;

@@ -43,7 +43,7 @@ export const createRunStores = (settings: Settings): RunStores => {
     opened: null,
     followed: null,
     isLessonKey: false,
-    foundSlot: null,
+    draftKeys: [],
     playing: true,
     speed: 1,
     director: true,

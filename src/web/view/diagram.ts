@@ -27,7 +27,7 @@ import { createSurface } from './surface';
 import type { Surface } from './surface';
 import { tileAt } from './tiles';
 import { faces, typeScale } from '../../scene/diagram/type';
-import type { TilesWanted } from '../../scene/run';
+import type { DataWanted } from '../../scene/run';
 
 interface DiagramOptions {
   readonly view: StageView;
@@ -37,7 +37,7 @@ interface DiagramOptions {
   readonly onMessage?: (message: PickedMessage) => void;
   /** Nodes and labels have moved, so boxes beside them have to follow (see spot.ts). */
   readonly onLayout?: (layout: Layout & Pick<Places, 'shown'>, input: StageInput) => void;
-  readonly onTiles: (wanted: TilesWanted | null) => void;
+  readonly onWanted: (wanted: DataWanted | null) => void;
 }
 
 interface Diagram {
@@ -77,7 +77,7 @@ function draw(running: Running, now: StageInput): void {
   if (changed === 'client') return view.request?.draw(surface.layers, scene, brush);
   const moved = layout !== before?.layout;
   if (!drawn || !sameSettings(now, drawn)) running.palette = null;
-  if (moved) running.options.onTiles(view.tiles?.(layout) ?? null);
+  if (moved) running.options.onWanted(view.wants?.(layout) ?? null);
   surface.picture.setAttribute('aria-label', now.texts.stage);
   surface.root.dataset['deployment'] = now.deployment;
   drawPicture(running, scene, brush);

@@ -8,11 +8,11 @@ const pressable = kinds.join();
 
 /** The name behind an element: of a node, a piece of the ring, the client or a link. */
 export function nameOf(target: Element): string | null {
-  const element = target.closest(`${pressable}, .hs-label`);
+  const element = target.closest(`${pressable}, .hs-label, .hs-card`);
   return element ? (select<Element, { readonly name: string }>(element).datum().name ?? null) : null;
 }
 
-export const isNode = (target: Element): boolean => target.closest('.hs-node, .hs-label') !== null;
+export const isNode = (target: Element): boolean => target.closest('.hs-node, .hs-label, .hs-card') !== null;
 
 const steps: Readonly<Record<string, readonly [along: number, across: number]>> = {
   ArrowRight: [1, 0],

@@ -184,8 +184,10 @@ test('the headline of a returned master gives way to a server that joins, and to
   expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toMatch(/^Four masters share all keys/);
 });
 
+// Nothing happens to the cluster of hash-tags. routing.test.ts has its headlines.
 const small = presets.filter(
-  (preset) => deploymentOf(preset) === 'cluster' && (preset.config.masters ?? 3) < 10,
+  (preset) =>
+    deploymentOf(preset) === 'cluster' && (preset.config.masters ?? 3) < 10 && preset.name !== 'hash-tags',
 );
 
 test.each(small)('the preset $name, pressed as offered', ({ name, config, seed, timeline: given }) => {

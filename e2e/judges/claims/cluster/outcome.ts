@@ -3,6 +3,7 @@ import type { Note } from '../../../../src/engine';
 import { isAction } from '../../../../src/engine/actions/notes';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, isVoter } from '../../../../src/engine/cluster/table';
+import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { actionOf } from '../../randomRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
@@ -284,7 +285,11 @@ export const outcomeClaims = {
     },
   },
   redirected: {
-    now: ({ by, to, how, slot, client }, screen) => ({
+    now: ({ by, to, how, slot, client, key }, screen) => ({
+      'the key has arrived before its slot':
+        !key ||
+        (ownsSlot(screen, by, slot) &&
+          holdsKey(nodeOf(screen, to).node.server, key, screen.run.simulation.now)),
       'it says whether redis-cli follows': [null, client === 'follows'].includes(
         hasFollowed(by, slot, screen),
       ),

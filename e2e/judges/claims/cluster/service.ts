@@ -236,6 +236,17 @@ export const serviceClaims = {
         masters.flatMap((master) => replicasOf(screen, master)).every(({ name }) => nodes.includes(name)),
     }),
   },
+  orphaned: {
+    now: ({ node, master, count, isDue }, screen) => ({
+      'it has slots, and no replica': hasSlots(nodeOf(screen, node)) && replicasOf(screen, node).length === 0,
+      'the other has so many': replicasOf(screen, master).length === count,
+      'one of them counts the delay':
+        !isDue ||
+        replicasOf(screen, master).some(({ cluster }) =>
+          cluster.table.orphanedAt.has(nodeOf(screen, node).cluster.id),
+        ),
+    }),
+  },
   clusterDown: {
     alarms: true,
     now: ({ why, nodes, everywhere, reads }, screen) => ({

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Action, Instant } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { boundariesOf, moveOf } from '../../../../src/scene/ring/boundaries';
+import { boundariesOf, moveOf } from '../../../../src/scene/diagram/boundaries';
 import { isMovable, reshardOf, whyNoMove } from '../../../../src/scene/offers/gestures';
 import { operate } from '../../../../src/scene/offers/offer';
 import { reshardText } from '../../../../src/scene/offers/progress';

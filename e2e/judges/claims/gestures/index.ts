@@ -3,8 +3,8 @@ import type { Instant } from '../../../../src/engine';
 import type { GestureRefusal } from '../../../../src/i18n/gestures';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
-import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/scene/ring/boundaries';
-import type { Boundary, SlotMove } from '../../../../src/scene/ring/boundaries';
+import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/scene/diagram/boundaries';
+import type { Boundary, SlotMove } from '../../../../src/scene/diagram/boundaries';
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import {
   emptyMastersIn,

@@ -8,7 +8,6 @@ import { keyJudge } from '.';
 const alone = 'standalone seed=7\nrun until=1s';
 
 test.each([
-  ['MSET owner 1 name 2', cluster, /^n\d refused MSET with CROSSSLOT/],
   ['incr owner', alone, /^n1 answered INCR with an error \/ ERR value is not an integer/],
   ['PING', cluster, /^n\d answered PING \/ No other node was asked. Answer: PONG$/],
   ['DBSIZE', alone, /^n1 answered DBSIZE \/ Answer: \(integer\) \d+$/],

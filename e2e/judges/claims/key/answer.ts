@@ -1,5 +1,4 @@
 // The claims of the headline that tells a reply, checked against all notes of the run.
-import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Answer } from '../../../../src/i18n/key';
 import { replyText } from '../../../../src/i18n/wire';
 import { answerOf, answerText } from '../../../../src/scene/key/answer';
@@ -8,7 +7,7 @@ import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 
-const types: readonly Answer['type'][] = ['crossSlot', 'error', 'wrote', 'keyless', 'anyNode'];
+const types: readonly Answer['type'][] = ['error', 'wrote', 'keyless', 'anyNode'];
 export const answerKinds = types.map((type) => `answer ${type}`);
 
 /** The commands without a key that clients send in these runs. */
@@ -20,15 +19,12 @@ export function answerStatements(view: KeyView, { look, run: { notes, simulation
   const { type, node, command, reply } = answer;
   const sent = notes.findLast((note) => note.type === 'command');
   const end = notes.findLast((note) => note.type === 'reply' && note.causes.some((n) => n === sent?.n));
-  const [name = '', ...words] = sent?.argv ?? [];
-  const keys = words.filter((_, at) => !/^mset/i.test(name) || at % 2 === 0);
+  const [name = ''] = sent?.argv ?? [];
   const text = end?.type === 'reply' && end.from === node ? replyText(end.reply) : null;
-  const isError = type === 'crossSlot' || type === 'error' || type === 'wrote';
+  const isError = type === 'error' || type === 'wrote';
   const clauses = {
     'that was the last command': name.toUpperCase() === command,
     'that server gave that reply': !!text?.startsWith((isError ? '(error) ' : '') + reply.replace(/…$/, '')),
-    'its keys are in different slots':
-      type !== 'crossSlot' || new Set(keys.map((key) => keySlot(key))).size > 1,
     'a script has written': type !== 'wrote' || !!text?.includes('called from script'),
     'it has no key': isError || keyless.test(name),
     'the client had a choice': type !== 'anyNode' || simulation.config.deployment === 'cluster',

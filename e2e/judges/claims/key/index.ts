@@ -18,6 +18,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
+import { routingStatements } from '../routing';
 import { subjectStatement } from '../subject';
 import { answerKinds, answerStatements } from './answer';
 import { chapterStatements } from './dated';
@@ -166,7 +167,7 @@ function lostValue({ run, now }: Truth): string | null {
 }
 
 function chipChecks(view: KeyView, truth: Truth): Checks {
-  const chips = stageKeyOf(view, null, en)?.chips ?? [];
+  const chips = stageKeyOf(view, en)?.chips ?? [];
   const master = truth.now.get(view.master ?? '');
   const wrong = chips.find(({ node, wordings: [text], spoken }) => {
     const found = truth.now.get(node);
@@ -258,7 +259,7 @@ function statements(screen: Screen): readonly Statement[] {
   say(
     'chips',
     (words) =>
-      stageKeyOf(view, null, words)
+      stageKeyOf(view, words)
         ?.chips.map(({ node, spoken }) => `${node} ${spoken}`)
         .join('; ') ?? '',
     chipChecks(view, truth),
@@ -295,11 +296,13 @@ function statements(screen: Screen): readonly Statement[] {
     ...moveStatements(view, context, screen),
     ...fieldStatements(screen),
     ...answerStatements(view, screen),
+    ...routingStatements(screen, view.key),
   ];
 }
 
 const others = [
   'subject',
+  'routing',
   'chips',
   'loss',
   'kill',

@@ -89,9 +89,11 @@ const claims: Readonly<Record<Exclude<Saying, Condition>, Claim>> = {
     ...did('+try-failover')(who, note, screen),
     'it was told so': !followsOdown(note, screen),
   }),
+  elected: did('+elected-leader'),
   promoted: did('promoted', 'becameMaster'),
   lost: did('writeLost'),
   reset: did('nodeReset'),
+  migrated: did('replicaMigrated'),
   released: did('slotsReleased'),
 };
 

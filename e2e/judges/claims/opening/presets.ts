@@ -93,6 +93,10 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
     const areReplaced = ['n1', 'n2', 'n3'].map(masterOf).join() === 'n4,n5,n6';
     return areReplaced && notes.some(({ type, process }) => type === 'copyUnreadable' && process === 'n1');
   }),
+  'spare-replica': after(['kill n5', 20], ({ simulation }) =>
+    ['n4', 'n7'].map(truthOf(simulation).masterOf).includes('n2'),
+  ),
+  'hash-tags': after([1], (copy) => detours(copy) === 'CROSSSLOT'),
   zones: after(['kill z1', 30], noted('promoted')),
   'sentinel-zones': after(['kill z1', 30], noted('+promoted-slave')),
 };

@@ -36,3 +36,5 @@ export function hashedPart(key: string): readonly [number, number] {
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);
   return close > open + 1 ? [open + 1, close] : [0, key.length];
 }
+
+export const hasTag = (key: string): boolean => hashedPart(key)[0] > 0;

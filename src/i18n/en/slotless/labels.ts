@@ -41,7 +41,7 @@ export const labels: SlotlessLabels = {
   tools: {
     terminal: 'redis-cli, on any server',
     network: 'Cut, slow down or lose messages',
-    slots: 'See who serves which keys, and move them',
+    slots: 'Move slots from one master to another',
     writes: 'What became of each write',
     figures: 'Requests, errors and lag, second by second',
     compare: 'Two worlds with the same faults',
@@ -68,6 +68,8 @@ export const labels: SlotlessLabels = {
     partition: 'A minority stops, the majority goes on',
     zones: 'Three zones: kill one, or cut it off',
     reshard: 'While a slot moves, a client gets ASK and TRYAGAIN',
+    'spare-replica': 'It moves to a master that has lost its own',
+    'hash-tags': 'MGET fails across slots, and works with braces',
     'atomic-migration': 'The same slot moves at once: one MOVED',
     'sentinel-zones': 'A sentinel and a server in each of three zones',
   },

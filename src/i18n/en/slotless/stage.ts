@@ -1,7 +1,7 @@
 // What stands in the picture of a world without slots, in English.
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { spokenAnyway, withTimer } from '../../stage';
+import { spokenAnyway, withTimer, zoneName } from '../../stage';
 import {
   shared,
   states as inCluster,
@@ -27,7 +27,7 @@ const inWords = (node: NodeView, role: string, before: readonly string[], after:
     node.cutOff ? 'cut off' : '',
     ...before,
     `address ${node.address}`,
-    node.zone ? `zone ${node.zone}` : '',
+    node.zone ? `zone ${zoneName(node.zone)}` : '',
     node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
     ...after,
   ]

@@ -39,7 +39,7 @@ export const labels: SlotlessLabels = {
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',
     network: '연결 차단, 지연, 메시지 유실',
-    slots: '키를 맡은 노드 확인과 슬롯 이동',
+    slots: '마스터 간 슬롯 이동',
     writes: '쓰기별 결과 확인',
     figures: '초당 요청, 오류, 복제 지연',
     compare: '두 구성에 같은 장애 재현',
@@ -66,6 +66,8 @@ export const labels: SlotlessLabels = {
     partition: '소수 쪽은 멈추고 과반수 쪽은 계속 동작합니다',
     zones: '존 3개 중 하나를 종료하거나 차단해 보세요',
     reshard: '슬롯이 이동하는 동안 ASK와 TRYAGAIN 응답을 받습니다',
+    'spare-replica': '레플리카를 잃은 마스터로 옮겨 갑니다',
+    'hash-tags': '슬롯이 달라 실패한 MGET을 중괄호로 해결합니다',
     'atomic-migration': '같은 슬롯을 한 번에 옮겨 MOVED만 한 번 받습니다',
     'sentinel-zones': '존 3개에 센티널과 서버가 1대씩 있습니다',
   },

@@ -2,7 +2,7 @@
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import { josa } from '../../josa';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { spokenAnyway, withTimer } from '../../stage';
+import { spokenAnyway, withTimer, zoneName } from '../../stage';
 import {
   shared,
   states as inCluster,
@@ -33,7 +33,7 @@ const inWords = (
     node.cutOff ? '네트워크 단절' : '',
     ...before,
     `주소 ${node.address}`,
-    node.zone ? `존 ${node.zone}` : '',
+    node.zone ? `존 ${zoneName(node.zone)}` : '',
     node.host && !node.address.startsWith(`${node.host}:`) ? `호스트 ${node.host}` : '',
     ...after,
   ]

@@ -13,7 +13,7 @@ import { promptIn } from '../../../scene/offers/prompt';
 import type { NodeView } from '../../../scene/run';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import type { Known } from '../../../scene/story/facts';
-import { headlineOf } from '../../../scene/story/headline';
+import { sentenceOf } from '../../../scene/story/sentence';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
 import { weightOf } from '../../../worker/weights';
@@ -96,7 +96,10 @@ export function visit(preset: Preset): Visit {
       frame.isWaiting || frame.holding > 0 || frame.at < scriptEndOf(preset.name) ? TICK_MS : CALM_TICK_MS;
     if (!frame.reset && frame.notes.some(({ type }) => weightOf(type).hold > 0)) eventAt = wall;
     if (frame.totals.writesLost > 0 && untilLoss === Infinity) untilLoss = wall - stepAt;
-    const next = headlineOf(known, catalogue).headline.replaceAll(/\b\d[\d.,]*/g, '#');
+    const next = sentenceOf(known, catalogue, { keyView: null, ofStep: null }).headline.replaceAll(
+      /\b\d[\d.,]*/g,
+      '#',
+    );
     if (next !== headline) {
       if (wall - eventAt <= AFTER_EVENT) waits.push({ headline, seconds: wall - since });
       [headline, since] = [next, wall];

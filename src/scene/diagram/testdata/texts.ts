@@ -1,12 +1,14 @@
 // Words for tests of the picture: plain English, so that no change of a catalogue changes a test.
 import { data } from '../../../i18n/en/data';
 import { flow } from '../../../i18n/en/flow';
+import { shards } from '../../../i18n/en/shards';
 import type { StageTexts } from '../stage';
 
 export const plainTexts: StageTexts = {
   stage: 'The cluster',
   data,
   flow,
+  shards,
   serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,
   role: ({ master }, standing) => (standing === 'replica' ? `replica of ${master ?? '?'}` : standing),
   state({ slots, election }, { kind, doubt }) {

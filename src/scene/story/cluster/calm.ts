@@ -22,7 +22,8 @@ function isOutdone(known: Known): boolean {
 
 export function trouble(known: Known): Situation | null {
   const isCutNews = newsIn(known)[0]?.type === 'cut';
-  const stopped = (): Situation | null => (isOutdone(known) ? null : away((node) => !isUp(node), known));
+  const stopped = (): Situation | null =>
+    isOutdone(known) ? null : (orphaned(known) ?? away((node) => !isUp(node), known));
   const network = (): Situation | null =>
     away((node) => isUp(node) && node.failed && isIsolated(known, node.name), known) ??
     unfed(known) ??
@@ -49,6 +50,20 @@ export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation |
       };
   }
   return null;
+}
+
+/** The only stopped server was its master's last replica, the others miss it, and another master has several. */
+function orphaned({ nodes }: Known): Situation | null {
+  const [lost, another] = nodes.filter((one) => !isUp(one));
+  if (!lost || another || (!lost.failed && lost.suspicions === 0)) return null;
+  const replicasOf = ({ name }: ServerView) => nodes.filter((one) => isUp(one) && one.master === name);
+  const owners = nodes.filter(isOwner);
+  const node = owners.find((one) => one.name === lost.master && replicasOf(one).length === 0)?.name;
+  if (!node) return null;
+  const [spares = []] = owners.map(replicasOf).toSorted((a, b) => b.length - a.length);
+  const master = spares[1]?.master;
+  const isDue = spares.some(({ relations }) => relations.spareFor === node);
+  return master ? { type: 'orphaned', node, master, count: spares.length, isDue } : null;
 }
 
 function away(isGone: (node: ServerView) => boolean, known: Known): Situation | null {

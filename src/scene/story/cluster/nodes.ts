@@ -33,3 +33,6 @@ const isTurn = (note: Note): boolean => isFault(note) || note.type === 'exited' 
 /** The notes from the last fault or repair on. */
 export const newsIn = ({ notes }: Known): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(isTurn)));
+
+export const owns = (node: ServerView | undefined, slot: number): boolean =>
+  node?.slots.some(([first, last]) => first <= slot && slot <= last) === true;

@@ -3,11 +3,12 @@
 import { isAction } from '../../../engine/actions/notes';
 import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
+import { keyText } from '../../key/text';
 import { isUp } from '../../run';
 import type { Note, ServerView } from '../../run';
 import { latest } from '../facts';
 import type { Known } from '../facts';
-import { claimsSlots, isOwner, named, newsIn } from './nodes';
+import { claimsSlots, isOwner, named, newsIn, owns } from './nodes';
 import { refusedBy } from './service';
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;
@@ -49,12 +50,10 @@ export function redirected(
   learns: boolean,
 ): Situation | null {
   const target = named(known, to);
-  const holds =
-    how === 'ASK'
-      ? target?.relations.importing.includes(slot)
-      : target?.slots.some(([first, last]) => first <= slot && slot <= last);
+  const holds = how === 'ASK' ? target?.relations.importing.includes(slot) : owns(target, slot);
   const client = context?.isFollowed ? 'follows' : learns ? 'learns' : 'stops';
-  return holds ? { type: 'redirected', by, to, how, slot, client } : null;
+  const [key] = (owns(named(known, by), slot) && context?.keys?.map(keyText)) || [];
+  return holds ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
 }
 
 /** Slots move only while redis-cli moves them. Any other open slot waits for a person. */

@@ -79,5 +79,11 @@ export const clusterSubjects: Subjects<Situation> = {
   doubted: ({ nodes }) => about(nodes),
   unsynced: sync,
   replicaAway: ({ nodes, masters }) => about(nodes, masters),
+  orphaned: ({ node, master }, { nodes }) =>
+    about(
+      node,
+      master,
+      nodes.flatMap((one) => (one.master === master ? one.name : [])),
+    ),
   clusterDown: ({ nodes }) => request(nodes),
 };

@@ -1,8 +1,8 @@
 // Carries out a gesture, and keeps what the stage says about it: a refusal, the replica that was moved, a line for screen readers.
 import { createStore } from 'zustand';
 import type { GestureRefusal } from '../../../i18n/gestures';
-import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../scene/ring/boundaries';
-import type { Boundary, Half, SlotMove } from '../../../scene/ring/boundaries';
+import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
+import type { Boundary, Half, SlotMove } from '../../../scene/diagram/boundaries';
 import { atomicMoveOf, reshardOf, undoingOf, whyNoFill, whyNoMove } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
 import type { Offer, OfferContext } from '../../../scene/offers/offer';

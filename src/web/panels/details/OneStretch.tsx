@@ -25,7 +25,7 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
           </button>
         )}
         <button type="button" onClick={() => controls.show('slots')}>
-          {texts.map}
+          {texts.move}
         </button>
       </div>
       <dl className="facts">

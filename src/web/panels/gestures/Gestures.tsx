@@ -1,11 +1,12 @@
 // The layer above the stage on which slots and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { boundariesOf, isSameBoundary } from '../../../scene/ring/boundaries';
-import type { Boundary } from '../../../scene/ring/boundaries';
+import { boundariesOf, isSameBoundary } from '../../../scene/diagram/boundaries';
+import type { Boundary } from '../../../scene/diagram/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { readSlots } from '../../../scene/diagram/picked';
+import { slotBandOf } from '../../../scene/diagram/slotBand';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
@@ -13,9 +14,8 @@ import { Handle } from './Handle';
 import { BoundaryPreview, Centre, HalfPreview, Pin, ReplicaPreview } from './Preview';
 import { moveBoundary, outcome, tell, whyFixed } from '../act/gesturing';
 import { cancel, useDrag } from './useDrag';
-import { isRingLayout } from '../../../scene/ring';
 
-/** On a ring with more boundaries, only those of the selection are tab stops. */
+/** With more boundaries, only those of the selection are tab stops. */
 const mostHandles = 8;
 const REFUSAL_MS = 5000;
 
@@ -53,11 +53,15 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   const selection = useStore((state) => state.selection);
   const [overlay, help] = [useRef<HTMLDivElement>(null), useId()];
   const { ring, deployment } = context;
-  const hasSlots = deployment === 'cluster' && isRingLayout(layout);
-  const boundaries = useMemo(() => (hasSlots ? boundariesOf(ring) : []), [hasSlots, ring]);
+  const band = deployment === 'cluster' ? slotBandOf(layout) : null;
+  const isClosed = band?.isClosed;
+  const boundaries = useMemo(
+    () => (isClosed === undefined ? [] : boundariesOf(ring, isClosed)),
+    [isClosed, ring],
+  );
   const selected = selectedIn(boundaries, selection);
   const handles = boundaries.length > mostHandles ? selected : boundaries;
-  const { drag, show, hovered } = useDrag(overlay, { layout, context, boundaries, handles });
+  const { drag, show, hovered } = useDrag(overlay, { layout, band, context, boundaries, handles });
   const moved = drag?.kind === 'boundary' ? drag : null;
   const byOf = (boundary: Boundary) => (moved && isSameBoundary(moved.boundary, boundary) ? moved.by : null);
   const shown = boundaries.filter(
@@ -76,15 +80,17 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   }
   return (
     <div ref={overlay} className="gestures" data-dragging={drag !== null}>
-      {hasSlots && moved && <BoundaryPreview drag={moved} layout={layout} context={context} />}
-      {hasSlots && drag?.kind === 'half' && <HalfPreview drag={drag} layout={layout} context={context} />}
+      {band && moved && <BoundaryPreview drag={moved} band={band} layout={layout} context={context} />}
+      {band && drag?.kind === 'half' && (
+        <HalfPreview drag={drag} band={band} layout={layout} context={context} />
+      )}
       {drag?.kind === 'replica' && <ReplicaPreview drag={drag} layout={layout} context={context} />}
-      {hasSlots &&
+      {band &&
         shown.map((boundary) => (
           <Handle
             key={boundaries.indexOf(boundary)}
             boundary={boundary}
-            geometry={layout.geometry}
+            band={band}
             by={byOf(boundary)}
             isShown={selected.includes(boundary) || (boundary.at === hovered && !drag)}
             help={help}
@@ -92,7 +98,7 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
             onEnd={end}
           />
         ))}
-      {hasSlots && drag && <Pin layout={layout} />}
+      {band && drag && <Pin band={band} />}
       <span id={help} hidden>
         {texts.keys}
       </span>

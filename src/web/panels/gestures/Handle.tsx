@@ -1,9 +1,9 @@
-// The handle of a boundary: a slider whose value is the number of slots that it has moved clockwise.
+// The handle of a boundary: a slider whose value is the number of slots that it has moved upwards.
 import type { KeyboardEvent } from 'react';
-import { clamped, moveOf } from '../../../scene/ring/boundaries';
-import type { Boundary } from '../../../scene/ring/boundaries';
-import { SLOTS, polar, slotAngle } from '../../../scene/diagram/geometry';
-import type { Geometry } from '../../../scene/diagram/geometry';
+import { clamped, moveOf } from '../../../scene/diagram/boundaries';
+import type { Boundary } from '../../../scene/diagram/boundaries';
+import { SLOTS } from '../../../scene/diagram/geometry';
+import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';
 
 const PAGE = 256;
@@ -20,7 +20,7 @@ const steps: Readonly<Record<string, number>> = {
 
 interface Props {
   readonly boundary: Boundary;
-  readonly geometry: Geometry;
+  readonly band: SlotBand;
   /** Null while it is not being moved. */
   readonly by: number | null;
   readonly isShown: boolean;
@@ -30,12 +30,11 @@ interface Props {
   readonly onEnd: (isConfirmed: boolean) => void;
 }
 
-export function Handle({ boundary, geometry, by, isShown, help, onMove, onEnd }: Props) {
+export function Handle({ boundary, band, by, isShown, help, onMove, onEnd }: Props) {
   const texts = useWords().gestures;
   const { at, before, after } = boundary;
   const value = by ?? 0;
-  const angle = slotAngle(at + value);
-  const { x, y } = polar(geometry, angle, (geometry.ring + geometry.ringInner) / 2);
+  const { x, y, angle } = band.placeOf(at + value);
   const { count, from, to } = moveOf(boundary, value);
   const onKeyDown = (event: KeyboardEvent) => {
     const step = steps[event.key];
@@ -61,7 +60,7 @@ export function Handle({ boundary, geometry, by, isShown, help, onMove, onEnd }:
       onKeyDown={onKeyDown}
       onBlur={() => by !== null && onEnd(false)}
     >
-      <span style={{ rotate: `${angle}rad`, height: geometry.ring - geometry.ringInner + 12 }} />
+      <span style={{ rotate: `${angle}rad`, height: band.thickness + 12 }} />
     </div>
   );
 }

@@ -1,10 +1,10 @@
-// What a drag would do: drawn on the ring or between the nodes, and said in the ring's centre, where no finger hides it.
+// What a drag would do: drawn on the slots or between the nodes, and said at the client's place, where no finger hides it.
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
-import { moveOf, moveOfHalf } from '../../../scene/ring/boundaries';
-import type { SlotMove } from '../../../scene/ring/boundaries';
-import { pinPath, polar, ringSlice, slotAngle } from '../../../scene/diagram/geometry';
+import { moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
+import type { SlotMove } from '../../../scene/diagram/boundaries';
+import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { bandHue, hueClass } from '../../../scene/diagram/hues';
 import type { Layout } from '../../../scene/diagram/layout';
 import {
@@ -19,20 +19,28 @@ import {
 import { serverNamed } from '../../../scene/offers/offer';
 import type { OfferContext } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
+import { pinnedSlot } from '../../../scene/ring/chips';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { whyFixed } from '../act/gesturing';
 import type { BoundaryDrag, HalfDrag, ReplicaDrag } from './useDrag';
-import type { RingLayout } from '../../../scene/ring/shapes';
 
-interface Props<D, L = RingLayout> {
+interface Props<D> {
   readonly drag: D;
-  readonly layout: L;
+  readonly layout: Layout;
+  readonly band: SlotBand;
   readonly context: OfferContext;
 }
 
 export function Centre({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const { x = layout.width * 0.7, y = layout.height / 2, ringInner = 0, client = 0 } = layout.geometry ?? {};
+  const { bar } = layout;
+  if (bar)
+    return (
+      <p className="drag-words" data-under-bar style={{ top: bar.bottom }}>
+        {children}
+      </p>
+    );
   const size = {
     minWidth: 2 * client + 4,
     minHeight: 2 * client + 4,
@@ -46,35 +54,18 @@ export function Centre({ layout, children }: { readonly layout: Layout; readonly
 }
 
 /** The followed key's pin once more, above the preview: it shows whether the key will move. */
-export function Pin({ layout }: { readonly layout: RingLayout }) {
-  const slot = useStore(({ foundSlot, keyView }) => foundSlot ?? keyView?.slot ?? null);
+export function Pin({ band }: { readonly band: SlotBand }) {
+  const slot = useStore(({ draftKeys, keyView }) => pinnedSlot({ draftKeys, key: keyView }));
   if (slot === null) return null;
   return (
     <svg aria-hidden="true" className="drag-pin">
-      <path d={pinPath(layout.geometry, slotAngle(slot + 0.5))} />
+      <path d={band.pin(slot)} />
     </svg>
   );
 }
 
 const hueOf = (shard: number, { detail }: Layout): string =>
   hueClass(detail === 'bands' ? bandHue(shard) : shard);
-
-/** The slots from `first` up to, and without, `end`. */
-function Slice({
-  first,
-  end,
-  layout,
-}: {
-  readonly first: number;
-  readonly end: number;
-  readonly layout: RingLayout;
-}) {
-  const { x, y, ring, ringInner } = layout.geometry;
-  const span = { from: slotAngle(first), to: slotAngle(end) };
-  return (
-    <path className="drag-slots" transform={`translate(${x},${y})`} d={ringSlice(span, ringInner, ring)} />
-  );
-}
 
 function MoveWords({ move, context }: { readonly move: SlotMove; readonly context: OfferContext }) {
   const texts = useWords().gestures;
@@ -88,7 +79,7 @@ function MoveWords({ move, context }: { readonly move: SlotMove; readonly contex
   );
 }
 
-export function BoundaryPreview({ drag: { boundary, by }, layout, context }: Props<BoundaryDrag>) {
+export function BoundaryPreview({ drag: { boundary, by }, layout, band, context }: Props<BoundaryDrag>) {
   const texts = useWords().gestures;
   const refusal = useMemo(() => whyFixed(boundary, context), [boundary, context]);
   if (refusal)
@@ -98,7 +89,10 @@ export function BoundaryPreview({ drag: { boundary, by }, layout, context }: Pro
   return (
     <>
       <svg aria-hidden="true" className={hueOf(shard, layout)}>
-        <Slice first={boundary.at + Math.min(0, by)} end={boundary.at + Math.max(0, by)} layout={layout} />
+        <path
+          className="drag-slots"
+          {...band.slice(boundary.at + Math.min(0, by), boundary.at + Math.max(0, by))}
+        />
       </svg>
       <Centre layout={layout}>
         <MoveWords move={moveOf(boundary, by)} context={context} />
@@ -117,18 +111,18 @@ const ringsAround = (names: readonly string[], { seats }: Layout): string =>
     })
     .join('');
 
-export function HalfPreview({ drag: { half, at, over }, layout, context }: Props<HalfDrag>) {
+export function HalfPreview({ drag: { half, at, over }, layout, band, context }: Props<HalfDrag>) {
   const texts = useWords().gestures;
   const refusal = whyNoFill(half.from, over, context);
   const to = refusal ? null : over;
-  const { geometry, seats } = layout;
+  const { seats } = layout;
   const [first, last] = half.range;
-  const start = polar(geometry, slotAngle((first + last) / 2), geometry.ring);
+  const start = band.placeOf((first + last) / 2);
   const targets = emptyMastersIn(context).map(({ name }) => name);
   return (
     <>
       <svg aria-hidden="true" className={hueOf(seats.get(to ?? half.from)?.shard ?? 0, layout)}>
-        <Slice first={first} end={last + 1} layout={layout} />
+        <path className="drag-slots" {...band.slice(first, last + 1)} />
         <path
           className={to === null ? 'drag-targets' : 'drag-target'}
           d={ringsAround(to === null ? targets : [to], layout)}
@@ -147,7 +141,7 @@ export function ReplicaPreview({
   drag: { node: name, at, over },
   layout,
   context,
-}: Props<ReplicaDrag, Layout>) {
+}: Omit<Props<ReplicaDrag>, 'band'>) {
   const words = useWords();
   const node = serverNamed(context, name);
   const offers = useMemo(() => (node ? newMastersOf(node, context) : []), [node, context]);

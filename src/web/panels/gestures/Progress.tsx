@@ -1,12 +1,11 @@
-// A box in a free corner of the stage, or below it: how far a reshard or a moved replica has come, or what an atomic migration
+// A box in a free corner of the stage, at its foot, or below it: how far a reshard or a moved replica has come, or what an atomic migration
 // has moved, and on request the commands that were sent. It stays until it is closed, or until the next action after its end.
 // An interrupted reshard comes back when it can be finished.
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
-import { freeCorner } from '../../../scene/diagram/spot';
 import { isBareNow, reshardOf } from '../../../scene/offers/gestures';
 import { migratedIn, migrationLines } from '../../../scene/offers/migrated';
 import type { Migrated } from '../../../scene/offers/migrated';
@@ -24,12 +23,9 @@ import { takeStep } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
 import { outcome, tell } from '../act/gesturing';
 import type { MovedReplica } from '../act/gesturing';
+import { usePlace } from './usePlace';
 
 const OPERATOR = 'op';
-/** On a stage narrower than this (px), the box stands below it. */
-const narrow = 700;
-/** Its usual size in a corner, px. */
-const room = { width: 250, height: 100 };
 
 interface BoxProps {
   readonly layout: Layout;
@@ -50,25 +46,11 @@ const Command = ({ line }: { readonly line: string }) => (
 
 function Box({ layout, text, spoken, notes, commands, onStop, onClose, children }: BoxProps) {
   const { gestures: texts, labels } = useWords();
-  const box = useRef<HTMLElement>(null);
   const [announced, announce] = useState('');
   const [isOpen, open] = useState(false);
   const said = notes.filter((note) => typeof note === 'string');
   const whole = [spoken, ...said].join(' ');
-  const { width } = layout;
-  const places = useRef(layout);
-  useLayoutEffect(() => void (places.current = layout));
-  const told = onStop ? '' : said.join();
-  const tallest = useRef(room.height);
-  // It keeps its place while nodes move, and looks for another when an error has made it taller.
-  useLayoutEffect(() => {
-    const element = box.current;
-    if (!element) return;
-    element.dataset['place'] = 'topLeft';
-    if (told !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
-    const size = { ...room, height: tallest.current };
-    element.dataset['place'] = (width >= narrow && freeCorner(places.current, size)) || 'below';
-  }, [width, told]);
+  const box = usePlace(layout, onStop && !layout.cards ? '' : said.join());
   useEffect(() => {
     const timer = setTimeout(announce, 100, whole); // a live region announces only changes
     return () => clearTimeout(timer);

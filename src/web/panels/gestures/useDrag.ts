@@ -1,19 +1,13 @@
 // The drag that is going on, and the boundary under the mouse.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import {
-  angleAt,
-  boundaryNear,
-  clamped,
-  halfAt,
-  isSameBoundary,
-  slotNear,
-  slotsIn,
-} from '../../../scene/ring/boundaries';
-import type { Boundary, Half } from '../../../scene/ring/boundaries';
-import { distance, slotAngle, turnTo } from '../../../scene/diagram/geometry';
+import { clamped, halfAt, isSameBoundary } from '../../../scene/diagram/boundaries';
+import type { Boundary, Half } from '../../../scene/diagram/boundaries';
+import { distance, touchesCircle } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
+import { boundaryNear, slotNear } from '../../../scene/diagram/slotBand';
+import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { emptyMastersIn, isMovable, newMastersOf, whyNoDrop } from '../../../scene/offers/gestures';
 import { serverNamed } from '../../../scene/offers/offer';
 import type { OfferContext } from '../../../scene/offers/offer';
@@ -24,7 +18,7 @@ import { moveBoundary, moveHalf, moveReplica, tell } from '../act/gesturing';
 export interface BoundaryDrag {
   readonly kind: 'boundary';
   readonly boundary: Boundary;
-  /** Slots, clockwise. */
+  /** Slots, upwards. */
   readonly by: number;
   readonly isTyped?: boolean;
 }
@@ -47,6 +41,7 @@ export type Drag = BoundaryDrag | HalfDrag | ReplicaDrag;
 
 interface Seen {
   readonly layout: Layout;
+  readonly band: SlotBand | null;
   readonly context: OfferContext;
   readonly boundaries: readonly Boundary[];
   /** Those with a handle. A finger grabs no other, or a crowded ring could not be touched without a drag. */
@@ -63,13 +58,18 @@ function seatNear(at: Point, { seats }: Layout, least: number): string | null {
   return near.toSorted((a, b) => distance(at, a) - distance(at, b))[0]?.name ?? null;
 }
 
+/** A drop anywhere on a node's card counts. */
+const targetAt = (at: Point, layout: Layout): string | null =>
+  layout.cards?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
+  seatNear(at, layout, reach.finger);
+
 function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
-  let turn = 0;
+  let by = 0;
   function slotsTo(point: Point): number {
-    const { geometry } = seen().layout;
-    if (!geometry) return 0;
-    turn += turnTo(slotAngle(boundary.at) + turn, angleAt(geometry, point));
-    return Math.abs(turn) * geometry.ring < snap ? 0 : clamped(boundary, slotsIn(turn));
+    const { band } = seen();
+    if (!band) return 0;
+    by += band.slotsTo(point, boundary.at + by);
+    return Math.abs(by) * band.slotWidth < snap ? 0 : clamped(boundary, by);
   }
   return {
     move: (to) => show({ kind: 'boundary', boundary, by: slotsTo(to) }),
@@ -89,7 +89,7 @@ function grabHalf(
   seen: () => Seen,
   show: (drag: Drag | null) => void,
 ): Grab {
-  const overAt = (at: Point) => seatNear(at, seen().layout, reach.finger);
+  const overAt = (at: Point) => targetAt(at, seen().layout);
   const isOnEmpty = (at: Point) => emptyMastersIn(seen().context).some(({ name }) => name === overAt(at));
   return {
     move(at) {
@@ -105,13 +105,13 @@ function grabHalf(
   };
 }
 
-function halfNear(at: Point, { layout, context }: Seen, near: number): Half | null {
-  const slot = layout.geometry ? slotNear(at, layout.geometry, near) : null;
+function halfNear(at: Point, { band, context }: Seen, near: number): Half | null {
+  const slot = band ? slotNear(at, band, near) : null;
   return slot === null || emptyMastersIn(context).length === 0 ? null : halfAt(slot, context.ring);
 }
 
 function grabReplica(name: string, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
-  const overAt = (at: Point) => seatNear(at, seen().layout, reach.finger);
+  const overAt = (at: Point) => targetAt(at, seen().layout);
   return {
     move: (at) => show({ kind: 'replica', node: name, at, over: overAt(at) }),
     drop(at) {
@@ -145,11 +145,9 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
     const seen = () => latest.current;
     const listener: DragListener = {
       grab(at, isFinger) {
-        const { layout, context, boundaries, handles } = seen();
+        const { layout, band, context, boundaries, handles } = seen();
         const near = reach[isFinger ? 'finger' : 'mouse'];
-        const boundary = layout.geometry
-          ? boundaryNear(at, isFinger ? handles : boundaries, layout.geometry, near)
-          : null;
+        const boundary = band ? boundaryNear(at, isFinger ? handles : boundaries, band, near) : null;
         const [along, half] = [boundary && grabBoundary(boundary, seen, show), halfNear(at, seen(), near)];
         if (half) return grabHalf(half, along, seen, show);
         if (along) return along;
@@ -157,9 +155,8 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
         return node && isMovable(node) ? grabReplica(node.name, seen, show) : null;
       },
       hover(at) {
-        const { layout, boundaries } = seen();
-        const boundary =
-          at && layout.geometry ? boundaryNear(at, boundaries, layout.geometry, reach.mouse) : null;
+        const { band, boundaries } = seen();
+        const boundary = at && band ? boundaryNear(at, boundaries, band, reach.mouse) : null;
         stage.toggleAttribute(
           'data-grab',
           boundary !== null || (at !== null && halfNear(at, seen(), reach.mouse) !== null),

@@ -1,12 +1,12 @@
 // The field on the stage: takes a command or a bare key, follows that key, and shows the reply.
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
 import { freeCorner, hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
 import { replyTo } from '../../../scene/key/reply';
 import type { FieldReply } from '../../../scene/key/reply';
 import { keyText } from '../../../scene/key/text';
-import { questionOf, readTyped } from '../../../scene/key/typed';
+import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from '../../../scene/key/typed';
 import type { Typed } from '../../../scene/key/typed';
 import { controls, front, useStore } from '../../store';
 import { useWords } from '../../ui/words';
@@ -54,6 +54,19 @@ function Reply({
   );
 }
 
+/** The pins stay where they are until the engine has read the new line, so that they move and do not blink. */
+function useDraft(line: string): void {
+  useEffect(() => {
+    if (line === '') return controls.markDraft([]);
+    let isLatest = true;
+    void controls
+      .look(front, draftQuestionOf(line))
+      .then((known) => isLatest && controls.markDraft(known ? draftKeysOf(line, known) : []));
+    return () => void (isLatest = false);
+  }, [line]);
+  useEffect(() => () => controls.markDraft([]), []);
+}
+
 interface Props {
   readonly layout: Layout | null;
   readonly onReply?: (height: number) => void;
@@ -68,6 +81,7 @@ export function KeyField({ layout, onReply }: Props) {
   const notes = useStore((state) => state.notes);
   const playing = useStore((state) => state.playing);
   const reply = last && replyTo(last.typed, notes, words, !playing);
+  useDraft(line);
 
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
@@ -92,7 +106,12 @@ export function KeyField({ layout, onReply }: Props) {
   const [hint, name] = [isShort ? texts.shortHint : texts.hint, followed === null ? null : keyText(followed)];
   const room = corner === null ? undefined : ({ '--corner': `${corner}px` } as CSSProperties);
   return (
-    <form className="key-field" style={room} onSubmit={(event) => void submit(event)}>
+    <form
+      className="key-field"
+      style={room}
+      data-in-row={layout?.cards !== undefined && hasCorner(layout)}
+      onSubmit={(event) => void submit(event)}
+    >
       <div className="key-input">
         <input
           aria-label={texts.name}

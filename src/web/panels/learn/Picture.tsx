@@ -89,17 +89,17 @@ export function Picture(props: Props) {
   const { isTour = false, step } = located;
   const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
-  const usual = viewFor(deployment);
+  const usual = step.isShards ? 'shards' : viewFor(deployment);
   // A question or a task needs the servers, and a case must not be explained.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
-  const frame = useZoom(isTour ? (usual === 'ring' ? RING_SIZE : PLAIN_SIZE) : FULL_SIZE);
+  const frame = useZoom(isTour ? (usual === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);
   const subject = useValue(subjects, () => subjectIn(front).nodes.join(' '));
   return (
     <div ref={frame} className="lesson-picture" inert={isTour} data-subject={subject}>
       <div className="stage-frame" tabIndex={-1}>
         <ErrorBoundary>
           {isTour ? (
-            <TourStage deployment={deployment} />
+            <TourStage deployment={deployment} view={usual} />
           ) : isSequence ? (
             <Sequence looks={false} />
           ) : (

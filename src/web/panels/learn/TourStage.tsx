@@ -1,5 +1,5 @@
-// The picture of a tour: Flow or the ring with few words. Nothing in it can be pressed.
-import { useEffect, useMemo, useRef } from 'react';
+// The picture of a tour: Flow, Shards or the ring with few words. Nothing in it can be pressed.
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
@@ -7,27 +7,40 @@ import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
 import { subjectIn, subjects } from '../story/subjects';
-import { wantTiles } from '../../store/tiles';
+import { wantData } from '../../store/wanted';
 import { isSlide } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isReduced } from '../scene/Stage';
-import { ring } from '../../../scene/ring';
+import { stageViews } from '../../../scene/views';
+import type { StageViewName } from '../../../runs/share/query';
+import { createBend } from '../../view/bend';
 
-export function TourStage({ deployment }: { readonly deployment: string }) {
+interface Props {
+  readonly deployment: string;
+  readonly view: StageViewName;
+}
+
+export function TourStage({ deployment, view }: Props) {
   const words = useWords();
-  const isRing = deployment === 'cluster';
   const texts = useMemo(
-    () => plainWords(isRing ? words.stage : words.slotless.stage, words.tour, deployment === 'standalone'),
-    [words, isRing, deployment],
+    () =>
+      plainWords(
+        deployment === 'cluster' ? words.stage : words.slotless.stage,
+        words.tour,
+        deployment === 'standalone',
+      ),
+    [words, deployment],
   );
+  const [bend] = useState(createBend);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!place.current) return;
     const diagram = createDiagram(place.current, {
-      view: isRing ? ring : plainFlow,
+      view: view === 'flow' ? plainFlow : stageViews[view],
+      onLayout: (layout, input) => bend(place.current, layout, input),
       onSelect: () => undefined,
-      onTiles: (wanted) => wantTiles(front, wanted),
+      onWanted: (wanted) => wantData(front, wanted),
     });
     let generation = 0;
     const draw = (latest: Latest | null): void => {
@@ -48,7 +61,7 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
         exchanges,
         selection: null,
         subject: subjectIn(front),
-        key: stageKeyOf(now.keyView, null, words),
+        key: stageKeyOf(now.keyView, words),
       });
     };
     const stop = frames.subscribe((latest) => {
@@ -61,7 +74,7 @@ export function TourStage({ deployment }: { readonly deployment: string }) {
       stopSubjects();
       diagram.destroy();
     };
-  }, [deployment, isRing, texts, words]);
-  useEffect(() => () => wantTiles(front, null), []);
+  }, [deployment, view, bend, texts, words]);
+  useEffect(() => () => wantData(front, null), []);
   return <div ref={place} className="stage" />;
 }

@@ -11,6 +11,7 @@ import { useIsOver } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { takeStep } from '../act/carryOut';
 import { KeyField } from '../key/KeyField';
+import { ViewList } from '../sequence';
 import { Counters } from '../story/Counters';
 import { NextButton } from './NextButton';
 
@@ -108,6 +109,7 @@ export function Bar() {
             >
               +
             </button>
+            <ViewList />
           </>
         )}
       </div>

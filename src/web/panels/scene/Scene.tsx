@@ -22,7 +22,7 @@ import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
 import { beside, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
-import { usualView } from '../../store/views';
+import { usualView, viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
 
 const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
@@ -69,7 +69,14 @@ function useView({ view, looks = true }: Props): ReactNode {
 /** A verdict is drawn on the ring only. */
 function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
-  return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usualView(state)) : 'ring'));
+  const usual = viewBeside(useStore(usualView), useRunState(usualView));
+  return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
+}
+
+/** A stage without the field may still leave room for it: to be level with the other world, or for the "+" below cards. */
+function useHasControls(view: StageViewName, isBeside: boolean, acts: Props['acts']): boolean {
+  const presenting = useStore((state) => state.presenting);
+  return view === 'shards' ? !presenting && (isBeside || acts === true) : isBeside;
 }
 
 /** The node whose menu is open. */
@@ -97,7 +104,8 @@ function useFirstWidth() {
 /** The layout, with the field and its reply among what the red button should leave in sight. */
 function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layout & Pick<Places, 'shown'> {
   if (!hasCorner(layout)) return layout;
-  const box = cornerBox(layout, freeCorner(layout), reply);
+  const isRow = layout.cards && reply > 0; // the reply stands beside the field
+  const box = isRow ? cornerBox(layout, layout.width) : cornerBox(layout, freeCorner(layout), reply);
   return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
 }
 
@@ -115,7 +123,8 @@ export function Scene(props: Props) {
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const hasField = field && !isJudged && !isEmpty;
-  const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasField || isBeside };
+  const hasControls = useHasControls(shown, isBeside, acts) || hasField;
+  const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
     <div

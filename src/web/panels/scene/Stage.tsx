@@ -8,7 +8,7 @@ import { promptBox } from '../../store/promptBox';
 import { ringBeside, rings, setRing } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
 import { subjectIn, subjects } from '../story/subjects';
-import { wantTiles } from '../../store/tiles';
+import { wantData } from '../../store/wanted';
 import { useLater } from '../../ui/part';
 import type { StageView } from '../../../scene/diagram/view';
 import { createDiagram } from '../../view/diagram';
@@ -44,7 +44,7 @@ function inputFrom(
   });
   const input: StageInput = isSlide() ? { ...usual, settings: { ...usual.settings, theme: 'slide' } } : usual;
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
-  const key = stageKeyOf(now.as === null ? now.keyView : null, now.foundSlot, words);
+  const key = stageKeyOf(now.as === null ? now.keyView : null, words);
   const largestRing = ringBeside(stores, input.deployment);
   const { only, isBare } = useDirection.getState();
   const covered = stores === front ? promptBox.getState() : null;
@@ -53,7 +53,7 @@ function inputFrom(
 }
 
 /** What changes the picture without a new frame. */
-const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'foundSlot', 'settings'] as const;
+const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'draftKeys', 'settings'] as const;
 
 interface Props {
   readonly looks: boolean;
@@ -94,7 +94,7 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
         controls.select(name);
         onPress(name);
       },
-      onTiles: (wanted) => wantTiles(stores, wanted),
+      onWanted: (wanted) => wantData(stores, wanted),
       onLayout(layout, { deployment }) {
         onLayout(layout);
         if (isRingLayout(layout)) setRing(stores, { ring: layout.fullRadius, deployment });
@@ -143,7 +143,7 @@ const loadViews = () => import('../../../scene/views').then(({ stageViews }) => 
 function Loaded(props: Props) {
   const stores = useRunStores();
   const { value, isMissing } = useLater(loadViews, views);
-  useEffect(() => () => wantTiles(stores, null), [stores]);
+  useEffect(() => () => wantData(stores, null), [stores]);
   return value || isMissing ? <Drawn {...props} view={value?.[props.name] ?? ring} /> : null;
 }
 

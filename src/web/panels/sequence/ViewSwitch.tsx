@@ -1,36 +1,57 @@
-// Chooses between the ring, Flow and the sequence diagram.
-import { flushSync } from 'react-dom';
+// Chooses the view of a run: a row of buttons where there is room, and a list elsewhere.
+import { useRef } from 'react';
 import { controls, useStore } from '../../store';
-import type { State } from '../../store';
 import { shownView, usualView } from '../../store/views';
 import { useWords } from '../../ui/words';
 import { stageViewNames } from '../../../runs/share/query';
 
-/** A narrow scene shows only the other views' buttons, the first of which then takes the focus. */
-function show(view: State['view'], button: HTMLElement): void {
-  const group = button.parentElement;
-  flushSync(() => controls.showView(view));
-  if (button.offsetParent === null) group?.querySelector<HTMLElement>('[aria-pressed="false"]')?.focus();
+function useViews() {
+  const [shown, usual] = [useStore(shownView), useStore(usualView)];
+  const hasRing = usual !== 'flow' || shown === 'ring';
+  const offered = ([...stageViewNames, 'sequence'] as const).filter((view) => view !== 'ring' || hasRing);
+  const show = (view: typeof shown = usual) => controls.showView(view === usual ? null : view);
+  return { shown, offered, show };
+}
+
+/** After a choice by pointer it lets go of the focus, or Space and a clicker's keys would work the list. */
+export function ViewList() {
+  const isPointed = useRef(false);
+  const { views } = useWords().sequence;
+  const { shown, offered, show } = useViews();
+  return (
+    <select
+      className="view-list"
+      aria-label={views.name}
+      value={shown}
+      onPointerDown={() => (isPointed.current = true)}
+      onKeyDown={() => (isPointed.current = false)}
+      onChange={({ target }) => {
+        show(offered[target.selectedIndex]);
+        if (isPointed.current) target.blur();
+      }}
+    >
+      {offered.map((view) => (
+        <option key={view} value={view}>
+          {views[view]}
+        </option>
+      ))}
+    </select>
+  );
 }
 
 export function ViewSwitch() {
   const { views } = useWords().sequence;
-  const [shown, usual] = [useStore(shownView), useStore(usualView)];
-  const offered = ([...stageViewNames, 'sequence'] as const).filter(
-    (view) => view !== 'ring' || view === usual || view === shown,
-  );
+  const { shown, offered, show } = useViews();
   return (
-    <div className="view-switch" role="group" aria-label={views.name} data-views={offered.length}>
-      {offered.map((view) => (
-        <button
-          key={view}
-          type="button"
-          aria-pressed={view === shown}
-          onClick={(event) => show(view === usual ? null : view, event.currentTarget)}
-        >
-          {views[view]}
-        </button>
-      ))}
+    <div className="view-switch">
+      <div role="group" aria-label={views.name}>
+        {offered.map((view) => (
+          <button key={view} type="button" aria-pressed={view === shown} onClick={() => show(view)}>
+            {views[view]}
+          </button>
+        ))}
+      </div>
+      <ViewList />
     </div>
   );
 }

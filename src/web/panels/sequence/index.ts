@@ -2,4 +2,4 @@
 import { part } from '../../ui/part';
 
 export const Sequence = part(() => import('./SequenceView').then((parts) => parts.SequenceView));
-export { ViewSwitch } from './ViewSwitch';
+export { ViewList, ViewSwitch } from './ViewSwitch';

@@ -15,12 +15,13 @@ import { markdownCode, pageAddress } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
-import { shownView } from '../../store/views';
+import { figureViewOf, pageViewOf, shownView } from '../../store/views';
 import { yoursEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
 import { saveBlob, saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
+import { presetOf } from './config';
 import { ledgerOf, notesOf, transcriptInParts } from './texts';
 import { MAX_START_US, printKey, printQuery } from '../../../runs/share/query';
 import type { Choices } from './useFigures';
@@ -55,16 +56,18 @@ export async function currentRun(): Promise<SharedRun | null> {
   };
 }
 
-/** A figure shows the ring unless it is told otherwise. So does the page, if the run has slots. */
-const named = (view: Choices['view']) => (view === 'ring' ? null : view);
-const namedOnPage = (view: Choices['view'], { config }: SharedRun) =>
-  config.deployment === 'cluster' || config.lab ? named(view) : view;
+/** An address leaves the ring out where it is shown anyway. */
+const named = (view: Choices['view'], usual: Choices['view']) =>
+  view === 'ring' && view === usual ? null : view;
+const namedOnPage = (view: Choices['view'], { config, timeline }: SharedRun) =>
+  named(view, config.lab ? 'ring' : pageViewOf(presetOf(config, timeline), config.deployment));
 
 /** Null when the run is too large for a link. */
 export async function addressOf(run: SharedRun): Promise<string | null> {
   const link = await printLink(run);
   const state = useStore.getState();
-  const view = run.beside ? state.view : namedOnPage(shownView(state), run); // each compared world has its usual view
+  const isMixed = run.beside && [run, run.beside].some(({ config }) => config.deployment !== 'cluster');
+  const view = isMixed ? state.view : namedOnPage(shownView(state), run); // then each world has its usual view
   const query = printQuery({ follow: state.followed, view });
   return link && `${location.href.split(/[?#]/)[0]}${query && `?${query}`}#${link}`;
 }
@@ -179,7 +182,7 @@ export function snippetOf(
         }),
       t: startAt(moves ? Math.min(from, until) : until),
       until: moves ? startAt(until) : null,
-      view: named(choices.view),
+      view: named(choices.view, figureViewOf(isUntouched ? preset.name : null)),
       autoplay: readers.plays,
       loop: (moves && readers.loops) || null,
       actions: readers.actions,

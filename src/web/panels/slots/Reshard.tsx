@@ -3,8 +3,8 @@ import { useId, useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
 import type { SlotTexts } from '../../../i18n';
-import { between } from './cells';
-import type { Drag, Mapped, Owner } from './cells';
+import { countOf } from './owners';
+import type { Move, Mapped, Owner } from './owners';
 import { typedNumber } from '../../ui/typedNumber';
 import { useAtomicMoves } from '../../store/atomicMoves';
 
@@ -13,45 +13,43 @@ interface Props {
   readonly map: Mapped;
   /** Masters that may take slots, with those that have none. */
   readonly masters: readonly string[];
-  /** The slots that were dragged over, while their new owner is not chosen. */
-  readonly chosen: Drag | null;
-  readonly choose: (drag: Drag) => void;
-  readonly move: (drag: Drag) => void;
+  readonly onMove: (move: Move) => void;
   /** What stands before and after the button. */
   readonly children: ReactNode;
   readonly after: ReactNode;
 }
 
 /** Reads `100-690`, `100 – 690` or `100`; null for anything else. */
-function readRange(text: string): Drag['range'] {
+function readRange(text: string): Move['range'] {
   const [first = Number.NaN, last = first, ...more] = text.split(/[-–—~]|\.\./).map(typedNumber);
   return more.length === 0 && Number.isInteger(first) && Number.isInteger(last) && first <= last
     ? [first, last]
     : null;
 }
 
-interface EndsProps extends Pick<Props, 'texts' | 'choose'> {
-  readonly drag: Drag;
+interface EndsProps extends Pick<Props, 'texts'> {
+  readonly choose: (move: Move) => void;
+  readonly move: Move;
   readonly owners: Mapped['owners'];
   readonly targets: readonly string[];
 }
 
-function Ends({ texts, drag, owners, targets, choose }: EndsProps) {
+function Ends({ texts, move, owners, targets, choose }: EndsProps) {
   const options = (names: readonly string[]) => names.map((name) => <option key={name}>{name}</option>);
   return (
     <>
       <label className="field">
         {texts.from}
         <select
-          value={drag.from}
-          onChange={({ target }) => choose({ ...drag, from: target.value, range: null })}
+          value={move.from}
+          onChange={({ target }) => choose({ ...move, from: target.value, range: null })}
         >
           {options(owners.map(({ name }) => name))}
         </select>
       </label>
       <label className="field">
         {texts.to}
-        <select value={drag.to ?? ''} onChange={({ target }) => choose({ ...drag, to: target.value })}>
+        <select value={move.to} onChange={({ target }) => choose({ ...move, to: target.value })}>
           {options(targets)}
         </select>
       </label>
@@ -59,28 +57,28 @@ function Ends({ texts, drag, owners, targets, choose }: EndsProps) {
   );
 }
 
-interface WhichProps extends Pick<Props, 'texts' | 'map' | 'choose'> {
-  readonly drag: Drag;
+interface WhichProps extends Pick<EndsProps, 'texts' | 'move' | 'choose'> {
+  readonly map: Mapped;
   readonly wrong: boolean;
   /** Id of the element with the error message. */
   readonly says: string;
 }
 
-/** A range of slots, typed or dragged over. */
-function Which({ texts, map, drag, choose, wrong, says }: WhichProps) {
+/** A range of slots. */
+function Which({ texts, map, move, choose, wrong, says }: WhichProps) {
   const [typed, setTyped] = useState('');
-  const isTyped = String(readRange(typed)) === String(drag.range);
+  const isTyped = String(readRange(typed)) === String(move.range);
   const name = (text: string) => {
     const range = readRange(text);
     setTyped(text);
-    choose({ ...drag, range, count: range ? between(map, drag.from, range).size : drag.count });
+    choose({ ...move, range, count: range ? countOf(map, { ...move, range }) : move.count });
   };
   return (
     <label className="field">
       {texts.which}
       <input
         name="which"
-        value={isTyped ? typed : (drag.range?.join('-') ?? '')}
+        value={isTyped ? typed : (move.range?.join('-') ?? '')}
         placeholder={texts.whichHelp}
         aria-invalid={wrong}
         aria-describedby={says}
@@ -97,9 +95,10 @@ function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, 
   return isNamed ? texts.named(from.name) : texts.lowest;
 }
 
-export function Reshard({ texts, map, masters, chosen, choose, move, children, after }: Props) {
+export function Reshard({ texts, map, masters, onMove, children, after }: Props) {
   const { owners } = map;
   const [wrong, setWrong] = useState<'count' | 'range' | null>(null);
+  const [chosen, choose] = useState<Move | null>(null);
   const id = useId();
   const isAtomic = useAtomicMoves((state) => state.isChosen);
   const from = owners.find(({ name }) => name === chosen?.from) ?? owners[0];
@@ -107,39 +106,35 @@ export function Reshard({ texts, map, masters, chosen, choose, move, children, a
   const targets = masters.filter((name) => name !== from.name);
   const to = chosen?.to && chosen.to !== from.name ? chosen.to : (targets[0] ?? '');
   const range = chosen?.range ?? null;
-  const drag: Drag = { from: from.name, to, count: chosen?.count ?? 100, range };
+  const move: Move = { from: from.name, to, count: chosen?.count ?? 100, range };
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const isRight = Number.isInteger(drag.count) && drag.count >= 1 && drag.count <= from.count;
+    const isRight = Number.isInteger(move.count) && move.count >= 1 && move.count <= from.count;
     const isNamed = new FormData(event.currentTarget).get('which') !== '';
     setWrong(isNamed && !(range && isRight) ? 'range' : isRight ? null : 'count');
-    if (isRight && (range || !isNamed) && to !== '') move(drag);
+    if (!isRight || (isNamed && !range) || to === '') return;
+    onMove(move);
+    choose(null);
   };
   return (
     <form className="slots-reshard" aria-label={texts.reshard} onSubmit={submit}>
       <h3>{texts.reshard}</h3>
       <div className="fields">
-        <Ends texts={texts} drag={drag} owners={owners} targets={targets} choose={choose} />
+        <Ends texts={texts} move={move} owners={owners} targets={targets} choose={choose} />
         <label className="field">
           {texts.count}
           <input
             inputMode="numeric"
-            value={Number.isNaN(drag.count) ? '' : drag.count}
+            value={Number.isNaN(move.count) ? '' : move.count}
             aria-invalid={wrong === 'count'}
             aria-describedby={`${id}-says`}
-            onChange={({ target }) =>
-              choose({
-                ...drag,
-                range: null,
-                count: typedNumber(target.value),
-              })
-            }
+            onChange={({ target }) => choose({ ...move, range: null, count: typedNumber(target.value) })}
           />
         </label>
         <Which
           texts={texts}
           map={map}
-          drag={drag}
+          move={move}
           choose={choose}
           wrong={wrong === 'range'}
           says={`${id}-says`}

@@ -73,13 +73,13 @@ function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['o
   return (isOne && labels.counters.one[of]) || labels.counters[of];
 }
 
-/** Opens the list of all acknowledged writes, with what became of each. */
+/** Unless it is zero, it opens the list of all acknowledged writes, with what became of each. */
 function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
   const hasTools = useStore((state) => !state.presenting);
   return (
     <Counter of={fate} isBad={hasLost && fate === 'lost'}>
-      {hasTools ? (
+      {hasTools && (hasLost || fate === 'atRisk') ? (
         <button type="button" onClick={() => controls.show('writes')}>
           <Counted of={fate} />
         </button>

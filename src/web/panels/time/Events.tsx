@@ -14,7 +14,7 @@ export function Events() {
   const coming = useStore((state) => state.coming);
   const isOver = useLive(({ at }) => at >= last) && !coming;
   return (
-    <div className="events">
+    <div className="events" data-of-use={last >= 0 || coming}>
       <button type="button" aria-label={transport.previous} onClick={() => toEvent(true)}>
         ‹
       </button>

@@ -10,7 +10,7 @@ import { actionText } from './actionText';
 import { exactText } from '../../ui/clock';
 import { Events } from './Events';
 import { stepTo } from './moves';
-import { Director, Speed } from './Pace';
+import { Speed } from './Speed';
 import { useBarSize } from './barSize';
 import { otherChances, restart } from './runs';
 import { isLong } from './view';
@@ -128,12 +128,9 @@ export function TimeMenu() {
   return (
     <div className="time-menu">
       {size !== 'wide' && !isLive && (
-        <div>
-          <Director />
-          <Row name={transport.speed}>
-            <Speed />
-          </Row>
-        </div>
+        <Row name={transport.speed}>
+          <Speed />
+        </Row>
       )}
       {size === 'small' && (
         <Row name={transport.events}>

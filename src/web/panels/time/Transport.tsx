@@ -7,7 +7,7 @@ import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { clockText } from '../../ui/clock';
 import { Events } from './Events';
-import { Pace } from './Pace';
+import { Speed } from './Speed';
 import { useBarSize } from './barSize';
 import { TimeEnd } from './TimeEnd';
 import { Track } from './Track';
@@ -55,7 +55,7 @@ export function Transport() {
       <LatestText read={clockOf} className="clock" />
       <Track />
       {isServed && <LiveMark />}
-      {size === 'wide' && <Pace />}
+      {size === 'wide' && <Speed />}
       <TimeEnd />
     </section>
   );

@@ -1,7 +1,7 @@
-// The slot map of a cluster that is not well.
+// The table of owners, and the slots that a move takes.
 import { expect, test } from 'vitest';
 import type { ServerView } from '../../store';
-import { mapped, openMoves } from './cells';
+import { mapped, openMoves, rangesOf } from './owners';
 
 test('slots without owner are listed, and the keys of a dead owner are not counted as none', () => {
   const nodes = [
@@ -23,4 +23,12 @@ test('a move is listed once, also if only its target has marked it', () => {
   const migrating = { slot: 5, at: 'n1', how: 'migrating', peer: 'n2' } as const;
   for (const open of [[importing], [migrating, importing]])
     expect(openMoves(open)).toEqual([[5, 'n1', 'n2']]);
+});
+
+test('a move takes only slots of its source: the lowest ones, or those in its range', () => {
+  const runs = ['n1', 'n2', 'n1'].map((owner, at) => ({ first: at * 10, last: at * 10 + 9, owner }));
+  const map = mapped({ kind: 'slots', at: 0, runs, keys: [], open: [] }, []);
+  const move = { from: 'n1', to: 'n2', count: 12 };
+  expect(rangesOf(map, { ...move, range: null }).join(' ')).toBe('0,9 20,21');
+  expect(rangesOf(map, { ...move, range: [8, 25] }).join(' ')).toBe('8,9 20,25');
 });

@@ -1,9 +1,8 @@
-// The boundaries between masters on the ring, and the slots that change hands when one is moved. Boundary: pure.
+// The boundaries between masters on the ring or the bar, and the slots that change hands when one is moved. Boundary: pure.
 import type { Range, Segment } from '../run';
-import { SLOTS, TURN, distance, normal, slotAngle, turnTo } from '../diagram/geometry';
-import type { Geometry, Point } from '../diagram/geometry';
+import { SLOTS } from './geometry';
 
-/** Neighbouring slots of one master. They may go on past slot 0. */
+/** Neighbouring slots of one master. On the ring, they may go on past slot 0. */
 interface Side {
   readonly owner: string;
   readonly shard: number;
@@ -11,7 +10,7 @@ interface Side {
 }
 
 export interface Boundary {
-  /** The first slot of `after`, which lies clockwise. */
+  /** The first slot of `after`. */
   readonly at: number;
   readonly before: Side;
   readonly after: Side;
@@ -27,15 +26,16 @@ export interface SlotMove {
 
 const wrapped = (slot: number): number => ((slot % SLOTS) + SLOTS) % SLOTS;
 
-/** Slots without an owner have no boundary. */
-export function boundariesOf(ring: readonly Segment[]): Boundary[] {
-  const starts = ring.filter(({ owner }, index) => owner !== ring.at(index - 1)?.owner);
+/** Slots without an owner have no boundary, and neither have the ends of a line that is not closed. */
+export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundary[] {
+  const previous = <T>(all: readonly T[], index: number) => (isClosed ? all.at(index - 1) : all[index - 1]);
+  const starts = ring.filter(({ owner }, index) => owner !== previous(ring, index)?.owner);
   const sides = starts.map(({ owner, shard, first }, index) => {
     const length = wrapped((starts[(index + 1) % starts.length]?.first ?? 0) - first);
     return owner === null ? null : { owner, shard, length };
   });
   return starts.flatMap(({ first }, index) => {
-    const [before, after] = [sides.at(index - 1), sides[index]];
+    const [before, after] = [previous(sides, index), sides[index]];
     return before && after ? { at: first, before, after } : [];
   });
 }
@@ -43,7 +43,7 @@ export function boundariesOf(ring: readonly Segment[]): Boundary[] {
 export const isSameBoundary = (a: Boundary, b: Boundary): boolean =>
   a.at === b.at && a.before.owner === b.before.owner && a.after.owner === b.after.owner;
 
-/** A boundary moves by whole slots, clockwise if positive, and at most up to the next one. */
+/** A boundary moves by whole slots, upwards if positive, and at most up to the next one. */
 export const clamped = ({ before, after }: Boundary, by: number): number =>
   Math.max(-before.length, Math.min(after.length, Math.round(by)));
 
@@ -56,21 +56,7 @@ export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
   return { from: source.owner, to: target.owner, count, ranges };
 }
 
-export const angleAt = (centre: Point, { x, y }: Point): number =>
-  normal(Math.atan2(x - centre.x, centre.y - y));
-
-export const slotsIn = (angle: number): number => (angle / TURN) * SLOTS;
-
-/** The slot under a point, if that is on the ring, or at most `reach` px from the middle of its band. */
-export function slotNear(point: Point, geometry: Geometry, reach: number): number | null {
-  const { ring, ringInner } = geometry;
-  if (ring === 0) return null; // Flow has none
-  const middle = (ring + ringInner) / 2;
-  if (Math.abs(distance(point, geometry) - middle) > Math.max(reach, ring - middle + 4)) return null;
-  return wrapped(Math.floor(slotsIn(angleAt(geometry, point))));
-}
-
-/** What is dragged off the ring: of the piece with this slot, the half in which it lies. */
+/** What is dragged onto a server: of the piece with this slot, the half in which it lies. */
 export interface Half {
   readonly from: string;
   readonly range: Range;
@@ -93,17 +79,3 @@ export const moveOfHalf = ({ from, range }: Half, to: string): SlotMove => ({
   count: range[1] - range[0] + 1,
   ranges: [range],
 });
-
-/** The nearest boundary, if the point is on the ring and at most `reach` px from it. */
-export function boundaryNear(
-  point: Point,
-  boundaries: readonly Boundary[],
-  geometry: Geometry,
-  reach: number,
-): Boundary | null {
-  if (slotNear(point, geometry, reach) === null) return null;
-  const middle = (geometry.ring + geometry.ringInner) / 2;
-  const angle = angleAt(geometry, point);
-  const away = ({ at }: Boundary): number => Math.abs(turnTo(angle, slotAngle(at))) * middle;
-  return boundaries.filter((each) => away(each) <= reach).toSorted((a, b) => away(a) - away(b))[0] ?? null;
-}

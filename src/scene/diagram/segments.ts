@@ -1,11 +1,10 @@
-// The ring as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
-import { slotAngle } from '../diagram/geometry';
-import { bandHue } from '../diagram/hues';
-import { slotsName } from '../diagram/picked';
-import { isPromoted, isServer } from '../diagram/servers';
-import type { NodeView, Segment, StageInput } from '../diagram/stage';
-import { ringFacts } from './histogram';
-import type { MigrationShape, SegmentShape } from './shapes';
+// The slots as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
+import { slotAngle } from './geometry';
+import { bandHue } from './hues';
+import { slotsName } from './picked';
+import { isPromoted, isServer } from './servers';
+import { ringFacts } from './slotFacts';
+import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];
 
@@ -109,4 +108,25 @@ export function migrationShapes({ nodes }: StageInput, isBand: boolean): Migrati
       });
     }),
   );
+}
+
+export interface SegmentShape {
+  readonly key: string;
+  /** Its name in a selection. */
+  readonly name: string;
+  /** -1: the slots have no owner. */
+  readonly shard: number;
+  /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
+  readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
+  /** It is down only until its owner hears of a promotion. */
+  readonly resumes: boolean;
+  readonly from: number;
+  readonly to: number;
+  readonly spoken: string;
+  readonly selected: boolean;
+}
+
+/** Slots that migrate atomically, in the colour of their target. The part up to `copied` has been sent. */
+export interface MigrationShape extends Pick<SegmentShape, 'key' | 'shard' | 'from' | 'to'> {
+  readonly copied: number;
 }

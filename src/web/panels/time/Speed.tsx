@@ -1,4 +1,4 @@
-// How fast time passes: a switch that lets it slow down for events, and the speed as text over a native list.
+// How fast time passes: a native list of speeds, whose first entry slows down for events, and the present speed as text.
 import { useCallback } from 'react';
 import { speedText } from '../../../i18n';
 import { controls, useStore } from '../../store';
@@ -7,23 +7,6 @@ import { LatestText } from '../../ui/live';
 import { useWords } from '../../ui/words';
 import { paceText } from '../../ui/clock';
 import { speeds } from '../../ui/speeds';
-
-export function Director() {
-  const { transport } = useWords().labels;
-  const on = useStore((state) => state.director);
-  return (
-    <button
-      type="button"
-      className="switch"
-      role="switch"
-      aria-checked={on}
-      title={transport.directorHelp}
-      onClick={() => controls.director(!on)}
-    >
-      {transport.director}
-    </button>
-  );
-}
 
 /** The list covers the text and is invisible until it is used. */
 export function Speed() {
@@ -36,13 +19,15 @@ export function Speed() {
   );
   return (
     <span className="speed">
-      <LatestText read={read} className="speed-text" />
+      <LatestText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>
       <select
         aria-label={transport.speed}
         value={directed ? '' : String(chosen)}
-        onChange={({ target }) => target.value !== '' && controls.speed(Number(target.value))}
+        onChange={({ target }) =>
+          target.value === '' ? controls.director(true) : controls.speed(Number(target.value))
+        }
       >
-        <option value="" disabled hidden>
+        <option value="" title={transport.directorHelp}>
           {transport.director}
         </option>
         {speeds.map((speed) => (
@@ -52,14 +37,5 @@ export function Speed() {
         ))}
       </select>
     </span>
-  );
-}
-
-export function Pace() {
-  return (
-    <div className="pace">
-      <Director />
-      <Speed />
-    </div>
   );
 }

@@ -1,0 +1,115 @@
+// Judges the Shards view in a random run, in which a person also writes keys and moves slots. It looks at steady intervals, and
+// within migrations and failovers. Boundary: picture/ judges that a paused page does not depend on the way to its instant.
+import { createPlacementReader } from '../../../src/engine';
+import type { Config, Note, PlacementView, Simulation, TimedAction } from '../../../src/engine';
+import { catalogue } from '../../../src/i18n/en';
+import { chanceFrom } from '../../../src/node/cli/swarm/faults';
+import type { Chance } from '../../../src/node/cli/swarm/faults';
+import { createStaging, updateStaging } from '../../../src/scene/diagram/staging';
+import { inputOf } from '../../../src/scene/diagram/testdata/played';
+import { roughly } from '../../../src/scene/diagram/type';
+import { shards } from '../../../src/scene/shards';
+import type { ShardsScene } from '../../../src/scene/shards/shapes';
+import type { Finding } from '../checkClaims';
+import { truthOf } from '../claims/labels/truth';
+import type { ProfileName } from '../profiles';
+import { actionOf, randomRun, transcriptOf } from '../randomRun';
+import { deploymentOf, oneOf } from '../randomWorld';
+import { memoriesOf, wrongChoice, wrongKeys } from './keys';
+import { FOLLOWED, drawMoves } from './moves';
+import { isComparable, wrongBar, wrongNumbers, wrongPlaces } from './scene';
+
+const EVERY = 500_000; // µs
+const sizes = [
+  { width: 1060, height: 670 },
+  { width: 390, height: 480 },
+  { width: 760, height: 440 },
+] as const;
+
+/** After the first kind the others keep their places. After the second they need not. */
+const placed: readonly Note['type'][] = [
+  'promoted',
+  'demoted',
+  'becameMaster',
+  'becameReplica',
+  'replicaMigrated',
+];
+const regrouped: readonly Note['type'][] = ['replicates', 'nodeReset', 'leftShard', 'forgotten', 'restarted'];
+const atomic: readonly Note['type'][] = ['slotMigrationPaused', 'slotsTakenOver', 'slotMigrationFailed'];
+const watched = new Set([...placed, ...regrouped, ...atomic]);
+
+/** Draws one instant, also when the run has gone on. */
+type Draw = (size: (typeof sizes)[number]) => ShardsScene;
+
+function drawerOf(simulation: Simulation, placement: PlacementView): Draw {
+  const texts = simulation.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
+  const { data, ...rest } = inputOf(simulation);
+  const input = { ...rest, texts, playing: false, data: data && { ...data, placement } };
+  return (size) => updateStaging(createStaging(size, roughly, shards), input, 0).scene;
+}
+
+/** Each look returns what is wrong, by kind. `turn` is a note of the last event. */
+function createEye(simulation: Simulation, chance: Chance, reached: Map<string, number>) {
+  const read = createPlacementReader();
+  const reach = (kind: string): void => void reached.set(kind, (reached.get(kind) ?? 0) + 1);
+  let last: Draw | null = null;
+  return (turn: Note | undefined): Record<string, readonly string[]> => {
+    const servers = truthOf(simulation).named('node', 'server');
+    if (servers.length === 0) return {}; // an empty lab
+    // Fast play keeps a choice of keys over several looks.
+    const elapsedMs = oneOf(chance, [100, 100, undefined]);
+    const placement = read(simulation.state, { servers, followed: FOLLOWED, elapsedMs });
+    const [memories, draw] = [memoriesOf(simulation), drawerOf(simulation, placement)];
+    const scenes = (turn ? sizes : [oneOf(chance, sizes)]).map(draw);
+    const cards = scenes.flatMap((scene) => scene.cards);
+    for (const { state } of cards.flatMap(({ keys }) => keys)) reach(state);
+    const places = sizes.flatMap((size, at) => {
+      const [before, scene] = [turn && last?.(size), scenes[at]];
+      if (!turn || !before || !scene || !isComparable(before, scene)) return [];
+      reach(turn.type);
+      return wrongPlaces(before, scene, turn).map((why) => `${why}, ${size.width} px wide`);
+    });
+    last = draw;
+    return {
+      keys: [...placement.servers, ...cards].flatMap((shown) => wrongKeys(shown, memories)),
+      choice: wrongChoice(placement, memories, simulation),
+      numbers: scenes.flatMap(wrongNumbers),
+      bar: scenes.flatMap((scene) => wrongBar(scene, simulation)),
+      places,
+    };
+  };
+}
+
+export function checkShards(seed: number, profile: ProfileName, reached: Map<string, number>): Finding[] {
+  const chance = chanceFrom(seed + 1);
+  const hasSpares = profile === 'plain' && deploymentOf(seed) === 'cluster' && seed % 3 === 0;
+  const config: Partial<Config> = hasSpares ? { replicas: 2 } : {};
+  const run = randomRun(seed, { profile, config });
+  const { simulation, notes } = run;
+  const look = createEye(simulation, chance, reached);
+  const [sent, lines, findings] = [[] as TimedAction[], [] as string[], new Map<string, Finding>()];
+  function judge(turn?: Note): void {
+    for (const [kind, [wrong]] of Object.entries(look(turn))) {
+      if (!wrong || findings.has(kind)) continue;
+      const timeline = [...run.timeline, ...sent].toSorted((a, b) => a.at - b.at);
+      findings.set(kind, {
+        kind: `shards/${kind}`,
+        transcript: transcriptOf({ ...run, timeline }, `seed ${seed}: ${wrong}`),
+      });
+    }
+  }
+  for (let [next, heard] = [EVERY, 0]; run.step(next);) {
+    const news = notes.slice(heard);
+    heard = notes.length;
+    if (news.some(({ type }) => watched.has(type) || (type === 'keyMigrated' && chance(8) === 0)))
+      judge(news.find(({ type }) => placed.includes(type)));
+    if (simulation.now < next || simulation.nextAt() === simulation.now) continue;
+    next += EVERY;
+    judge();
+    if (lines.length === 0)
+      lines.push(...drawMoves(simulation.survey(), chance, simulation.config.deployment === 'cluster'));
+    for (const action of lines.splice(0, 1).map(actionOf))
+      if (simulation.act(action) === null) sent.push({ at: simulation.now, action });
+  }
+  return [...findings.values()];
+}

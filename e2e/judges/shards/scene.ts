@@ -1,0 +1,82 @@
+// Compares the bar with the nodes' own tables, and the places of servers with those of a moment ago.
+// Boundary: where the tables differ, any of them may be drawn.
+import type { Note, Simulation } from '../../../src/engine';
+import { ownerOf } from '../../../src/engine/cluster/slots';
+import type { ShardsScene } from '../../../src/scene/shards/shapes';
+import { truthOf } from '../claims/labels/truth';
+
+const SLOTS = 16_384;
+/** The gap between two pieces, px. */
+const SLACK = 3;
+
+export function wrongBar({ bar, cards, layout }: ShardsScene, simulation: Simulation): string[] {
+  const { slotted, named, isUp, cluster } = truthOf(simulation);
+  if (!slotted) return bar.length > 0 ? ['there is a bar without slots'] : [];
+  if (!layout.bar) return ['there is no bar'];
+  const { left, right } = layout.bar;
+  const isAt = (x: number, slot: number): boolean =>
+    Math.abs(left + ((right - left) * slot) / SLOTS - x) <= SLACK;
+  const tables = named('node')
+    .filter(isUp)
+    .map((name) => cluster(name).ownership);
+  /** An owner without a card may have any colour that is not nobody's. */
+  function hasColour(id: number, shard: number): boolean {
+    const owner = named('node').find((name) => cluster(name).id === id);
+    if (owner === undefined) return shard < 0;
+    return shard >= 0 && shard === (cards.find(({ name }) => name === owner)?.shard ?? shard);
+  }
+  const edges = new Set([
+    ...tables.flatMap(({ firsts }) => firsts),
+    ...bar.flatMap(({ first, last }) => [first, (last + 1) % SLOTS]),
+  ]);
+  return [
+    ...[...edges].flatMap((slot) => {
+      const [piece, second] = bar.filter(({ first, last }) => first <= slot && slot <= last);
+      if (!piece || second) return `slot ${slot} is not in exactly one piece`;
+      const isTrue =
+        tables.length === 0 || tables.some((table) => hasColour(ownerOf(table, slot), piece.shard));
+      return isTrue ? [] : `slot ${slot} has not its owner's colour`;
+    }),
+    ...bar.flatMap(({ first, last, box }) =>
+      isAt(box.left, first) && isAt(box.right, last + 1) ? [] : `${first}–${last} is misplaced`,
+    ),
+  ];
+}
+
+/** The names in a card and the number after them add up to its count. */
+export const wrongNumbers = ({ cards, texts }: ShardsScene): string[] =>
+  cards.flatMap(({ name, count, keys }) => {
+    const rest = texts.find(({ key }) => key === `more ${name}`)?.text;
+    const named = keys.filter(({ state }) => state !== 'gone').length;
+    return !rest || named + Number(rest.replaceAll(/\D/g, '')) === count
+      ? []
+      : `${name} has ${count} keys, not ${named} and ${rest}`;
+  });
+
+/** A picture without room for all follows its subject, and a server that stands apart may have joined meanwhile. */
+export const isComparable = (before: ShardsScene, now: ShardsScene): boolean =>
+  before.layout.hidden + now.layout.hidden === 0 &&
+  before.cards.length === now.cards.length &&
+  before.layout.cards.every(({ isApart }) => !isApart);
+
+const rowsOfZones = ({ layout: { zones, cards } }: ShardsScene): number =>
+  zones.length === 0 ? 0 : new Set(cards.map(({ row }) => row)).size;
+
+export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): string[] {
+  const boxIn = ({ cards }: ShardsScene, of: string) => cards.find(({ name }) => name === of)?.box;
+  // A master that has given away all its slots joins another shard.
+  if (note.type === 'demoted' && boxIn(before, note.process)?.left !== boxIn(before, note.master)?.left)
+    return [];
+  // A migrant stays in its zone, which may need another row for it. Then the others keep only their columns.
+  const isRezoned = note.type === 'replicaMigrated' && rowsOfZones(before) !== rowsOfZones(now);
+  return now.cards.flatMap(({ name, box }) => {
+    if (note.type === 'replicaMigrated' && name === note.process)
+      return box.left === boxIn(now, note.master)?.left
+        ? []
+        : `${name} is not in the column of ${note.master}`;
+    const old = boxIn(before, name);
+    return old?.left === box.left && (isRezoned || old.top === box.top)
+      ? []
+      : `${name} moves at ${note.type} of ${note.process}`;
+  });
+}

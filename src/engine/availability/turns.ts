@@ -1,0 +1,28 @@
+// The notes after which service may have been lost or restored. Source: SPEC V4. Boundary: monitor.ts checks whether it was.
+
+export const turns: ReadonlySet<string> = new Set([
+  'promoted',
+  'demoted',
+  'becameMaster',
+  'becameReplica',
+  'slotsUpdated',
+  'slotsAssigned',
+  'slotsTakenOver',
+  'slotsReleased',
+  'slotsFound',
+  'forgotten',
+  'nodeReset',
+  'leftShard',
+  'openSlotInherited',
+  'clusterDown',
+  'clusterUp',
+  'exited',
+  'slotOpened',
+  'slotClosed',
+  'foundMaster',
+  'slotTableUpdated',
+  'clientError',
+  'clientTimeout',
+  '+promoted-slave',
+  '+switch-master',
+]);

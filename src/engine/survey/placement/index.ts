@@ -1,0 +1,45 @@
+// Which key is on which server. Source: SPEC V6. Boundary: reads only, on request; wall time is handed in.
+import type { RunState } from '../../kernel/state';
+import { trailsOf } from '../observers';
+import type { PlacementView, PlacementWanted } from '../view';
+import { keysOn } from './keys';
+import { chooseMigrants, crossedIn } from './migrants';
+import type { Migrant } from './migrants';
+import { underWayIn } from './underWay';
+
+interface Reading extends PlacementWanted {
+  readonly followed?: string | null;
+  /** Wall time since the last reading, while the run plays. Without it, the result depends only on the run. */
+  readonly elapsedMs?: number;
+}
+
+export type PlacementReader = (run: RunState, reading: Reading) => PlacementView;
+
+/** Hundreds of keys may cross in a second. The chosen ones stay long enough to be read. */
+const HELD_MS = 1000;
+
+const isAmong = (some: readonly Migrant[], all: readonly Migrant[]): boolean =>
+  some.every(({ key }) => all.some((each) => each.key === key));
+
+export function createPlacementReader(): PlacementReader {
+  let held: readonly Migrant[] = [];
+  let ageMs = 0;
+  return (run, { servers, followed = null, elapsedMs = Infinity }) => {
+    const [trails, underWay] = [trailsOf(run), underWayIn(run)];
+    const crossed = crossedIn(run, trails, underWay);
+    const fresh = chooseMigrants(crossed, underWay);
+    ageMs += elapsedMs;
+    if (ageMs >= HELD_MS || isAmong(held, fresh)) {
+      if (!isAmong(fresh, held)) ageMs = 0;
+      held = fresh;
+    }
+    const migrants = [...held, ...crossed.filter(({ key }) => key === followed || trails.typed.has(key))];
+    const chosen = { followed, typed: [...trails.typed].toReversed(), migrants };
+    return {
+      servers: servers
+        .flatMap((name) => underWay.servers.get(name) ?? [])
+        .map((seen) => keysOn(seen, chosen, underWay)),
+      open: underWay.open,
+    };
+  };
+}

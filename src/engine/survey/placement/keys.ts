@@ -1,0 +1,83 @@
+// The keys that one server shows, and the state of each. Source: SPEC V6. Boundary: reads only.
+import type { SeenServer } from '../../checkers/world';
+import { contains } from '../../cluster/slots';
+import { isReplica, keyCount } from '../../server';
+import { entriesIn } from '../../server/keyspace/dataset';
+import { isHidden } from '../../server/keyspace/imports';
+import { keySlot } from '../../server/keyspace/slot';
+import type { PlacedKey, ServerKeys } from '../view';
+import type { Migrant } from './migrants';
+import { FEW_KEYS, hasKey } from './sample';
+import type { UnderWay } from './underWay';
+
+export interface Chosen {
+  readonly followed: string | null;
+  /** The latest first. */
+  readonly typed: readonly string[];
+  readonly migrants: readonly Migrant[];
+}
+
+/** Of a server with many keys. */
+const MOST_KEYS = 12;
+const MOST_TYPED = 4;
+
+export function keysOn(
+  seen: SeenServer,
+  { followed, typed, migrants }: Chosen,
+  underWay: UnderWay,
+): ServerKeys {
+  const { name, server, cluster } = seen;
+  const count = keyCount(server);
+  const placed = new Map<string, PlacedKey>();
+  function place(keys: readonly string[], most: number, why?: PlacedKey['reason']): void {
+    for (const key of keys) {
+      if (placed.size >= most) return;
+      const state = placed.has(key) ? null : stateOf(seen, key, migrants, underWay);
+      if (!state) continue;
+      const reason = why ?? ((state.to ?? state.from) === undefined ? null : 'migration');
+      placed.set(key, { key, slot: cluster && keySlot(key), ...state, ...(reason && { reason }) });
+    }
+  }
+  if (followed !== null) place([followed], 1, 'followed');
+  place(typed, placed.size + MOST_TYPED, 'typed');
+  place(
+    migrants.map(({ key }) => key),
+    count <= FEW_KEYS ? FEW_KEYS : MOST_KEYS,
+    'migration',
+  );
+  if (count <= FEW_KEYS)
+    place(
+      server.dataset.databases.flatMap(entriesIn).map(({ key }) => key),
+      Infinity,
+    );
+  return { name, count, keys: [...placed.values()].toSorted(bySlotAndName) };
+}
+
+/** Shorter names first, so that key:2 comes before key:10 in every locale. */
+const bySlotAndName = (a: PlacedKey, b: PlacedKey): number =>
+  (a.slot ?? 0) - (b.slot ?? 0) || a.key.length - b.key.length || (a.key < b.key ? -1 : 1);
+
+/** Null if the server shows nothing of the key. A replica only follows its master, so it is no end of a migration. */
+function stateOf(
+  { name, server }: SeenServer,
+  key: string,
+  migrants: readonly Migrant[],
+  { servers, open, atomic, sending }: UnderWay,
+): Pick<PlacedKey, 'state' | 'to' | 'from'> | null {
+  const [isHere, isCopy] = [hasKey(server, key), isHidden(server.dataset, key)];
+  if (isReplica(server)) return isHere ? { state: isCopy ? 'copy' : 'stored' } : null;
+  const moves = migrants.filter((each) => each.key === key);
+  if (!isHere) {
+    const target = servers.get(moves.find(({ from }) => from === name)?.to ?? '');
+    const hasArrived = target && hasKey(target.server, key) && !isHidden(target.server.dataset, key);
+    return hasArrived ? { state: 'gone', to: target.name } : null;
+  }
+  const sent = sending.get(name);
+  if (sent?.keys.includes(key)) return { state: 'sending', to: sent.to };
+  const slot = keySlot(key);
+  const ranges = atomic.filter(({ slots }) => contains(slots, slot));
+  const leaving = [...ranges, ...open.filter((each) => each.slot === slot)].find(({ from }) => from === name);
+  if (leaving && !isCopy) return { state: 'stored', to: leaving.to };
+  const from = (isCopy ? ranges : moves).find((each) => each.to === name && each.from)?.from;
+  return { state: isCopy ? 'copy' : 'stored', ...(from && { from }) };
+}

@@ -1,0 +1,43 @@
+// Which key is on which server, as the Shards view shows it. Boundary: types only.
+
+export interface PlacementWanted {
+  readonly servers: readonly string[];
+}
+
+export interface PlacedKey {
+  /** As bytes. */
+  readonly key: string;
+  /** Null without a cluster. */
+  readonly slot: number | null;
+  /**
+   * All but `gone` are in the server's memory. `sending`: MIGRATE has sent it, and waits for the answer. `copy`: an atomic migration
+   * has brought it, and the slot has yet to switch. `gone`: a recent migration has taken it away.
+   */
+  readonly state: 'stored' | 'sending' | 'copy' | 'gone';
+  /** The other end of its present or recent migration. */
+  readonly to?: string;
+  readonly from?: string;
+  /** Why it matters now, if it does. */
+  readonly reason?: 'typed' | 'followed' | 'migration';
+}
+
+export interface ServerKeys {
+  readonly name: string;
+  /** Of all keys in its memory, copies included. */
+  readonly count: number;
+  /** All keys while they are few, else those that matter, up to a limit. Their order stays from one instant to the next. */
+  readonly keys: readonly PlacedKey[];
+}
+
+/** A slot that is marked as migrating or importing. */
+export interface MovingSlot {
+  readonly slot: number;
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface PlacementView {
+  /** Without dead servers. */
+  readonly servers: readonly ServerKeys[];
+  readonly open: readonly MovingSlot[];
+}

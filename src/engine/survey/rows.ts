@@ -1,0 +1,52 @@
+// The row of each server in its shard. Source: SPEC V7. Boundary: an observer's memory; shards.ts says who belongs where.
+import { isServer } from '../checkers/world';
+import type { Config } from '../config';
+import { processAtIndex } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { Shards } from './shards';
+import type { ServerView } from './view';
+
+/** By shard: the index of the server in each row, or null where one has left. */
+export type Rows = Map<number, (number | null)[]>;
+
+interface Seating {
+  readonly shards: Shards;
+  readonly rows: Rows;
+}
+
+export function createRows(shards: Shards, config: Config): Rows {
+  const rows: Rows = new Map();
+  // Only a world that lists its servers can have a replica before its master.
+  const all = [...shards].map(([index, shard], at) => ({
+    index,
+    shard,
+    rank: config.servers[at]?.master === null ? 0 : 1,
+  }));
+  for (const { index, shard } of all.toSorted((a, b) => a.rank - b.rank))
+    takeRow(rows, index, config.deployment === 'cluster' ? shard : 0);
+  return rows;
+}
+
+function takeRow(rows: Rows, index: number, shard: number): void {
+  const members = rows.get(shard) ?? [];
+  const free = members.indexOf(null);
+  members[free < 0 ? members.length : free] = index;
+  rows.set(shard, members);
+}
+
+/** This process may be new, or in another shard than before. */
+export function followRow({ shards, rows }: Seating, run: RunState, index: number): void {
+  const { kind } = processAtIndex(run, index);
+  const shard = kind === 'node' ? (shards.get(index) ?? 0) : 0;
+  if (!isServer(kind) || rows.get(shard)?.includes(index)) return;
+  for (const [old, members] of rows) {
+    if (members.includes(index)) members[members.indexOf(index)] = null;
+    if (members.every((member) => member === null)) rows.delete(old); // a new shard may get its number
+  }
+  takeRow(rows, index, shard);
+}
+
+export function rowIn(rows: Rows, shard: number, index: number): Pick<ServerView, 'row' | 'rows'> {
+  const members = rows.get(shard) ?? [index];
+  return { row: members.indexOf(index), rows: members.length };
+}

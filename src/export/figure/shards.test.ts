@@ -1,0 +1,150 @@
+// Shards at the end of a transcript, with the frame that a paused page gets. The judge `shards` checks its facts in random runs.
+import { describe, expect, test } from 'vitest';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { boxesOf, pillBox, textBox } from '../../scene/diagram/gaps';
+import { grown, overlaps } from '../../scene/diagram/geometry';
+import type { StageInput } from '../../scene/diagram/stage';
+import { createStaging } from '../../scene/diagram/staging';
+import { roughly, typeScale } from '../../scene/diagram/type';
+import type { SheetElement } from '../../scene/draw/sheet';
+import { drawSheet } from '../../scene/draw/still';
+import { shards } from '../../scene/shards';
+import type { ShardsScene } from '../../scene/shards/shapes';
+import { inputFrom } from './moment';
+import { watch } from './watch';
+import { carryOut } from './work';
+
+function after(...lines: readonly string[]): StageInput {
+  const script = parseTranscript(lines.join('\n'));
+  const done = isMistake(script) ? script : runTranscript(script, {});
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  const [watcher, end] = [watch(done.triple, null), done.instants.at(-1) ?? 0];
+  function* look() {
+    const moment = yield* watcher.momentAt(end);
+    const servers = moment.known.nodes.map(({ name }) => name);
+    return { ...inputFrom(moment, en), data: yield* watcher.dataWith({ placement: { servers } }) };
+  }
+  return carryOut(look());
+}
+
+const stages = {
+  laptop: { width: 1060, height: 670, theme: 'auto', hasField: true },
+  phone: { width: 390, height: 330, theme: 'auto', hasField: true },
+  projector: { width: 1280, height: 540, theme: 'slide', hasField: false },
+} as const;
+
+function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
+  const { theme, hasField, ...size } = stages[stage];
+  return drawSheet(createStaging(size, roughly, shards), {
+    ...input,
+    hasField,
+    settings: { ...input.settings, theme },
+  });
+}
+
+const keysIn = (element: SheetElement): string[] => [
+  ...(element.getAttribute('data-key') === null
+    ? []
+    : [`${element.getAttribute('data-key')} on ${element.getAttribute('data-on')}`]),
+  ...element.children.flatMap(keysIn),
+];
+const textsOf = ({ texts }: ShardsScene): string[] => texts.map(({ text }) => text);
+const namesOf = ({ nodes }: ShardsScene): string => nodes.map(({ name }) => name).join(' ');
+
+const THREE = ['cluster masters=3 replicas=0', 'run until=1s'];
+const halfMoved = after(
+  ...THREE,
+  'client c1 MSET {cart}:1 a {cart}:2 b',
+  'node n2 CLUSTER SETSLOT 15997 IMPORTING <n3>',
+  'node n3 CLUSTER SETSLOT 15997 MIGRATING <n2>',
+  'node n3 MIGRATE 127.0.0.1 7001 {cart}:1 0 1000',
+  'client c1 GET {cart}:1',
+);
+const crossSlot = after(...THREE, 'client c1 MGET user:81 user:82');
+const lostZone = after('cluster masters=3 replicas=1 zones=3 preload=300', 'kill z1', 'run for=1s');
+const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
+
+describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
+  test('an open slot shows both halves, an outline, and the three steps of ASK', () => {
+    const { root, scene } = drawn(halfMoved, stage);
+    expect(keysIn(root)).toEqual(['{cart}:1 on n2', '{cart}:2 on n3']);
+    expect(scene.cards[2]?.keys[0]).toMatchObject({ text: '{cart}:1', state: 'gone' });
+    expect(scene.rays.flatMap(({ step, server }) => (step ? `${step} ${server}` : []))).toEqual([
+      '1 n3',
+      '2 n3',
+      '3 n2',
+    ]);
+    expect(scene.pills[0]?.lines).toEqual(['ASK n2']);
+  });
+
+  test('a command has a pin for each key', () => {
+    const { scene } = drawn(crossSlot, stage);
+    expect(scene.pins.map(({ parts, slot }) => `${parts.join('')} ${slot}`)).toEqual([
+      'user:81 2822',
+      'user:82 15205',
+    ]);
+    expect(scene.pills[0]?.lines).toEqual(['CROSSSLOT']);
+  });
+
+  test('zones are named rows, and a lost one is dark', () => {
+    const { scene } = drawn(lostZone, stage);
+    expect(textsOf(scene).join(' ')).toMatch(/zone 1 (is )?down zone 2 zone 3/);
+    expect(scene.areas.slice(0, 3).map(({ kind }) => kind)).toEqual(['lost-zone', 'zone', 'zone']);
+  });
+
+  test('a large cluster has the whole bar and the shard of the subject', () => {
+    const { scene } = drawn(large, stage);
+    expect(scene.bar).toHaveLength(9);
+    expect(namesOf(scene)).toBe(stage === 'phone' ? 'n1 n2 n3 n9' : 'n1 n2 n3 n4 n5 n9');
+    expect(textsOf(scene)).toContain(`+${stage === 'phone' ? 5 : 3} nodes`);
+  });
+
+  test.each([en, ko])('no words overlap or leave the stage: $language', ({ stage: texts }) => {
+    const { width, height, theme } = stages[stage];
+    const letters = { type: typeScale(width, theme), measure: roughly };
+    const typing = { ...crossSlot, draftKeys: ['a', 'a-rather-long-key', '{b}c', 'b', 'session:1234', 'z'] };
+    for (const input of [halfMoved, crossSlot, lostZone, large, typing]) {
+      const { scene } = drawn({ ...input, texts }, stage);
+      const boxes = [
+        ...scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
+        ...[...scene.pins, ...scene.clients, ...scene.cards.flatMap(({ keys }) => keys)].flatMap(
+          ({ box }) => box ?? [],
+        ),
+        ...scene.texts.map((text) => textBox(text, letters)),
+        ...scene.pills.map(pillBox),
+      ].map((box) => grown(box, -1));
+      expect(boxes.filter((box, at) => boxes.slice(0, at).some((other) => overlaps(box, other)))).toEqual([]);
+      expect(
+        boxes.filter(
+          ({ left, top, right, bottom }) => left < 0 || top < 0 || right > width || bottom > height,
+        ),
+      ).toEqual([]);
+    }
+  });
+});
+
+test('keys with one hash tag share a slot while they are typed', () => {
+  const { scene } = drawn({ ...crossSlot, draftKeys: ['user:7', '{user:7}:cart'] });
+  expect(scene.pins.map(({ parts }) => parts)).toEqual([
+    ['', 'user:7', ''],
+    ['{', 'user:7', '}:cart'],
+  ]);
+  expect(textsOf(scene)).toEqual(['CRC16(user:7) mod 16384 = slot 2780 → n1']);
+});
+
+test('without slots there is one column and no bar', () => {
+  const { root, scene } = drawn(
+    after('replication replicas=1', 'run until=8s', 'client c1 SET 이름 Ada', 'run for=1s'),
+  );
+  expect(scene.bar).toEqual([]);
+  expect(scene.layout.cards.map(({ column }) => column)).toEqual([0, 0]);
+  expect(keysIn(root)).toEqual(['이름 on n1', '이름 on n2']);
+});
+
+test('a server that has not joined stands apart, and `only` leaves servers out', () => {
+  const input = after(...THREE, 'add', 'run for=1s');
+  expect(drawn(input).scene.cards.at(-1)).toMatchObject({ name: 'n4', look: 'apart' });
+  expect(namesOf(drawn({ ...input, only: ['n2', 'n3'] }).scene)).toBe('n2 n3');
+});

@@ -1,0 +1,85 @@
+// What the label of a node could say where its room is a box. A state that matters is the last to go. Pure.
+import { withKeyCount } from './keyCounts';
+import { isLong, shownName } from './marks';
+import type { Worded } from './nodes';
+import type { Line, NodeLabel } from './shapes';
+import type { NodeView, StageTexts } from './stage';
+import { isUsual, toneOf } from './status';
+
+/** A box names the zone, so its labels do not. A sentinel speaks of its master, as its line does. */
+export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
+  const { sentinel } = texts;
+  const plain = <N extends NodeView>(node: N): N => (isBoxed ? { ...node, zone: null } : node);
+  return {
+    ...texts,
+    role: (node, standing) => texts.role(plain(node), standing),
+    sentinel: sentinel && {
+      ...sentinel,
+      role: (node) => sentinel.role(plain(node)),
+      state(node, status) {
+        const verdicts = node.verdicts.filter(({ about }) => about === node.follows);
+        const isCalm = status.kind === 'watches' || (status.kind === 'says' && verdicts.length === 0);
+        return isCalm
+          ? [texts.flow.watches(shownName(node.follows ?? ''))]
+          : sentinel.state({ ...node, verdicts }, status);
+      },
+    },
+  };
+}
+
+export type LabelWording = Pick<NodeLabel, 'lines'>;
+
+/** Each way to break a line in two. */
+function halvesOf({ text, tone }: Line): LabelWording[] {
+  const words = text.split(' ');
+  return words.slice(1).map((_, at) => ({
+    lines: [words.slice(0, at + 1), words.slice(at + 1)].map((half) => ({ text: half.join(' '), tone })),
+  }));
+}
+
+/** All that a label could be, the best first. */
+export function labelWordings({
+  shape,
+  status,
+  titles,
+  states,
+  keys,
+  roles: belowName,
+}: Worded): LabelWording[] {
+  const doubtsMaster =
+    status.kind === 'says' && ` ${shape.watch?.verdicts}`.includes(` ${shape.watch?.follows}:`);
+  const tone = doubtsMaster ? 'suspected' : toneOf(status);
+  const briefs = shape.caption ? titles.flatMap((title) => title.split(' · ').slice(1)) : [];
+  const roles = [...titles, ...briefs].map((text): Line => ({ text, tone: 'ink' }));
+  const counted = withKeyCount(titles, keys);
+  const firsts = [...counted, ...roles];
+  const above = (heads: readonly Line[], texts: readonly string[]): LabelWording[] =>
+    heads.flatMap((head) => texts.map((text) => ({ lines: [head, { text, tone }] })));
+  const usual = isLong(shape.name)
+    ? above(firsts, belowName)
+    : [...above(counted, states), ...above(roles, keys ? [keys.text] : [])];
+  const said = states.map((text): Line => ({ text, tone }));
+  const both = firsts.flatMap((role) => said.map((state) => ({ lines: [role, state] })));
+  const alone = (lines: readonly Line[]): LabelWording[] => lines.map((line) => ({ lines: [line] }));
+  const plain = [...alone(firsts), ...roles.flatMap(halvesOf), ...alone([{ text: shape.name, tone }])];
+  // The slots of a master are the last part of its label to go.
+  const slots =
+    shape.slots === ''
+      ? []
+      : states.flatMap((text) => [
+          ...roles.map((role) => ({ ...role, text: `${role.text} · ${text}`, aside: ` · ${text}` })),
+          { text, tone },
+        ]);
+  if (isUsual(status) || said.length === 0)
+    return [...(slots.length === 0 ? usual : []), ...both, ...alone(slots), ...plain];
+  const joined = said.flatMap((state) =>
+    roles.map(({ text }) => ({ ...state, text: `${text} · ${state.text}`, aside: `${text} · ` })),
+  );
+  // A name that the node cannot show stays, in the colour of the state.
+  const named = isLong(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
+  const single = said.flatMap((state) => [
+    ...joined.filter(({ text }) => text.endsWith(state.text)),
+    ...(named.length > 0 ? [] : [state]),
+  ]);
+  return [...both, ...alone([...single, ...named]), ...said.flatMap(halvesOf), ...plain];
+}

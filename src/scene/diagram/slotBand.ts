@@ -1,0 +1,73 @@
+// The band on which a view draws the slots, a ring or a straight bar, as gestures need it: from points to slots and back. Pure.
+import type { Boundary } from './boundaries';
+import { SLOTS, TURN, distance, pinPath, polar, ringSlice, slotAngle, turnTo } from './geometry';
+import type { Box, Geometry, Point } from './geometry';
+import type { Layout } from './layout';
+
+export interface SlotBand {
+  /** Slot 0 follows the last one. */
+  readonly isClosed: boolean;
+  /** Px across it, and px along it for each slot. */
+  readonly thickness: number;
+  readonly slotWidth: number;
+  /** Where a slot begins, in the middle of the band, and how far the band is turned there. */
+  placeOf(slot: number): Point & { readonly angle: number };
+  /** How many slots a point lies after that one, the shorter way. Not rounded. */
+  slotsTo(point: Point, from: number): number;
+  /** The outline of the slots from `first` up to, and without, `end`. */
+  slice(first: number, end: number): { readonly d: string; readonly transform?: string };
+  pin(slot: number): string;
+}
+
+function ringBand(geometry: Geometry): SlotBand {
+  const { x, y, ring, ringInner } = geometry;
+  const middle = (ring + ringInner) / 2;
+  return {
+    isClosed: true,
+    thickness: ring - ringInner,
+    slotWidth: (middle * TURN) / SLOTS,
+    placeOf: (slot) => ({ ...polar(geometry, slotAngle(slot), middle), angle: slotAngle(slot) }),
+    slotsTo: (point, from) => (turnTo(slotAngle(from), Math.atan2(point.x - x, y - point.y)) / TURN) * SLOTS,
+    slice: (first, end) => ({
+      d: ringSlice({ from: slotAngle(first), to: slotAngle(end) }, ringInner, ring),
+      transform: `translate(${x},${y})`,
+    }),
+    pin: (slot) => pinPath(geometry, slotAngle(slot + 0.5)),
+  };
+}
+
+function barBand({ left, right, top, bottom }: Box): SlotBand {
+  const slotWidth = (right - left) / SLOTS;
+  const xOf = (slot: number): number => left + slot * slotWidth;
+  return {
+    isClosed: false,
+    thickness: bottom - top,
+    slotWidth,
+    placeOf: (slot) => ({ x: xOf(slot), y: (top + bottom) / 2, angle: 0 }),
+    slotsTo: ({ x }, from) => (x - xOf(from)) / slotWidth,
+    slice: (first, end) => ({ d: `M${xOf(first)},${top}H${xOf(end)}V${bottom}H${xOf(first)}Z` }),
+    pin: (slot) => `M${xOf(slot + 0.5)},${top}V${bottom}`,
+  };
+}
+
+export const slotBandOf = ({ bar, geometry }: Pick<Layout, 'bar' | 'geometry'>): SlotBand | null =>
+  bar ? barBand(bar) : geometry ? ringBand(geometry) : null;
+
+/** The slot under a point, if that is on the band, or at most `reach` px from its middle. */
+export function slotNear(point: Point, band: SlotBand, reach: number): number | null {
+  const along = SLOTS / 2 + band.slotsTo(point, SLOTS / 2);
+  const slot = Math.max(0, Math.min(SLOTS - 1, Math.floor(along)));
+  return distance(point, band.placeOf(slot)) > Math.max(reach, band.thickness / 2 + 4) ? null : slot;
+}
+
+/** The nearest boundary, if the point is on the band and at most `reach` px from it. */
+export function boundaryNear(
+  point: Point,
+  boundaries: readonly Boundary[],
+  band: SlotBand,
+  reach: number,
+): Boundary | null {
+  if (slotNear(point, band, reach) === null) return null;
+  const away = ({ at }: Boundary): number => Math.abs(band.slotsTo(point, at)) * band.slotWidth;
+  return boundaries.filter((each) => away(each) <= reach).toSorted((a, b) => away(a) - away(b))[0] ?? null;
+}

@@ -1,0 +1,34 @@
+// The groups of nodes that get a named box: zones, or without zones the hosts, and the servers outside the cluster. Pure.
+import { zoneName } from '../../i18n/stage';
+import { shownName } from './marks';
+import { outsidersIn } from './servers';
+import type { StageInput, StageTexts } from './stage';
+
+export interface Zone {
+  readonly kind: 'zone' | 'host' | 'outside';
+  readonly name: string;
+  readonly members: readonly string[];
+}
+
+export function zonesOf(input: StageInput): Zone[] {
+  const outside = input.deployment === 'cluster' ? [...outsidersIn(input.nodes, input.deployment)] : [];
+  const inside = input.nodes.filter(({ name }) => !outside.includes(name));
+  const groupedBy = (kind: 'zone' | 'host'): Zone[] => {
+    const groups = new Map<string | null, string[]>();
+    for (const node of inside) {
+      if (!groups.has(node[kind])) groups.set(node[kind], []);
+      groups.get(node[kind])?.push(node.name);
+    }
+    return [...groups].flatMap(([name, members]) => (name === null ? [] : { kind, name, members }));
+  };
+  const [zones, hosts] = [groupedBy('zone'), groupedBy('host')];
+  // One host for all, or one for each, tells nothing apart.
+  const sharesHosts = hosts.length > 1 && hosts.some(({ members }) => members.length > 1);
+  return [
+    ...(zones.length > 1 || !sharesHosts ? zones : hosts),
+    ...(outside.length > 0 ? [{ kind: 'outside', name: '', members: outside } as const] : []),
+  ];
+}
+
+export const placeTitle = ({ kind, name }: Zone, texts: StageTexts): string =>
+  kind === 'zone' ? texts.place(zoneName(name), null) : texts.place(null, shownName(name));

@@ -1,0 +1,29 @@
+// The bar of slots on its way to becoming the ring. Its ends curl down until they meet, while it turns slot 0 to the top. Pure.
+import { TURN, polar } from '../diagram/geometry';
+import type { Box, Geometry, Point } from '../diagram/geometry';
+
+const POINTS = 48;
+
+/** The outline of a piece, which is given by its angles on the ring. `share` is 0 for the bar, and 1 for the ring. */
+export function bentPiece(
+  { from, to }: { readonly from: number; readonly to: number },
+  bar: Box,
+  ring: Pick<Geometry, 'x' | 'y' | 'ring' | 'ringInner'>,
+  share: number,
+): Point[] {
+  const between = (a: number, b: number, way = share): number => a + (b - a) * way;
+  const sweep = TURN * Math.max(share, 1e-6);
+  const radius = between(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2, share ** 2) / sweep;
+  const half = between(bar.bottom - bar.top, ring.ring - ring.ringInner) / 2;
+  // It turns late, when it is round enough to stay on the stage, and around its centre of gravity.
+  const turn = (TURN / 2) * share ** 4;
+  const lever = (radius * Math.sin(sweep / 2)) / (sweep / 2);
+  const x = between((bar.left + bar.right) / 2, ring.x) - Math.sin(turn) * lever;
+  const y = between((bar.top + bar.bottom) / 2, ring.y) + Math.cos(turn) * lever;
+  const edge = (offset: number): Point[] =>
+    Array.from({ length: POINTS + 1 }, (_, i) => {
+      const along = (from + ((to - from) * i) / POINTS) / TURN;
+      return polar({ x, y }, turn + (along - 0.5) * sweep, radius + offset);
+    });
+  return [...edge(half), ...edge(-half).toReversed()];
+}

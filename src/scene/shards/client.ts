@@ -1,0 +1,140 @@
+// The client of Shards, between the bar and the servers: its command, its rays and the answer. Pure.
+import {
+  answeredHop,
+  clientIn,
+  detailOf,
+  isMuted,
+  isOutward,
+  raysAlong,
+  toneOf,
+  wordingsOf,
+} from '../diagram/exchange';
+import type { Box, Point } from '../diagram/geometry';
+import type { ClientShape, PillShape, RayShape } from '../diagram/shapes';
+import type { Exchange } from '../diagram/stage';
+import { arrowAlong, cardOf, isClearTo, smooth } from './routes';
+import type { ArrowShape, ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
+
+const middleOf = ({ left, right }: Box): number => (left + right) / 2;
+
+/** From the top of the grid to a card: straight down, or past the right of the cards above it. */
+function wayTo(server: string, layout: ShardsLayout): Point[] {
+  const [card, { grid, gap }] = [cardOf(server, layout), layout];
+  if (!card) return [];
+  const { box, row } = card;
+  const y = grid.top - 4;
+  if (isClearTo(card, -1, layout)) {
+    const x = middleOf(box) + (layout.zones.length > 0 ? (box.right - box.left) / 5 : 0);
+    return row === 0
+      ? [{ x, y }]
+      : [
+          { x, y },
+          { x, y: box.top },
+        ];
+  }
+  const [x, level] = [box.right + gap.x * 0.4, box.top + gap.x];
+  return [
+    { x, y },
+    { x, y: level },
+    { x: box.right - gap.x * 0.6, y: level },
+  ];
+}
+
+function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[] {
+  const inset = (box.bottom - box.top) / 2;
+  return raysAlong(exchange, (server) => {
+    const [end] = wayTo(server, layout);
+    return (
+      end && [{ x: Math.max(box.left + inset, Math.min(box.right - inset, end.x)), y: box.bottom + 5 }, end]
+    );
+  }).map((ray) => {
+    // The number above a flat ray stands far from the client, and the one below it far from the card.
+    const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
+    return { ...ray, stepAt: 0.5 + slant * (isOutward(ray.kind) ? 0.2 : -0.2) };
+  });
+}
+
+/** A ray ends above the grid. This is the rest of its way. */
+const tailsOf = (rays: readonly RayShape[], layout: ShardsLayout): ArrowShape[] =>
+  [...new Map(rays.map((ray) => [ray.server, ray])).values()].flatMap(({ server, kind, from, to, past }) => {
+    const [first, ...rest] = wayTo(server, layout);
+    if (!first || rest.length === 0) return [];
+    const isAsked = rays.some((ray) => ray.server === server && isOutward(ray.kind));
+    const points = [isOutward(kind) ? to : from, ...smooth([{ ...first, y: first.y + 4 }, ...rest])];
+    return {
+      kind: 'request',
+      recedes: past,
+      tone: toneOf[kind],
+      ...arrowAlong(points, isAsked ? layout.head : 0),
+    };
+  });
+
+/** The longest command and answer that have room side by side. */
+function wordsOf(exchange: Exchange, room: number, { input, type, measure }: ShardsRequest) {
+  const widthOf = (text: string): number => (text ? measure(text, 'mono', type.mono) + type.mono * 1.4 : 0);
+  const [hop, detail] = [answeredHop(exchange), detailOf(exchange, input.texts)];
+  const words = exchange.text.split(' ');
+  const commands =
+    detail.kind === 'seeks'
+      ? [detail.text]
+      : [exchange.text, words.slice(0, (exchange.keys?.length ?? 0) > 1 ? 1 : 2).join(' '), words[0] ?? ''];
+  const failure = detail.tone === 'failed' ? [detail.text] : [];
+  const answers =
+    hop && detail.kind !== 'seeks' ? wordingsOf(hop, input).map((lines) => lines.join(' ')) : failure;
+  return [...answers, '']
+    .flatMap((answer) =>
+      commands.map((command) => ({ command, answer, width: widthOf(command), pill: widthOf(answer) })),
+    )
+    .find(({ command, answer, width, pill }) => width + pill <= room && !`${command}${answer}`.includes('…'));
+}
+
+export function clientShapes(
+  request: ShardsRequest,
+): Pick<ShardsScene, 'clients' | 'rays' | 'pills' | 'arrows'> {
+  const { input, layout, type, measure, quiet } = request;
+  const { texts, selection, processes } = input;
+  const isInSight = request.exchange?.hops.some(({ to }) => layout.seats.has(to));
+  const exchange = isInSight ? request.exchange : null;
+  const [line, name, gap] = [layout.client, clientIn(processes, exchange), type.facts * 0.5];
+  if (!line || input.whatIf || (name === null && !exchange))
+    return { clients: [], rays: [], pills: [], arrows: [] };
+  const words =
+    exchange && !isMuted(exchange, input)
+      ? wordsOf(exchange, line.right - line.left - gap, request)
+      : undefined;
+  const { width = measure(texts.flow.clients, 'strong', type.facts) + type.facts * 2, pill = 0 } =
+    words ?? {};
+  const hop = exchange && (answeredHop(exchange) ?? exchange.hops.at(-1));
+  const isLeft = (wayTo(hop?.to ?? '', layout)[0]?.x ?? Infinity) < middleOf(layout.grid) - 1;
+  const centred = middleOf(layout.grid) - width / 2;
+  const left = isLeft
+    ? Math.max(centred, line.left + pill + gap)
+    : Math.min(centred, line.right - pill - gap - width);
+  const box = { ...line, left, right: left + width };
+  const all = exchange ? raysFrom(box, exchange, layout) : [];
+  const isToMaster = ({ server }: RayShape): boolean => layout.seats.get(server)?.front ?? false;
+  const rays = words
+    ? all
+    : quiet
+      ? []
+      : all.filter(isToMaster).map((ray) => ({ ...ray, step: undefined, past: true }));
+  const client: ClientShape = {
+    name,
+    names: name === null ? [] : [name],
+    spoken: texts.client(name ?? ''),
+    selected: name !== null && selection === name,
+    box,
+    lines: [words ? { text: words.command, kind: 'command' } : { text: texts.flow.clients, kind: 'name' }],
+    tone: 'ink',
+  };
+  const answer: PillShape = {
+    key: `${exchange?.client}#${exchange?.number} ${hop?.to}`,
+    tone: toneOf[all.findLast(({ server }) => server === hop?.to)?.kind ?? 'request'],
+    lines: [words?.answer ?? ''],
+    x: isLeft ? left - gap - pill / 2 : box.right + gap + pill / 2,
+    y: (line.top + line.bottom) / 2,
+    width: pill,
+    height: type.facts * 1.7,
+  };
+  return { clients: [client], rays, pills: pill > 0 ? [answer] : [], arrows: tailsOf(rays, layout) };
+}

@@ -1,0 +1,98 @@
+// Draws keys as SVG: in their servers, and as pins on the bar. A key that has just migrated comes from its old place.
+import { quotable } from '../../runs/rediscli/printable';
+import { toText } from '../../runs/transcript/bytes';
+import { pathThrough, rounded } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import { mend, rectOf, setAll, settle, write } from '../draw/brush';
+import type { Brush, Layer } from '../draw/brush';
+import type { KeyShape, PinShape, ShardsScene } from './shapes';
+
+const moveTo = ({ left, right, top, bottom }: Box): string =>
+  `translate(${rounded((left + right) / 2)},${rounded((top + bottom) / 2)})`;
+
+function centredRect({ left, right, top, bottom }: Box, em: number) {
+  const [x, y] = [(right - left) / 2, (bottom - top) / 2];
+  return rectOf({ left: -x, right: x, top: -y, bottom: y }, em * 0.35);
+}
+
+export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): void {
+  const em = brush.type.facts;
+  const originOf = ({ key, from }: KeyShape): string | null => {
+    const source = cards.find(({ name }) => name === from);
+    return source ? moveTo((source.keys.find((each) => each.key === key) ?? source).box) : null;
+  };
+  const groups = layer
+    .selectAll<SVGGElement, KeyShape>('g')
+    .data(
+      cards.flatMap(({ keys }) => keys),
+      ({ server, key }) => `${server} ${key}`,
+    )
+    .join((enter) => {
+      const group = enter.append('g').attr('transform', originOf);
+      group.append('rect');
+      group.append('text').attr('class', 'hs-mono');
+      return group;
+    });
+  mend(
+    groups,
+    (shape) => JSON.stringify(shape),
+    (group, { key, server, state, shard, text, box, isPinned }) => {
+      const isHere = state !== 'gone';
+      group
+        .attr('class', `hs-key hs-key-${state} ${hueClass(shard)}${isPinned ? ' hs-key-pinned' : ''}`)
+        .attr('data-key', isHere ? (toText(key) ?? quotable(key)) : null)
+        .attr('data-on', isHere ? server : null);
+      setAll(group.select<SVGRectElement>('rect').node(), centredRect(box, em));
+      write(group.select<SVGTextElement>('text').attr('font-size', em).node(), text);
+    },
+  );
+  groups.call(settle, brush, ({ box }: KeyShape) => ({ transform: moveTo(box) }));
+}
+
+export function drawPins(
+  layer: Layer,
+  { pins, bar: pieces, layout: { bar } }: ShardsScene,
+  { type }: Brush,
+): void {
+  const crossesTitle = (x: number): boolean =>
+    pieces.some(({ title }) => title && title.left - 2 < x && x < title.right + 2);
+  const groups = layer.selectAll<SVGGElement, PinShape>('g.hs-pin').data(pins).join('g');
+  mend(
+    groups,
+    (pin) => JSON.stringify([pin, bar, crossesTitle(pin.x)]),
+    (group, { slot, shard, parts, box, x }) => {
+      group
+        .text('')
+        .attr('class', `hs-pin ${hueClass(shard)}`)
+        .attr('data-slot', slot);
+      if (!bar) return;
+      const foot = box && {
+        x: Math.max(box.left + type.facts, Math.min(box.right - type.facts, x)),
+        y: box.bottom,
+      };
+      group
+        .append('path')
+        .attr(
+          'd',
+          pathThrough([
+            ...(foot ? [foot] : []),
+            { x, y: bar.top - 3 },
+            { x, y: crossesTitle(x) ? bar.top + type.facts * 0.25 : bar.bottom + 4 },
+          ]),
+        );
+      if (!box) return;
+      const name = group.append('g').attr('transform', moveTo(box));
+      setAll(name.append('rect').node(), centredRect(box, type.facts));
+      const text = name.append('text').attr('class', 'hs-mono').attr('font-size', type.facts);
+      parts.forEach(
+        (part, at) =>
+          part &&
+          text
+            .append('tspan')
+            .attr('class', at === 1 ? 'hs-hashed' : null)
+            .text(part),
+      );
+    },
+  );
+}

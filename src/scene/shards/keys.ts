@@ -1,0 +1,164 @@
+// The keys in a server's card: as many as have room, the followed key's value, and the number of the others. Pure.
+import type { Box } from '../diagram/geometry';
+import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
+import { shortened } from '../diagram/type';
+import type { Letters } from '../diagram/type';
+import { keyText } from '../key/text';
+import type { PlacedKey } from '../run';
+import { KEY_HEIGHT, KEY_LINE } from './heights';
+import { note } from './notes';
+import type { Card, KeyShape, ShardsRequest } from './shapes';
+import { shardAt } from './slots';
+
+export const chipWidth = (text: string, { type, measure }: Letters): number =>
+  measure(text, 'mono', type.facts) + type.facts * 0.7;
+
+interface Item {
+  readonly text: string;
+  readonly width: number;
+  /** Without it, the item is the followed key's value. */
+  readonly key?: PlacedKey;
+  /** The lowest is the first to go. */
+  readonly rank: number;
+}
+
+/** Line by line from the left. Null if they have no room. */
+function flowed(widths: readonly number[], { keys: room, lines }: Card, em: number): Box[] | null {
+  let [left, line] = [room.left, 0];
+  const boxes = widths.map((width) => {
+    if (left + width > room.right + 0.01) [left, line] = [room.left, line + 1];
+    const top = room.top + line * KEY_LINE * em;
+    const box = { left, right: left + width, top, bottom: top + KEY_HEIGHT * em };
+    left = box.right + em * 0.35;
+    return box;
+  });
+  return widths.length === 0 || line < lines ? boxes : null;
+}
+
+/** Keys of each state take turns to go, so that both halves of an open slot stay in sight. */
+function rankOf(key: PlacedKey, all: readonly PlacedKey[], pinned: readonly string[]): number {
+  const weight = pinned.includes(key.key)
+    ? 4
+    : key.reason === 'migration' || key.to || key.from
+      ? 2
+      : key.reason
+        ? 1
+        : 0;
+  const turn = all.filter(({ state }) => state === key.state).indexOf(key) + (key.state === 'gone' ? 0.5 : 0);
+  return weight + 1 / (2 + turn);
+}
+
+function itemsOf(
+  { name, keys: room }: Card,
+  keys: readonly PlacedKey[],
+  pinned: readonly string[],
+  request: ShardsRequest,
+): Item[] {
+  const { input, type, measure } = request;
+  const widest = room.right - room.left;
+  const items = keys.map((key): Item => {
+    const text = shortened(keyText(key.key), widest - 2, 'mono', type.facts, measure);
+    return { key, text, width: Math.min(widest, chipWidth(text, request)), rank: rankOf(key, keys, pinned) };
+  });
+  const at = keys.findIndex(({ key }) => key === input.key?.name);
+  const chip = input.key?.chips.find(({ node }) => node === name);
+  if (!chip || keys[at]?.state === 'gone' || (chip.isEmpty && !chip.differs)) return items;
+  // Only the first wording names the key.
+  const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => chipWidth(each, request) <= widest);
+  return text === undefined
+    ? items
+    : items.toSpliced(at + 1, 0, { text, width: chipWidth(text, request), rank: chip.differs ? 3 : 0 });
+}
+
+const storedIn = (items: readonly Item[]): number =>
+  items.filter(({ key }) => key && key.state !== 'gone').length;
+
+/** Leaves out items until the rest have room, with one of the wordings of their tail. */
+function fitted(
+  items: readonly Item[],
+  tailsOf: (items: readonly Item[]) => readonly string[],
+  card: Card,
+  letters: Letters,
+): { items: readonly Item[]; boxes: Box[]; tail: string } {
+  const em = letters.type.facts;
+  const lowest = Math.min(...items.map(({ rank }) => rank));
+  const mayLackTail = lowest >= 1 || items.length <= 1;
+  for (const tail of [...tailsOf(items), ...(mayLackTail ? [''] : [])]) {
+    const widths = [
+      ...items.map(({ width }) => width),
+      ...(tail ? [letters.measure(tail, 'plain', em) + 3] : []),
+    ];
+    const boxes = flowed(widths, card, em);
+    if (boxes) return { items, boxes, tail };
+  }
+  return fitted(
+    items.toSpliced(
+      items.findLastIndex(({ rank }) => rank === lowest),
+      1,
+    ),
+    tailsOf,
+    card,
+    letters,
+  );
+}
+
+export interface Contents {
+  readonly count: number | null;
+  readonly keys: KeyShape[];
+  readonly chips: ChipShape[];
+  readonly texts: TextShape[];
+}
+
+export function contentsOf(
+  whole: Card,
+  node: NodeShape,
+  pinned: readonly string[],
+  request: ShardsRequest,
+): Contents {
+  const { input, type } = request;
+  const { name: server, label, votes, ballots, process } = node;
+  const held = input.data?.placement?.servers.find(({ name }) => name === server);
+  if (!held || process === 'dead') return { count: null, keys: [], chips: [], texts: [] };
+  const { count } = held;
+  const card =
+    votes && ballots === 1
+      ? { ...whole, keys: { ...whole.keys, left: node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) } }
+      : whole;
+  // Keys cross between masters. Among the many keys of a replica, they would only distract.
+  const isMuted = node.role === 'replica' && held.keys.length < count;
+  const keys = held.keys.filter(({ reason }) => !isMuted || reason !== 'migration');
+  const total = input.texts.data.keys(count);
+  const isCounted = label?.lines.some(({ text }) => text.endsWith(total));
+  const tailsOf = (shown: readonly Item[]): readonly string[] => {
+    const named = storedIn(shown);
+    if (named === count) return [''];
+    return named > 0 ? input.texts.shards.more(count - named) : [isCounted ? '' : total];
+  };
+  const { items, boxes, tail } = fitted(itemsOf(card, keys, pinned, request), tailsOf, card, request);
+  const placed = items.map((item, at) => ({ ...item, box: boxes[at] ?? card.keys }));
+  const [chip, end] = [input.key?.chips.find((each) => each.node === server), boxes[items.length]];
+  return {
+    count,
+    keys: placed.flatMap(({ key: found, text, box }) => {
+      if (!found) return [];
+      const { key, slot, state, from, to } = found;
+      const shard = slot === null ? node.shard : shardAt(input.ring, slot);
+      return { key, state, from, to, server, text, box, shard, isPinned: pinned.includes(key) };
+    }),
+    chips: placed.flatMap(({ key, text, box }) =>
+      key || !chip
+        ? []
+        : {
+            node: server,
+            text,
+            box,
+            differs: chip.differs,
+            isEmpty: chip.isEmpty,
+            isSource: server === input.key?.master,
+          },
+    ),
+    texts: end
+      ? [note(`more ${server}`, tail, { x: end.left + 3, y: (end.top + end.bottom) / 2 }, type)]
+      : [],
+  };
+}

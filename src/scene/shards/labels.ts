@@ -1,0 +1,73 @@
+// The nodes of Shards with their labels. The bar has the slots, so a server that is well tells the number of its keys. Pure.
+import { boxesOf } from '../diagram/gaps';
+import type { Label } from '../diagram/labels';
+import { labelTexts, labelWordings } from '../diagram/labelWordings';
+import { isLong } from '../diagram/marks';
+import { wordedNodes } from '../diagram/nodes';
+import type { Worded } from '../diagram/nodes';
+import { isServer } from '../diagram/servers';
+import type { NodeLabel, NodeShape } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import { isUsual } from '../diagram/status';
+import type { StatusContext } from '../diagram/status';
+import type { ShardsRequest } from './shapes';
+
+/** Its part in an atomic migration or in an open slot. The slots of a reshard pass too quickly to be named. */
+function migrationTitles(
+  name: string,
+  { data, nodes, texts, hidesConditions }: StageInput,
+): readonly string[] {
+  const serverOf = (wanted: string) => nodes.filter(isServer).find((node) => node.name === wanted);
+  if (hidesConditions || isLong(name)) return [];
+  if (serverOf(name)?.migrations?.some(({ end }) => end === 'target')) return texts.shards.copies;
+  const open = data?.placement?.open.find(({ from, to }) => from === name || to === name);
+  if (!open || serverOf(open.from)?.isResharded) return [];
+  return open.to === name ? texts.shards.takes(open.slot) : texts.shards.gives(open.slot);
+}
+
+function reworded(worded: Worded, input: StageInput): Worded {
+  const { shape, status, titles, states } = worded;
+  const count = input.data?.placement?.servers.find(({ name }) => name === shape.name)?.count;
+  if (shape.watch || !isUsual(status)) return { ...worded, keys: null };
+  const isCounted = count !== undefined && (count > 0 || shape.slots !== '' || states.length === 0);
+  return {
+    ...worded,
+    shape: { ...shape, slots: '' },
+    keys: null,
+    titles: [...migrationTitles(shape.name, input), ...titles],
+    states: isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : [],
+  };
+}
+
+function labelOf(worded: Worded, place: Label, request: ShardsRequest): NodeLabel | null {
+  const { anchor, x, y, box, beside, extent } = place;
+  return (
+    labelWordings(reworded(worded, request.input))
+      .filter(({ lines }) => lines.length > 0 && lines.length <= place.lines)
+      .map(({ lines }) => ({
+        lines,
+        anchor,
+        x,
+        y: beside ? y : box.top + (lines.length * request.type.line) / 2,
+      }))
+      .find((label) => boxesOf(label, request).every(({ left, right }) => right - left <= extent)) ?? null
+  );
+}
+
+export function labelledNodes(request: ShardsRequest, world: StatusContext): NodeShape[] {
+  const { input, layout } = request;
+  const texts = labelTexts(
+    input.texts,
+    layout.zones.some(({ kind }) => kind === 'zone'),
+  );
+  // Only these need a name inside, however large the cluster is.
+  const nodes = input.nodes.filter(({ name }) => layout.seats.has(name));
+  return wordedNodes({ ...request, input: { ...input, nodes, texts } }, world).map((worded) => {
+    const place = layout.labels.get(worded.shape.name);
+    return {
+      ...worded.shape,
+      label: place ? labelOf(worded, place, request) : null,
+      ballots: place?.beside ? 1 : 0,
+    };
+  });
+}

@@ -1,0 +1,202 @@
+// The places of Shards in pixels, from top to bottom: pins, bar, client, and a card for each node. Pure.
+import { SWITCH_BOX, cornerBox, hasCorner } from '../diagram/corner';
+import type { Box } from '../diagram/geometry';
+import type { Label } from '../diagram/labels';
+import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
+import type { Seat } from '../diagram/layout';
+import { shardOf } from '../diagram/servers';
+import type { NodeView } from '../diagram/stage';
+import type { Arranging } from '../diagram/view';
+import { columnsOf, gridOf } from './grid';
+import {
+  CROWN,
+  KEY_HEIGHT,
+  KEY_LINE,
+  LABEL_LINE,
+  PAD,
+  bands,
+  headHeight,
+  heightsOf,
+  mostRows,
+} from './heights';
+import type { Head, Heights } from './heights';
+import { route } from './routes';
+import type { Card, ShardsLayout } from './shapes';
+
+/** In em: a column with its gap, the widest card of several and of one, and the names of zones at the left. */
+const widths = { least: 7, card: 25, single: 34, zones: 6.5 } as const;
+
+/** What the page's controls leave free. Lines run below the last row. */
+function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
+  const side = em * (size.width < 45 * em ? 0.9 : 1.6);
+  const add = addButtonOn(size);
+  const controls = hasCorner(size) ? cornerBox(size, 0).top - em / 2 : add.y - add.r - 2;
+  return {
+    left: side,
+    right: size.width - side,
+    top: input.hasField && hasCorner(size) ? SWITCH_BOX.bottom + 4 : 3,
+    bottom: input.hasField ? controls : size.height - em * 1.3,
+  };
+}
+
+function across(stage: Box, columns: number, hasZones: boolean, em: number) {
+  const whole = stage.right - stage.left;
+  const names = hasZones && whole >= (widths.zones + 13 * columns) * em ? widths.zones * em : 0;
+  const gap = em * ((whole - names) / columns < 14 * em ? 0.9 : 1.7);
+  const card = Math.min(
+    (columns > 1 ? widths.card : widths.single) * em,
+    (whole - names + gap) / columns - gap,
+  );
+  const width = columns * (card + gap) - gap;
+  const left = stage.left + (whole + names - width) / 2;
+  return { names, gap, card, left, right: left + width };
+}
+
+function seatIn({ box }: Card, node: NodeView, { r, isStacked }: Head, em: number): Seat {
+  const front = node.role === 'master';
+  return {
+    name: node.name,
+    shard: shardOf(node),
+    front,
+    beside: [],
+    x: isStacked ? (box.left + box.right) / 2 : box.left + (r * 1.5 - 0.15) * em,
+    y: box.top + (0.25 + r * CROWN) * em,
+    r: (front ? r : Math.max(0.92, r * 0.8)) * em,
+  };
+}
+
+function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head, em: number): Label {
+  const half = (lines * LABEL_LINE * em) / 2;
+  const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
+  const left = isStacked ? card.left + 1 : seat.x + r * 1.48 * em;
+  const box = { left, right: card.right - 1, top: y - half, bottom: y + half };
+  const [anchor, x] = isStacked ? (['middle', seat.x] as const) : (['start', left] as const);
+  return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
+}
+
+/** The grid, with the widths and heights that suit it. */
+function plan(request: Arranging, stage: Box) {
+  const { input, type } = request;
+  const em = type.facts;
+  const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / widths.least)));
+  const shown = columns.flatMap(({ members }) => members).length;
+  const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
+  const roomWith = (hasZones: boolean) => {
+    const x = across(stage, Math.max(1, columns.length), hasZones, em);
+    const note = shown < wanted && !input.hasField ? LABEL_LINE : 0;
+    const height = (stage.bottom - stage.top) / em - note;
+    return { x, hasZones, height, cardWidth: x.card / em, isSlotted: input.deployment === 'cluster' };
+  };
+  const grid = gridOf(columns, input, { zoned: mostRows(roomWith(true)), plain: mostRows(roomWith(false)) });
+  const room = roomWith(grid.zones.length > 0);
+  return {
+    columns,
+    grid,
+    x: room.x,
+    heights: heightsOf(room, grid.rows),
+    hidden: wanted - grid.cells.length,
+  };
+}
+
+function down(stage: Box, { unused, pins, bar, funnel, head, gap, keyLines }: Heights, em: number) {
+  const top = stage.top + unused * em * 0.35;
+  const barBottom = top + (pins + bar) * em;
+  const rowTop = (row: number): number =>
+    barBottom +
+    em * keyLines.slice(0, row).reduce((y, lines) => y + headHeight(head) + lines * KEY_LINE + gap, funnel);
+  const client = barBottom + (0.9 + (funnel - bands.client) / 4) * em;
+  return {
+    pins: { top, bottom: top + KEY_HEIGHT * em },
+    bar: { top: top + pins * em, bottom: barBottom },
+    client: { top: client, bottom: client + 1.9 * em },
+    rows: (first: number, last: number) => ({
+      top: rowTop(first),
+      bottom: rowTop(last + 1) - gap * em,
+    }),
+  };
+}
+
+function layoutOf(request: Arranging): ShardsLayout {
+  const { input, size, type } = request;
+  const [em, stage] = [type.facts, stageBox(request)];
+  const { columns, grid, x, heights, hidden } = plan(request, stage);
+  const { head, keyLines } = heights;
+  const y = down(stage, heights, em);
+  const cards = grid.cells.map((cell): Card => {
+    const left = x.left + cell.column * (x.card + x.gap);
+    const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
+    const pad = (x.card < 14 * em ? PAD / 2 : PAD * 1.5) * em;
+    const keys = {
+      ...box,
+      left: left + pad,
+      right: box.right - pad,
+      top: box.top + (headHeight(head) - 0.1) * em,
+    };
+    return {
+      ...cell,
+      box,
+      keys,
+      lines: keyLines[cell.row] ?? 0,
+      isApart: columns[cell.column]?.isApart ?? false,
+    };
+  });
+  const seated = input.nodes.flatMap((node) =>
+    cards.flatMap((card) => (card.name === node.name ? { card, seat: seatIn(card, node, head, em) } : [])),
+  );
+  const [span, margin] = [{ left: x.left, right: x.right }, PAD * em];
+  const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
+  return {
+    ...size,
+    ...scalesFor(Math.max(22, head.r * em * 1.2)),
+    detail: 'labels',
+    route,
+    seats: new Map(seated.map(({ seat }) => [seat.name, seat])),
+    labels: new Map(seated.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
+    cards,
+    hidden,
+    bar,
+    taken: bar ? [{ ...bar, top: y.pins.top }] : [],
+    grid: { ...span, ...y.rows(0, grid.rows - 1) },
+    gap: { x: x.gap, y: heights.gap * em },
+    pins: heights.pins > 0 ? { ...stage, ...y.pins } : null,
+    client: heights.hasClient ? { ...stage, ...y.client } : null,
+    zones: grid.zones.map(({ first, last, ...zone }) => ({
+      ...zone,
+      box: {
+        left: x.left - x.names - margin,
+        right: x.right + margin,
+        top: y.rows(first, last).top - (x.names > 0 ? margin : 1.45 * em),
+        bottom: y.rows(first, last).bottom + margin,
+      },
+    })),
+  };
+}
+
+/** All that a layout depends on. */
+function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
+  const { nodes, subject, selection, key, draftKeys, exchanges, only, hasField } = input;
+  const asked = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();
+  return [
+    size.width,
+    size.height,
+    type.facts,
+    nodes,
+    subject,
+    selection,
+    key?.master,
+    draftKeys,
+    asked,
+    only,
+    hasField,
+  ];
+}
+
+export function createLayout(): (request: Arranging) => ShardsLayout {
+  let last: { inputs: readonly unknown[]; layout: ShardsLayout } | null = null;
+  return (request) => {
+    const inputs = inputsOf(request);
+    if (!last?.inputs.every((before, at) => before === inputs[at]))
+      last = { inputs, layout: keptIfSame(last?.layout ?? null, layoutOf(request)) };
+    return last.layout;
+  };
+}

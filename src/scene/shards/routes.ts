@@ -1,0 +1,108 @@
+// The lines between two cards. They run in the gaps, so they cross no words. Boundary: points only.
+import { between, distance, pathThrough, towards } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import type { Seat } from '../diagram/layout';
+import { arrowHead, measured } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
+import type { ArrowShape, Card, ShardsLayout } from './shapes';
+
+const CORNER = 7;
+
+/** With round corners. */
+export const smooth = (points: readonly Point[]): Point[] =>
+  points.flatMap((corner, at) => {
+    const [before, after] = [points[at - 1], points[at + 1]];
+    if (!before || !after) return corner;
+    const near = (end: Point): Point => towards(corner, end, Math.min(CORNER, distance(corner, end) / 2));
+    return [0, 0.33, 0.67, 1].map((share) =>
+      between(between(near(before), corner, share), between(corner, near(after), share), share),
+    );
+  });
+
+export function outline({ left, right, top, bottom }: Box): string {
+  const start = { x: (left + right) / 2, y: top };
+  const corners = [
+    { x: right, y: top },
+    { x: right, y: bottom },
+    { x: left, y: bottom },
+    { x: left, y: top },
+  ];
+  return `${pathThrough(smooth([start, ...corners, start]))}Z`;
+}
+
+export const cardOf = (name: string, { cards }: ShardsLayout): Card | undefined =>
+  cards.find((card) => card.name === name);
+
+/** Whether no card of its column lies between this one and that row. */
+export const isClearTo = ({ column, row }: Card, goal: number, { cards }: ShardsLayout): boolean =>
+  !cards.some((other) => other.column === column && (other.row - row) * (other.row - goal) < 0);
+
+type End = Card & Seat;
+
+function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
+  if (isClearTo(from, to.row, layout)) {
+    // The names of zones may stand between the rows, at the left.
+    const isNamedAbove = layout.zones.some(({ box }) => layout.grid.left - box.left < layout.gap.x);
+    const x = isNamedAbove ? from.box.right - layout.gap.x * 1.5 : from.x;
+    const ends = from.row < to.row ? [from.box.bottom, to.box.top] : [from.box.top, to.box.bottom];
+    return ends.map((y) => ({ x, y }));
+  }
+  // Sentinels have the lines to their master at the left.
+  const [edge, side] = from.shard < 0 ? [from.box.right, 1] : [from.box.left, -1];
+  const x = edge + side * layout.gap.x * 0.6;
+  return [
+    { x: edge, y: from.y },
+    { x, y: from.y },
+    { x, y: to.y },
+    { x: edge - side * 5, y: to.y },
+  ];
+}
+
+/** Out of the upper or lower edge, along the gap between two rows, and into the nearest edge of the other card. */
+function betweenColumns(from: End, to: End, layout: ShardsLayout): Point[] {
+  const { gap, grid, height } = layout;
+  const side = Math.sign(to.column - from.column);
+  const portOf = ({ box }: Card, toward: number): number =>
+    box.left + (box.right - box.left) * (0.5 + toward * 0.2);
+  const isUp = to.row < from.row;
+  const start = { x: portOf(from, side), y: isUp ? from.box.top : from.box.bottom };
+  const depth = to.row === from.row ? Math.min(gap.y * 0.7, height - grid.bottom - 2) : gap.y * 0.35;
+  const y = start.y + (isUp ? -depth : depth);
+  if (isClearTo(to, from.row, layout)) {
+    const x = portOf(to, -side);
+    return [start, { ...start, y }, { x, y }, { x, y: to.row > from.row ? to.box.top : to.box.bottom }];
+  }
+  const edge = side > 0 ? to.box.left : to.box.right;
+  const x = edge - (side * gap.x) / 2;
+  return [start, { ...start, y }, { x, y }, { x, y: to.y }, { x: edge + side * 5, y: to.y }];
+}
+
+/** The lines of all sentinels join in the gap beside the servers. */
+function sideways(from: End, to: End): Point[] {
+  const [start, end] =
+    from.column < to.column ? [from.box.right, to.box.left] : [from.box.left, to.box.right];
+  const x = (start + end) / 2;
+  const corners =
+    from.row === to.row
+      ? []
+      : [
+          { x, y: from.y },
+          { x, y: to.y },
+        ];
+  return [{ x: start, y: from.y }, ...corners, { x: end + Math.sign(end - start) * 5, y: to.y }];
+}
+
+export function route(from: Seat, to: Seat, layout: ShardsLayout): Path {
+  const [a, b] = [cardOf(from.name, layout), cardOf(to.name, layout)];
+  if (!a || !b) return measured([from, to]);
+  const isWatched = Math.min(from.shard, to.shard) < 0 && Math.abs(a.column - b.column) === 1;
+  const way = a.column === b.column ? withinColumn : isWatched ? sideways : betweenColumns;
+  return measured(smooth(way({ ...from, ...a }, { ...to, ...b }, layout)));
+}
+
+export function arrowAlong(points: readonly Point[], size: number): Pick<ArrowShape, 'path' | 'head'> {
+  const [before, tip] = points.slice(-2);
+  if (!before || !tip || size === 0) return { path: pathThrough(points), head: '' };
+  const neck = towards(tip, before, Math.min(size / 2, distance(tip, before)));
+  return { path: pathThrough([...points.slice(0, -1), neck]), head: arrowHead(tip, before, size) };
+}

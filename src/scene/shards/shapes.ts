@@ -1,0 +1,100 @@
+// The places and shapes of Shards. Boundary: types only.
+import type { Box, Point } from '../diagram/geometry';
+import type { Layout } from '../diagram/layout';
+import type { SegmentShape } from '../diagram/segments';
+import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes';
+import type { Tie } from '../diagram/ties';
+import type { SceneRequest } from '../diagram/view';
+import type { Zone } from '../diagram/zones';
+import type { PlacedKey } from '../run';
+
+export interface Cell {
+  readonly name: string;
+  readonly column: number;
+  readonly row: number;
+}
+
+export interface Card extends Cell {
+  readonly box: Box;
+  /** The room for keys, and the number of its lines. */
+  readonly keys: Box;
+  readonly lines: number;
+  readonly isApart: boolean;
+}
+
+export interface ShardsLayout extends Layout {
+  readonly cards: readonly Card[];
+  readonly zones: readonly (Zone & { readonly box: Box })[];
+  /** Around all rows and columns. */
+  readonly grid: Box;
+  /** Between two columns and between two rows, px. Lines run there. */
+  readonly gap: Point;
+  /** The line of the pins, and that of the client. A low stage has neither. */
+  readonly pins: Box | null;
+  readonly client: Box | null;
+  /** The number of nodes that have no place. */
+  readonly hidden: number;
+}
+
+export type ShardsRequest = SceneRequest<ShardsLayout>;
+
+export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to'> {
+  readonly server: string;
+  readonly text: string;
+  /** Of its slot's owner, which in an open slot need not be its server. */
+  readonly shard: number;
+  readonly isPinned: boolean;
+  readonly box: Box;
+}
+
+export interface CardShape extends Pick<Card, 'name' | 'box'> {
+  readonly look: 'plain' | 'apart' | 'dead' | 'owner';
+  readonly shard: number;
+  /** Of all its keys. Null for a sentinel or a dead server. */
+  readonly count: number | null;
+  readonly keys: readonly KeyShape[];
+}
+
+export interface PieceShape extends Omit<SegmentShape, 'from' | 'to'> {
+  readonly first: number;
+  readonly last: number;
+  readonly box: Box;
+  readonly title: { readonly text: string; readonly left: number; readonly right: number } | null;
+}
+
+/** A `funnel` leads from slots to their shard. An atomic migration is a `range` under the bar that fills with `copied`. */
+export interface AreaShape {
+  readonly kind: 'funnel' | 'range' | 'copied' | 'zone' | 'lost-zone';
+  readonly shard: number;
+  readonly path: string;
+}
+
+/** A key above the bar, or without a name an open slot. */
+export interface PinShape {
+  readonly slot: number;
+  readonly shard: number;
+  /** The name before, in and after its hashed part. */
+  readonly parts: readonly [string, string, string];
+  readonly box: Box | null;
+  /** Where it crosses the bar. */
+  readonly x: number;
+}
+
+/** `keys` migrate. A `request` is the rest of a ray to a lower row. */
+export interface ArrowShape {
+  readonly kind: Tie['kind'] | 'keys' | 'request';
+  readonly recedes?: boolean;
+  readonly tone: Tone;
+  readonly path: string;
+  readonly head: string;
+}
+
+export interface ShardsScene extends Scene<ShardsLayout> {
+  readonly bar: readonly PieceShape[];
+  readonly areas: readonly AreaShape[];
+  readonly pins: readonly PinShape[];
+  readonly cards: readonly CardShape[];
+  readonly arrows: readonly ArrowShape[];
+  readonly texts: readonly TextShape[];
+  readonly clients: readonly ClientShape[];
+}

@@ -1,0 +1,37 @@
+// The place of the box with the progress. It sets `data-place`, and gestures.css does the rest.
+import { useLayoutEffect, useRef } from 'react';
+import type { RefObject } from 'react';
+import type { Layout } from '../../../scene/diagram/layout';
+import { freeCorner } from '../../../scene/diagram/spot';
+import type { Places } from '../../../scene/diagram/spot';
+
+/** On a stage narrower than this (px), no corner is free. */
+const narrow = 700;
+/** Its usual size in a corner, px. */
+const room = { width: 250, height: 100 };
+
+/** The height that is free below everything that is drawn, px. */
+const footOf = ({ height, cards = [], shown = [] }: Layout & Pick<Places, 'shown'>): number =>
+  height - Math.max(0, ...[...cards, ...shown].map(({ box }) => box.bottom));
+
+/** It keeps its place while nodes move, and looks for another when its `notes` change its height. */
+export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement | null> {
+  const box = useRef<HTMLElement>(null);
+  const [width, hasCards] = [layout.width, layout.cards !== undefined];
+  const places = useRef(layout);
+  useLayoutEffect(() => void (places.current = layout));
+  const tallest = useRef(room.height);
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (!element) return;
+    element.dataset['place'] = hasCards ? 'foot' : 'topLeft';
+    if (hasCards) {
+      if (element.offsetHeight > footOf(places.current)) element.dataset['place'] = 'below';
+      return;
+    }
+    if (notes !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
+    const size = { ...room, height: tallest.current };
+    element.dataset['place'] = (width >= narrow && freeCorner(places.current, size)) || 'below';
+  }, [width, hasCards, notes]);
+  return box;
+}
