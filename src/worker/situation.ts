@@ -18,8 +18,8 @@ export type Situation =
   | { readonly waiting: 'operation' }
   /** A new master is not yet known to all, or not yet ready. */
   | { readonly waiting: 'gossip' }
-  /** A replica is about to migrate or to reach its master, or is copying it. */
-  | { readonly waiting: 'copy' };
+  /** A replica is about to migrate or to reach its master, or is copying it. A sentinel may be about to promote one. */
+  | { readonly waiting: 'copy'; readonly isPromoting?: true };
 
 const turning: ReadonlySet<Situation['waiting']> = new Set([
   'detection',
@@ -30,7 +30,8 @@ const turning: ReadonlySet<Situation['waiting']> = new Set([
 ]);
 
 /** Whether a turning point will come without an action. A copy or an operation only comes to its end. */
-export const isTurnComing = ({ waiting }: Situation): boolean => turning.has(waiting);
+export const isTurnComing = (situation: Situation): boolean =>
+  turning.has(situation.waiting) || 'isPromoting' in situation;
 
 const urgency: Readonly<Record<Situation['waiting'], number>> = {
   votes: 5,
@@ -72,10 +73,17 @@ export const mostUrgent = (waits: readonly Situation[]): Situation =>
     waiting: 'nothing',
   });
 
+const beforePromotion: ReadonlySet<string> = new Set([
+  'select_slave',
+  'send_slaveof_noone',
+  'wait_promotion',
+]);
+
 /** Without a cluster, only sentinels notice a silent server. */
 function groupWait({ nodes, sentinels = [] }: Seen): Situation {
   const running = sentinels.filter(({ process }) => process === 'up');
   const steps = running.flatMap(({ failover }) => failover ?? []);
+  if (steps.some(({ state }) => beforePromotion.has(state))) return { waiting: 'copy', isPromoting: true };
   if (steps.some(({ state }) => state !== 'wait_start')) return { waiting: 'copy' };
   const isUnnoticed = ({ process, suspicions }: NodeView): boolean =>
     process !== 'up' && suspicions < running.length;

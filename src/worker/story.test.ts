@@ -56,7 +56,7 @@ describe('the situation', () => {
       ...quiet,
       ...more,
     }) as unknown as ServerView;
-  const quiet = { failed: false, suspicions: 0, suspectedBy: [], master: null };
+  const quiet = { failed: false, suspicions: 0, suspectedBy: [], master: null, relations: {} };
   const outlook = (state: Outlook['state'], due: number | null = null): Outlook => ({
     silence: 'dead',
     willSuspect: true,
