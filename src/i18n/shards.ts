@@ -4,7 +4,7 @@ export interface ShardsTexts {
   /** On a piece of the bar. */
   readonly unserved: string;
   readonly noOwner: string;
-  /** Beside the pin of a key. `hashed` is the part of its name that counts. */
+  /** Beside the pin of a key. `hashed` is the part of its name that counts. The first two wordings name the hash function. */
   pin(hashed: string, slot: number, owner: string | null): readonly string[];
   /** Above the bar while it has no pin. */
   readonly bar: string;

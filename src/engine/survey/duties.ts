@@ -26,6 +26,12 @@ export function downBecause({ status, cluster, server }: SeenNode): ServerView['
 
 type SlotMove = Pick<ServerView, 'movesSlotsTo' | 'isResharded'>;
 
+/** The slot that each redis-cli is moving. */
+export const reshardedSlots = (run: RunState): MoveSlot[] =>
+  operatorsIn(run)
+    .flatMap(({ jobs }) => jobs)
+    .flatMap(({ program, input }) => (program === 'moveSlot' ? (input as MoveSlot) : []));
+
 /** The move of each source, by process index. Between two slots, only redis-cli knows that the move goes on. */
 export function slotMoves(run: RunState, nodes: readonly SeenNode[]): ReadonlyMap<number, SlotMove> {
   const moves = new Map<number, SlotMove>();
@@ -36,9 +42,7 @@ export function slotMoves(run: RunState, nodes: readonly SeenNode[]): ReadonlyMa
     for (const { peer } of openAt(cluster).migrating.values()) add(index, run.claims.get(peer), false);
     for (const { peer } of openAt(cluster).importing.values()) add(run.claims.get(peer), index, false);
   }
-  for (const { program, input } of operatorsIn(run).flatMap(({ jobs }) => jobs)) {
-    const move = program === 'moveSlot' ? (input as MoveSlot) : null;
-    if (move) add(listenerAt(run, move.source), listenerAt(run, move.target), true);
-  }
+  for (const { source, target } of reshardedSlots(run))
+    add(listenerAt(run, source), listenerAt(run, target), true);
   return moves;
 }

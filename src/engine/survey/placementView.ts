@@ -40,4 +40,6 @@ export interface PlacementView {
   /** Without dead servers. */
   readonly servers: readonly ServerKeys[];
   readonly open: readonly MovingSlot[];
+  /** The slots that redis-cli is moving. It opens each a moment later, and closes it a moment earlier. */
+  readonly resharded: readonly number[];
 }

@@ -63,7 +63,10 @@ describe.each(Object.entries(parsers))('%s', (_, render) => {
       '5:9: hashslot: expected for=2s',
     ],
     [page('loop veiw=ring'), '3:18: hashslot: there is no option veiw'],
-    [page('view=rign'), '3:18: hashslot: view: expected ring, flow, sequence, terminal, key, not rign'],
+    [
+      page('view=rign'),
+      '3:18: hashslot: view: expected ring, shards, flow, sequence, terminal, key, not rign',
+    ],
     [page('t=dead'), '3:15: hashslot: t: expected 0s to 60m, not dead'],
     [page('only=n1,n9'), '3:21: hashslot: only: there is no n9'],
     [page('id=a', 'standalone').repeat(2), '8:13: hashslot: another figure has id=a'],

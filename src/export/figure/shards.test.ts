@@ -88,6 +88,15 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(scene.pills[0]?.lines).toEqual(['CROSSSLOT']);
   });
 
+  test('a name stands above its slot, wherever that is', () => {
+    for (const key of ['order:313', 'user:81', 'name', 'foo', 'cart']) {
+      const { pins, texts } = drawn({ ...crossSlot, draftKeys: [key] }, stage).scene;
+      const [{ x = 0, box = null } = {}] = pins;
+      expect(box && box.left <= x && x <= box.right, key).toBe(true);
+      expect(texts[0]?.text).toMatch(/^CRC16.* slot \d+ → n\d$/);
+    }
+  });
+
   test('zones are named rows, and a lost one is dark', () => {
     const { scene } = drawn(lostZone, stage);
     expect(textsOf(scene).join(' ')).toMatch(/zone 1 (is )?down zone 2 zone 3/);

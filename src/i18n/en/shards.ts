@@ -7,7 +7,7 @@ export const shards: ShardsTexts = {
   noOwner: 'no owner',
   pin(hashed, slot, owner) {
     const found = `slot ${slot}${owner === null ? '' : ` → ${owner}`}`;
-    return [`CRC16(${hashed}) mod 16384 = ${found}`, found, `slot ${slot}`, `${slot}`];
+    return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `slot ${slot}`, `${slot}`];
   },
   bar: '16,384 hash slots',
   takes: (slot) => [`takes slot ${slot}`, 'takes the slot', 'takes it'],

@@ -7,7 +7,7 @@ export const shards: ShardsTexts = {
   noOwner: '미할당',
   pin(hashed, slot, owner) {
     const found = `슬롯 ${slot}${owner === null ? '' : ` → ${owner}`}`;
-    return [`CRC16(${hashed}) mod 16384 = ${found}`, found, `슬롯 ${slot}`, `${slot}`];
+    return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `슬롯 ${slot}`, `${slot}`];
   },
   bar: '해시 슬롯 16,384개',
   takes: (slot) => [`슬롯 ${slot} 받는 중`, '슬롯 받는 중', '받는 중'],

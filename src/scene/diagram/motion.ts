@@ -109,12 +109,13 @@ export const isCarried = ({ lead, progress, foot }: Mover): boolean =>
 
 // ── Setting out ────────────────────────────────────────────────────────────────────────────────────────────────
 
-function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, voting: boolean): boolean {
+function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, { voting, layout }: Motion): boolean {
   const { settings, playing, at } = input;
   if (!playing && arrivesAt <= at) return false;
   if (!isRoutine(kind)) return true;
   if (voting || (settings.reducedMotion && playing)) return false;
-  return groupOf(kind) !== 'heartbeat' || settings.heartbeats;
+  // Between cards, a heartbeat has no line to follow.
+  return groupOf(kind) !== 'heartbeat' || (settings.heartbeats && !layout?.cards);
 }
 
 function setOut(
@@ -212,7 +213,7 @@ function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {
     motion.seen.add(record.key);
     const group = groupOf(record.kind);
     if (motion.before.has(record.key) || crowd[group] >= mostOf(group, input.nodes.length)) continue;
-    const mover = isWanted(record, input, motion.voting) ? setOut(record, input, layout, motion) : null;
+    const mover = isWanted(record, input, motion) ? setOut(record, input, layout, motion) : null;
     if (!mover) continue;
     crowd[group]++;
     fresh.push(mover);

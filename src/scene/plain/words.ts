@@ -18,7 +18,7 @@ export const plainWords = (texts: StageTexts, { app, server }: TourTexts, isAlon
   flow: { ...texts.flow, clients: app, backlog: '' },
   migrationEnds: [],
   slot: () => '',
-  shards: { ...texts.shards, pin: (...of) => texts.shards.pin(...of).slice(1) }, // without the formula
+  shards: { ...texts.shards, pin: (...of) => texts.shards.pin(...of).slice(2) }, // without the formula
   role: (node, standing) =>
     isAlone && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
   // The shortest wording has no details.

@@ -17,7 +17,7 @@ import type { ArrowShape, ShardsLayout, ShardsRequest, ShardsScene } from './sha
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
-/** From the top of the grid to a card: straight down, or past the right of the cards above it. */
+/** From the top of the grid to a card: straight down, or past the cards above it, on the side of the client. */
 function wayTo(server: string, layout: ShardsLayout): Point[] {
   const [card, { grid, gap }] = [cardOf(server, layout), layout];
   if (!card) return [];
@@ -32,11 +32,12 @@ function wayTo(server: string, layout: ShardsLayout): Point[] {
           { x, y: box.top },
         ];
   }
-  const [x, level] = [box.right + gap.x * 0.4, box.top + gap.x];
+  const [edge, side] = middleOf(box) > middleOf(grid) + 1 ? [box.left, -1] : [box.right, 1];
+  const [x, level] = [edge + (side * gap.x) / 2, box.top + gap.x * 0.7];
   return [
     { x, y },
     { x, y: level },
-    { x: box.right - gap.x * 0.6, y: level },
+    { x: edge - side * gap.x * 0.3, y: level },
   ];
 }
 
@@ -54,18 +55,21 @@ function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[
   });
 }
 
-/** A ray ends above the grid. This is the rest of its way. */
+/** A ray ends above the grid. This is the rest of its way, which a request and its answer share. */
 const tailsOf = (rays: readonly RayShape[], layout: ShardsLayout): ArrowShape[] =>
-  [...new Map(rays.map((ray) => [ray.server, ray])).values()].flatMap(({ server, kind, from, to, past }) => {
+  rays.flatMap(({ server, kind, from, to, past }, at) => {
     const [first, ...rest] = wayTo(server, layout);
     if (!first || rest.length === 0) return [];
-    const isAsked = rays.some((ray) => ray.server === server && isOutward(ray.kind));
-    const points = [isOutward(kind) ? to : from, ...smooth([{ ...first, y: first.y + 4 }, ...rest])];
+    const start = [isOutward(kind) ? to : from, { ...first, y: first.y + layout.gap.x }];
+    const isFirst = rays.findIndex((ray) => ray.server === server) === at;
     return {
       kind: 'request',
       recedes: past,
       tone: toneOf[kind],
-      ...arrowAlong(points, isAsked ? layout.head : 0),
+      ...arrowAlong(
+        smooth(isFirst ? [...start, ...rest] : start),
+        isFirst && isOutward(kind) ? layout.head : 0,
+      ),
     };
   });
 

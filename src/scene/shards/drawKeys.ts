@@ -25,7 +25,10 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   const groups = layer
     .selectAll<SVGGElement, KeyShape>('g')
     .data(
-      cards.flatMap(({ keys }) => keys),
+      // A key that crosses passes above the outlines.
+      cards
+        .flatMap(({ keys }) => keys)
+        .toSorted((a, b) => Number(b.state === 'gone') - Number(a.state === 'gone')),
       ({ server, key }) => `${server} ${key}`,
     )
     .join((enter) => {

@@ -82,8 +82,10 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room):
 export function heightsOf(room: Room, rows: number): Heights {
   const heads = headsFor(room);
   const fewest = room.hasZones ? rows : 1;
+  // With many rows, a run is about its replicas, so their keys matter more than the client.
+  const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
   const wishes = [
-    ...[rows + 2, rows, fewest].map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
+    ...withClient.map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
     ...[rows, fewest, 0].map((lines) => ({ ...least, pins: bands.pins, lines })),
     least,
   ];

@@ -22,8 +22,8 @@ interface Item {
   readonly rank: number;
 }
 
-/** Line by line from the left. Null if they have no room. */
-function flowed(widths: readonly number[], { keys: room, lines }: Card, em: number): Box[] | null {
+/** Line by line. Null if they have no room. */
+function flowed(widths: readonly number[], { keys: room, lines, isStacked }: Card, em: number): Box[] | null {
   let [left, line] = [room.left, 0];
   const boxes = widths.map((width) => {
     if (left + width > room.right + 0.01) [left, line] = [room.left, line + 1];
@@ -32,7 +32,12 @@ function flowed(widths: readonly number[], { keys: room, lines }: Card, em: numb
     left = box.right + em * 0.35;
     return box;
   });
-  return widths.length === 0 || line < lines ? boxes : null;
+  if (widths.length > 0 && line >= lines) return null;
+  return boxes.map((box) => {
+    const end = boxes.findLast(({ top }) => top === box.top) ?? box;
+    const shift = isStacked ? (room.right - end.right) / 2 : 0;
+    return { ...box, left: box.left + shift, right: box.right + shift };
+  });
 }
 
 /** Keys of each state take turns to go, so that both halves of an open slot stay in sight. */

@@ -137,6 +137,7 @@ function layoutOf(request: Arranging): ShardsLayout {
       box,
       keys,
       lines: keyLines[cell.row] ?? 0,
+      isStacked: head.isStacked,
       isApart: columns[cell.column]?.isApart ?? false,
     };
   });

@@ -25,16 +25,20 @@ function partsOf(key: string): PinShape['parts'] {
   return [part(0, from), part(from, to), part(to)];
 }
 
-/** The keys of one slot stand together, before its words. */
+/** The keys of one slot stand together. */
 interface Group {
   readonly slot: number;
   readonly names: readonly PinShape['parts'][];
   readonly wordings: readonly string[];
 }
 
+/** More names would stand far from their slot. */
+const MOST_NAMES = 3;
+
 function groupsOf(keys: readonly string[], { input: { texts, ring, data } }: ShardsRequest): Group[] {
-  const open = keys.length > 0 ? [] : (data?.placement?.open.slice(0, 2) ?? []);
-  const slots = new Set([...keys.map(keySlot), ...open.map(({ slot }) => slot)]);
+  const { open = [], resharded = [] } = data?.placement ?? {};
+  const moving = resharded.length > 0 ? resharded : open.map(({ slot }) => slot);
+  const slots = new Set(keys.length > 0 ? keys.map(keySlot) : moving.slice(0, 2));
   return [...slots]
     .toSorted((a, b) => a - b)
     .map((slot) => {
@@ -43,36 +47,65 @@ function groupsOf(keys: readonly string[], { input: { texts, ring, data } }: Sha
       const hashed = names[0]?.[1];
       const wordings =
         hashed === undefined ? [texts.slot(slot)] : texts.shards.pin(hashed, slot, owner && shownName(owner));
-      return { slot, names, wordings };
+      return { slot, names: names.slice(0, MOST_NAMES), wordings };
     });
 }
 
-/** The left edges of things in a line, each as near to where it wants to be as the others allow. */
-function spread(things: readonly { left: number; width: number }[], line: Box): number[] {
-  let [free, rest] = [line.left, things.reduce((sum, { width }) => sum + width, 0)];
-  return things.map(({ left, width }) => {
-    const placed = Math.min(Math.max(left, free), line.right - rest);
-    [free, rest] = [placed + width, rest - width];
-    return placed;
+type Span = Pick<Box, 'left' | 'right'>;
+
+/** Things in a line, each as near to its middle as the others allow. Null if they have no room. */
+function spread(
+  things: readonly { middle: number; width: number }[],
+  line: Span,
+  gap: number,
+): Span[] | null {
+  let [free, rest] = [line.left, things.reduce((sum, { width }) => sum + width + gap, -gap)];
+  if (rest > line.right - line.left) return null;
+  return things.map(({ middle, width }) => {
+    const left = Math.min(Math.max(middle - width / 2, free), line.right - rest);
+    [free, rest] = [left + width + gap, rest - width - gap];
+    return { left, right: left + width };
   });
 }
 
-/** With the longest words for which all groups have room. */
-function fitted(groups: readonly Group[], line: Box, request: ShardsRequest) {
-  const { type, measure } = request;
-  const gap = type.facts * 0.4;
-  return (groups.length > 1 ? [1, 2, 3, 4] : [0, 1, 2, 3, 4])
-    .map((level) =>
-      groups.map((group) => {
-        const text = group.wordings[group.names.length > 0 ? level : 0] ?? '';
-        const chips = group.names.reduce((sum, parts) => sum + chipWidth(parts.join(''), request) + gap, 0);
-        return { ...group, text, gap, chips, width: chips + measure(text, 'plain', type.facts) + gap };
-      }),
-    )
-    .find((all) => all.reduce((sum, { width }) => sum + width, 0) <= line.right - line.left);
+/** Each text stands after its names, or else before them. It keeps a distance from those of another slot. */
+function wordsBeside(
+  spans: readonly Span[],
+  texts: readonly string[],
+  line: Box,
+  { type, measure }: ShardsRequest,
+) {
+  const [near, far, y] = [type.facts * 0.4, type.facts * 1.6, (line.top + line.bottom) / 2];
+  let free = line.left;
+  return spans.map(({ left, right }, at): TextShape | null => {
+    const text = texts[at] ?? '';
+    const width = text ? near + measure(text, 'plain', type.facts) : 0;
+    const next = spans[at + 1];
+    const fitsAfter = right + width <= (next ? next.left - far : line.right);
+    const isBefore = left - width >= free && (next !== undefined || !fitsAfter);
+    free = right + (isBefore ? 0 : width) + far;
+    if (text && !isBefore && !fitsAfter) return null;
+    const words = note(`pin ${at}`, text, { x: isBefore ? left - near : right + near, y }, type);
+    return { ...words, tone: 'ink', anchor: isBefore ? 'end' : 'start' };
+  });
 }
 
-/** A key whose name has no room is only marked on the bar. */
+/** The longest wordings for which all groups have room. Several groups go without the formula. */
+function wordsOf(
+  groups: readonly Group[],
+  spans: readonly Span[],
+  line: Box,
+  request: ShardsRequest,
+): TextShape[] {
+  for (let level = groups.length > 1 ? 2 : 0; level < 5; level++) {
+    const texts = groups.map(({ names, wordings }) => wordings[names.length > 0 ? level : 0] ?? '');
+    const words = wordsBeside(spans, texts, line, request);
+    if (words.every((each) => each !== null)) return words;
+  }
+  return [];
+}
+
+/** A name stands above its slot, and its words take the room that is left. A key whose name has no room is only marked on the bar. */
 export function pinShapes(
   keys: readonly string[],
   bar: Box,
@@ -86,40 +119,35 @@ export function pinShapes(
     box: null,
     x: slotX(bar, slot + 0.5),
   });
-  const line = layout.pins;
-  const groups = line && fitted(groupsOf(keys, request), line, request);
-  if (!line || !groups) {
+  const [line, groups, gap] = [layout.pins, groupsOf(keys, request), type.facts * 0.4];
+  const widthOf = (parts: PinShape['parts']): number => chipWidth(parts.join(''), request);
+  const sizes = groups.map(({ slot, names }) => ({
+    middle: markAt(slot).x,
+    width: Math.max(
+      0,
+      names.reduce((sum, parts) => sum + widthOf(parts) + gap, -gap),
+    ),
+  }));
+  const spans = line && spread(sizes, line, 2 * gap);
+  if (!line || !spans) {
     const last = keys.at(-1);
-    if (last === undefined) return { pins: [], texts: [] };
+    if (last === undefined) return { pins: groups.map(({ slot }) => markAt(slot)), texts: [] };
     const { pins, texts } = pinShapes(keys.slice(0, -1), bar, request);
     return { pins: [...pins, markAt(keySlot(last))], texts };
   }
-  const y = (line.top + line.bottom) / 2;
   if (groups.length === 0)
     return {
       pins: [],
       texts: [note('bar', input.texts.shards.bar, { x: bar.left + 2, y: bar.top - type.facts }, type)],
     };
-  // Near the right end, the words stand before the names, so that these stay above their slot.
-  const wanted = groups.map((group) => {
-    const left = markAt(group.slot).x - (group.chips || group.width) / 2 + group.gap / 2;
-    const before = group.chips > 0 && left + group.width > line.right ? group.width - group.chips : 0;
-    return { ...group, before, left: left - before };
-  });
-  const lefts = spread(wanted, line);
-  const placed = wanted.map(({ slot, names, text, before, gap }, at) => {
-    const start = lefts[at] ?? 0;
-    let left = start + before;
-    const pins = names.map((parts) => {
-      const box = { ...line, left, right: left + chipWidth(parts.join(''), request) };
+  const pins = groups.flatMap(({ slot, names }, at) => {
+    let left = spans[at]?.left ?? 0;
+    const named = names.map((parts) => {
+      const box = { ...line, left, right: left + widthOf(parts) };
       left = box.right + gap;
       return { ...markAt(slot), parts, box };
     });
-    const words = note(`pin ${at}`, text, { x: before > 0 ? start + before - gap : left, y }, type);
-    return {
-      pins: pins.length > 0 ? pins : [markAt(slot)],
-      text: { ...words, tone: 'ink', anchor: before > 0 ? 'end' : 'start' } as const,
-    };
+    return named.length > 0 ? named : markAt(slot);
   });
-  return { pins: placed.flatMap(({ pins }) => pins), texts: placed.map(({ text }) => text) };
+  return { pins, texts: wordsOf(groups, spans, line, request) };
 }

@@ -19,6 +19,8 @@ export interface Card extends Cell {
   /** The room for keys, and the number of its lines. */
   readonly keys: Box;
   readonly lines: number;
+  /** Its label stands below its node, and its keys are centred. */
+  readonly isStacked: boolean;
   readonly isApart: boolean;
 }
 

@@ -1,5 +1,6 @@
 // Which key is on which server. Source: SPEC V6. Boundary: reads only, on request; wall time is handed in.
 import type { RunState } from '../../kernel/state';
+import { reshardedSlots } from '../duties';
 import { trailsOf } from '../observers';
 import type { PlacementView, PlacementWanted } from '../view';
 import { keysOn } from './keys';
@@ -40,6 +41,7 @@ export function createPlacementReader(): PlacementReader {
         .flatMap((name) => underWay.servers.get(name) ?? [])
         .map((seen) => keysOn(seen, chosen, underWay)),
       open: underWay.open,
+      resharded: reshardedSlots(run).map(({ slot }) => slot),
     };
   };
 }
