@@ -30,6 +30,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     'resize',
   ],
   'it turns off scroll anchoring, which a browser without it does not do': ['overflow-anchor'],
+  'without it, the list of views is as wide as its longest name': ['field-sizing'],
   'without them, lines and printed pages break elsewhere': ['text-wrap', '@page', 'break-after: avoid'],
 };
 
