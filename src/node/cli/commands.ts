@@ -63,7 +63,10 @@ export const commands = {
         value: 'TIME',
         help: 'where a moving figure or a sequence diagram starts (a second before the first action)',
       },
-      view: { value: 'NAME', help: 'ring, shards, flow, or sequence for a sequence diagram (ring)' },
+      view: {
+        value: 'NAME',
+        help: 'ring, shards, flow, or sequence for a sequence diagram (that of a link, else ring)',
+      },
       follow: { value: 'KEY', help: 'shows the value of this key at each server' },
       only: {
         value: 'NAMES',

@@ -104,6 +104,14 @@ test('a bare picture of Shards names the keys of the chosen servers, and its cod
   expect(stdout).toMatch(/view=shards#[^]* view="shards" [^]* height="426"/);
 });
 
+test('a link is drawn in the view that it opens, and an address without a run is refused', async () => {
+  const file = fileWith('cluster masters=3 replicas=0\nclient c1 SET cart book');
+  const { svg, stdout } = await draw(file, '--view', 'shards', ...SITE);
+  const [link = ''] = stdout.split('\n');
+  expect((await draw(link)).svg).toBe(svg);
+  await expect(draw('https://your.site/?scenario=reshard')).rejects.toThrow('copy the link under Share');
+});
+
 test.each([
   ['cluster\nmark a', ['--at', 'b'], 'or a mark (a), not b'],
   ['cluster', ['--only', 'n9'], '--only: there is no n9'],

@@ -18,7 +18,7 @@ import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
-import { MAX_START_US, NO_HEADLINE, parseKey, parseNames } from '../../runs/share/query';
+import { MAX_START_US, NO_HEADLINE, parseKey, parseNames, stageViewIn } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
 import { markNamed, orMarks, parseInteger, parseTime, printTime } from '../../runs/transcript';
@@ -31,7 +31,7 @@ import { logsIn, readerOf } from './logs';
 import { expectFiles, UsageError } from './options';
 import type { Arguments } from './options';
 import { mustBeWritable, save, warn, warnIgnored } from './output';
-import { isLink } from './runInput';
+import { isAddress, isLink } from './runInput';
 
 type Chosen = FigureOptions & { readonly at: number; readonly view: ViewName };
 
@@ -52,7 +52,7 @@ export async function figure(args: Arguments): Promise<number> {
       `--out takes a name that ends in .svg or .mmd, not ${out}; Share on the page saves PNG and GIF`,
     );
   const moves = flags.has('animate');
-  const view = choice(values, 'view', viewNames) ?? (isMermaid ? 'sequence' : 'ring');
+  const named = choice(values, 'view', viewNames);
   const theme = choice(values, 'theme', figureThemes);
   const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
   const site = siteIn(values.get('site'));
@@ -61,6 +61,7 @@ export async function figure(args: Arguments): Promise<number> {
   mustBeWritable(out);
   const input = await inputOf(args);
   if ('outcomes' in input) return figureOfLogs(input, out, args);
+  const view = named ?? (isMermaid ? 'sequence' : stageViewIn(input.view ?? null));
   if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
   if (values.has('from') && !moves && view !== 'sequence')
     throw new UsageError('--from needs --animate or --view sequence');
@@ -104,7 +105,9 @@ function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): voi
 
 async function inputOf({ files, values }: Arguments): Promise<FigureInput | Story> {
   const encoding = values.get('encoding');
-  const inputs = files.some(isLink) ? [] : files.map(readerOf(files, encoding));
+  const inputs = files.some((file) => isLink(file) || isAddress(file))
+    ? []
+    : files.map(readerOf(files, encoding));
   const { story, state } = logsIn(inputs);
   if (story) {
     const unused = state.filter((one) => inputs.includes(one));

@@ -1,4 +1,5 @@
 // The run of a figure, from a transcript, a saved run or a link. Boundary: mistakes are thrown, warnings go to standard error.
+import type { View } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
 import { readView } from '../../runs/share/sharedView';
@@ -26,13 +27,15 @@ export interface FigureInput {
   readonly marks?: readonly Mark[];
   /** Of a link: the key that it follows. */
   readonly follow?: string | null;
+  /** Of a link: the view that it opens. */
+  readonly view?: View | null;
 }
 
 export async function figureInputOf(file: string, encoding?: string, read?: Input): Promise<FigureInput> {
-  const { saved, follow = null, ...input } = await runInputOf(file, encoding, read);
+  const { saved, follow = null, view = null, ...input } = await runInputOf(file, encoding, read);
   if (!saved) return ofTranscript(input);
   checkSavedHash(input.name, saved);
-  return { run: saved, follow };
+  return { run: saved, follow, view };
 }
 
 function ofTranscript({ name, text }: Input): FigureInput {

@@ -4,6 +4,7 @@ import { english } from '../../i18n';
 import { linksIn } from '../../lessons/pasted';
 import { readLink } from '../../runs/share/codec';
 import { parseQuery } from '../../runs/share/query';
+import type { View } from '../../runs/share/query';
 import { isRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';
 import { beginsWithWorld, unfenced } from '../../runs/transcript';
@@ -18,15 +19,21 @@ export interface RunInput extends Input {
   readonly saved: SharedRun | null;
   /** Of a link: the key that it follows. */
   readonly follow?: string | null;
+  /** Of a link: the view that it opens. */
+  readonly view?: View | null;
 }
 
 /** What stands before a link, and the link. Mail may have broken it into lines. */
 const LINK = /^\s*(?:\S*#|)([djl]\d+(?::|%(?:25)*3a)[^]*)$/i;
 
+export const isAddress = (file: string): boolean => /^https?:\/\//i.test(file);
+
 export const isLink = (file: string): boolean => LINK.test(file);
 
 /** `file` may be the link itself. `read` is its text, if that has been read already. */
 export async function runInputOf(file: string, encoding?: string, read?: Input): Promise<RunInput> {
+  if (isAddress(file) && !isLink(file))
+    throw new UsageError('this address has no run in it; open it, and copy the link under Share');
   if (isLink(file) && encoding !== undefined) warn(['--encoding is ignored: no file is read']);
   const input = isLink(file) ? { name: 'the link', text: file } : (read ?? textIn(file, encoding));
   const { name } = input;
@@ -38,7 +45,8 @@ export async function runInputOf(file: string, encoding?: string, read?: Input):
   if (link === undefined) return { name, text, saved };
   const run = await readLink(link);
   if (isRefusal(run)) throw new UsageError(`${name}: ${english.share.why(run)}`);
-  return { name, text, saved: run, follow: parseQuery(/\?[^#\s]*(?=#)/.exec(text)?.[0] ?? '').follow };
+  const { follow, view } = parseQuery(/\?[^#\s]*(?=#)/.exec(text)?.[0] ?? '');
+  return { name, text, saved: run, follow, view };
 }
 
 function linkIn({ name, text }: Input): string | undefined {
