@@ -6,6 +6,8 @@ import { SLOTS } from '../../../scene/diagram/geometry';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';
 
+/** On the bar, a boundary always has a small grip, unless that would cover a narrower piece. */
+const GRIP_FROM_PX = 20;
 const PAGE = 256;
 const steps: Readonly<Record<string, number>> = {
   ArrowRight: 1,
@@ -55,6 +57,7 @@ export function Handle({ boundary, band, by, isShown, help, onMove, onEnd }: Pro
       aria-valuemax={after.length}
       aria-valuenow={value}
       aria-valuetext={value === 0 ? texts.boundaryAt(at) : texts.preview(count, from, to)}
+      data-grip={!band.isClosed && Math.min(before.length, after.length) * band.slotWidth >= GRIP_FROM_PX}
       data-shown={isShown || by !== null}
       style={{ translate: `${x}px ${y}px` }}
       onKeyDown={onKeyDown}

@@ -82,22 +82,12 @@ function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | 
   };
 }
 
-/** Slots on their way to an empty master. A press on a boundary moves that, unless it ends on such a master. */
-function grabHalf(
-  half: Half,
-  boundary: Grab | null,
-  seen: () => Seen,
-  show: (drag: Drag | null) => void,
-): Grab {
+/** Slots on their way to an empty master. */
+function grabHalf(half: Half, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
   const overAt = (at: Point) => targetAt(at, seen().layout);
-  const isOnEmpty = (at: Point) => emptyMastersIn(seen().context).some(({ name }) => name === overAt(at));
   return {
-    move(at) {
-      boundary?.move(at);
-      if (!boundary || isOnEmpty(at)) show({ kind: 'half', half, at, over: overAt(at) });
-    },
+    move: (at) => show({ kind: 'half', half, at, over: overAt(at) }),
     drop(at) {
-      if (boundary && !isOnEmpty(at)) return boundary.drop(at);
       show(null);
       moveHalf(half, overAt(at), seen().context);
     },
@@ -148,9 +138,9 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
         const { layout, band, context, boundaries, handles } = seen();
         const near = reach[isFinger ? 'finger' : 'mouse'];
         const boundary = band ? boundaryNear(at, isFinger ? handles : boundaries, band, near) : null;
-        const [along, half] = [boundary && grabBoundary(boundary, seen, show), halfNear(at, seen(), near)];
-        if (half) return grabHalf(half, along, seen, show);
-        if (along) return along;
+        if (boundary) return grabBoundary(boundary, seen, show);
+        const half = halfNear(at, seen(), near);
+        if (half) return grabHalf(half, seen, show);
         const node = serverNamed(context, seatNear(at, layout, near));
         return node && isMovable(node) ? grabReplica(node.name, seen, show) : null;
       },
