@@ -27,9 +27,10 @@ export function hearTerminal(answering: Answering, note: Note): boolean {
   return type === 'prompted';
 }
 
+export const isFinalReply = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
+
 /** A client has the last word on a person's command. */
-export const endsCommand = ({ type, process }: Note): boolean =>
-  (type === 'reply' || type === 'gaveUp') && isClientName(process);
+export const endsCommand = (note: Note): boolean => isFinalReply(note) && isClientName(note.process);
 
 /** The pace while a terminal waits for an answer, else the usual one. It grows up to `most`. */
 export function answerPace(answering: Answering, usual: number, most = MOST_PACE): number {

@@ -2,7 +2,7 @@
 // Boundary: finds the instant; the clock goes there.
 import type { Note } from '../engine/record';
 import { jumpBefore, runUntil } from '../runs/timeline';
-import { endsCommand } from './answering';
+import { isFinalReply } from './answering';
 import { storySoFar } from './frames';
 import type { Side } from './side';
 import { turnsOn } from './strip';
@@ -29,7 +29,7 @@ export function turnBeside(sides: Sides, now: number, back: boolean): Found | nu
 /** The turning point before now, or a later reply to a scenario's script, which ends at `scriptEnd`. */
 export function stopBefore(sides: Sides, now: number, scriptEnd: number): Found | null {
   const turn = turnBeside(sides, now, true);
-  const reply = noteBefore(sides, Math.min(now, scriptEnd), endsCommand);
+  const reply = noteBefore(sides, Math.min(now, scriptEnd), isFinalReply);
   return reply && reply.at > (turn?.at ?? 0) ? reply : turn;
 }
 

@@ -11,6 +11,7 @@ import {
   answerPace,
   endsCommand,
   hearTerminal,
+  isFinalReply,
 } from './answering';
 import type { Answering } from './answering';
 import { createDirector, LAB_PACE, hear, isStill, look, pace, reset, spend, willEnd } from './director';
@@ -148,7 +149,7 @@ function onNote(
   const isDone = hearTerminal(answering, note);
   // The terminal reads a line that was typed ahead at the same instant, and that line needs its answer, too.
   if (rush?.to === 'answer' && (isDone || note.type === 'typed')) moving.stop = isDone;
-  if (rush?.replies && endsCommand(note)) {
+  if (rush?.replies && (rush.to === 'event' ? isFinalReply : endsCommand)(note)) {
     moving.rush = { ...rush, replies: rush.replies - 1 };
     moving.stop = rush.replies === 1;
   }

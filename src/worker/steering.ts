@@ -1,5 +1,5 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
-import { isClientName } from '../engine/names';
+import { firstKey } from '../engine';
 import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
 import type { Found } from './backward';
 import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
@@ -154,9 +154,9 @@ function skip(clock: Clock): void {
   moving.steppedTo = 0;
   moving.stepWeight = -1;
   const isAsked = sides[0].player.actions.some(
-    ({ at, action }) => at === due && action.type === 'command' && isClientName(action.id),
+    ({ at, action }) => at === due && action.type === 'command' && firstKey(action.argv) !== null,
   );
-  // A client's command is shown by its reply.
+  // A command on a key is shown by its reply.
   const toReply = isAsked && { until: due + REPLY_WITHIN_US, replies: sides.length };
   moving.rush = { ...way, ...toReply, to: 'event', playsOn: true };
 }

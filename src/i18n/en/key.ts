@@ -148,7 +148,7 @@ export const key: KeyTexts = {
     }),
     crossSlot: ({ key: name, other, node, command }) => ({
       headline: `CROSSSLOT: ${name} and ${other} are in different slots`,
-      line: `${node} refused ${command}. Keys with the same hash tag in { } share a slot.`,
+      line: `${node} refused ${command}. Keys with the same hash tag share a slot, as {u}:a and {u}:b do.`,
     }),
     tryAgain: ({ slot, node, command }) => ({
       headline: `TRYAGAIN: slot ${slot} is half moved`,

@@ -155,7 +155,7 @@ export const key: KeyTexts = {
     }),
     crossSlot: ({ key: name, other, node, command }) => ({
       headline: `${name} 키와 ${other} 키는 슬롯이 다릅니다(CROSSSLOT)`,
-      line: `${josa(node, '이/가')} ${command} 명령을 거부했습니다. { } 안의 해시 태그가 같으면 슬롯도 같습니다.`,
+      line: `${josa(node, '이/가')} ${command} 명령을 거부했습니다. {u}:a, {u}:b처럼 해시 태그가 같으면 슬롯도 같습니다.`,
     }),
     tryAgain: ({ slot, node, command }) => ({
       headline: `슬롯 ${josa(slot, '이/가')} 아직 이동 중입니다(TRYAGAIN)`,

@@ -130,8 +130,8 @@ const movingCart = (name: PresetName, move: TimedAction): Preset => ({
     order(0.1, 'n3', 'CONFIG', 'SET', 'rdb-key-save-delay', '150000'),
     order(0.2, 'c1', 'MSET', ...cart.flatMap((key) => [key, '1'])),
     move,
-    order(3, 'c1', 'GET', '{cart}:12'),
-    order(3.9, 'c1', 'MGET', '{cart}:1', '{cart}:12'),
+    order(2.9, 'c1', 'GET', '{cart}:12'),
+    order(3.3, 'n3', 'MGET', '{cart}:1', '{cart}:12'), // a client library would try again, at any master
     order(6, 'c1', 'GET', '{cart}:1'),
   ],
   from: at(1),

@@ -1,4 +1,4 @@
-// The headline after a client's command in a cluster, where the slots of its keys explain the outcome. Pure; i18n has the words.
+// The headline after a command in a cluster, where the slots of its keys explain the outcome. Pure; i18n has the words.
 import { isClientName } from '../../engine/names';
 import { hashedPart, keySlot } from '../../engine/server/keyspace/slot';
 import type { Routing } from '../../i18n/key';
@@ -21,7 +21,7 @@ const errorIn = (note: Reply): string =>
 export function routingOf(known: Known, followed: string | null): Routing | null {
   const { notes, nodes, run, recentFrom } = known;
   const sent = latestDeed(notes);
-  if (sent?.type !== 'command' || !isClientName(sent.process) || !isAllServed(known)) return null;
+  if (sent?.type !== 'command' || !isAllServed(known)) return null;
   const { keys = [], slot = -1 } = sent.context ?? {};
   const [[key], owner] = [keys, nodes.find((node) => owns(node, slot))];
   const { phase, isNoNews } = headlineKindOf(known);
@@ -47,6 +47,7 @@ export function routingOf(known: Known, followed: string | null): Routing | null
       return routing('crossSlot', reply.from);
     return errorIn(reply).startsWith('TRYAGAIN ') && isOpen ? routing('tryAgain', reply.from) : null;
   }
+  if (!isClientName(sent.process)) return null;
   // Beside a workload, one command is no news unless its key is followed.
   if (!isNoNews || (followed === null ? run.config.rate > 0 : !keys.includes(followed))) return null;
   if (keys.length === 1)

@@ -116,12 +116,14 @@ export function clientShapes(
     : Math.min(centred, line.right - pill - gap - width);
   const box = { ...line, left, right: left + width };
   const all = exchange ? raysFrom(box, exchange, layout) : [];
-  const isToMaster = ({ server }: RayShape): boolean => layout.seats.get(server)?.front ?? false;
+  // A request without words is not worth a way round other cards.
+  const isDirect = ({ server }: RayShape): boolean =>
+    layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
   const rays = words
     ? all
     : quiet
       ? []
-      : all.filter(isToMaster).map((ray) => ({ ...ray, step: undefined, past: true }));
+      : all.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true }));
   const client: ClientShape = {
     name,
     names: name === null ? [] : [name],

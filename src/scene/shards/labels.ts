@@ -1,4 +1,5 @@
 // The nodes of Shards with their labels. The bar has the slots, so a server that is well tells the number of its keys. Pure.
+import { keySlot } from '../../engine/server/keyspace/slot';
 import { boxesOf } from '../diagram/gaps';
 import type { Label } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
@@ -7,25 +8,25 @@ import { wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
 import { isServer } from '../diagram/servers';
 import type { NodeLabel, NodeShape } from '../diagram/shapes';
-import type { StageInput } from '../diagram/stage';
 import { isUsual } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
+import { pinnedKeys } from './pins';
 import type { ShardsRequest } from './shapes';
 
-/** Its part in an atomic migration or in an open slot. The slots of a reshard pass too quickly to be named. */
-function migrationTitles(
-  name: string,
-  { data, nodes, texts, hidesConditions }: StageInput,
-): readonly string[] {
+/** Its part in an atomic migration or in an open slot. The slots of a reshard pass too quickly to be named, unless one has a pin. */
+function migrationTitles(name: string, request: ShardsRequest): readonly string[] {
+  const { data, nodes, texts, hidesConditions } = request.input;
   const serverOf = (wanted: string) => nodes.filter(isServer).find((node) => node.name === wanted);
   if (hidesConditions || isLong(name)) return [];
   if (serverOf(name)?.migrations?.some(({ end }) => end === 'target')) return texts.shards.copies;
   const open = data?.placement?.open.find(({ from, to }) => from === name || to === name);
-  if (!open || serverOf(open.from)?.isResharded) return [];
+  const isPinned = pinnedKeys(request).some((key) => keySlot(key) === open?.slot);
+  if (!open || (serverOf(open.from)?.isResharded && !isPinned)) return [];
   return open.to === name ? texts.shards.takes(open.slot) : texts.shards.gives(open.slot);
 }
 
-function reworded(worded: Worded, input: StageInput): Worded {
+function reworded(worded: Worded, request: ShardsRequest): Worded {
+  const { input } = request;
   const { shape, status, titles, states } = worded;
   const count = input.data?.placement?.servers.find(({ name }) => name === shape.name)?.count;
   if (shape.watch || !isUsual(status)) return { ...worded, keys: null };
@@ -34,7 +35,7 @@ function reworded(worded: Worded, input: StageInput): Worded {
     ...worded,
     shape: { ...shape, slots: '' },
     keys: null,
-    titles: [...migrationTitles(shape.name, input), ...titles],
+    titles: [...migrationTitles(shape.name, request), ...titles],
     states: isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : [],
   };
 }
@@ -42,7 +43,7 @@ function reworded(worded: Worded, input: StageInput): Worded {
 function labelOf(worded: Worded, place: Label, request: ShardsRequest): NodeLabel | null {
   const { anchor, x, y, box, beside, extent } = place;
   return (
-    labelWordings(reworded(worded, request.input))
+    labelWordings(reworded(worded, request))
       .filter(({ lines }) => lines.length > 0 && lines.length <= place.lines)
       .map(({ lines }) => ({
         lines,

@@ -69,7 +69,7 @@ function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head,
   const half = (lines * LABEL_LINE * em) / 2;
   const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
   const left = isStacked ? card.left + 1 : seat.x + r * 1.48 * em;
-  const box = { left, right: card.right - 1, top: y - half, bottom: y + half };
+  const box = { left, right: card.right - 3, top: y - half, bottom: y + half };
   const [anchor, x] = isStacked ? (['middle', seat.x] as const) : (['start', left] as const);
   return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
 }
