@@ -91,8 +91,10 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
   test('a name stands above its slot, wherever that is', () => {
     for (const key of ['order:313', 'user:81', 'name', 'foo', 'cart']) {
       const { pins, texts } = drawn({ ...crossSlot, draftKeys: [key] }, stage).scene;
-      const [{ x = 0, box = null } = {}] = pins;
-      expect(box && box.left <= x && x <= box.right, key).toBe(true);
+      expect(
+        pins.map(({ box, x }) => box && box.left <= x && x <= box.right),
+        key,
+      ).toEqual([true]);
       expect(texts[0]?.text).toMatch(/^CRC16.* slot \d+ → n\d$/);
     }
   });

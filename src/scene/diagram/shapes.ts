@@ -161,6 +161,8 @@ export interface RayShape {
   readonly server: string;
   readonly from: Point;
   readonly to: Point;
+  /** The way on from its outer end, round other things to the server. */
+  readonly rest?: readonly Point[];
   /** It recedes behind something more important. */
   readonly past: boolean;
   /** Its place in a redirect: asked, redirected, asked again. */

@@ -1,6 +1,6 @@
 // Draws the rays and pills of requests as SVG.
 // Boundary: draws shapes as they come; a new ray grows from its sender.
-import { stepBadge, toneOf } from '../diagram/exchange';
+import { isOutward, stepBadge, toneOf } from '../diagram/exchange';
 import { between, pathThrough } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { PillShape, RayShape, Scene } from '../diagram/shapes';
@@ -10,14 +10,19 @@ import type { Brush, Layer } from './brush';
 import { arriving, fade, stopTween, tween } from './tween';
 
 /** Draws part of a ray, with the head at its end. */
-function reach(group: SVGGElement, { from, to, step }: RayShape, share: number, size: number): void {
+function reach(group: SVGGElement, ray: RayShape, share: number, size: number): void {
+  const { from, to, step, kind, rest = [] } = ray;
   const tip = between(from, to, share);
+  const goesOn = rest.length > 1 && isOutward(kind) && share === 1;
+  const way = goesOn ? [to, ...rest] : rest.length > 0 && !isOutward(kind) ? [from, ...rest] : null;
+  setAttribute(group.querySelector('.hs-rest'), 'd', way && pathThrough(way));
   const length = Math.hypot(tip.x - from.x, tip.y - from.y);
-  const shaft = length > size ? between(from, tip, (length - size * 0.8) / length) : from;
+  const shaft = goesOn ? tip : length > size ? between(from, tip, (length - size * 0.8) / length) : from;
   setLine(group.querySelector('line'), from, shaft);
   // A redirect must be read also where it crosses the slots.
   setAttribute(group.querySelector('.hs-casing'), 'd', step ? pathThrough([from, shaft]) : null);
-  if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(tip, from, size));
+  const [before = from, end = tip] = goesOn ? rest.slice(-2) : [];
+  if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, size));
 }
 
 /** Beside letters of this size, px, lines are thicker. */
@@ -28,9 +33,13 @@ const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Brush): void {
   const groups = layer
     .selectAll<SVGGElement, RayShape>('g.hs-ray')
-    .data(rays, ({ key }) => key)
+    .data(rays, ({ key, rest }) => `${key} ${rest !== undefined}`)
     .join((enter) => {
       const group = enter.insert('g', '.hs-step');
+      group
+        .filter(({ rest }) => rest !== undefined)
+        .append('path')
+        .attr('class', 'hs-rest');
       group.append('path').attr('class', 'hs-casing');
       group.append('line');
       group.append('path').attr('class', 'hs-head');

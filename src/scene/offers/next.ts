@@ -5,7 +5,7 @@ import { isAllServed, isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isBystander } from './disputes';
-import { guideOf, healsItself } from './guide';
+import { guideOf, healsItself, isWatched } from './guide';
 import type { Suggestion } from './guide';
 import { networkRepairs } from './networkRepairs';
 import {
@@ -150,7 +150,12 @@ export function nextOffers(
   const relevant = all.filter((offer) => !isBesideOutage(offer, context));
   const helpful = relevant.filter((offer) => isHarmless(offer, context));
   const mayKill =
-    !isScripted && isServed && !isRisky && !context.servers.some(isUnsettled) && !isScaling(context);
+    !isScripted &&
+    !isWatched(preset) &&
+    isServed &&
+    !isRisky &&
+    !context.servers.some(isUnsettled) &&
+    !isScaling(context);
   const victim = mayKill ? usedFirst(context).find((node) => isReplaceable(node, context)) : undefined;
   // A new member helps nothing while writes are at stake.
   const scaling = isServed && repairs.every((offer) => isSafe(offer, context)) ? nextSteps(context) : [];

@@ -12,8 +12,8 @@ import {
 import type { Box, Point } from '../diagram/geometry';
 import type { ClientShape, PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/stage';
-import { arrowAlong, cardOf, isClearTo, smooth } from './routes';
-import type { ArrowShape, ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
+import { cardOf, isClearTo, smooth } from './routes';
+import type { ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
@@ -33,12 +33,18 @@ function wayTo(server: string, layout: ShardsLayout): Point[] {
         ];
   }
   const [edge, side] = middleOf(box) > middleOf(grid) + 1 ? [box.left, -1] : [box.right, 1];
-  const [x, level] = [edge + (side * gap.x) / 2, box.top + gap.x * 0.7];
+  const [x, level] = [edge + (side * gap.x) / 2, box.top + Math.max(20, gap.x)];
   return [
     { x, y },
     { x, y: level },
-    { x: edge - side * gap.x * 0.3, y: level },
+    { x: edge - side * 4, y: level },
   ];
+}
+
+/** The same way, a little to the right of its first leg. */
+function straddled(way: readonly Point[], aside: number): Point[] {
+  const turn = Math.sign((way.at(-1)?.x ?? 0) - (way[0]?.x ?? 0));
+  return way.map(({ x, y }, at) => ({ x: at < 2 ? x + aside : x, y: at > 0 ? y - turn * aside * 2 : y }));
 }
 
 function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[] {
@@ -48,30 +54,19 @@ function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[
     return (
       end && [{ x: Math.max(box.left + inset, Math.min(box.right - inset, end.x)), y: box.bottom + 5 }, end]
     );
-  }).map((ray) => {
+  }).map((ray, _, all) => {
     // The number above a flat ray stands far from the client, and the one below it far from the card.
     const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
-    return { ...ray, stepAt: 0.5 + slant * (isOutward(ray.kind) ? 0.2 : -0.2) };
+    const stepAt = 0.5 + slant * (isOutward(ray.kind) ? 0.2 : -0.2);
+    const way = wayTo(ray.server, layout);
+    if (way.length < 2) return { ...ray, stepAt };
+    // A request and its answer run side by side.
+    const isPair = all.some((other) => other !== ray && other.server === ray.server);
+    const aside = isPair ? Math.min(5, layout.gap.x / 4) * (isOutward(ray.kind) ? -1 : 1) : 0;
+    const [end = ray.to, ...rest] = smooth(straddled(way, aside));
+    return { ...ray, stepAt, rest, ...(isOutward(ray.kind) ? { to: end } : { from: end }) };
   });
 }
-
-/** A ray ends above the grid. This is the rest of its way, which a request and its answer share. */
-const tailsOf = (rays: readonly RayShape[], layout: ShardsLayout): ArrowShape[] =>
-  rays.flatMap(({ server, kind, from, to, past }, at) => {
-    const [first, ...rest] = wayTo(server, layout);
-    if (!first || rest.length === 0) return [];
-    const start = [isOutward(kind) ? to : from, { ...first, y: first.y + layout.gap.x }];
-    const isFirst = rays.findIndex((ray) => ray.server === server) === at;
-    return {
-      kind: 'request',
-      recedes: past,
-      tone: toneOf[kind],
-      ...arrowAlong(
-        smooth(isFirst ? [...start, ...rest] : start),
-        isFirst && isOutward(kind) ? layout.head : 0,
-      ),
-    };
-  });
 
 /** The longest command and answer that have room side by side. */
 function wordsOf(exchange: Exchange, room: number, { input, type, measure }: ShardsRequest) {
@@ -92,16 +87,13 @@ function wordsOf(exchange: Exchange, room: number, { input, type, measure }: Sha
     .find(({ command, answer, width, pill }) => width + pill <= room && !`${command}${answer}`.includes('…'));
 }
 
-export function clientShapes(
-  request: ShardsRequest,
-): Pick<ShardsScene, 'clients' | 'rays' | 'pills' | 'arrows'> {
+export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, type, measure, quiet } = request;
   const { texts, selection, processes } = input;
   const isInSight = request.exchange?.hops.some(({ to }) => layout.seats.has(to));
   const exchange = isInSight ? request.exchange : null;
   const [line, name, gap] = [layout.client, clientIn(processes, exchange), type.facts * 0.5];
-  if (!line || input.whatIf || (name === null && !exchange))
-    return { clients: [], rays: [], pills: [], arrows: [] };
+  if (!line || input.whatIf || (name === null && !exchange)) return { clients: [], rays: [], pills: [] };
   const words =
     exchange && !isMuted(exchange, input)
       ? wordsOf(exchange, line.right - line.left - gap, request)
@@ -142,5 +134,5 @@ export function clientShapes(
     width: pill,
     height: type.facts * 1.7,
   };
-  return { clients: [client], rays, pills: pill > 0 ? [answer] : [], arrows: tailsOf(rays, layout) };
+  return { clients: [client], rays, pills: pill > 0 ? [answer] : [] };
 }

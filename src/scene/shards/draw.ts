@@ -69,12 +69,8 @@ function drawArrows(layer: Layer, { arrows }: ShardsScene, { type }: Brush): voi
   mend(
     groups,
     (arrow) => JSON.stringify(arrow),
-    (group, { kind, tone, path, head, recedes }) => {
-      group
-        .text('')
-        .attr('class', `hs-watch hs-tone-${tone}`)
-        .attr('data-watch', kind)
-        .attr('opacity', recedes ? 0.4 : null);
+    (group, { kind, tone, path, head }) => {
+      group.text('').attr('class', `hs-watch hs-tone-${tone}`).attr('data-watch', kind);
       group
         .append('path')
         .attr('class', 'hs-shaft')

@@ -58,12 +58,16 @@ export function drawPins(
   { pins, bar: pieces, layout: { bar } }: ShardsScene,
   { type }: Brush,
 ): void {
-  const crossesTitle = (x: number): boolean =>
-    pieces.some(({ title }) => title && title.left - 2 < x && x < title.right + 2);
+  /** A pin ends above a title, and above a piece that it would hide. */
+  const isShort = (x: number): boolean =>
+    pieces.some(({ title, box }) => {
+      const kept = box.right - box.left < type.facts ? box : title;
+      return kept && kept.left - 2 < x && x < kept.right + 2;
+    });
   const groups = layer.selectAll<SVGGElement, PinShape>('g.hs-pin').data(pins).join('g');
   mend(
     groups,
-    (pin) => JSON.stringify([pin, bar, crossesTitle(pin.x)]),
+    (pin) => JSON.stringify([pin, bar, isShort(pin.x)]),
     (group, { slot, shard, parts, box, x }) => {
       group
         .text('')
@@ -81,7 +85,7 @@ export function drawPins(
           pathThrough([
             ...(foot ? [foot] : []),
             { x, y: bar.top - 3 },
-            { x, y: crossesTitle(x) ? bar.top + type.facts * 0.25 : bar.bottom + 4 },
+            { x, y: isShort(x) ? bar.top + type.facts * 0.25 : bar.bottom + 4 },
           ]),
         );
       if (!box) return;

@@ -66,7 +66,7 @@ function betweenColumns(from: End, to: End, layout: ShardsLayout): Point[] {
     box.left + (box.right - box.left) * (0.5 + toward * 0.2);
   const isUp = to.row < from.row;
   const start = { x: portOf(from, side), y: isUp ? from.box.top : from.box.bottom };
-  const depth = to.row === from.row ? Math.min(gap.y * 0.7, height - grid.bottom - 2) : gap.y * 0.35;
+  const depth = to.row === from.row ? Math.min(gap.y * 0.7, height - grid.bottom - 8) : gap.y * 0.35;
   const y = start.y + (isUp ? -depth : depth);
   if (isClearTo(to, from.row, layout)) {
     const x = portOf(to, -side);

@@ -64,7 +64,7 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       ...zones.map(({ area }) => area),
       ...(layout.bar ? [...funnelsOf(bar, request), ...copiesOf(layout.bar, request)] : []),
     ],
-    arrows: [...arrowsOf(request, world), ...client.arrows],
+    arrows: arrowsOf(request, world),
     texts: [...pinTexts, ...notes],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),

@@ -82,10 +82,9 @@ export interface PinShape {
   readonly x: number;
 }
 
-/** `keys` migrate. A `request` is the rest of a ray to a lower row. */
+/** `keys` migrate. */
 export interface ArrowShape {
-  readonly kind: Tie['kind'] | 'keys' | 'request';
-  readonly recedes?: boolean;
+  readonly kind: Tie['kind'] | 'keys';
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;

@@ -51,7 +51,8 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const isOver = useIsOver();
   const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
-  if (!offer || isAsked || isJudged || isOver || isPresenting) return null;
+  const isResharding = context.servers.some(({ movesSlotsTo }) => movesSlotsTo !== null); // its progress needs the room
+  if (!offer || isResharding || isAsked || isJudged || isOver || isPresenting) return null;
   const button = (
     <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
       {offerText(offer, context, texts)}
