@@ -31,11 +31,11 @@ const refuses = ({ notes }: Fork): boolean =>
   notes.some((note) => note.type === 'clientError' && note.error.startsWith('NOREPLICAS'));
 const onlyFirstWrites = ({ simulation }: Fork): boolean =>
   simulation.wholeLedger().every(({ by }) => by === 'n1');
-/** The redirects and errors that the person's client has got, in their order. */
+/** The redirects and errors that the script's commands have got, in their order. */
 const detours = ({ notes }: Fork): string =>
   notes
     .flatMap((note) => {
-      if (note.process !== 'c1') return [];
+      if (note.process !== 'c1' && note.process !== 'n3') return [];
       if (note.type === 'redirectFollowed') return note.how;
       if (note.type === 'clientError') return note.error.split(' ', 1);
       return note.type === 'reply' && note.reply.type === 'error' ? note.reply.text.split(' ', 1) : [];
