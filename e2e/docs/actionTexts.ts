@@ -125,12 +125,13 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   },
   workload: {
     meaning: 'Changes the [workload](settings.md#clients), or starts one.',
-    example: ['workload rate=100 keys=1000 reads=80% distribution=zipf'],
+    example: ['workload rate=100 keys=1000 reads=80% distribution=zipf', 'workload read-from=replica'],
     fields: {
       rate: 'requests a second; 0 stops it',
       keys: 'number of keys',
       reads: 'share of reads',
       distribution: 'how keys are chosen',
+      readFrom: 'where its reads go; it then looks for new replicas each second',
     },
   },
   command: {

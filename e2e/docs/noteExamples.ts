@@ -38,7 +38,7 @@ const actions = {
   tampered: ['-', { how: 'delay', kind: 'ping', from: 'n1', to: 'n2', delay: 1_000_000 }],
   chaosChanged: ['-', { rate: 6, may: ['kill', 'restart'] }],
   added: ['7000', { deployment: 'new', version: 'valkey-9.1' }],
-  workloadChanged: ['w1', { rate: 100, keys, reads: 0.8, distribution: 'zipf' }],
+  workloadChanged: ['w1', { rate: 100, keys, reads: 0.8, distribution: 'zipf', readFrom: 'any' }],
   command: ['c1', { argv }],
 } as const;
 

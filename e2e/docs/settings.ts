@@ -66,7 +66,12 @@ const descriptions: Readonly<Record<Name, Description>> = {
     'bytes to which the workload pads each value; at most 20 MB in all `keys`, and 1 MB a second',
   ],
   distribution: ['clients', `how it chooses keys: ${distributions.join(', ')}`],
-  'read-from': ['clients', 'without a cluster: the servers that clients read from'],
+  'read-from': ['clients', 'the servers that clients read from'],
+  connections: [
+    'clients',
+    "size of the workload's pool for each server, with one request on each connection; 0: one pipelined connection",
+  ],
+  'pool-timeout': ['clients', 'how long a request waits for a free connection before it fails'],
   'client-timeout': ['clients', 'how long a client waits for a reply'],
   'slot-table': ['clients', 'in a cluster: whether a new client knows the owners of the slots'],
 };

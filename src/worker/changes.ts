@@ -29,11 +29,11 @@ export function changesIn(
 }
 
 /** Sent with every frame. */
-const moving: ReadonlySet<string> = new Set(['offset', 'lag', 'behind', 'keys', 'memory']);
+const moving: ReadonlySet<string> = new Set(['offset', 'lag', 'behind', 'keys', 'memory', 'load']);
 
 /** A replica's figures stand still while it gets nothing from a master, and they decide which replica should take over. */
 const isUnfed = (node: NodeView): boolean => node.role === 'replica' && node.lag === null;
-const ageing: ReadonlySet<string> = new Set(['behind', 'memory']);
+const ageing: ReadonlySet<string> = new Set(['behind', 'memory', 'load']);
 
 /** A headline counts them. */
 const secondsBehind = (node: NodeView | undefined): number =>

@@ -257,13 +257,14 @@ function changedConfig(framing: Framing, config: Config): Pick<Frame, 'config'> 
 
 function metricsOf({ nodes }: Survey, processes: number): Float64Array {
   const metrics = new Float64Array(processes * METRIC_STRIDE).fill(NaN);
-  for (const { index, offset, lag, behind, keys, memory } of nodes) {
+  for (const { index, offset, lag, behind, keys, memory, load } of nodes) {
     const at = index * METRIC_STRIDE;
     metrics[at] = offset;
     if (lag !== null) metrics[at + 1] = lag;
     metrics[at + 2] = keys;
     metrics[at + 3] = memory;
     if (behind !== null) metrics[at + 4] = behind;
+    metrics.set([load.share, load.responseTime ?? NaN, load.answered, load.failed, load.waiting], at + 5);
   }
   return metrics;
 }

@@ -212,8 +212,11 @@ export type FlightKind = (typeof flightKinds)[number];
  * (1/0: the gossip names a PFAIL or FAIL node), and the index of the process that it is about (-1: none).
  */
 export const FLIGHT_STRIDE = 7;
-/** Numbers per process in `Frame.metrics`: replication offset, lag, keys, memory, staleness in µs (NaN: not applicable). */
-export const METRIC_STRIDE = 5;
+/**
+ * Numbers per process in `Frame.metrics`: replication offset, lag, keys, memory, staleness in µs; and of its load the share, the
+ * response time, and the answered, failed and waiting requests (NaN: not applicable).
+ */
+export const METRIC_STRIDE = 10;
 
 /** The client request in the middle of the stage, as it was on the wire; wording.ts makes text of it on the page. */
 export interface Followed {

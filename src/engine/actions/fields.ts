@@ -2,6 +2,7 @@
 // the lines and JSON of transcripts, the checks, the refusals and the ranges of forms. Boundary: act.ts carries actions out.
 import { MINUTE, commandTime, count, distributions, elementsPerMs, share, time } from './ranges';
 import type { Quantity } from './ranges';
+import { readSources } from '../client/settings';
 import { versions } from '../versions';
 
 /** What chaos may do. */
@@ -117,6 +118,7 @@ export const actionTable = {
       keys: may(count(1)),
       reads: may(share),
       distribution: may({ kind: 'word', words: distributions }),
+      readFrom: may({ kind: 'word', words: readSources }),
     },
     some: true,
     note: 'workloadChanged',

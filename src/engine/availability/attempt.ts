@@ -79,7 +79,7 @@ export function networkCause(caller: Caller, at: number, link: Link | null): Out
 
 /** C30. Its queue is longer than the client waits, or so long that the client drops requests. */
 function isTooSlow({ client, timeout }: Caller, process: ProcessRecord): boolean {
-  const isFull = client !== null && client.exchanges.length >= 0.9 * MOST_UNANSWERED;
+  const isFull = client?.pool === null && client.exchanges.length >= 0.9 * MOST_UNANSWERED;
   return isFull || queueTime(process, timeout) >= timeout;
 }
 

@@ -1,7 +1,9 @@
 // The way of a request through a cluster: to the node in the client's table, and on to a node that claims the slot.
 // Source: SPEC V3, C22 to C26, S11, M4. Boundary: reads only.
+import { linkAt } from '../client/links';
 import type { Link } from '../client/state';
 import { clientAddress, endpointOf } from '../cluster/announce';
+import { myMaster } from '../cluster/cluster';
 import type { NodeState } from '../cluster/cluster';
 import { NOBODY, SLOTS, UNOWNED, lastOfRun, ownerOf } from '../cluster/slots';
 import { listenerAt, processAtIndex } from '../kernel/state';
@@ -133,5 +135,20 @@ function search(caller: Caller, slot: number): Stretch {
   return { last, blocker: worst };
 }
 
+/** C74. Null unless a replica that the client knows would answer its read. */
+function atReplica(caller: Caller, slot: number): Stretch | null {
+  const { run, client, writes } = caller;
+  if (writes || client === null || client.readFrom === 'master') return null;
+  for (const index of client.replicas.get(client.table[slot] ?? -1) ?? []) {
+    const link = linkAt(client, index);
+    const at = peerOf(run, link);
+    const node = nodeAt(run, at);
+    const copiesOwner = node !== null && ownerOf(node.cluster.ownership, slot) === myMaster(node.cluster);
+    if (copiesOwner && (routingCause(caller, node, at, link) ?? commandCause(caller, at, link)) === null)
+      return { last: lastAlike(node, slot), blocker: null };
+  }
+  return null;
+}
+
 export const stretchFrom = (caller: Caller, slot: number): Stretch =>
-  firstTry(caller, slot) ?? search(caller, slot);
+  atReplica(caller, slot) ?? firstTry(caller, slot) ?? search(caller, slot);

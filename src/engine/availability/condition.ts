@@ -14,6 +14,8 @@ import type { NodeState } from '../cluster/cluster';
 export const LONG_WAIT = 100_000;
 /** Fewer waiting requests are no queue, however long each of them takes. */
 const SHORTEST_QUEUE = 8;
+/** A pool's queue is long from so many requests on. A server that keeps up has a shorter one by chance. */
+const LONG_POOL_QUEUE = 16;
 
 /** A period in which a server has one condition. */
 export interface Episode {
@@ -25,6 +27,12 @@ export interface Episode {
   readonly until: number;
   /** The command that keeps the server busy, in capitals, or null. */
   readonly command: string | null;
+}
+
+/** `queued` requests wait for the server in the workload's pool. */
+interface Moment {
+  readonly now: number;
+  readonly queued: number;
 }
 
 export const serverOf = ({ state }: ProcessRecord): ServerState => (state as ServerProcess).server;
@@ -44,11 +52,19 @@ function isOverloaded(
   process: ProcessRecord,
   { serviceTime }: ServerState,
   before: ServerCondition | null,
+  { now, queued }: Moment,
 ): boolean {
   const { length } = process.backlog;
-  if (length === 0) return false;
+  if (length === 0 && queued === 0) return false;
   // Requests wait for a frozen server because it is frozen.
   if (process.status === 'frozen' && before !== 'overloaded') return false;
+  // Requests also queue behind a cut. Then the server has none.
+  if (
+    before === 'overloaded'
+      ? queued > 0 && process.busyUntil > now - LONG_WAIT
+      : queued >= LONG_POOL_QUEUE && length > 0
+  )
+    return true;
   const long = Math.max(LONG_WAIT / 2, SHORTEST_QUEUE * serviceTime.command);
   const limit = before === 'overloaded' ? long / 4 : long;
   return length * serviceTime.command >= limit && queueTime(process, limit) >= limit;
@@ -77,9 +93,10 @@ function takesNoKeys({ kind, state }: ProcessRecord): boolean {
 
 function conditionOf(
   process: ProcessRecord,
-  now: number,
+  moment: Moment,
   before: ServerCondition | null,
 ): ServerCondition | null {
+  const { now } = moment;
   const server = serverOf(process);
   const { loading, stalledUntil } = server.persistence;
   if (loading !== null) return 'loading';
@@ -87,7 +104,7 @@ function conditionOf(
   if (process.attending !== EVERYBODY) return 'busy';
   if (process.busyUntil - now >= LONG_WAIT + server.serviceTime.command) return 'busy';
   if (server.pauses.size > 0) return 'paused';
-  if (isOverloaded(process, server, before)) return 'overloaded';
+  if (isOverloaded(process, server, before, moment)) return 'overloaded';
   const refusal = refusalOf(server);
   return refusal === null || takesNoKeys(process) ? null : refusal;
 }
@@ -95,13 +112,14 @@ function conditionOf(
 /** The episode after an input, or after an action if `input` is null. Returns `before` itself if it goes on. */
 export function nextEpisode(
   process: ProcessRecord,
-  now: number,
+  moment: Moment,
   before: Episode | null,
   input: Input | null,
 ): Episode | null {
+  const { now } = moment;
   if (process.status === 'dead') return null;
   if (input === null && before?.condition === 'busy' && process.busyUntil > now) return before;
-  const condition = conditionOf(process, now, before === null ? null : before.condition);
+  const condition = conditionOf(process, moment, before === null ? null : before.condition);
   if (condition === null) return null;
   const request =
     condition === 'busy' && input?.type === 'message' && isRequest(input) ? input.message : null;

@@ -111,11 +111,11 @@ const refused: ReadonlySet<OutageCause> = new Set(['dead', 'oldAddress'] as cons
 /** C74. Returns null if the read would go to the master. */
 function atReplicas(caller: Caller): Attempt | null {
   const { run, client, writes } = caller;
-  if (writes || !client?.group || client.group.readFrom === 'master') return null;
+  if (writes || !client?.group || client.readFrom === 'master') return null;
   const links = client.group.replicas.map((index) => linkAt(client, index));
   const tried = links.map((link) => attempt(caller, peerOf(run, link), link));
   const served = tried.find((each) => each.blocker === null);
-  if (served || client.group.readFrom === 'any') return served ?? null;
+  if (served || client.readFrom === 'any') return served ?? null;
   const [[first], [link]] = [tried, links];
   if (!first?.blocker || !link) return null;
   // After a refused connection it tries another replica, and the master only if there is none.

@@ -1,6 +1,7 @@
 // The one definition of service: which slots clients can write and read now, and for how long they could not.
 // Source: SPEC V1, V4. Boundary: its memory is plain data in the run's state. It makes no notes and touches no process.
 import { isServer } from '../checkers/world';
+import { queuedFor, workloadIn } from '../client/observe';
 import type { ClientState } from '../client/state';
 import { SLOTS } from '../cluster/slots';
 import type { Config } from '../config';
@@ -26,8 +27,7 @@ export interface Monitor {
   readonly timeout: number;
   /** The requirepass of the world's start. */
   readonly password: string;
-  /** Reads can fail while writes succeed. */
-  readonly readsElsewhere: boolean;
+  readonly hasPool: boolean;
   writes: Outages;
   reads: Outages;
   /** Why writes fail, and a slot at which they do. The next check begins there. */
@@ -58,7 +58,7 @@ export function createMonitor(run: RunState, config: Config): Monitor {
     isSetUp: !config.lab,
     timeout: config['client-timeout'],
     password: config.parameters['requirepass'] ?? '',
-    readsElsewhere: config['read-from'] !== 'master',
+    hasPool: config.connections > 0,
     writes: noOutages,
     reads: noOutages,
     blocker: null,
@@ -95,6 +95,10 @@ export function callersIn(
   if (callers.length === 0) add(-1, null);
   return callers;
 }
+
+/** Reads can fail while writes succeed. */
+export const readsElsewhere = (callers: readonly Caller[]): boolean =>
+  callers.some(({ client }) => client !== null && client.readFrom !== 'master');
 
 /** The worst that one of the callers gets from a slot on. It holds until the run changes. */
 export function worstFor(
@@ -151,7 +155,7 @@ function check(monitor: Monitor, run: RunState): void {
   monitor.blocker = anyBlocker(monitor, callers);
   monitor.isSetUp ||= monitor.blocker === null;
   const isDown = monitor.isSetUp && monitor.blocker !== null;
-  const mayFail = isDown || (monitor.isSetUp && monitor.readsElsewhere);
+  const mayFail = isDown || (monitor.isSetUp && readsElsewhere(callers));
   monitor.writes = record(monitor.writes, isDown, now);
   monitor.reads = record(
     monitor.reads,
@@ -179,16 +183,13 @@ export function markChange(monitor: Monitor, now: number): void {
   monitor.checkAt = now;
 }
 
-function followCondition(
-  monitor: Monitor,
-  { processes, now }: RunState,
-  index: number,
-  input: Input | null,
-): void {
+function followCondition(monitor: Monitor, run: RunState, index: number, input: Input | null): void {
+  const { processes, now } = run;
   const process = processes[index];
   if (process === undefined || !isServer(process.kind)) return;
   const before = monitor.episodes[index] ?? null;
-  const episode = nextEpisode(process, now, before, input);
+  const queued = monitor.hasPool ? queuedFor(workloadIn(run), process.addresses.client).length : 0;
+  const episode = nextEpisode(process, { now, queued }, before, input);
   if (episode === before) return;
   monitor.episodes[index] = episode;
   monitor.histories[index] = nextHistory(monitor.histories[index] ?? null, { process, now, episode, input });

@@ -12,14 +12,26 @@ import { memberFor, watchAge } from './group';
 import type { ClientGroup } from './groupState';
 import { firstKey, isWrite } from './keys';
 import { listeningPurpose, rememberListening } from './listening';
-import { ASKING_ANSWER, askingRequest, learnNode, linkAt, randomNode, readAddress, transmit } from './links';
+import {
+  ASKING_ANSWER,
+  allowReads,
+  askingRequest,
+  learnNode,
+  linkAt,
+  randomNode,
+  readAddress,
+  transmit,
+} from './links';
 import type { ClientNote } from './notes';
+import { enqueue, freeConnection, takeExpired } from './pool';
+import { isReadReplica, readerFor } from './replicaReads';
 import { say, sayTrouble, tell } from './said';
 import { findMaster, leaveMaster } from './sentinels';
 import { TRANSACTION, isWait, nodeAt, sessionFor, waitsForTransaction } from './sessions';
 import { MOVED_PAUSE, TROUBLE_PAUSE, correctSlot, nodeFor, refreshTable } from './slotTable';
-import { exchangeOf, forgetExchange } from './state';
-import type { ClientState, Exchange } from './state';
+import { exchangeOf, forgetExchange, ownLink } from './state';
+import type { ClientState, Exchange, Pool, Queued } from './state';
+import { trace } from './trace';
 import {
   beginTransaction,
   endTransaction,
@@ -57,6 +69,7 @@ export function beginExchange(
     purpose: purposeOf(client, argv),
     quiet,
     node: -1,
+    target: -1,
     attempts: 0,
     lost: -1,
     next: 'table',
@@ -64,11 +77,14 @@ export function beginExchange(
   };
   client.exchanges.push(exchange);
   if (isWrite(argv)) client.writesSent += 1;
-  if (exchange.deadline !== null && !client.watching) {
-    out.setTimer('deadline', 0, exchange.deadline);
-    client.watching = true;
-  }
+  watchDeadline(client, exchange, out);
   return exchange;
+}
+
+function watchDeadline(client: ClientState, { deadline }: Exchange, out: Outbox): void {
+  if (deadline === null || client.watching) return;
+  out.setTimer('deadline', 0, deadline);
+  client.watching = true;
 }
 
 /** C65, C66. Commands that change the state of a connection get their own connection, in a cluster-aware client. */
@@ -87,27 +103,69 @@ export function ask(
 ): void {
   const { purpose } = exchange;
   if (purpose === 'transaction' && beginTransaction(client, exchange, out)) return;
-  exchange.node = waitsForTransaction(client, exchange, node)
-    ? TRANSACTION
-    : sessionFor(client, purpose, node, out);
+  exchange.target = node;
   exchange.next = 'table';
+  if (client.pool) exchange.node = freeConnection(client, client.pool, node);
+  else if (waitsForTransaction(client, exchange, node)) exchange.node = TRANSACTION;
+  else exchange.node = sessionFor(client, purpose, node, out);
+  if (client.pool && exchange.node < 0) {
+    if (exchange.attempts === 0) exchange.deadline = null;
+    return enqueue(client.pool, node, exchange, asking, out);
+  }
   exchange.attempts += 1;
+  if (isReadReplica(client, node)) allowReads(client, exchange.node, out);
   if (asking) transmit(client, exchange.node, ASKING_ANSWER, askingRequest(), out);
   if (purpose === 'transaction') enterTransaction(client, exchange.node, node, out);
   const { number, request } = exchange;
   if (!transmit(client, exchange.node, number, request, out)) forgetExchange(client, number);
 }
 
+/** C90. A request leaves the queue. If it has not been sent yet, its timeout begins now. Undefined if it has ended meanwhile. */
+export function dequeued(
+  client: ClientState,
+  { exchange: number }: Queued,
+  out: Outbox,
+): Exchange | undefined {
+  const exchange = exchangeOf(client, number);
+  if (exchange?.deadline !== null) return exchange;
+  exchange.deadline = after(out.now, client.timeout);
+  forgetExchange(client, number);
+  client.exchanges.push(exchange);
+  watchDeadline(client, exchange, out);
+  return exchange;
+}
+
+/** C90. Gives the free connections of that node to the requests that have waited longest. */
+export function sendQueued(client: ClientState, pool: Pool, node: number, out: Outbox): void {
+  const queue = pool.queues.get(node) ?? [];
+  while (queue.length > 0 && freeConnection(client, pool, node) >= 0) {
+    const next = queue.shift() as Queued;
+    const exchange = dequeued(client, next, out);
+    if (exchange) ask(client, exchange, node, out, next.asking);
+  }
+}
+
+/** C90. */
+export function onPoolTimeout(client: ClientState, pool: Pool, node: number, out: Outbox): void {
+  for (const queued of takeExpired(pool, node, out)) {
+    const exchange = exchangeOf(client, queued.exchange);
+    if (!exchange) continue;
+    countFailure(client, exchange, 'pool', out);
+    forgetExchange(client, exchange.number);
+  }
+}
+
 /** C22. Asks the node that serves the slot by the client's table. WAIT goes where the last write went. */
 export function askByTable(client: ClientState, exchange: Exchange, out: Outbox): void {
   if (client.group !== null) return askGroup(client, client.group, exchange, out);
   const isAfterWrite = exchange.slot < 0 && client.wroteAt >= 0 && isWait(exchange);
-  ask(client, exchange, isAfterWrite ? client.wroteAt : nodeFor(client, exchange.slot, out), out);
+  const node = isAfterWrite ? client.wroteAt : nodeFor(client, exchange.slot, out);
+  ask(client, exchange, readerFor(client, node, exchange, out), out);
 }
 
 /** C74, C75. While no master is known, the command waits and is tried again soon. */
 function askGroup(client: ClientState, group: ClientGroup, exchange: Exchange, out: Outbox): void {
-  const node = memberFor(group, exchange, out);
+  const node = memberFor(client, group, exchange, out);
   if (node >= 0) return ask(client, exchange, node, out);
   findMaster(client, group, out);
   pause(client, exchange, out);
@@ -151,7 +209,7 @@ function onRefusedInTransaction(
 }
 
 function finish(client: ClientState, exchange: Exchange, { reply, aside }: ReplyMessage, out: Outbox): void {
-  const link = linkAt(client, exchange.node);
+  const link = ownLink(client, linkAt(client, exchange.node));
   const causes = [exchange.request.aside.cause, aside.cause];
   forgetExchange(client, exchange.number);
   client.answeredFrom = exchange.askedAt;
@@ -160,12 +218,16 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
   else if (client.kind === 'client' && reply.type !== 'error')
     rememberListening(client, exchange.request.argv);
   if (reply.type === 'error') {
-    countFailure(client, exchange, reply.text.split(' ', 1)[0] ?? '');
+    countFailure(client, exchange, reply.text.split(' ', 1)[0] ?? '', out);
     // C75. The former master has become a replica.
     if (client.group !== null && reply.text.startsWith('READONLY')) leaveMaster(client, client.group, out);
     if (client.kind === 'workload')
       sayTrouble(client, link, { type: 'clientError', from: link.name, error: reply.text, causes }, out);
-  } else link.trouble = '';
+  } else {
+    link.trouble = '';
+    link.answered += 1;
+    link.responseTime += out.now - exchange.askedAt;
+  }
   if (aside.write && reply.type !== 'error') {
     client.writesAcknowledged += 1;
     client.wroteInTransaction = exchange.purpose === 'transaction';
@@ -287,6 +349,7 @@ function end(client: ClientState, exchange: Exchange, why: Why, cause: NoteNumbe
     client,
     exchange,
     refusal.reply.type === 'error' ? (refusal.reply.text.split(' ', 1)[0] ?? '') : 'timeout',
+    out,
   );
   forgetExchange(client, exchange.number);
   if (client.kind === 'client')
@@ -302,21 +365,20 @@ function giveUp(
   cause: NoteNumber | null,
   out: Outbox,
 ): void {
-  if (!exchange.hasShutDown) countFailure(client, exchange, why);
+  if (!exchange.hasShutDown) countFailure(client, exchange, why, out);
   forgetExchange(client, exchange.number);
   if (client.kind !== 'workload' && !exchange.quiet)
     say(exchange, { type: 'gaveUp', after: exchange.attempts, why, causes: [cause ?? NO_NOTE] }, out);
 }
 
 /** C77, W10. Counts failures by the error's first word, or by why there was no reply. Failed writes are kept for the ledger. */
-function countFailure(
-  client: ClientState,
-  { request: { argv }, askedAt }: Pick<Exchange, 'request' | 'askedAt'>,
-  word: string,
-): void {
+function countFailure(client: ClientState, exchange: Exchange, word: string, out: Outbox): void {
+  const { request, askedAt, target } = exchange;
+  if (target >= 0) linkAt(client, target).failed += 1;
+  trace(client, exchange, out.now, 1);
   client.errors += 1;
   client.errorsBy.set(word, (client.errorsBy.get(word) ?? 0) + 1);
-  if (isWrite(argv)) failWrite(client, argv, askedAt, word);
+  if (isWrite(request.argv)) failWrite(client, request.argv, askedAt, word);
 }
 
 /** W10. */

@@ -1,6 +1,7 @@
 // Clients without a cluster: which server they ask, how they find a master through sentinels, and how they notice stale replies.
 import { describe, expect, test } from 'vitest';
 import { array, bulk, error, integer, OK } from '../server/reply';
+import type { ReadFrom } from './settings';
 import type { Reply } from '../server/reply';
 import { seconds } from '../kernel/time';
 import { addressOf, scripted } from './testdata/scripted';
@@ -21,12 +22,12 @@ function stage(nodes: number, options: Partial<ClientOptions>, script: Script): 
   return scripted(nodes, client, script);
 }
 
-const group = (readFrom: 'master' | 'replica' | 'any', members = 3) => ({ readFrom, members, sentinels: [] });
+const group = (readFrom: ReadFrom, members = 3) => ({ readFrom, group: { members, sentinels: [] } });
 const noted = (run: Scripted, type: string) => run.notes.filter((note) => note.type === type);
 
 describe('[C74] without sentinels', () => {
   test('writes go to the master, reads to replicas; another replica takes the place of a lost one', () => {
-    const run = stage(3, { group: group('replica') }, () => OK);
+    const run = stage(3, { ...group('replica') }, () => OK);
     for (let i = 0; i < 20; i++) run.tell('c1', 'GET', 'a');
     run.tell('c1', 'SET', 'a', '1');
     run.until(50);
@@ -39,11 +40,11 @@ describe('[C74] without sentinels', () => {
     expect(run.asked.filter((line) => line.endsWith('GET b'))).toEqual(Array(6).fill('n3 GET b'));
   });
   test('with `any` the master is read, too; without replicas, only the master', () => {
-    const any = stage(2, { group: group('any', 2) }, () => OK);
+    const any = stage(2, { ...group('any', 2) }, () => OK);
     for (let i = 0; i < 20; i++) any.tell('c1', 'GET', 'a');
     any.until(50);
     expect(new Set(any.asked)).toEqual(new Set(['n1 GET a', 'n2 GET a']));
-    const alone = stage(1, { group: group('replica', 1) }, () => OK);
+    const alone = stage(1, { ...group('replica', 1) }, () => OK);
     alone.tell('c1', 'GET', 'a');
     alone.until(50);
     expect(alone.asked).toEqual(['n1 GET a']);
@@ -52,7 +53,8 @@ describe('[C74] without sentinels', () => {
 
 /** n1 and n2 are servers, n3 and n4 sentinels. */
 const watched = (readFrom: 'master' | 'replica' = 'master') => ({
-  group: { readFrom, members: 2, sentinels: [known(3), known(4)] },
+  readFrom,
+  group: { members: 2, sentinels: [known(3), known(4)] },
 });
 const address = (n: number): Reply => array([bulk('127.0.0.1'), bulk(String(addressOf(n).port))]);
 const role = (word: string): Reply => array([bulk(word), integer(0), array([])]);
@@ -187,7 +189,7 @@ describe('[C75] with sentinels', () => {
 describe('[C76] a workload that reads from replicas', () => {
   const workload = { rate: 200, keys: 1, reads: 0.5 };
   test('counts stale reads and their age, and notes one for each connection', () => {
-    const run = stage(2, { kind: 'workload', group: group('replica', 2), workload }, (node, command) => {
+    const run = stage(2, { kind: 'workload', ...group('replica', 2), workload }, (node, command) => {
       if (command.startsWith('GET')) return bulk('write-1');
       return node === 'n1' ? OK : error('READONLY no');
     });
@@ -200,7 +202,7 @@ describe('[C76] a workload that reads from replicas', () => {
   });
   test('counts nothing if every reply is fresh', () => {
     let last = 'write-0';
-    const run = stage(2, { kind: 'workload', group: group('replica', 2), workload }, (_, command) => {
+    const run = stage(2, { kind: 'workload', ...group('replica', 2), workload }, (_, command) => {
       if (command.startsWith('GET')) return bulk(last);
       last = command.split(' ')[2] ?? '';
       return OK;
@@ -212,7 +214,7 @@ describe('[C76] a workload that reads from replicas', () => {
 
 describe('[C77] failed commands', () => {
   test("are counted by the error's first word, or by the reason why there was no reply", () => {
-    const run = stage(1, { group: group('master', 1) }, (_, command) =>
+    const run = stage(1, { ...group('master', 1) }, (_, command) =>
       command.startsWith('SET')
         ? error('NOREPLICAS Not enough good replicas to write.')
         : command.startsWith('INCR')

@@ -6,15 +6,17 @@ import type { ClientGroup } from './groupState';
 import { isRead } from './keys';
 import { linkAt } from './links';
 import { tell } from './said';
+import { ownLink } from './state';
 import type { ClientState, Exchange } from './state';
 
 /** C74. Writes go to the master; reads go to the master, to a replica, or to either. -1 while no server is known. */
 export function memberFor(
+  { readFrom }: ClientState,
   group: ClientGroup,
   { request, next, lost, purpose }: Exchange,
   out: Outbox,
 ): number {
-  const { master, readFrom, replicas } = group;
+  const { master, replicas } = group;
   if (readFrom === 'master' || purpose !== 'pool' || !isRead(request.argv)) return master;
   const all = readFrom === 'any' && master >= 0 ? [master, ...replicas] : replicas;
   const known = next === 'another' ? all.filter((node) => node !== lost) : all;
@@ -27,7 +29,7 @@ const versionOf = (text: string | undefined): number => Number(/^write-(\d+)$/.e
 /** C76. A client that reads from replicas can tell by its own writes how old a reply is. */
 export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, out: Outbox): void {
   const { group } = client;
-  if (group === null || group.readFrom === 'master' || client.kind !== 'workload') return;
+  if (group === null || client.readFrom === 'master' || client.kind !== 'workload') return;
   const { argv } = exchange.request;
   const [command = '', key = '', value] = argv;
   if (command === 'SET' && reply.type !== 'error') {
@@ -44,7 +46,7 @@ export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, 
   const behind = exchange.askedAt - last.at;
   group.staleReads += 1;
   group.stalest = Math.max(group.stalest, behind);
-  const link = linkAt(client, exchange.node);
+  const link = ownLink(client, linkAt(client, exchange.node));
   if (link.stale) return;
   link.stale = true;
   tell({ type: 'staleRead', from: link.name, key, behind, causes: [exchange.request.aside.cause] }, out);

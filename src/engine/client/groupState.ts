@@ -8,8 +8,6 @@ export interface Sentinel extends Address {
   readonly name?: string;
 }
 
-type ReadFrom = 'master' | 'replica' | 'any';
-
 /** The state of the search for the master. Sentinels are asked in turn, and the server that they name must confirm the answer. */
 interface Search {
   step: 'address' | 'role' | 'pause';
@@ -19,7 +17,6 @@ interface Search {
 
 /** What a client knows of one master and its replicas. */
 export interface ClientGroup {
-  readonly readFrom: ReadFrom;
   /** Index in the client's nodes, or -1 while the master is not known. */
   master: number;
   replicas: number[];
@@ -38,7 +35,6 @@ export interface ClientGroup {
 }
 
 export interface GroupOptions {
-  readonly readFrom: ReadFrom;
   /** How many of the seeds belong to the group: the master, then its replicas. */
   readonly members: number;
   readonly sentinels: readonly Sentinel[];
@@ -47,14 +43,8 @@ export interface GroupOptions {
 
 export const MASTER_NAME = 'mymaster';
 
-export const createGroup = ({
-  readFrom,
-  members,
-  sentinels,
-  name = MASTER_NAME,
-}: GroupOptions): ClientGroup => ({
+export const createGroup = ({ members, sentinels, name = MASTER_NAME }: GroupOptions): ClientGroup => ({
   name,
-  readFrom,
   master: sentinels.length > 0 ? -1 : 0,
   replicas: sentinels.length > 0 ? [] : Array.from({ length: Math.max(0, members - 1) }, (_, i) => i + 1),
   sentinels,

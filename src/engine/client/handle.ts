@@ -9,14 +9,19 @@ import {
   ask,
   askByTable,
   beginExchange,
+  dequeued,
   expire,
   markShutdowns,
   onAnswer,
   onNodeLost,
+  onPoolTimeout,
   onRetry,
+  sendQueued,
 } from './exchange';
 import { SLOTS_ANSWER, closeLink, forgetConnection, learnNode, linkAt } from './links';
 import { LISTEN_TIMER, commandsAgain, isOver, listenAgainSoon } from './listening';
+import { POOL_TIMER, connectionsOf } from './pool';
+import { MEMBERS_ANSWER, TOPOLOGY_TIMER, onMembers, refreshTopology } from './replicaReads';
 import { sayTrouble, tell } from './said';
 import {
   ADDRESS_ANSWER,
@@ -36,6 +41,7 @@ import {
   replacedMaster,
 } from './sentinels';
 import { TRANSACTION, nodeAt } from './sessions';
+import type { ReadFrom } from './settings';
 import { MOVED_PAUSE, TROUBLE_PAUSE, onSlots, refreshTable } from './slotTable';
 import { SESSIONS, exchangeOf, forgetExchange } from './state';
 import type { ClientState, Exchange, KnownNode, Link } from './state';
@@ -46,7 +52,8 @@ export function handleClient(client: ClientState, input: Input, out: Outbox): vo
   if (client.failed.length > 0) client.failed.length = 0;
   switch (input.type) {
     case 'message':
-      return onMessage(client, input.tag - 1, input.message as ServerMessage, out);
+      onMessage(client, input.tag - 1, input.message as ServerMessage, out);
+      return reuse(client, input.tag - 1, out);
     case 'refused':
     case 'closed':
       return onConnectionLost(client, input.tag - 1, input.type, out);
@@ -57,10 +64,18 @@ export function handleClient(client: ClientState, input: Input, out: Outbox): vo
     case 'boot':
       if (client.group) findMaster(client, client.group, out);
       if (client.workload) startWorkload(client.workload, out);
+      if (client.workload && !client.group) refreshTopology(client, out);
       return;
     case 'connected':
     case 'accepted':
   }
+}
+
+/** C90. A pooled connection may have become free. */
+function reuse(client: ClientState, index: number, out: Outbox): void {
+  if (client.pool === null) return;
+  const node = client.sessions.get(index)?.node;
+  if (node !== undefined) sendQueued(client, client.pool, node, out);
 }
 
 type Asked =
@@ -71,7 +86,7 @@ type Asked =
       readonly wait?: false;
       readonly reuse?: false;
     }
-  | { readonly type: 'workload'; readonly rate?: number; readonly keys?: number; readonly reads?: number };
+  | { readonly type: 'workload'; readonly rate?: number; readonly readFrom?: ReadFrom };
 
 function onAction(
   client: ClientState,
@@ -87,7 +102,11 @@ function onAction(
     if (client.kind === 'plain') ask(client, exchange, 0, out);
     else askByTable(client, exchange, out);
   } else if (asked.type === 'repoint') repoint(client, asked.to, cause, out);
-  else if (client.workload) changeWorkload(client.workload, asked, out);
+  else if (client.workload) {
+    changeWorkload(client.workload, asked, out);
+    client.readFrom = asked.readFrom ?? client.readFrom;
+    if (asked.readFrom) refreshTopology(client, out);
+  }
 }
 
 /** C78. The two servers change places. Requests that wait at the old master go to the new one. */
@@ -99,7 +118,16 @@ function repoint(client: ClientState, to: KnownNode, cause: NoteNumber, out: Out
   group.master = master;
   group.replicas = group.replicas.map((node) => (node === master ? old : node));
   client.why = cause;
-  sendAway(client, old, closeLink(linkAt(client, old), out), cause, out);
+  leaveNode(client, old, cause, out);
+}
+
+/** Closes all connections to a former master. What waits for it goes to the new one. */
+function leaveNode(client: ClientState, node: number, cause: NoteNumber, out: Outbox): void {
+  const queued = client.pool?.queues.get(node)?.splice(0) ?? [];
+  for (const index of [node, ...connectionsOf(client, node)])
+    sendAway(client, index, closeLink(linkAt(client, index), out), cause, out);
+  for (const exchange of queued.flatMap((each) => dequeued(client, each, out) ?? []))
+    askByTable(client, exchange, out);
 }
 
 /**
@@ -142,6 +170,7 @@ function onGroupAnswer(
   if (waiter === ADDRESS_ANSWER) onAddress(client, group, reply, out);
   else if (waiter === ROLE_ANSWER) onRole(client, group, reply, aside.cause, out);
   else if (waiter === REPLICAS_ANSWER) onReplicas(client, group, reply, out);
+  else if (waiter === MEMBERS_ANSWER) onMembers(client, group, reply, out);
 }
 
 /** C75. A sentinel names another master. Requests that wait at the old one go there. */
@@ -151,7 +180,7 @@ function onSaid(client: ClientState, reply: Reply, cause: NoteNumber, out: Outbo
   if (group === null || old < 0) return;
   client.why = cause;
   leaveMaster(client, group, out);
-  sendAway(client, old, closeLink(linkAt(client, old), out), cause, out);
+  leaveNode(client, old, cause, out);
 }
 
 /** C66. The slot has a new owner, so the client will subscribe there. */
@@ -178,7 +207,7 @@ function onConnectionLost(client: ClientState, node: number, how: 'refused' | 'c
   const cause = sayTrouble(client, link, { type, to: link.name, causes: [out.blame(link)] }, out);
   const waiting = forgetConnection(link);
   if (how === 'closed') markShutdowns(client, waiting);
-  if (client.group) onGroupLost(client, client.group, { index: node, waiting }, out);
+  if (client.group) onGroupLost(client, client.group, { index: link.node ?? node, waiting }, out);
   sendAway(client, node, waiting, cause, out);
   if (node === TRANSACTION) client.transaction = null;
   else if (node >= SESSIONS && how === 'closed') listenAgainSoon(client, out);
@@ -200,6 +229,7 @@ function sendAway(
     const exchange = exchangeOf(client, waiter);
     if (exchange?.node === node) onNodeLost(client, exchange, cause, out);
   }
+  reuse(client, node, out);
 }
 
 function onTimer(client: ClientState, timer: string, key: number, out: Outbox): void {
@@ -214,6 +244,11 @@ function onTimer(client: ClientState, timer: string, key: number, out: Outbox): 
       return;
     case 'deadline':
       return onDeadline(client, out);
+    case POOL_TIMER:
+      if (client.pool) onPoolTimeout(client, client.pool, key, out);
+      return;
+    case TOPOLOGY_TIMER:
+      return refreshTopology(client, out);
     case HELD_TIMER:
       return onHeldTimer(client, key, out);
     case LISTEN_TIMER:
@@ -263,7 +298,7 @@ function onSilence(client: ClientState, node: number, out: Outbox): NoteNumber |
   const link = linkAt(client, node);
   const cause = sayTimeout(client, link, out);
   const waiting = closeLink(link, out);
-  if (client.group) onGroupLost(client, client.group, { index: node, waiting }, out);
+  if (client.group) onGroupLost(client, client.group, { index: link.node ?? node, waiting }, out);
   sendAway(client, node, waiting, cause, out);
   if (node === TRANSACTION) client.transaction = null;
   else if (node >= SESSIONS) listenAgainSoon(client, out);

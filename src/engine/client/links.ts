@@ -11,11 +11,13 @@ import { SESSIONS, createLink } from './state';
 export const SLOTS_ANSWER = 0;
 export const ASKING_ANSWER = -1;
 export const MULTI_ANSWER = -2;
+const READONLY_ANSWER = ASKING_ANSWER; // both are ignored
 
 const housekeeping = (argv: readonly string[]): Request =>
   createRequest(argv, { exchange: 0, cause: NO_NOTE });
 export const askingRequest = (): Request => housekeeping(['ASKING']);
 export const multiRequest = (): Request => housekeeping(['MULTI']);
+export const roleRequest = (): Request => housekeeping(['ROLE']);
 export const slotsRequest = (): Request => housekeeping(['CLUSTER', 'SLOTS']);
 
 export function linkAt(client: ClientState, index: number): Link {
@@ -58,6 +60,13 @@ export function transmit(
   return true;
 }
 
+/** C74. A replica in a cluster answers reads only on a connection that has asked for it. */
+export function allowReads(client: ClientState, index: number, out: Outbox): void {
+  const link = linkAt(client, index);
+  if (!link.isReadOnly) transmit(client, index, READONLY_ANSWER, housekeeping(['READONLY']), out);
+  link.isReadOnly = true;
+}
+
 /** C56. After CLIENT REPLY OFF or SKIP there is no reply to wait for. */
 export function isAnswered(link: Pick<Link, 'replies'>, argv: readonly string[]): boolean {
   const letters = argv[0]?.length ?? 0;
@@ -80,6 +89,7 @@ export function forgetConnection(link: Link): number[] {
   link.waiting = [];
   link.replies = 'on';
   link.stale = false;
+  link.isReadOnly = false;
   return waiting;
 }
 

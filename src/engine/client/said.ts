@@ -2,6 +2,7 @@
 // notes a trouble once for each node, until that node has given a good reply again.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import type { ClientNote } from './notes';
+import { ownLink } from './state';
 import type { ClientState, Exchange, Link } from './state';
 
 /** Makes a note of a client. */
@@ -13,12 +14,8 @@ export function say(exchange: Exchange, note: ClientNote, out: Outbox): NoteNumb
 }
 
 /** Makes a note about a node in trouble. The search for a master repeats itself, too, so it also notes a trouble once. */
-export function sayTrouble(
-  client: ClientState,
-  link: Link,
-  note: ClientNote,
-  out: Outbox,
-): NoteNumber | null {
+export function sayTrouble(client: ClientState, on: Link, note: ClientNote, out: Outbox): NoteNumber | null {
+  const link = ownLink(client, on);
   const once = client.kind === 'workload' || (client.group?.search ?? null) !== null;
   const trouble = note.type === 'clientError' ? note.error : note.type;
   if (once && link.trouble === trouble) return null;

@@ -88,7 +88,7 @@ export function onRole(
   const { name } = linkAt(client, group.master);
   const causes = [cause, client.why];
   tell({ type: 'foundMaster', master: name, from: linkAt(client, sentinel).name, causes }, out);
-  if (group.readFrom === 'master') closeLink(linkAt(client, sentinel), out);
+  if (client.readFrom === 'master') closeLink(linkAt(client, sentinel), out);
   else transmit(client, sentinel, REPLICAS_ANSWER, ask('SENTINEL', 'replicas', group.name), out);
   listenForSwitch(client, group, out);
   for (const { node, number } of client.exchanges) if (node < 0) out.setTimer('retry', number, out.now);

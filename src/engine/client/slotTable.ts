@@ -46,6 +46,7 @@ export function onSlots(client: ClientState, from: Link, reply: Reply, cause: No
   if (reply.type !== 'array' || !reply.items || reply.items.length === 0) return;
   const before = client.table.slice();
   client.table.fill(-1);
+  client.replicas = new Map();
   for (const range of reply.items) learnRange(client, from, range, out);
   const changed = client.table.reduce((count, node, slot) => (node === before[slot] ? count : count + 1), 0);
   const causes = [cause, client.why];
@@ -56,7 +57,10 @@ export function onSlots(client: ClientState, from: Link, reply: Reply, cause: No
 function learnRange(client: ClientState, from: Link, range: Reply, out: Outbox): void {
   const items = itemsOf(range);
   const master = items.length > 2 ? learnItem(client, from, items[2] as Reply, out) : -1;
-  for (let i = 3; i < items.length; i++) learnItem(client, from, items[i] as Reply, out);
+  client.replicas.set(
+    master,
+    items.slice(3).map((item) => learnItem(client, from, item, out)),
+  );
   client.table.fill(master, numberOf(items[0]), numberOf(items[1]) + 1);
 }
 

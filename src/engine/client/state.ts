@@ -3,6 +3,7 @@
 import type { Distribution } from './distribution';
 import { createGroup } from './groupState';
 import type { ClientGroup, GroupOptions } from './groupState';
+import type { ReadFrom } from './settings';
 import { NO_NOTE } from '../kernel/process';
 import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
 import { ZERO } from '../kernel/time';
@@ -31,6 +32,14 @@ export interface Link extends Address {
   trouble: string;
   /** A stale read was noted for this connection. It is noted once. */
   stale: boolean;
+  /** C74. READONLY was sent on this connection. */
+  isReadOnly: boolean;
+  /** C90. Of a connection in a pool: the index of its node. */
+  readonly node?: number;
+  /** V8. Of a node: the workload's requests that it has answered well, their time from being due to the reply (µs), and the failed ones. */
+  answered: number;
+  responseTime: number;
+  failed: number;
 }
 
 /** One command from its first request until its final reply. */
@@ -41,14 +50,16 @@ export interface Exchange {
   /** Slot of its first key, or -1. */
   readonly slot: number;
   readonly askedAt: Instant;
-  /** null if there is no timeout. */
-  readonly deadline: Instant | null;
+  /** null if there is no timeout, and while it waits in a pool to be sent for the first time. */
+  deadline: Instant | null;
   /** The connection that it needs: the pool's, or one that other commands must not share. */
   readonly purpose: 'pool' | 'transaction' | 'listening' | 'shardListening';
   /** The client has sent it by itself, to subscribe again. The reply is not noted. */
   readonly quiet: boolean;
   /** Index of the node (or session) that is being asked, or -1 during a pause. */
   node: number;
+  /** Index of the node that it was last meant for, or -1. */
+  target: number;
   /** How often it was sent. */
   attempts: number;
   /** Index of the node that last failed it, or -1. */
@@ -75,6 +86,21 @@ export interface Workload {
   since: Instant;
   due: number;
   writes: number;
+}
+
+/** A request that waits for a free connection. `asking`: an ASK has redirected it. */
+export interface Queued {
+  readonly exchange: Exchange['number'];
+  readonly until: Instant;
+  readonly asking: boolean;
+}
+
+/** C90. */
+export interface Pool {
+  readonly size: number;
+  readonly timeout: Duration;
+  /** By node, the oldest first. */
+  readonly queues: Map<number, Queued[]>;
 }
 
 /** A transaction that has begun, as the client sees it. */
@@ -118,7 +144,13 @@ export interface ClientState {
   refreshedAt: Instant | null;
   /** Only without a cluster, and not in a plain client. */
   readonly group: ClientGroup | null;
+  readFrom: ReadFrom;
+  /** In a cluster: the replicas of each master, as indexes in `nodes`. */
+  replicas: Map<number, readonly number[]>;
   readonly workload: Workload | null;
+  readonly pool: Pool | null;
+  /** V9. The workload's latest requests and failures: see trace.ts. */
+  readonly trace: number[];
   /** The latest note about trouble or a redirect. It is the cause of what the client then does by itself. */
   why: NoteNumber;
   requests: number;
@@ -154,6 +186,9 @@ export interface ClientOptions {
   readonly slotTable?: Int16Array;
   readonly timeout: Duration;
   readonly group?: GroupOptions;
+  readonly readFrom?: ReadFrom;
+  readonly replicas?: ClientState['replicas'];
+  readonly pool?: Pick<Pool, 'size' | 'timeout'> | undefined;
   readonly workload?: Pick<Workload, 'rate' | 'keys' | 'reads'> &
     Partial<Pick<Workload, 'distribution' | 'valueSize'>>;
 }
@@ -170,6 +205,10 @@ export const createLink = ({ ip, port, name }: KnownNode): Link => ({
   replies: 'on',
   trouble: '',
   stale: false,
+  isReadOnly: false,
+  answered: 0,
+  responseTime: 0,
+  failed: 0,
 });
 
 export function createClient({
@@ -178,6 +217,9 @@ export function createClient({
   slotTable,
   timeout,
   group,
+  readFrom = 'master',
+  replicas = new Map(),
+  pool,
   workload,
 }: ClientOptions): ClientState {
   const settings = workload ?? { rate: 0, keys: 1, reads: 0 };
@@ -194,6 +236,10 @@ export function createClient({
     refreshing: -1,
     refreshedAt: null,
     group: group ? createGroup(group) : null,
+    readFrom,
+    replicas,
+    pool: pool ? { ...pool, queues: new Map() } : null,
+    trace: [],
     workload:
       kind === 'workload'
         ? { distribution: 'uniform', valueSize: 0, ...settings, octaves: [], since: ZERO, due: 0, writes: 0 }
@@ -211,6 +257,10 @@ export function createClient({
     failed: [],
   };
 }
+
+/** The node's own link, which keeps what is known of it, for one of its pooled connections. */
+export const ownLink = (client: ClientState, link: Link): Link =>
+  link.node === undefined ? link : (client.nodes[link.node] as Link);
 
 export const exchangeOf = ({ exchanges }: ClientState, number: number): Exchange | undefined =>
   exchanges.find((exchange) => exchange.number === number);

@@ -6,6 +6,7 @@ import { after, microseconds } from '../kernel/time';
 import { askByTable, beginExchange } from './exchange';
 import { nextKey, zipfOctaves } from './distribution';
 import type { ClientState, Workload } from './state';
+import { trace } from './trace';
 
 /** C30. If this many requests have no reply yet, further ones are not sent and count as errors. */
 export const MOST_UNANSWERED = 1000;
@@ -44,11 +45,14 @@ function scheduleNext(workload: Workload, out: Outbox): void {
 export function onRequestDue(client: ClientState, workload: Workload, out: Outbox): void {
   scheduleNext(workload, out);
   if (client.exchanges.length < MOST_UNANSWERED) {
-    askByTable(
+    const exchange = beginExchange(
       client,
-      beginExchange(client, { argv: nextCommand(workload, client.requests, out) }, NO_NOTE, out),
+      { argv: nextCommand(workload, client.requests, out) },
+      NO_NOTE,
       out,
     );
+    askByTable(client, exchange, out);
+    trace(client, exchange, out.now, 0);
   } else {
     client.requests += 1;
     client.errors += 1;

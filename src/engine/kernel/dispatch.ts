@@ -97,6 +97,7 @@ function handle(at: Dispatcher, index: number, input: Input, over = NONE): void 
   if (over !== NONE) freeIfUnused(run.connections, rowOf(over));
   if (run.exiting) exit(at, index);
   else if (run.lead > 0) process.busyUntil = run.now + run.lead;
+  process.busyTime += run.lead;
   run.lead = 0;
   at.watch.handling?.(index as ProcessIndex, null);
   at.watch.handled?.(index as ProcessIndex, input);

@@ -30,6 +30,8 @@ export interface ProcessRecord {
   overdue: { readonly timer: string; readonly key: number }[];
   /** The process is busy until then. */
   busyUntil: number;
+  /** All the time that it has spent, up to `busyUntil`. */
+  busyTime: number;
   /** N7. The only connection that it attends to, or EVERYBODY. */
   attending: number;
   /** A WAKE event for the waiting input is queued. */
@@ -146,6 +148,7 @@ export function addProcess(
     backlog: [],
     overdue: [],
     busyUntil: 0,
+    busyTime: 0,
     attending: -1,
     waking: false,
     round: 0,

@@ -1,5 +1,6 @@
 // The view of a server before anything is read. Boundary: survey.ts fills it in.
 import { DEFAULT_VERSION } from '../versions';
+import { idle } from './load';
 import { noRelations } from './noRelations';
 import type { ServerView } from './view';
 
@@ -34,6 +35,8 @@ export const blank: ServerView = {
   keys: 0,
   maxmemory: 0,
   commandTime: 0,
+  load: idle,
+  isEvicting: false,
   zone: null,
   host: null,
   id: '',

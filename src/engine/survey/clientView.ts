@@ -1,4 +1,5 @@
 // What an observer sees of clients, as plain data. Boundary: types only; clients.ts fills them.
+import type { WorkloadView } from './loadView';
 
 export interface ClientView {
   readonly name: string; // c1, w1
@@ -12,6 +13,8 @@ export interface ClientView {
   /** Reads that missed a write of the same client, and the greatest age of such a write when it was missed, µs. */
   readonly staleReads: number;
   readonly stalest: number;
+  /** Only of the workload. */
+  readonly workload?: WorkloadView;
   /** Only of `clients`: the real programs, by the name of their connections. */
   readonly programs?: readonly ProgramView[];
 }

@@ -39,14 +39,24 @@ function real({ processes }: RunState): ClientView[] {
 
 export const clients = (run: RunState): ClientView[] => [...simulated(run), ...real(run)];
 
+function settingsOf({ workload, readFrom }: ClientState): Pick<ClientView, 'workload'> {
+  if (workload === null) return {};
+  const { rate, keys, reads, distribution } = workload;
+  return { workload: { rate, keys, reads, distribution, readFrom } };
+}
+
 const simulated = (run: RunState): ClientView[] =>
-  clientStates(run).map(({ name, state: { requests, errors, errorsBy, redirects, group, nodes } }) => ({
-    name,
-    requests,
-    errors,
-    errorsBy: Object.fromEntries(errorsBy),
-    redirects,
-    master: targetOf(run, nodes[group?.master ?? -1]),
-    staleReads: group?.staleReads ?? 0,
-    stalest: group?.stalest ?? 0,
-  }));
+  clientStates(run).map(({ name, state }) => {
+    const { requests, errors, errorsBy, redirects, group, nodes } = state;
+    return {
+      name,
+      requests,
+      errors,
+      errorsBy: Object.fromEntries(errorsBy),
+      redirects,
+      master: targetOf(run, nodes[group?.master ?? -1]),
+      staleReads: group?.staleReads ?? 0,
+      stalest: group?.stalest ?? 0,
+      ...settingsOf(state),
+    };
+  });

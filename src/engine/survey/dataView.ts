@@ -1,10 +1,12 @@
 // Where the data of a run is, as the picture shows it. Source: SPEC W13, V5. Boundary: types only.
+import type { TrafficView } from './loadView';
 import type { PlacementView, PlacementWanted } from './placementView';
 
 /** What a view needs besides the usual data. */
 export interface DataWanted {
   readonly tiles?: TilesWanted;
   readonly placement?: PlacementWanted;
+  readonly traffic?: true;
 }
 
 export interface DataView {
@@ -23,6 +25,7 @@ export interface DataView {
   /** Only if they were asked for. */
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;
+  readonly traffic?: TrafficView;
 }
 
 export interface WritesAtRisk extends Writes {

@@ -43,6 +43,8 @@ import {
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
+import { createMeter, takeSample } from './load';
+import type { Meter } from './load';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
 import { actingMaster, createRoles, followRoles } from './roles';
@@ -84,6 +86,7 @@ interface Observed {
   readonly rows: Rows;
   readonly trails: Trails;
   readonly pauses: Pauses;
+  readonly meter: Meter;
 }
 
 export interface Observers {
@@ -114,6 +117,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     rows: createRows(shards, config),
     trails: createTrails(),
     pauses: new Map(),
+    meter: createMeter(),
   };
 }
 
@@ -164,6 +168,7 @@ export function createObservers(
       updateIncident(held.run);
       if (first.lab && monitorOf(held.run).changedAt === held.run.now) lookAtLab(held.run);
       followPause(stateOf(held.run).pauses, held.run, process);
+      if (held.run.now >= meterOf(held.run).dueAt) takeSample(meterOf(held.run), held.run);
       checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
     },
@@ -225,6 +230,7 @@ export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
+export const meterOf = (run: RunState): Meter => stateOf(run).meter;
 export const rowsOf = (run: RunState): Rows => stateOf(run).rows;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 

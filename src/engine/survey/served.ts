@@ -1,6 +1,6 @@
 // Adds to the ring what clients get. Source: SPEC V1. Boundary: engine/availability decides; this splits and joins segments.
 import type { RunState } from '../kernel/state';
-import { callersIn, worstFor } from '../availability/monitor';
+import { callersIn, readsElsewhere, worstFor } from '../availability/monitor';
 import { monitorOf } from './observers';
 import type { Blocker, Segment } from './view';
 
@@ -16,12 +16,13 @@ const named = (found: Blocker, owner: string | null): Blocker =>
 export function withService(run: RunState, ring: readonly Omit<Segment, 'served'>[]): Segment[] {
   const monitor = monitorOf(run);
   const writesFrom = worstFor(monitor, callersIn(monitor, run, true));
-  const readsFrom = worstFor(monitor, callersIn(monitor, run, false));
+  const readers = callersIn(monitor, run, false);
+  const [readsFrom, mayDiffer] = [worstFor(monitor, readers), readsElsewhere(readers)];
   const parts: Segment[] = [];
   for (const { first: begin, last: end, owner, shard } of ring)
     for (let first = begin; first <= end;) {
       const writes = writesFrom(first);
-      const reads = writes.blocker || monitor.readsElsewhere ? readsFrom(first) : writes;
+      const reads = writes.blocker || mayDiffer ? readsFrom(first) : writes;
       const last = Math.min(end, writes.last, reads.last);
       const part: Part = { first, last, owner, shard, served: writes.blocker === null };
       if (writes.blocker) part.blocker = named(writes.blocker, owner);

@@ -26,11 +26,13 @@ import { prospectsOf } from './prospects';
 import { actingMaster, lastRole } from './roles';
 import { rowIn } from './rows';
 import { behindOf, lagOf, whyUnmeasured } from './lag';
+import { loadOf } from './load';
 import { endingOf } from './ending';
 import {
   copyLoopsOf,
   cutsOf,
   historyOf,
+  meterOf,
   monitorOf,
   rolesOf,
   rowsOf,
@@ -177,6 +179,8 @@ type OwnView = Pick<
   | 'keys'
   | 'maxmemory'
   | 'commandTime'
+  | 'load'
+  | 'isEvicting'
 >;
 
 /** What a server shows about itself, in a cluster or not. */
@@ -184,6 +188,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
   const { index, name, status, server, cluster } = seen;
   const episode = status === 'up' ? inEffect(monitorOf(run).episodes[index], run.now) : null;
   const lag = lagOf(seen, master);
+  const load = loadOf(meterOf(run), run, index);
   const isMaster = cluster === null ? !isReplica(server) : iAmMaster(cluster);
   return {
     index,
@@ -207,7 +212,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     outOfMemory: status === 'up' && isOutOfMemory(server),
     condition: episode?.condition ?? null,
     busyWith: episode?.command ?? null,
-    hotKey: episode?.condition === 'overloaded' ? hotKeyOf(processAtIndex(run, index)) : null,
+    hotKey: episode?.condition === 'overloaded' ? hotKeyOf(run, processAtIndex(run, index)) : null,
     pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
     history: historyOf(run, index),
     ...keyLossesOf(run, index),
@@ -220,6 +225,8 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     keys: keyCount(server) - countHidden(server.dataset),
     maxmemory: server.parameters.maxmemory,
     commandTime: server.serviceTime.command,
+    load,
+    isEvicting: load.evicted > 0,
   };
 }
 

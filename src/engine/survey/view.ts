@@ -5,12 +5,14 @@ import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
 import type { MigrationView, Range, Relations } from './relationsView';
+import type { LoadView } from './loadView';
 import type { Countdown, ElectionView } from './timerView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type * from './dataView';
+export type * from './loadView';
 export type * from './placementView';
 export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
 
@@ -121,6 +123,9 @@ export interface ServerView extends ProcessView {
   /** The limit of its memory, 0 for none; and the time that every command takes there, µs. */
   readonly maxmemory: number;
   readonly commandTime: number;
+  readonly load: LoadView;
+  /** It has evicted keys in the last two seconds. */
+  readonly isEvicting: boolean;
   readonly election: ElectionView | null;
   readonly countdown?: Countdown;
   /** A sentinel has chosen it as the next master. */

@@ -16,7 +16,7 @@ import { NO_NOTE } from '../kernel/process';
 import { createStream, drawBelow } from '../kernel/random';
 import { isServer } from '../checkers/world';
 import { createMachine } from '../machine/state';
-import { knownBy } from './known';
+import { knownBy, poolOf } from './known';
 import { preload } from './preload';
 import { addSentinels } from './sentinels';
 import { addProcess, addressText, createRunState, intern, processAtIndex, streamOf } from '../kernel/state';
@@ -104,6 +104,7 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
     addClient(run, loop, 'w1', {
       ...knownBy(run, config),
       kind: 'workload',
+      pool: poolOf(config),
       workload: { rate, keys, reads, distribution, valueSize: config['value-size'] },
     });
   }
@@ -253,6 +254,7 @@ export function workloadFor(run: RunState, loop: Loop, config: Config): number {
   return addClient(run, loop, 'w1', {
     ...knownBy(run, config),
     kind: 'workload',
+    pool: poolOf(config),
     workload: { rate: 0, keys, reads, distribution, valueSize: config['value-size'] },
   });
 }

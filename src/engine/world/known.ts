@@ -22,12 +22,11 @@ export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kin
   const seeds = endpoint ? [endpoint, ...servers.filter(({ name }) => name !== endpoint.name)] : servers;
   const sentinels = run.processes.filter(({ kind }) => kind === 'sentinel').map(placeOf);
   const group = {
-    readFrom: config['read-from'],
     members: servers.length,
     sentinels,
     name: config.masterName,
   };
-  return { seeds, group, slotTable: new Int16Array(0), timeout: config['client-timeout'] };
+  return { seeds, group, slotTable: new Int16Array(0), ...settingsOf(config) };
 }
 
 /** L4. A master, one that is copied if there is one, and the replicas. */
@@ -65,8 +64,27 @@ function knownInCluster(run: RunState, config: Config): Omit<ClientOptions, 'kin
       if (name !== undefined) table.fill(seedFor(run, running, { owner, name }, seeds), first, last + 1);
     });
   }
-  return { seeds, slotTable: table, timeout: config['client-timeout'] };
+  return { seeds, slotTable: table, replicas: replicasIn(run, config), ...settingsOf(config) };
 }
+
+const settingsOf = (config: Config) => ({ timeout: config['client-timeout'], readFrom: config['read-from'] });
+
+/** C74. By the places of the nodes among the seeds. */
+function replicasIn(run: RunState, config: Config): Map<number, readonly number[]> {
+  const replicas = new Map<number, readonly number[]>();
+  if (config['read-from'] === 'master' || config['slot-table'] === 'empty') return replicas;
+  const servers = serversOf(run);
+  const masterOf = mastersIn(servers);
+  servers.forEach((seen, at) => {
+    const master = servers.findIndex((each) => each === masterOf(seen));
+    if (master >= 0) replicas.set(master, [...(replicas.get(master) ?? []), at]);
+  });
+  return replicas;
+}
+
+/** C90. */
+export const poolOf = (config: Config): ClientOptions['pool'] =>
+  config.connections > 0 ? { size: config.connections, timeout: config['pool-timeout'] } : undefined;
 
 /** S28. The place of an owner as CLUSTER SLOTS gives it. If it is none of the known ones, it is one more. */
 function seedFor(

@@ -90,12 +90,15 @@ export const notes: NoteTexts = {
     rate === 0
       ? say`stopped chaos`
       : say`started chaos: ${count(rate, 'fault', 'faults')} a minute (${list(may)})`,
-  workloadChanged: ({ rate, keys, reads, distribution }) => {
+  workloadChanged: ({ rate, keys, reads, distribution, readFrom }) => {
     const changed = [
       rate === undefined ? '' : `${count(rate, 'request', 'requests')}/s`,
       keys === undefined ? '' : count(keys, 'key', 'keys'),
       reads === undefined ? '' : `${number(reads * 100)} % reads`,
       distribution ? `${distribution} distribution` : '',
+      readFrom
+        ? `reads from ${{ master: 'masters', replica: 'replicas', any: 'all servers' }[readFrom]}`
+        : '',
     ];
     return say`set the workload to ${changed.filter((part) => part !== '').join(', ')}`;
   },

@@ -5,6 +5,7 @@ import { count, number } from './format';
 const failures: ReadonlyMap<string, string> = new Map([
   ['timeout', 'no answer came in time'],
   ['unreachable', 'no server could be reached'],
+  ['pool', 'no connection became free in time'],
   ['hops', 'it was redirected too often'],
 ]);
 

@@ -92,12 +92,13 @@ export const notes: NoteTexts = {
     rate === 0
       ? say`카오스를 중지했습니다`
       : say`카오스를 시작했습니다(분당 장애 ${number(rate)}건: ${list(may)})`,
-  workloadChanged: ({ rate, keys, reads, distribution }) => {
+  workloadChanged: ({ rate, keys, reads, distribution, readFrom }) => {
     const changed = [
       rate === undefined ? '' : rate === 0 ? '요청 없음' : `초당 요청 ${number(rate)}개`,
       keys === undefined ? '' : `키 ${number(keys)}개`,
       reads === undefined ? '' : `읽기 ${number(reads * 100)}%`,
       distribution ? `${distribution} 분포` : '',
+      readFrom ? `${{ master: '마스터', replica: '레플리카', any: '모든 서버' }[readFrom]}에서 읽기` : '',
     ];
     return say`부하를 바꿨습니다(${changed.filter((part) => part !== '').join(', ')})`;
   },

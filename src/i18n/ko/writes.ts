@@ -6,6 +6,7 @@ import { number } from './format';
 const failures: ReadonlyMap<string, string> = new Map([
   ['timeout', '시간 안에 응답 없음'],
   ['unreachable', '연결되는 서버 없음'],
+  ['pool', '커넥션 풀 대기 시간 초과'],
   ['hops', '리다이렉트 횟수 초과'],
 ]);
 

@@ -34,6 +34,8 @@ export const base: Readonly<Record<string, unknown>> = {
   reads: 0.8,
   'read-from': 'master',
   'client-timeout': 1_000_000,
+  connections: 0,
+  'pool-timeout': 500_000,
   'slot-table': 'loaded',
   ip: '127.0.0.1',
   port: 7000,

@@ -1,4 +1,4 @@
-// Marks the typed lines of a run from an earlier release, so that they do what they did then. Source: SPEC T19.
+// Makes the settings and typed lines of a run from an earlier release do what they did then. Source: SPEC T19.
 // Boundary: the mark is part of the action, so it is shared again with it. Lines that are typed later have none.
 import type { Config } from '../../engine/config';
 import type { Action } from '../../engine/record';
@@ -9,6 +9,10 @@ export function asTypedUnder(rules: number, { lab }: Config, action: Action): Ac
   if (action.type !== 'type' || action.shellRules !== undefined || rules > (lab ? 5 : 4)) return action;
   return { ...action, shellRules: Math.max(4, rules) };
 }
+
+/** Before rules 6, the clients of a cluster read from masters, whatever `read-from` said. */
+export const asConfiguredUnder = (rules: number, config: Config): Config =>
+  rules < 6 && config.deployment === 'cluster' ? { ...config, 'read-from': 'master' } : config;
 
 /** The transcript as that run would have begun with it: with its seed, and the shell of its first typed line. */
 export function asBegunIn({ seed, timeline }: Pick<Triple, 'seed' | 'timeline'>, script: Script): Script {

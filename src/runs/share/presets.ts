@@ -373,6 +373,8 @@ const work = [
   'distribution',
   'read-from',
   'client-timeout',
+  'connections',
+  'pool-timeout',
 ] as const;
 /**
  * The directives for durability and memory. Rules such as min-replicas-to-write are not among them: they are what is compared.

@@ -9,7 +9,7 @@ import type { Mistake } from '../transcript/script';
 import { printServer, readServer } from '../transcript/servers';
 import { parseTimed, printTimed } from '../transcript/timed';
 import { base } from './base';
-import { asTypedUnder } from './oldLines';
+import { asConfiguredUnder, asTypedUnder } from './oldLines';
 import { isRefusal, limits } from './refusal';
 import type { ShareRefusal } from './refusal';
 import { readView } from './sharedView';
@@ -71,8 +71,9 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
   if (wrongSeed) return wrong({ ...wrongSeed, value: shown(seed) });
   if (!Number.isInteger(at) || (at as number) < 0 || (at as number) > limits.instantUs)
     return wrong({ field: 'at', value: shown(at), allowed: `0 to ${limits.instantUs} us` });
-  const config = readConfig(input['config']);
-  if (isRefusal(config)) return config;
+  const stored = readConfig(input['config']);
+  if (isRefusal(stored)) return stored;
+  const config = asConfiguredUnder(rules as number, stored);
   const timeline = readTimeline(
     input['timeline'],
     config.servers.map(({ name }) => name),

@@ -1,8 +1,8 @@
-// Offset, lag, staleness and keys of a node, read from the frame's table of figures. Boundary: pure.
+// Offset, lag, staleness, keys, memory and load of a node, read from the frame's table of figures. Boundary: pure.
 import type { NodeMetrics, ServerView } from './stage';
 
-/** METRIC_STRIDE of worker/protocol.ts: offset, lag, keys, memory, staleness. */
-export const metricStride = 5;
+/** METRIC_STRIDE of worker/protocol.ts: offset, lag, keys, memory, staleness, and five figures of load. */
+export const metricStride = 10;
 
 /** A figure that does not apply is NaN. */
 const known = (metric = Number.NaN): number | null => (Number.isNaN(metric) ? null : metric);
@@ -19,3 +19,17 @@ export function metricsOf(node: ServerView, metrics: Float64Array): NodeMetrics 
 
 export const keysOf = ({ index, keys }: ServerView, metrics: Float64Array): number =>
   known(metrics[index * metricStride + 2]) ?? keys;
+
+/** The share of `maxmemory` that is in use, 0…1. Null without a limit. */
+export const memoryOf = ({ index, memory, maxmemory }: ServerView, metrics: Float64Array): number | null =>
+  maxmemory > 0 ? Math.min(1, (known(metrics[index * metricStride + 3]) ?? memory) / maxmemory) : null;
+
+export function loadOf(
+  { index, load }: ServerView,
+  metrics: Float64Array,
+): Omit<ServerView['load'], 'evicted'> {
+  const at = index * metricStride + 5;
+  const [share, responseTime, answered = 0, failed = 0, waiting = 0] = metrics.subarray(at, at + 5);
+  if (known(share) === null) return load;
+  return { share: share ?? 0, responseTime: known(responseTime), answered, failed, waiting };
+}

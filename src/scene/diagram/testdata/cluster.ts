@@ -1,5 +1,6 @@
 // Clusters at rest and what may be said of them, as the stage is handed them. For tests and for moments.ts.
 // Slots as `redis-cli --cluster create` rounds them; the figures are invented.
+import { idle } from '../../../engine/survey/load';
 import { create } from '../../../engine';
 import { flightStride, kindsByNumber } from '../flights';
 import { metricStride } from '../metrics';
@@ -44,6 +45,8 @@ function node(index: number, { masters }: Sizes, slots: [number, number] | undef
     zone: null,
     host: null,
     maxmemory: 0,
+    load: idle,
+    isEvicting: false,
     commandTime: 10,
     id: `${index + 1}`.padStart(40, '0'),
     address: `127.0.0.1:${7000 + index}`,

@@ -28,8 +28,10 @@ export function deployed(deployment: Deployment, { run, notes }: Running, versio
 function workSince(notes: readonly Note[]): Partial<Config> {
   const changes = notes.flatMap((note) => {
     if (note.type !== 'workloadChanged') return [];
-    const { rate, keys, reads, distribution } = note;
-    return Object.entries({ rate, keys, reads, distribution }).filter(([, value]) => value !== undefined);
+    const { rate, keys, reads, distribution, readFrom } = note;
+    return Object.entries({ rate, keys, reads, distribution, 'read-from': readFrom }).filter(
+      ([, value]) => value !== undefined,
+    );
   });
   return Object.fromEntries(changes);
 }

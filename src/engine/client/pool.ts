@@ -1,0 +1,50 @@
+// The workload's pool: a few connections to each node with one request on each, and a queue of the requests that wait for one.
+// Source: SPEC C90; the pools of Jedis, go-redis and redis-py. Boundary: exchange.ts sends the requests, and gives them up.
+import type { Outbox } from '../kernel/process';
+import { after } from '../kernel/time';
+import { linkAt } from './links';
+import { MAX_CONNECTIONS } from './settings';
+import { SESSIONS, createLink } from './state';
+import type { ClientState, Exchange, Pool, Queued } from './state';
+
+/** Its key is the node. */
+export const POOL_TIMER = 'pool';
+
+/** The first index of a pooled connection. */
+const POOLED = SESSIONS + (1 << 20);
+
+const indexOf = (node: number, place: number): number => POOLED + node * MAX_CONNECTIONS + place;
+
+/** The connections of that node that have been used so far. */
+export const connectionsOf = ({ pool, sessions }: ClientState, node: number): number[] =>
+  Array.from({ length: pool?.size ?? 0 }, (_, place) => indexOf(node, place)).filter((at) =>
+    sessions.has(at),
+  );
+
+/** The first connection without a request, or -1. */
+export function freeConnection(client: ClientState, { size }: Pool, node: number): number {
+  for (let index = indexOf(node, 0), end = index + size; index < end; index++) {
+    const link = client.sessions.get(index);
+    if (link === undefined) client.sessions.set(index, { ...createLink(linkAt(client, node)), node });
+    if (link === undefined || link.waiting.length === 0) return index;
+  }
+  return -1;
+}
+
+export const queueAt = ({ pool }: ClientState, node: number): readonly Queued[] =>
+  pool?.queues.get(node) ?? [];
+
+export function enqueue(pool: Pool, node: number, { number }: Exchange, asking: boolean, out: Outbox): void {
+  const queue = pool.queues.get(node) ?? [];
+  const until = after(out.now, pool.timeout);
+  if (queue.push({ exchange: number, until, asking }) === 1) out.setTimer(POOL_TIMER, node, until);
+  pool.queues.set(node, queue);
+}
+
+/** Takes out the requests whose time is up. The timer is set for the oldest, and may find that it has been sent. */
+export function takeExpired({ queues }: Pool, node: number, out: Outbox): Queued[] {
+  const queue = queues.get(node) ?? [];
+  const expired = queue.splice(0, queue.findLastIndex(({ until }) => until <= out.now) + 1);
+  if (queue[0]) out.setTimer(POOL_TIMER, node, queue[0].until);
+  return expired;
+}

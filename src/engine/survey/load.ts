@@ -1,0 +1,86 @@
+// Measures the load of each server from samples of its counters. Source: SPEC V8.
+// Boundary: an observer's memory, of bounded size. It makes no notes and touches no process.
+import { serverOf } from '../availability/condition';
+import { isServer } from '../checkers/world';
+import { waitingFor, workloadIn } from '../client/observe';
+import { listenerAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { EvictedKey, LoadView } from './loadView';
+
+const EVERY_US = 250_000;
+/** With the first, they span two seconds. */
+const SAMPLES = 9;
+const SECOND = 1_000_000;
+
+/** The places of a process's counters in a sample. */
+const [BUSY, ANSWERED, RESPONSE_TIME, FAILED, EVICTED, COUNTERS] = [0, 1, 2, 3, 4, 5];
+
+interface Sample {
+  readonly immutable: true;
+  readonly at: number;
+  readonly counters: Float64Array;
+  /** The last key that each server has evicted since the sample before. */
+  readonly evicted: readonly EvictedKey[];
+}
+
+export interface Meter {
+  /** The oldest first. */
+  readonly samples: Sample[];
+  dueAt: number;
+}
+
+export const createMeter = (): Meter => ({ samples: [], dueAt: 0 });
+
+export function takeSample(meter: Meter, run: RunState): void {
+  const { now, processes } = run;
+  const [counters, evicted] = [new Float64Array(processes.length * COUNTERS), [] as EvictedKey[]];
+  const since = meter.samples.at(-1)?.at ?? 0;
+  processes.forEach((process, index) => {
+    if (process.busyTime === 0 || !isServer(process.kind)) return;
+    const { statistics, evictions } = serverOf(process);
+    const ahead =
+      process.status === 'dead' ? 0 : Math.min(process.busyTime, Math.max(0, process.busyUntil - now));
+    counters[index * COUNTERS + BUSY] = process.busyTime - ahead;
+    counters[index * COUNTERS + EVICTED] = statistics.evictedKeys;
+    const last = evictions?.at(-1);
+    if (last?.keys[0] && last.at > since)
+      evicted.push({ at: now, server: process.name, key: last.keys[0].key });
+  });
+  for (const link of workloadIn(run)?.nodes ?? []) {
+    const at = link.answered + link.failed > 0 ? listenerAt(run, link) * COUNTERS : -1;
+    if (at >= 0) counters.set([link.answered, link.responseTime, link.failed], at + ANSWERED);
+  }
+  if (meter.samples.push({ immutable: true, at: now, counters, evicted }) > SAMPLES) meter.samples.shift();
+  meter.dueAt = now - (now % EVERY_US) + EVERY_US;
+}
+
+export const idle: LoadView = {
+  share: 0,
+  responseTime: null,
+  answered: 0,
+  failed: 0,
+  evicted: 0,
+  waiting: 0,
+};
+
+export function loadOf({ samples }: Meter, run: RunState, index: number): LoadView {
+  const [first, last, process] = [samples[0], samples.at(-1), run.processes[index]];
+  if (!first || !last || first === last || !process || process.status === 'dead') return idle;
+  const span = last.at - first.at;
+  // A restart and CONFIG RESETSTAT set a counter back.
+  const growth = (counter: number): number =>
+    Math.max(
+      0,
+      (last.counters[index * COUNTERS + counter] ?? 0) - (first.counters[index * COUNTERS + counter] ?? 0),
+    );
+  const waiting = waitingFor(workloadIn(run), process.addresses.client);
+  if (waiting === 0 && process.busyTime === 0) return idle;
+  return {
+    share: Math.min(1, growth(BUSY) / span),
+    responseTime: growth(ANSWERED) > 0 ? Math.round(growth(RESPONSE_TIME) / growth(ANSWERED)) : null,
+    answered: (growth(ANSWERED) * SECOND) / span,
+    failed: (growth(FAILED) * SECOND) / span,
+    evicted: (growth(EVICTED) * SECOND) / span,
+    waiting,
+  };
+}
