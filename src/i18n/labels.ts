@@ -153,5 +153,9 @@ export type PresetName =
   | 'hash-tags'
   | 'reshard'
   | 'atomic-migration'
+  | 'too-busy'
+  | 'too-big'
+  | 'scale-out'
+  | 'hot-key'
   | 'lab'
   | 'sentinel-zones';

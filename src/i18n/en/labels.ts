@@ -102,6 +102,10 @@ export const labels: Labels = {
     'spare-replica': 'A spare replica',
     'hash-tags': 'Hash tags',
     'atomic-migration': 'Atomic slot migration',
+    'too-busy': 'Too many requests',
+    'too-big': 'Too much data',
+    'scale-out': 'Scale out',
+    'hot-key': 'A hot key',
     'sentinel-zones': 'Sentinels in zones',
   },
   stage: {

@@ -103,6 +103,10 @@ export const labels: Labels = {
     'spare-replica': '예비 레플리카',
     'hash-tags': '해시 태그',
     'atomic-migration': '원자적 슬롯 마이그레이션',
+    'too-busy': '요청 과다',
+    'too-big': '메모리 부족',
+    'scale-out': '스케일 아웃',
+    'hot-key': '핫 키',
     'sentinel-zones': '존별 센티널',
   },
   stage: {

@@ -2,7 +2,7 @@
 // Boundary: figures only; titles and descriptions belong to i18n, under these names.
 import { configFields, withVersion } from '../../engine/config';
 import type { Config } from '../../engine/config';
-import type { Duration, Instant, TimedAction } from '../../engine/record';
+import type { Action, Duration, Instant, TimedAction } from '../../engine/record';
 import type { PlacedServer } from '../../engine/servers';
 import { DEFAULT_VERSION, NEWEST_VERSION, traitsOf, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
@@ -32,10 +32,16 @@ export const presetNames = [
   'hash-tags',
   'reshard',
   'atomic-migration',
+  'too-busy',
+  'too-big',
+  'scale-out',
+  'hot-key',
 ] as const;
 /** The lab has a name like the others. It shows nothing by itself, so it is in no list of presets. */
 export const scenarioNames = [...presetNames, 'lab'] as const;
 export type PresetName = (typeof scenarioNames)[number];
+
+type Workload = Extract<Action, { readonly type: 'workload' }>;
 
 interface Preset {
   readonly name: PresetName;
@@ -181,6 +187,23 @@ const tagging = [
   'MGET name {name}:cart',
 ];
 
+/** Each server answers 100 requests a second, so that an eye can follow them. A new replica is copied at once. */
+const slowed = {
+  version: 'redis-8.8',
+  'command-time': 10_000 as Duration,
+  connections: 4,
+  parameters: { 'repl-diskless-sync-delay': '0' },
+} as const;
+
+/** All is well at first. Then the workload changes. */
+const rush = (name: PresetName, config: Preset['config'], change: Omit<Workload, 'type'>): Preset => ({
+  name,
+  config: { ...slowed, ...config },
+  seed: 7,
+  timeline: [{ at: at(6), action: { type: 'workload', ...change } }],
+  from: at(2),
+});
+
 const worlds: readonly Preset[] = [
   group('alone', { ...alone, parameters: { save: '', appendonly: 'no' } }),
   group('alone-rdb', { ...alone, parameters: { save: '5 1', appendonly: 'no' } }, [], at(7)), // it has saved once
@@ -313,6 +336,24 @@ const worlds: readonly Preset[] = [
     action: { type: 'operate', argv: ['move-slots', 'n3', CART_SLOT, ...byKey] },
   }),
   { ...movingCart('atomic-migration', atomicMoves.target), isAtomic: true },
+  rush('too-busy', { ...alone, masters: 1, rate: 60, reads: 0.8 }, { rate: 140 }),
+  group(
+    'too-big', // its keys need about twice the memory that it has
+    {
+      ...slowed,
+      ...alone,
+      rate: 60,
+      reads: 0.2,
+      keys: 1200,
+      preload: 300,
+      'value-size': 16_000,
+      parameters: { ...slowed.parameters, maxmemory: '11mb', 'maxmemory-policy': 'allkeys-lru' },
+    },
+    [],
+    at(2),
+  ),
+  rush('scale-out', { masters: 3, replicas: 0, rate: 180, reads: 0.5 }, { rate: 340 }),
+  rush('hot-key', { masters: 3, replicas: 1, rate: 180 }, { distribution: 'hot' }),
 ];
 
 const KEYS = configFields.keys.preset as number;

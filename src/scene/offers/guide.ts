@@ -48,6 +48,10 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
   'spare-replica': { steps: [kill('n5'), kill('n2')], shows: 'promoted' },
   'hash-tags': { steps: [], shows: 'asked' },
+  'too-busy': { steps: [], shows: 'added' },
+  'too-big': { steps: [], shows: 'added' },
+  'scale-out': { steps: [], shows: 'migration' },
+  'hot-key': { steps: [], shows: 'added' },
   upgrade: { steps: [{ kind: 'upgrade', who: 'n1' }], shows: 'copied' },
 };
 

@@ -8,8 +8,15 @@ type View = NonNullable<State['view']>;
 export const viewFor = (deployment = 'cluster'): StageViewName =>
   deployment === 'cluster' ? 'ring' : 'flow';
 
-/** These scenarios are about where keys and servers are. Figures of the others were released with the ring, and keep it. */
-const shardsInFigures: readonly string[] = ['hash-tags', 'spare-replica'];
+/** These scenarios are about where keys and servers are, or about load. Figures of the others were released with the ring, and keep it. */
+const shardsInFigures: readonly string[] = [
+  'hash-tags',
+  'spare-replica',
+  'too-busy',
+  'too-big',
+  'scale-out',
+  'hot-key',
+];
 const shardsOnPage: readonly string[] = [...shardsInFigures, 'reshard', 'atomic-migration', 'zones'];
 
 export const figureViewOf = (scenario: string | null): StageViewName =>

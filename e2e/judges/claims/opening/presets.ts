@@ -46,6 +46,10 @@ const healed = [20, 'heal', 30];
 /** Null for a preset without a paragraph of its own. */
 export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   lab: null,
+  'too-busy': null,
+  'too-big': null,
+  'scale-out': null,
+  'hot-key': null,
   alone: null,
   replicas: null,
   sentinel: null,
