@@ -147,10 +147,10 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   },
   operate: {
     meaning:
-      'Runs `redis-cli --cluster` as the process `op`. A transcript waits until it ends. Its output is in the notes `operatorSaid`.',
+      'Runs `redis-cli --cluster` as the process `op`. A transcript waits until it ends. Its output is in the notes `operatorSaid`. Two more programs are Hashslot’s own, and unknown in a terminal. `move-slots` moves the slots that you name. `scale-out n4` joins an empty master to the cluster, and gives it an equal share of the slots: atomically where the versions can, otherwise key by key. Without a name, it takes the last empty master.',
     example: ['operator check n1'],
     fields: {
-      argv: 'the words after `--cluster`',
+      argv: 'the words after `--cluster`, or one of these programs with its words',
       answers: 'answers to its questions, in order, such as `answers=yes`',
     },
   },

@@ -17,6 +17,12 @@ test('named slots are told with both masters, since no program moves them', asyn
   expect(said(line, 'op', await loadCatalogue('ko'))).toContain('슬롯 947 이동을 요청했습니다(n1 → n2)');
 });
 
+test('a scale-out is told with its new master', async () => {
+  expect(said('scale-out n4')).toContain('asked to give n4 its share of the slots');
+  expect(said('scale-out n4', 'op', await loadCatalogue('ko'))).toContain('n4에 슬롯을 균등하게');
+  expect(said('scale-out')).toContain('ran scale-out');
+});
+
 test('a command ends with its subcommand, and never with half an option', () => {
   for (const name of [
     'create',

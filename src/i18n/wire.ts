@@ -93,6 +93,10 @@ export function slotMove(process: string, argv: readonly string[]): SlotMove | n
   return { slots, isOne: /^\d+$/.test(slots), from: readable(from), to: readable(to) };
 }
 
+/** The new master of a scale-out (SPEC O16), which is no command of redis-cli either. Null for any other command. */
+export const newMaster = (process: string, [word, name]: readonly string[]): string | null =>
+  process === OPERATOR && word === 'scale-out' && name && !name.startsWith('-') ? readable(name) : null;
+
 export const commandText = (argv: readonly string[]): string =>
   shorten(
     headOfCommand(argv)

@@ -1,5 +1,6 @@
 // A person's `redis-cli --cluster …` line: finds or makes the operator and hands it the line. Source: SPEC O1.
 // Boundary: people may call nodes by their names here, as everywhere. The operator itself knows only addresses and ids.
+import { iAmMaster } from '../cluster/cluster';
 import type { NodeState } from '../cluster/cluster';
 import type { Address } from '../kernel/process';
 import type { KernelNote } from '../kernel/notes';
@@ -7,7 +8,7 @@ import { addProcess, addressText, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { spelledOut } from '../operator/spelling';
 import type { NamedNode } from '../operator/spelling';
-import { MOVE_SLOTS, createOperator, isAtWork } from '../operator/state';
+import { SCALE_OUT, createOperator, isAtWork, ownProgram } from '../operator/state';
 import type { OperatorState } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { Action } from '../record';
@@ -36,13 +37,33 @@ export function operate({ run, loop, config }: Context, action: OperateAction): 
   if (action.argv.length === 0) return { why: 'emptyCommand', about: OPERATOR };
   const index = operatorIn(run);
   if (isAtWork(processAtIndex(run, index).state as OperatorState)) return { why: 'busy', about: OPERATOR };
-  const argv = spelledOut(namedNodes(run), action.argv, true);
+  const { told, given } =
+    action.argv[0] === SCALE_OUT
+      ? completeScaleOut(run, action.argv)
+      : { told: action.argv, given: action.argv };
+  const argv = spelledOut(namedNodes(run), given, true);
   const cause = loop.note(OPERATOR, {
     type: 'command',
-    argv: argv[0] === MOVE_SLOTS ? action.argv : [cliName(config), '--cluster', ...argv],
+    argv: ownProgram(argv[0]) ? told : [cliName(config), '--cluster', ...argv],
   } as KernelNote);
   loop.give(index, { type: 'action', action: { ...action, argv, version: config.version } as Action, cause });
   return null;
+}
+
+/** O16. Fills in the new master if the line names none, and a master at which the operator begins. */
+function completeScaleOut(run: RunState, argv: readonly string[]) {
+  const masters = run.processes.flatMap(({ kind, name, status, state }) => {
+    const cluster = kind === 'node' && status === 'up' ? (state as NodeState).cluster : null;
+    return cluster && iAmMaster(cluster) ? [{ name, isEmpty: cluster.table.slots[cluster.id] === 0 }] : [];
+  });
+  const isNamed = argv[1] !== undefined && !argv[1].startsWith('-');
+  const target = (isNamed ? argv[1] : masters.findLast(({ isEmpty }) => isEmpty)?.name) ?? '';
+  const entry = masters.find(({ isEmpty }) => !isEmpty)?.name ?? '';
+  const rest = argv.slice(isNamed ? 2 : 1);
+  return {
+    told: target === '' ? argv : [SCALE_OUT, target, ...rest],
+    given: [SCALE_OUT, target, entry, ...rest],
+  };
 }
 
 export const namedNodes = (run: RunState): NamedNode[] =>

@@ -1,12 +1,12 @@
-// The progress of the operator's latest command line, if it moves slots. Source: SPEC O5 to O7, O10; the run's notes.
+// The progress of the operator's latest command line, if it moves slots. Source: SPEC O5 to O7, O10, O16; the run's notes.
 // Boundary: what has moved is counted from the notes of the nodes, and what will move from the operator's own plan.
 import { isProcessEnd } from '../actions/notes';
 import { OPERATOR } from '../actions/operator';
 import { serverNamed } from '../checkers/world';
 import { parseRange } from '../operator/nodes';
-import type { MigrateRanges, MoveSlots } from '../operator/program';
+import type { MigrateRanges, MoveSlots, ProgramName } from '../operator/program';
 import { start } from '../operator/programs';
-import { MOVE_SLOTS } from '../operator/state';
+import { MOVE_SLOTS, SCALE_OUT, ownProgram } from '../operator/state';
 import type { Job, OperatorState } from '../operator/state';
 import type { Note } from '../record';
 import { SLOTS, keySlot } from '../server/keyspace/slot';
@@ -37,6 +37,21 @@ export interface ReshardProgress {
   readonly down: DownEnd | null;
   /** In a move by hand: the first slot with keys, and the keys of its first MIGRATE. Null if none is sent. */
   readonly migrated: Migrated | null;
+  /** Only of a scale-out. */
+  readonly sent?: Sent;
+}
+
+/** What the operator has asked for so far. */
+interface Sent {
+  /** The addresses of CLUSTER MEET. */
+  readonly met: readonly string[];
+  /** Each atomic migration, and the first slot that has moved with keys by MIGRATE. */
+  readonly moves: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly slots: string;
+    readonly isAtomic: boolean;
+  }[];
 }
 
 interface DownEnd {
@@ -50,17 +65,26 @@ interface Migrated {
 }
 
 const moves = ([first, , subcommand]: readonly string[]): boolean =>
-  first === MOVE_SLOTS || subcommand === 'reshard' || subcommand === 'rebalance';
+  ownProgram(first) !== null || subcommand === 'reshard' || subcommand === 'rebalance';
+
+/** While one of these runs, the outermost job has its plan. */
+const planned: ReadonlySet<ProgramName> = new Set([
+  'moveBatch',
+  'migrateRanges',
+  'importRanges',
+  'awaitNewMaster',
+]);
 
 /** Runs the outermost job to its end as if every batch succeeded, and counts the slots in them. */
 function totalOf([job, batch]: readonly Job[]): number | null {
-  if (!job || (batch?.program !== 'moveBatch' && batch?.program !== 'migrateRanges')) return null;
+  if (!job || !batch || !planned.has(batch.program)) return null;
   let total = 0;
   const program = start(job.program, job.input);
   for (let at = 0, next = program.next(); !next.done; at++) {
     const step = next.value;
     if (step.type === 'run' && step.program === 'moveBatch') total += (step.input as MoveSlots).items.length;
-    if (step.type === 'run' && step.program === 'migrateRanges') total += (step.input as MigrateRanges).count;
+    if (step.type === 'run' && (step.program === 'migrateRanges' || step.program === 'importRanges'))
+      total += (step.input as MigrateRanges).count;
     next = program.next(at < job.outcomes.length ? job.outcomes[at] : step.type === 'run' || null);
   }
   return total;
@@ -154,6 +178,20 @@ function firstMigrate(
   return { slot, keys: [...keys].slice(0, pipelineIn(argv)) };
 }
 
+function sentBy(since: readonly Note[], n: Note['n'], migrated: Migrated | null): Sent {
+  const own = since.filter(({ causes }) => causes[0] === n);
+  return {
+    met: own.flatMap((note) => (note.type === 'meetStarted' ? note.address : [])),
+    moves: own.flatMap((note): Sent['moves'] => {
+      if (note.type === 'slotMigrationStarted')
+        return [{ from: note.from, to: note.to, slots: note.slots, isAtomic: true }];
+      return note.type === 'slotOpened' && note.how === 'migrating' && note.slot === migrated?.slot
+        ? [{ from: note.process, to: note.with, slots: String(note.slot), isAtomic: false }]
+        : [];
+    }),
+  };
+}
+
 export function readReshard(looked: Looked, withFixes = false): ReshardProgress | null {
   const { run, notes } = looked;
   const operator = run.processes.find(({ name }) => name === OPERATOR);
@@ -171,6 +209,7 @@ export function readReshard(looked: Looked, withFixes = false): ReshardProgress 
   const { argv } = command;
   const isByHand = argv[0] === MOVE_SLOTS;
   const coming = isByHand && !end ? comingMigrate(argv, looked) : null;
+  const migrated = ownProgram(argv[0]) ? firstMigrate(keys, argv, coming) : null;
   return {
     kind: 'reshard',
     n: command.n,
@@ -182,6 +221,7 @@ export function readReshard(looked: Looked, withFixes = false): ReshardProgress 
     total: totalOf((operator.state as OperatorState).jobs),
     error: state === 'failed' ? error : '',
     down: end && state === 'failed' ? downEnd(notes.slice(at, notes.indexOf(end)), command.n) : null,
-    migrated: isByHand ? firstMigrate(keys, argv, coming) : null,
+    migrated,
+    ...(argv[0] === SCALE_OUT && { sent: sentBy(notes.slice(at), command.n, migrated) }),
   };
 }

@@ -7,7 +7,7 @@ import { createRequest } from '../server/resp';
 import { note } from './notes';
 import type { Ending, ProgramName, Step } from './program';
 import { start } from './programs';
-import { MOVE_SLOTS, createOperator } from './state';
+import { createOperator, ownProgram } from './state';
 import type { Job, OperatorState } from './state';
 import type { Version } from '../versions';
 
@@ -64,9 +64,9 @@ function onOrder(state: OperatorState, order: Order, cause: NoteNumber, out: Out
   state.cause = cause;
   state.answers = [...(order.answers ?? [])];
   state.interactive = order.interactive === true;
-  const isByHand = order.argv[0] === MOVE_SLOTS && !state.interactive;
+  const own = state.interactive ? null : ownProgram(order.argv[0]);
   const { argv, ahead = [], version } = order;
-  begin(state, isByHand ? 'moveRange' : 'main', { argv, ahead, version });
+  begin(state, own ?? 'main', { argv, ahead, version });
   proceed(state, out);
 }
 

@@ -166,7 +166,7 @@ export function* moveSlots(move: MoveSlots): Program<number> {
   return moved;
 }
 
-function* moveInBatches(move: MoveSlots): Program<number> {
+export function* moveInBatches(move: MoveSlots): Program<number> {
   for (let from = 0; from < move.items.length; from += BATCH) {
     const items = move.items.slice(from, from + BATCH);
     const moved = yield* run('moveBatch', { ...move, items });
@@ -175,7 +175,8 @@ function* moveInBatches(move: MoveSlots): Program<number> {
   return move.items.length;
 }
 
-export function* moveBatch({ items, target, masters, options, marks }: MoveSlots): Program<number | true> {
+export function* moveBatch(batch: MoveSlots): Program<number | true> {
+  const { items, target, masters, options, marks, quiet } = batch;
   const { movesRanges } = traitsOf(options);
   for (const [done, { source, slot }] of items.entries()) {
     const move = { source, target, slot, masters, options, verbose: !marks, cold: false } as const;
@@ -186,7 +187,7 @@ export function* moveBatch({ items, target, masters, options, marks }: MoveSlots
       else if (moved !== UNSAID || movesRanges) yield* say(`clusterManagerMoveSlot failed: ${why}\n`);
       return done;
     }
-    if (marks || movesRanges) yield* say('#');
+    if ((marks || movesRanges) && !quiet) yield* say('#');
   }
   return true;
 }

@@ -5,6 +5,7 @@ import type { Address } from '../kernel/process';
 import type { Reply } from '../server/reply';
 import type { FoundNode, ReshardItem, SlotChange } from './nodes';
 import type { CommandLine, Options } from './options';
+import type { Share } from './shares';
 import type { Version } from '../versions';
 
 /** A wish. Its outcome is named behind it. */
@@ -33,6 +34,13 @@ export type Program<Result> = Generator<Step, Result, unknown>;
 export interface Programs {
   main: { input: CommandLine; result: Ending };
   moveRange: { input: CommandLine; result: Ending };
+  scaleOut: { input: CommandLine; result: Ending };
+  planScaleOut: {
+    input: { readonly at: Address; readonly entry: Address; readonly options: Options };
+    result: ScaleOutPlan | null;
+  };
+  /** true, or why the new master cannot take slots. */
+  awaitNewMaster: { input: ScaleOutPlan; result: string | true };
   /** Reads one node; null: it cannot be read, and that has been said where redis-cli says it. */
   loadNode: { input: LoadNode; result: LoadedNode | null };
   /** How the node there sees all slots, as one text to compare; null when it does not answer or knows none. */
@@ -43,6 +51,8 @@ export interface Programs {
   moveBatch: { input: MoveSlots; result: number | true };
   migrateRanges: { input: MigrateRanges; result: string | true };
   watchMigration: { input: MigrateRanges; result: string | true | null };
+  importRanges: { input: MigrateRanges; result: string | true };
+  watchImport: { input: { readonly target: FoundNode; readonly id: string }; result: string | true | null };
   improveAffinity: {
     input: { readonly planned: readonly FoundNode[]; readonly version: Version };
     result: FoundNode[];
@@ -84,6 +94,14 @@ export interface MigrateRanges {
   readonly count: number;
   /** Says a dot for each look at it. */
   readonly dots: boolean;
+}
+
+export interface ScaleOutPlan {
+  readonly target: FoundNode;
+  /** All other nodes that answer. */
+  readonly others: readonly FoundNode[];
+  /** `starter` is the end that begins an atomic migration. With null, the slots move key by key. */
+  readonly moves: readonly (Share & { readonly starter: 'source' | 'target' | null })[];
 }
 
 export interface LoadNode {
@@ -138,6 +156,8 @@ export interface MoveSlots {
   readonly options: Options;
   /** Of rebalance: one mark for each slot instead of a line. */
   readonly marks: boolean;
+  /** Not even the marks are printed. */
+  readonly quiet?: true;
 }
 
 export interface FixSlot {

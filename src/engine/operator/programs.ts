@@ -1,13 +1,16 @@
 // Every program by its name, as jobs remember them.
 import { coverBatch, holdersOf } from './coverage';
 import { fixOpenSlot } from './fixSlot';
+import { importRanges, watchImport } from './importRanges';
 import { awaitJoin } from './join';
 import { loadNode, signature } from './load';
 import { main } from './main';
 import { moveBatch, moveSlot } from './move';
 import { moveRange } from './moveRange';
+import { awaitNewMaster, planScaleOut } from './newMaster';
 import { searchOwners } from './owners';
 import { migrateRanges, watchMigration } from './ranges';
+import { scaleOut } from './scaleOut';
 import { tableOrder } from './table';
 import { improveAffinity } from './affinity';
 import type { Program, ProgramName, Programs } from './program';
@@ -20,6 +23,9 @@ type All = {
 const programs: All = {
   main,
   moveRange,
+  scaleOut,
+  planScaleOut,
+  awaitNewMaster,
   loadNode,
   signature,
   awaitJoin,
@@ -27,6 +33,8 @@ const programs: All = {
   moveSlot,
   migrateRanges,
   watchMigration,
+  importRanges,
+  watchImport,
   improveAffinity,
   fixOpenSlot,
   holdersOf,

@@ -22,9 +22,9 @@ export function rangesBySource(all: readonly ReshardItem[]): SlotRanges[] {
   });
 }
 
-const POLL_SECONDS = 0.1;
+export const POLL_SECONDS = 0.1;
 /** A program is run again over its outcomes for every new one: so a long wait is several short ones. */
-const POLLS = 64;
+export const POLLS = 64;
 
 /** Returns how many slots have moved. */
 export function* moveAtomically({ items, target, marks }: MoveSlots): Program<number> {
@@ -62,7 +62,7 @@ export function* migrateRanges(migration: Migration): Program<string | true> {
   }
 }
 
-function fieldOf(entry: Reply, name: string): string {
+export function fieldOf(entry: Reply, name: string): string {
   const words = entry.type === 'array' ? (entry.items ?? []).map(textOf) : [];
   return words.find((_, at) => at % 2 === 1 && words[at - 1] === name) ?? '';
 }

@@ -5,6 +5,12 @@ import type { ProgramName } from './program';
 
 /** O10. The word with which a line for it begins. */
 export const MOVE_SLOTS = 'move-slots';
+/** O16. */
+export const SCALE_OUT = 'scale-out';
+
+/** The program for a word that is ours, and no subcommand of redis-cli. */
+export const ownProgram = (word: string | undefined): ProgramName | null =>
+  word === MOVE_SLOTS ? 'moveRange' : word === SCALE_OUT ? 'scaleOut' : null;
 
 export interface Job {
   readonly program: ProgramName;

@@ -8,7 +8,7 @@ import { operator } from '../operator';
 import { exitCodeOf } from '../operator/notes';
 import type { OperatorNote } from '../operator/notes';
 import { spelledOut } from '../operator/spelling';
-import { MOVE_SLOTS, createOperator, isAtWork } from '../operator/state';
+import { createOperator, isAtWork, ownProgram } from '../operator/state';
 import type { OperatorState } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { PushMessage, ReplyMessage } from '../server/messages';
@@ -64,7 +64,7 @@ export function startCli(call: Call): number | Wait {
     const argv = spelledOut(terminal.nodes.all, started.argv);
     const input = job.shellRules !== 4 && ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
     const answers = linesOf(input ?? '');
-    const interactive = input === null || argv[0] === MOVE_SLOTS; // only an action may move slots by hand
+    const interactive = input === null || ownProgram(argv[0]) !== null; // only an action may run our own programs
     const action = { type: 'operate', argv, ahead: started.ahead, version, answers, interactive };
     terminal.programs.push({ ...createOperator(), owner: job.id });
     toCli(call, { type: 'action', action, cause: job.cause });

@@ -4,7 +4,16 @@ import { delays } from './delays';
 import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
-import { OPERATOR, commandText, printable, readable, replyText, slotMove, toolText } from '../wire';
+import {
+  OPERATOR,
+  commandText,
+  newMaster,
+  printable,
+  readable,
+  replyText,
+  slotMove,
+  toolText,
+} from '../wire';
 import { say, term } from '../text';
 import { count, length, list, namedSlots, number } from './format';
 import { operations } from './operations';
@@ -106,6 +115,8 @@ export const notes: NoteTexts = {
     const move = slotMove(process, argv);
     if (move)
       return say`asked to move ${move.isOne ? 'slot' : 'slots'} ${move.slots} from ${move.from} to ${move.to}`;
+    const master = newMaster(process, argv);
+    if (master) return say`asked to give ${master} its share of the slots`;
     const tool = toolText(process, argv);
     return tool === null ? say`sent ${commandText(argv)} to ${withoutConnection(process)}` : say`ran ${tool}`;
   },

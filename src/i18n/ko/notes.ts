@@ -3,7 +3,16 @@ import { delays } from './delays';
 import { withoutConnection } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
-import { OPERATOR, commandText, printable, readable, replyText, slotMove, toolText } from '../wire';
+import {
+  OPERATOR,
+  commandText,
+  newMaster,
+  printable,
+  readable,
+  replyText,
+  slotMove,
+  toolText,
+} from '../wire';
 import { josa } from '../josa';
 import { say, term } from '../text';
 import { length, list, number } from './format';
@@ -105,6 +114,8 @@ export const notes: NoteTexts = {
   command: ({ argv, process }) => {
     const move = slotMove(process, argv);
     if (move) return say`슬롯 ${move.slots} 이동을 요청했습니다(${move.from} → ${move.to})`;
+    const master = newMaster(process, argv);
+    if (master) return say`${master}에 슬롯을 균등하게 나눠 주도록 요청했습니다`;
     const tool = toolText(process, argv);
     return tool === null
       ? say`${withoutConnection(process)}에 명령을 보냈습니다: ${commandText(argv)}`

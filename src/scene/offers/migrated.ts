@@ -36,7 +36,7 @@ const isStart = (note: Note): note is Start => note.type === 'slotMigrationStart
 const isStep = (note: Note): note is Step =>
   note.type === 'slotSnapshotBegun' || note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed';
 
-function rangeOf(word: string): Move['ranges'][number] {
+export function rangeOf(word: string): Move['ranges'][number] {
   const [first = 0, last = first] = word.split('-').map(Number);
   return [first, last];
 }
@@ -80,7 +80,10 @@ export function migratedIn(notes: readonly Note[]): Migrated | null {
 }
 
 /** A line for a shell for each migration. */
-export const migrationLines = ({ moves }: Migrated, context: OfferContext): readonly string[] =>
+export const migrationLines = (
+  { moves }: { readonly moves: readonly Pick<Move, 'from' | 'to' | 'ranges'>[] },
+  context: OfferContext,
+): readonly string[] =>
   moves.flatMap(({ from, to, ranges }) => {
     const [source, target] = [serverNamed(context, from), serverNamed(context, to)];
     return source && target

@@ -4,8 +4,10 @@ import { versionName } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import type { ServerView } from '../run';
 import { openSlotAt } from './gestures';
+import { migrationLines, rangeOf } from './migrated';
 import type { OfferContext } from './offer';
-import { isAtomicMove } from './typed';
+import { MOVE_SLOTS, isAtomicMove, typedLine, typedMove } from './typed';
+import type { TypedMove } from './typed';
 import { unreadableMoves } from './versionOffers';
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
@@ -37,6 +39,25 @@ export function reshardNotes(
       texts.cannotRead(move.target.name, versionName(move.target.version), versionName(move.source.version)),
     open && texts.leftOpen(open.slot, open.nodes),
   ].flatMap((note) => (note ? [note] : []));
+}
+
+/** The real commands behind the operator's line. A scale-out shows those that it has sent so far. */
+export function reshardCommands(seen: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
+  const { argv, sent, migrated } = seen;
+  if (!sent) return typedMove(seen, context, texts);
+  const meetings = sent.met.map((address) =>
+    typedLine(
+      { type: 'command', id: argv[1] ?? '', argv: ['CLUSTER', 'MEET', ...address.split(/[:@]/, 2)] },
+      context,
+    ),
+  );
+  const moves = sent.moves.flatMap(({ from, to, slots, isAtomic }) => {
+    if (isAtomic)
+      return migrationLines({ moves: [{ from, to, ranges: slots.split(',').map(rangeOf) }] }, context);
+    const byHand = [MOVE_SLOTS, from, slots, '--cluster-from', from, '--cluster-to', to];
+    return [...typedMove({ argv: byHand, migrated }, context, texts).lines, '…'];
+  });
+  return { slot: null, lines: [...new Set([...meetings, ...moves])] };
 }
 
 /** Once the command is answered, the line names the master that the node has now: a sentinel may have changed it again. */

@@ -2,13 +2,14 @@
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
 import type { SlotMove } from '../diagram/boundaries';
+import { SLOTS } from '../diagram/geometry';
 import { hasSlots } from '../diagram/servers';
 import { isUp } from '../run';
 import type { Range, ServerView } from '../run';
 import { whyNoMove } from './gestures';
-import { isMaster, operate } from './offer';
+import { isMaster, operate, serverNamed } from './offer';
 import type { OfferContext } from './offer';
-import { MOVE_SLOTS, isAtomicMove } from './typed';
+import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './typed';
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
@@ -52,12 +53,21 @@ export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | nul
     : null;
 }
 
-/** A rebalance plans from the slots as they are, so the same command finishes it. */
+/** A rebalance and a scale-out plan from the slots as they are, so the same command finishes them. */
 export function restOfRebalance(seen: Reshard, context: OfferContext): Action | null {
+  if (seen.argv[0] === SCALE_OUT) return restOfScaleOut(seen, context);
   const [subcommand, , ...options] = seen.argv.slice(2);
   if (subcommand !== 'rebalance' || !isInterrupted(seen) || whyNoMove([], context)) return null;
   // Its weights may name a master that has been replaced.
   if (seen.down && options.includes('--cluster-weight')) return null;
   const entry = context.servers.find((node) => isUp(node) && hasSlots(node));
   return entry ? operate(subcommand, entry.name, ...options) : null;
+}
+
+/** A migration that had begun may have brought the last share. */
+function restOfScaleOut(seen: Reshard, context: OfferContext): Action | null {
+  const target = serverNamed(context, seen.argv[1] ?? null);
+  if (!target || !isMaster(target) || !isInterrupted(seen) || whyNoMove([target.name], context)) return null;
+  const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
+  return slotsIn(target.slots).length < SLOTS / masters - masters ? operate(...seen.argv) : null;
 }

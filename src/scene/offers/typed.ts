@@ -11,6 +11,9 @@ import type { OfferContext } from './offer';
 /** The operator's word for a move by hand (SPEC O10). It is no subcommand of redis-cli. */
 export const MOVE_SLOTS = 'move-slots';
 
+/** The same for one more master with its share of the slots (SPEC O16). */
+export const SCALE_OUT = 'scale-out';
+
 export const isAtomicMove = (argv: readonly string[]): boolean =>
   argv.includes('--cluster-use-atomic-slot-migration');
 

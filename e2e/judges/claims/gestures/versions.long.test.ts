@@ -5,8 +5,13 @@ import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { operate } from '../../../../src/scene/offers/offer';
-import { pausedText, reshardNotes, reshardText } from '../../../../src/scene/offers/progress';
-import { typedMove } from '../../../../src/scene/offers/typed';
+import {
+  pausedText,
+  reshardCommands,
+  reshardNotes,
+  reshardText,
+} from '../../../../src/scene/offers/progress';
+import { restOfRebalance } from '../../../../src/scene/offers/restOfMove';
 import type { Screen } from '../../screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';
@@ -26,7 +31,7 @@ function boxAfter(lines: string, more?: (run: Simulation) => void) {
     context,
     seen,
     judged: progress(screen, context).map(({ kind, check }) => check() ?? kind),
-    typed: typedMove(seen, context, en.gestures),
+    typed: reshardCommands(seen, context, en.gestures),
     said: () => [reshardText(seen, en.gestures), ...reshardNotes(seen, context, en.gestures)].join(' / '),
   };
 }
@@ -55,6 +60,36 @@ test('the box does not say of a migration under way that it has yet to run', () 
   const { seen, judged } = boxAfter(valkey, moveAtomically);
   expect(pausedText(seen, en.gestures)).toBeNull();
   expect(judged).toEqual(['progress', 'paused']);
+});
+
+const growing = `${world} version=redis-8.8; add; at 1ms operator scale-out`;
+
+test('a scale-out counts its slots from the plan on, and shows the commands that it has sent', () => {
+  const waiting = boxAfter(`${growing}; run until=1s`);
+  expect(waiting.said()).toBe('0 of 4,096 slots, 0 keys moved');
+  expect(waiting.judged).toEqual(['progress', 'paused']);
+  const { said, typed } = boxAfter(`${growing}; run until=3s`);
+  expect(said()).toMatch(/^Done: 4,096 slots and 2\d\d keys moved$/);
+  expect(typed.lines.slice(5, 7)).toEqual([
+    expect.stringMatching(/^redis-cli -p 7006 CLUSTER MEET 127.0.0.1 700\d$/),
+    'redis-cli -p 7006 CLUSTER MIGRATION IMPORT 4096 5460',
+  ]);
+});
+
+test('a scale-out that goes key by key shows one slot', () => {
+  const { said, typed } = boxAfter(`${world}; add; at 1ms operator scale-out; run until=2500ms`);
+  expect(said()).toMatch(/^[1-9]\d* of 4,096 slots, [1-9]\d* keys? moved$/);
+  expect(typed.lines.filter((line) => line.includes(' MIGRATE '))).toHaveLength(1);
+});
+
+test.each([
+  [1, operate('scale-out', 'n7')],
+  [3, null],
+])('a scale-out that is stopped in its migration %d is finished by %j', (count, rest) => {
+  const begun = '; run until=slotMigrationStarted'.repeat(count);
+  const { seen, context } = boxAfter(`${growing}${begun}; kill op; run for=5s`);
+  expect(seen).toMatchObject({ state: 'stopped', slots: count === 1 ? 1365 : 4096 });
+  expect(restOfRebalance(seen, context)).toEqual(rest);
 });
 
 test('Stop ends the client, and not the atomic move', () => {

@@ -25,6 +25,7 @@ export function takeStep(actions: readonly Action[], leadOn?: () => void): void 
 /** The command that a server or redis-cli gets. An action on a process itself is no command. */
 export function lineOf(action: Action, cli: string): string | null {
   if (action.type === 'command') return `${action.id}> ${action.argv.map(quoteArgument).join(' ')}`;
-  if (action.type === 'operate') return `${cli} --cluster ${action.argv.map(quoteArgument).join(' ')}`;
-  return null;
+  if (action.type !== 'operate') return null;
+  const program = action.argv[0] === 'scale-out' ? 'operator' : `${cli} --cluster`;
+  return `${program} ${action.argv.map(quoteArgument).join(' ')}`;
 }

@@ -10,9 +10,14 @@ import { isBareNow, reshardOf } from '../../../scene/offers/gestures';
 import { migratedIn, migrationLines } from '../../../scene/offers/migrated';
 import type { Migrated } from '../../../scene/offers/migrated';
 import { serverNamed } from '../../../scene/offers/offer';
-import { pausedText, replicaText, reshardNotes, reshardText } from '../../../scene/offers/progress';
+import {
+  pausedText,
+  replicaText,
+  reshardCommands,
+  reshardNotes,
+  reshardText,
+} from '../../../scene/offers/progress';
 import { isInterrupted, restOfMove, restOfRebalance } from '../../../scene/offers/restOfMove';
-import { typedMove } from '../../../scene/offers/typed';
 import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
 import { focusNextSteps, focusStage, isByKeyboard } from '../../ui/focus';
@@ -111,7 +116,7 @@ function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
   const { state, slots, total } = seen;
   const isRunning = state === 'running';
   if ((isClosed && !isRunning) || (!isNews && !finish)) return null;
-  const { slot, lines } = typedMove(seen, context, texts);
+  const { slot, lines } = reshardCommands(seen, context, texts);
   const commands = (
     <>
       {slot !== null && <p>{texts.byHand(slot)}</p>}

@@ -59,6 +59,7 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'type':
       return toText(action.line) ?? action.type;
     case 'operate': {
+      if (action.argv[0] === 'scale-out') return line(action.argv);
       const move = slotMove(OPERATOR, action.argv);
       return move ? `${move.slots}: ${move.from} → ${move.to}` : `--cluster ${line(action.argv)}`;
     }

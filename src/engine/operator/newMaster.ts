@@ -1,0 +1,117 @@
+// The first half of `scale-out`: the checks, the plan, and the new master's way into the cluster. Source: SPEC O16.
+// Boundary: no slot moves here.
+import type { Address } from '../kernel/process';
+import { SLOTS } from '../server/keyspace/slot';
+import { migratesAtomically, traitsOf, versions } from '../versions';
+import type { Version } from '../versions';
+import { meeting } from './create';
+import { connect, loadCluster, textOf } from './load';
+import { coveredSlots, isMaster, nameOf, nodeById, slotCount } from './nodes';
+import type { FoundNode } from './nodes';
+import { ask, expectReply, run, say, sleep } from './program';
+import type { LoadedNode, Program, Programs, ScaleOutPlan } from './program';
+import { planShares } from './shares';
+
+/** Null if it cannot work, which has been said. Nothing is changed before all checks have passed. */
+export function* planScaleOut({
+  at,
+  entry,
+  options,
+}: Programs['planScaleOut']['input']): Program<ScaleOutPlan | null> {
+  const found = yield* loadCluster(entry, options);
+  if (found === null || !(yield* connect(at, options))) return null;
+  const newcomer = yield* run('loadNode', { at, as: 'first' });
+  if (newcomer === null) return null;
+  const target = newcomer.node;
+  // A node in handshake may be listed twice.
+  const others = found.nodes.filter(
+    (node) => node.id !== target.id && nodeById(found.nodes, node.id) === node,
+  );
+  const sources = others.filter((node) => isMaster(node) && slotCount(node) > 0);
+  const shares = planShares(sources, target);
+  const objection =
+    objectionToCluster([target, ...sources]) ??
+    (yield* objectionToTarget(newcomer, others)) ??
+    (shares.length === 0 ? `${nameOf(at)} already has its share of the slots.` : null);
+  if (objection !== null) {
+    yield* say(`*** ${objection}\n`);
+    return null;
+  }
+  if (!(yield* introduce(newcomer, others))) return null;
+  const own = yield* versionOf(target);
+  const moves = [];
+  for (const share of shares) {
+    const version = yield* versionOf(share.source);
+    const isAtomic =
+      own !== undefined && version !== undefined && migratesAtomically({ version }, { version: own });
+    moves.push({ ...share, starter: isAtomic ? traitsOf({ version }).migrationStarter : null });
+  }
+  return { target, others, moves };
+}
+
+function objectionToCluster(masters: readonly FoundNode[]): string | null {
+  const [open] = masters.flatMap(({ migrating, importing }) => [...migrating, ...importing]);
+  if (open) return `Slot ${open.slot} is still open. Run --cluster fix first.`;
+  if (coveredSlots(masters).includes(0)) return 'Some slots have no master that answers.';
+  const claimed = masters.reduce((sum, node) => sum + slotCount(node), 0);
+  return claimed > SLOTS ? 'Two masters claim the same slots.' : null;
+}
+
+function* objectionToTarget(
+  { node, friends }: LoadedNode,
+  others: readonly FoundNode[],
+): Program<string | null> {
+  if (!isMaster(node)) return `${nameOf(node)} is a replica, and only a master can take slots.`;
+  if (friends.some((friend) => slotCount(friend) > 0) && !friends.some(({ id }) => nodeById(others, id)))
+    return `${nameOf(node)} belongs to another cluster.`;
+  const size = slotCount(node) > 0 ? null : yield* ask(node, 'DBSIZE');
+  return size?.type === 'integer' && size.value > 0 ? `${nameOf(node)} has keys, but no slots.` : null;
+}
+
+/** Every node is met, since gossip would take seconds. Functions are copied as `add-node` copies them. */
+function* introduce({ node, friends }: LoadedNode, others: readonly FoundNode[]): Program<boolean> {
+  const [first] = others;
+  const unknown = others.filter(({ id }) => !nodeById(friends, id));
+  if (first === undefined || unknown.length === 0) return true;
+  yield* say(`Adding ${nameOf(node)} to the cluster.\n`);
+  for (const other of unknown)
+    if ((yield* expectReply(node, 'CLUSTER', 'MEET', ...(yield* meeting(other)))) === null) return false;
+  const functions = yield* ask(first, 'FUNCTION', 'DUMP');
+  if (functions?.type !== 'bulk') return true;
+  return (yield* expectReply(node, 'FUNCTION', 'RESTORE', textOf(functions), 'REPLACE')) !== null;
+}
+
+function* versionOf(node: Address): Program<Version | undefined> {
+  const info = textOf(yield* ask(node, 'INFO', 'server'));
+  return versions.find((version) => {
+    const { programPrefix, release } = traitsOf({ version });
+    return info.includes(`${programPrefix}_version:${release}\r`);
+  });
+}
+
+const POLL_SECONDS = 0.1;
+/** 15 s: three times the longest delay of S10. */
+const POLLS = 150;
+
+/** A node that does not know the target cannot redirect to it. A target whose state is not ok would refuse its slots (S9, S10). */
+export function* awaitNewMaster({ target, others }: ScaleOutPlan): Program<string | true> {
+  const conditions = [
+    ...others.map((node) => ({
+      node,
+      report: 'NODES',
+      sign: `\n${target.id} `,
+      lack: 'does not know the new master',
+    })),
+    { node: target, report: 'INFO', sign: '\ncluster_state:ok', lack: 'reports that the cluster is down' },
+  ];
+  let polls = 0;
+  for (const { node, report, sign, lack } of conditions)
+    for (;;) {
+      const reply = yield* ask(node, 'CLUSTER', report);
+      if (reply === null) return `The connection to ${nameOf(node)} is lost.`;
+      if (`\n${textOf(reply)}`.includes(sign)) break;
+      if (++polls > POLLS) return `${nameOf(node)} still ${lack}.`;
+      yield* sleep(POLL_SECONDS);
+    }
+  return true;
+}
