@@ -47,13 +47,13 @@ function expectEven(run: Watched, masters: readonly string[]): void {
 }
 
 const busy = (['redis-8.8', 'valkey-9.1'] as const).flatMap((version) =>
-  [0, 1].flatMap((replicas) => [255].map((rate) => ({ version, replicas, rate }))),
+  [0, 1].flatMap((replicas) => [330, 600].map((rate) => ({ version, replicas, rate }))),
 );
 
 test.each(busy)(
   '[O16] $version with $replicas replicas at $rate requests a second grows within 4 s',
   (world) => {
-    const run = cluster({ ...world, 'command-time': 10_000 });
+    const run = cluster({ ...world, 'command-time': 10_000, connections: 4 });
     const added = world.replicas === 0 ? 'n4' : 'n7';
     run.act({ type: 'add' });
     operate(run, `scale-out ${added}`, true);
