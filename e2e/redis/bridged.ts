@@ -11,7 +11,7 @@ import type { Story } from './replies';
 export const runOnBridge = (setting: Setting, world: string, lines: readonly Line[]): Promise<Story> =>
   runOnServers(setting, lines, (ip) => openBridged(world, ip));
 
-async function openBridged(world: string, ip: string): Promise<Opened> {
+export async function openBridged(world: string, ip: string): Promise<Opened> {
   const [deployment = 'cluster', ...pairs] = world.trim().split(/\s+/);
   const options = Object.fromEntries(
     pairs.map((pair) => pair.split(/=(.*)/s).slice(0, 2) as [string, string]),

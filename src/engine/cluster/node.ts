@@ -2,7 +2,7 @@
 // Boundary: hands inputs to the right file; no rule is stated here.
 import { infoText } from './reports';
 import type { Behaviour, Input, Outbox } from '../kernel/process';
-import { handleServer } from '../server';
+import { handleServer, readSize } from '../server';
 import { everyCommand } from '../server/commands/every';
 import type { Deployment } from '../server/deployment';
 import { traitsOf } from '../versions';
@@ -40,6 +40,7 @@ export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
   crash: crashNode,
   wipe: wipeNode,
+  readSize,
 };
 
 const deployment: Deployment<NodeState> = {

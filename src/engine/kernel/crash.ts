@@ -19,7 +19,7 @@ export function crash(run: RunState, index: number, behaviour: Behaviour<unknown
   for (const input of process.backlog)
     if ('connection' in input) settle(run.connections, rowOf(input.connection));
   Object.assign(process, { backlog: [], overdue: [], busyUntil: 0, attending: EVERYBODY, waking: false });
-  Object.assign(process, { round: 0, timersDue: 0 });
+  Object.assign(process, { buffers: [], round: 0, timersDue: 0 });
   process.state = behaviour.crash(process.state, run.now as Instant, how);
 }
 

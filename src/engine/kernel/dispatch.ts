@@ -138,7 +138,7 @@ function wake(at: Dispatcher, index: number, life: number): void {
   if (process.life !== life) return;
   process.waking = false;
   if (!isOccupied(run, process)) {
-    const input = nextInTurn(process);
+    const input = nextInTurn(process, behaviourOf(at, index));
     if (input) handleLate(at, index, input);
   }
   wakeWhenFree(run, index);

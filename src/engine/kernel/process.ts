@@ -158,6 +158,8 @@ export interface Behaviour<State, M extends Message = Message> {
   crash(state: State, now: Instant, how: Ending): State;
   /** The state of an ended process after its disk was emptied. Without this function its disk cannot be emptied. */
   wipe?(state: State, tools: WipeTools): State;
+  /** N21. How many bytes a round reads from a connection with such messages. Without this function it reads all. */
+  readSize?(state: State, message: M): number;
 }
 
 export type { Duration, Instant };

@@ -12,6 +12,15 @@ import type { Stream } from './random';
 import type { Timer } from './timers';
 import { createStream } from './random';
 
+/** What a connection has that the process has not read yet: neighbouring inputs of the backlog. */
+export interface ReceiveBuffer {
+  /** Null for a single input without a connection. */
+  readonly connection: number | null;
+  inputs: number;
+  /** N21. Bytes of its first message that the last round has read already. */
+  partial: number;
+}
+
 export interface ProcessRecord {
   readonly name: string;
   /** The name that its notes carry if it speaks for another process (the plain client at a node), or null. */
@@ -39,6 +48,8 @@ export interface ProcessRecord {
   /** How many inputs of the backlog belong to the current round, and how many overdue timers come after it. */
   round: number;
   timersDue: number;
+  /** The rest of the backlog, in its order. */
+  buffers: ReceiveBuffer[];
   /** In the order of their first draws. There are so few that a linear search is the fastest. */
   readonly streams: Stream[];
   network: Stream;
@@ -153,6 +164,7 @@ export function addProcess(
     waking: false,
     round: 0,
     timersDue: 0,
+    buffers: [],
     streams: [],
     network: createStream(run.seed, index, 'network'),
     fault: NO_NOTE,

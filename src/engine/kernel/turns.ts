@@ -1,11 +1,11 @@
-// Input that waits for a process, and the order in which it gets its turn. Source: SPEC N5, N7; aeProcessEvents.
+// Input that waits for a process, and the order in which it gets its turn. Source: SPEC N5, N7, N21; aeProcessEvents.
 // Boundary: keeps the order; the loop hands the input over.
 import { expect, rowOf } from './connections';
-import type { Input } from './process';
+import type { Behaviour, Input } from './process';
 import { WAKE } from './network';
 import { push } from './queue';
 import { processAtIndex } from './state';
-import type { ProcessRecord, RunState } from './state';
+import type { ProcessRecord, ReceiveBuffer, RunState } from './state';
 
 /** The process attends to all connections alike. */
 export const EVERYBODY = -1;
@@ -22,24 +22,26 @@ export const isOccupied = (run: RunState, process: ProcessRecord): boolean =>
 
 /** An input that has to wait; its connection's number stays taken until its turn. */
 export function holdInput(run: RunState, index: number, input: Input): void {
-  const process = processAtIndex(run, index);
-  process.backlog.splice(placeOf(process, input), 0, input);
+  enqueue(processAtIndex(run, index), input);
   if ('connection' in input) expect(run.connections, rowOf(input.connection));
   wakeWhenFree(run, index);
 }
 
-/**
- * N5: a process reads everything that a connection has. So later input stands
- * directly behind the earlier input of its connection.
- */
-function placeOf({ backlog, round }: ProcessRecord, input: Input): number {
-  const behind = backlog.length;
-  if (!('connection' in input)) return behind;
-  for (let place = behind; place > round; place--) {
-    const before = backlog[place - 1] as Input;
-    if ('connection' in before && before.connection === input.connection) return place;
+/** N5: later input stands directly behind the unread input of its connection. */
+function enqueue({ backlog, buffers }: ProcessRecord, input: Input): void {
+  const connection = 'connection' in input ? input.connection : null;
+  let place = backlog.length;
+  for (let i = buffers.length - 1; i >= 0 && connection !== null; i--) {
+    const buffer = buffers[i] as ReceiveBuffer;
+    if (buffer.connection === connection) {
+      buffer.inputs += 1;
+      backlog.splice(place, 0, input);
+      return;
+    }
+    place -= buffer.inputs;
   }
-  return behind;
+  buffers.push({ connection, inputs: 1, partial: 0 });
+  backlog.push(input);
 }
 
 export function holdTimer(run: RunState, index: number, timer: string, key: number): void {
@@ -59,17 +61,17 @@ export function wakeWhenFree(run: RunState, index: number): void {
   push(run.queue, Math.max(run.now, process.busyUntil), WAKE, index, process.life, null);
 }
 
-/** N5: first all input that was buffered when the round began, then each overdue timer once, then the next round. */
-export function nextInTurn(process: ProcessRecord): Input | null {
-  const { backlog, overdue } = process;
+/** N5: first the input that was read when the round began, then each overdue timer once, then the next round. */
+export function nextInTurn(process: ProcessRecord, behaviour: Behaviour<unknown>): Input | null {
+  const { overdue } = process;
   if (process.round === 0 && process.timersDue > 0) {
     process.timersDue -= 1;
     const timer = overdue.shift();
     if (timer) return { type: 'timer', ...timer };
     process.timersDue = 0; // the rest was cancelled
   }
-  if (process.round === 0) process.round = backlog.length;
-  const input = backlog.shift();
+  if (process.round === 0) beginRound(process, behaviour);
+  const input = process.backlog.shift();
   if (input === undefined) {
     const timer = overdue.shift();
     return timer ? { type: 'timer', ...timer } : null;
@@ -77,4 +79,48 @@ export function nextInTurn(process: ProcessRecord): Input | null {
   process.round -= 1;
   if (process.round === 0) process.timersDue = overdue.length;
   return input;
+}
+
+/** N21: reads from each connection once. What is read moves to the front of the backlog, and the rest keeps its order. */
+function beginRound(process: ProcessRecord, behaviour: Behaviour<unknown>): void {
+  const { backlog, buffers } = process;
+  const moved: Input[][] = [];
+  let front = 0; // read, and in its place already
+  let unread = 0;
+  let kept = 0;
+  for (const buffer of buffers) {
+    const count = read(process, buffer, front + unread, behaviour);
+    if (unread === 0) front += count;
+    else moved.push(backlog.splice(front + unread, count));
+    buffer.inputs -= count;
+    unread += buffer.inputs;
+    if (buffer.inputs > 0) buffers[kept++] = buffer;
+  }
+  buffers.length = kept;
+  if (moved.length > 0) process.backlog = backlog.splice(0, front).concat(moved.flat(), backlog);
+  process.round = process.backlog.length - unread;
+}
+
+/** N21: how many inputs one read completes, at least one. The buffer begins at `start` in the backlog. */
+function read(
+  { backlog, state }: ProcessRecord,
+  buffer: ReceiveBuffer,
+  start: number,
+  behaviour: Behaviour<unknown>,
+): number {
+  if (buffer.inputs === 1 || !behaviour.readSize) return buffer.inputs;
+  let bytes = -buffer.partial;
+  let isFirst = true;
+  for (let count = 0; count < buffer.inputs; count++) {
+    const input = backlog[start + count] as Input;
+    if (input.type !== 'message') continue;
+    const size = behaviour.readSize(state, input.message);
+    if (!isFirst && bytes + input.message.bytes > size) {
+      buffer.partial = Math.max(0, size - bytes);
+      return count;
+    }
+    bytes += input.message.bytes;
+    isFirst = false;
+  }
+  return buffer.inputs;
 }

@@ -1,7 +1,7 @@
 // A sentinel as a process: a server without data, with its own commands and the groups that it watches.
 // Source: SPEC chapter Q; server.c in sentinel mode, sentinelIsRunning. Boundary: connects this folder to the server's loop.
 import type { Behaviour, Input, Outbox } from '../kernel/process';
-import { crashServer, handleServer, randomId } from '../server';
+import { crashServer, handleServer, randomId, readSize } from '../server';
 import { withoutCluster } from '../server/deployment';
 import type { Deployment } from '../server/deployment';
 import { onLinkInput } from './answers';
@@ -22,6 +22,7 @@ export const sentinel: Behaviour<SentinelProcess> = {
     if ('connection' in input && onLinkInput(turn, input)) return;
     handleServer(process, input, out, deployment);
   },
+  readSize,
   crash: (process, now, how) => {
     const next: SentinelProcess = {
       kind: 'sentinel',

@@ -1,5 +1,6 @@
 // What deployments and worlds do with a server. Other folders also import types and helpers from the files themselves.
 export { handleServer } from './handle';
+export { readSize } from './readSize';
 export { execute } from './commands/execute';
 export { keysOf } from './commands/lookup';
 export {

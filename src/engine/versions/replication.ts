@@ -2,6 +2,8 @@
 import { row } from './names';
 
 export const replicationTraits = {
+  /** N21. The bytes of its master's stream that a replica reads in a round. Valkey fills its buffer up to 25 times. */
+  streamReadSize: row(40_954, 40_954, 511_850),
   /** R27. The RDB version of its files, full copies and DUMP payloads. */
   rdbFormat: row(10, 14, 80),
   /** R27. It reads its own format, and those of Redis up to this one. */

@@ -13,6 +13,7 @@ import {
   freshServer,
   handleServer,
   leaveUnlinked,
+  readSize,
   settledServer,
   wipeDisk,
 } from '../server';
@@ -54,6 +55,7 @@ export const standaloneServer: Behaviour<StandaloneState> = {
   handle: (state, input, out) => handleServer(state, input, out, deployment),
   crash: ({ server }, now, how) => ({ kind: 'server', server: crashServer(server, now, how) }),
   wipe: (state) => (wipeDisk(state.server), state),
+  readSize,
 };
 
 export interface PlacedCopy {
