@@ -63,7 +63,7 @@ const descriptions: Readonly<Record<Name, Description>> = {
   reads: ['clients', 'share of its requests that are reads'],
   'value-size': [
     'clients',
-    'bytes to which the workload pads each value; at most 20 MB in all `keys`, and 1 MB a second',
+    'bytes to which written and preloaded values are padded; at most 300 MB in all `keys`, and 100 MB a second',
   ],
   distribution: ['clients', `how it chooses keys: ${distributions.join(', ')}`],
   'read-from': ['clients', 'the servers that clients read from'],

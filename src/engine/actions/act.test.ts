@@ -38,8 +38,8 @@ describe('an action that makes no sense is refused and changes nothing', () => {
 });
 
 test('a workload with large values cannot grow beyond the limit later', () => {
-  const refusal = create({ 'value-size': 16_000, keys: 9 }, 7).act({ type: 'workload', keys: 1251 });
-  expect(refusal && refusalText(refusal)).toBe('keys: expected at most 1250 with value-size=16000');
+  const refusal = create({ 'value-size': 16_000, keys: 9 }, 7).act({ type: 'workload', keys: 18_751 });
+  expect(refusal && refusalText(refusal)).toBe('keys: expected at most 18750 with value-size=16000');
 });
 
 test('a dead process can only be restarted; a frozen one can be thawed or killed', () => {

@@ -29,8 +29,11 @@ export interface ConfigError {
   readonly allowed: string;
 }
 
-/** Padded values take real memory, in each checkpoint. Their bytes in all keys of a workload, and in one second of its requests. */
-const MOST_BYTES = { keys: 20_000_000, rate: 1_000_000 } as const;
+/**
+ * The bytes of padded values in all keys of a workload, and in one second of its requests. They share their memory (K70), but
+ * MIGRATE and a program that copies a server get real bytes.
+ */
+const MOST_BYTES = { keys: 300_000_000, rate: 100_000_000 } as const;
 
 /** Null if a workload with values of that size stays within the limits. */
 export function checkVolume(

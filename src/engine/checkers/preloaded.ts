@@ -1,6 +1,6 @@
 // The keys that a world begins with. No client wrote them, so they are counted apart from acknowledged writes.
 // Source: SPEC W12. Boundary: looks at the data that a server has just lost; a key that was written since is the ledger's.
-import { PRELOADED, databaseAt, eachEntry, findEntry, freezeDataset } from '../server/keyspace/dataset';
+import { databaseAt, eachEntry, findEntry, freezeDataset, keyAt } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { countKeys, markOf } from '../server/persistence/rdbFile';
@@ -174,12 +174,15 @@ function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: G
   const { world, memories, isWritten } = looking;
   const { disk, index, had, way } = gone;
   if (disk !== null)
-    return untouchedIn([disk.rdb, disk.aof].find((file) => file && isAmong(had, file.aside))?.dataset);
+    return untouchedIn(
+      preloaded,
+      [disk.rdb, disk.aof].find((file) => file && isAmong(had, file.aside))?.dataset,
+    );
   const server = serverAt(world, index)?.server;
   if (!server || way === 'deleted') return [];
-  if (way !== 'slots') return untouchedIn(memories[index]);
+  if (way !== 'slots') return untouchedIn(preloaded, memories[index]);
   return preloaded.shares.flatMap(({ mark, dataset }) =>
-    untouchedIn(dataset).filter((key) => {
+    untouchedIn(preloaded, dataset).filter((key) => {
       const place = preloaded.places.get(key) ?? placeAt(mark, key);
       const wasThere = had.some((extent) => holds(histories, extent, place));
       return (
@@ -192,8 +195,11 @@ function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: G
   );
 }
 
-function untouchedIn(dataset: Dataset | undefined): readonly string[] {
+function untouchedIn({ shares: [share] }: Preloaded, dataset: Dataset | undefined): readonly string[] {
+  if (!share || !dataset) return [];
+  const first = databaseAt(share.dataset, 0);
+  const initial = findEntry(first, keyAt(first, 0))?.value; // all keys of time 0 have the same
   const keys: string[] = [];
-  if (dataset) eachEntry(dataset, ({ key, value }, db) => db === 0 && value === PRELOADED && keys.push(key));
+  eachEntry(dataset, ({ key, value }, db) => db === 0 && value === initial && keys.push(key));
   return keys;
 }

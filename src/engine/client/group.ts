@@ -8,6 +8,7 @@ import { linkAt } from './links';
 import { tell } from './said';
 import { ownLink } from './state';
 import type { ClientState, Exchange } from './state';
+import { writeOf } from './values';
 
 /** C74. Writes go to the master; reads go to the master, to a replica, or to either. -1 while no server is known. */
 export function memberFor(
@@ -24,7 +25,6 @@ export function memberFor(
 }
 
 const MOST_WRITTEN = 10_000;
-const versionOf = (text: string | undefined): number => Number(/^write-(\d+)$/.exec(text ?? '')?.[1] ?? 0);
 
 /** C76. A client that reads from replicas can tell by its own writes how old a reply is. */
 export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, out: Outbox): void {
@@ -33,7 +33,7 @@ export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, 
   const { argv } = exchange.request;
   const [command = '', key = '', value] = argv;
   if (command === 'SET' && reply.type !== 'error') {
-    const version = versionOf(value);
+    const version = writeOf(value);
     if (version < (group.written.get(key)?.version ?? 0)) return;
     if (group.written.size >= MOST_WRITTEN && !group.written.has(key)) return;
     group.written.set(key, { version, at: out.now });
@@ -41,8 +41,7 @@ export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, 
   if (command !== 'GET' || reply.type !== 'bulk') return;
   const last = group.written.get(key);
   // A write that was acknowledged only after this read was sent may be missing. That is no stale read.
-  if (last === undefined || last.at > exchange.askedAt || versionOf(reply.value ?? undefined) >= last.version)
-    return;
+  if (last === undefined || last.at > exchange.askedAt || writeOf(reply.value) >= last.version) return;
   const behind = exchange.askedAt - last.at;
   group.staleReads += 1;
   group.stalest = Math.max(group.stalest, behind);

@@ -6,6 +6,7 @@ import { after, microseconds } from '../kernel/time';
 import { askByTable, beginExchange } from './exchange';
 import { nextKey, zipfOctaves } from './distribution';
 import type { ClientState, Workload } from './state';
+import { latestValue } from './values';
 import { trace } from './trace';
 
 /** C30. If this many requests have no reply yet, further ones are not sent and count as errors. */
@@ -59,10 +60,10 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
   }
 }
 
-/** Each value ends in the number of its write, so that a later read shows which write survived. */
+/** Each value has the number of its write, so that a later read shows which write survived. */
 function nextCommand(workload: Workload, sent: number, out: Outbox): readonly string[] {
   const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below), sent);
   if (out.random('workload', SECOND) < workload.reads * SECOND) return ['GET', key];
   workload.writes += 1;
-  return ['SET', key, `write${`-${workload.writes}`.padStart(workload.valueSize - 'write'.length, '-')}`];
+  return ['SET', key, latestValue(workload)];
 }

@@ -31,7 +31,7 @@ export function holdInput(run: RunState, index: number, input: Input): void {
 function enqueue({ backlog, buffers }: ProcessRecord, input: Input): void {
   const connection = 'connection' in input ? input.connection : null;
   let place = backlog.length;
-  for (let i = buffers.length - 1; i >= 0 && connection !== null; i--) {
+  for (let i = connection === null ? -1 : buffers.length - 1; i >= 0; i--) {
     const buffer = buffers[i] as ReceiveBuffer;
     if (buffer.connection === connection) {
       buffer.inputs += 1;

@@ -73,6 +73,8 @@ export interface BacklogBlock {
   readonly immutable: true;
   /** Its commands, compressed: a backlog that fills for hours takes less than on a real server. */
   readonly packed: string;
+  /** K70. Their long arguments, which are not copied into `packed`. */
+  readonly long: readonly string[];
   readonly bytes: number;
 }
 

@@ -1,11 +1,11 @@
 // Bounded reads. The numbers are those of real servers: e2e/redis/reads.nightly.test.ts.
 import { expect, test } from 'vitest';
-import { create, versions } from '..';
+import { create } from '..';
 import type { Action, Instant } from '..';
 import { respBytes } from './resp';
 
 /** A world with two connections of programs. It keeps their replies in the order of arrival. */
-function world(config: object, servers: readonly string[]) {
+function world(config: Record<string, unknown>, servers: readonly string[]) {
   const replies: { socket: number; at: number; value: unknown }[] = [];
   const simulation = create(config, 7, {
     listener: {
@@ -52,7 +52,11 @@ test('[N21] a larger command is read whole', () => {
   expect(turnsOf(3, 50_000)).toEqual([1, 1, 1]);
 });
 
-test.each(versions)('[N21] a replica answers a client after one part of the stream: %s', (version) => {
+test.each([
+  ['redis-7.0', 40_954],
+  ['redis-8.8', 40_954],
+  ['valkey-9.1', 511_850],
+])('[N21] a replica answers a client after one part of the stream: %s', (version, size) => {
   const { act, wait, pipeline, repliesTo } = world({ deployment: 'replication', version }, ['n1', 'n2']);
   const argv = append(1000);
   act({ type: 'freeze', id: 'n2' });
@@ -61,7 +65,6 @@ test.each(versions)('[N21] a replica answers a client after one part of the stre
   act({ type: 'thaw', id: 'n2' });
   wait(100);
   pipeline(2, 1, ['STRLEN', 'log']);
-  const size = version === 'valkey-9.1' ? 511_850 : 40_954;
   const part = Math.floor((size - respBytes(['SELECT', '0'])) / respBytes(argv));
   expect(repliesTo(2).map(({ value }) => value)).toEqual([part * 1000, 600_000]);
 });

@@ -1,11 +1,12 @@
 // The keys that exist at time 0: in the memory of each master and its replicas, and on the disks of those that save.
 // Source: SPEC W12. Boundary: draws no random number and moves no offset, so a failover keeps its instants.
 import { keyNames } from '../client/distribution';
+import { preloadedValue } from '../client/values';
 import type { NodeState } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import type { Config } from '../config';
 import type { ServerState } from '../server';
-import { PRELOADED, createDataset, databaseAt, putEntry, thawDataset } from '../server/keyspace/dataset';
+import { createDataset, databaseAt, putEntry, thawDataset } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { fileOf } from '../server/persistence/aof';
@@ -17,11 +18,12 @@ type State = NodeState | StandaloneState;
 export function preload(states: readonly State[], config: Config): void {
   const keys = keyNames(config.distribution, Math.min(config.preload, config.keys));
   if (keys.length === 0) return;
+  const value = preloadedValue(config['value-size']);
   const keysOf = sharesOf(states, keys);
   for (const master of states.filter(({ server }) => server.master === null)) {
     const own = keysOf(master);
     if (own.length === 0) continue;
-    const dataset = datasetOf(own);
+    const dataset = datasetOf(own, value);
     // A replica that has never had a link has a history of its own.
     for (const { server } of states)
       if (server.replid === master.server.replid) load(server, dataset, config);
@@ -39,10 +41,10 @@ function sharesOf([first]: readonly State[], keys: readonly string[]): (master: 
   return (master) => (master.kind === 'node' && shares.get(master.cluster.id)) || [];
 }
 
-function datasetOf(keys: readonly string[]): Dataset {
+function datasetOf(keys: readonly string[], value: string): Dataset {
   const dataset = createDataset(1);
   const database = databaseAt(dataset, 0);
-  for (const key of keys) putEntry(database, { key, value: PRELOADED, expiresAt: null, encoding: null }, 0);
+  for (const key of keys) putEntry(database, { key, value, expiresAt: null, encoding: null }, 0);
   return dataset;
 }
 

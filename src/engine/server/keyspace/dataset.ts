@@ -65,7 +65,7 @@ export interface Dataset {
 
 export type Range = readonly [firstSlot: number, lastSlot: number];
 
-/** W12. The value of each key that exists at time 0. */
+/** W12. The value of each key that exists at time 0, before it is padded. */
 export const PRELOADED = 'initial';
 
 /** 64 slots. A write copies a group, a checkpoint copies the list of the 256 groups: both stay cheap. */

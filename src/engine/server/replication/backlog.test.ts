@@ -36,6 +36,7 @@ describe('the backlog', () => {
       fc.constantFrom('SET', 'key:12', 'key:123', 'write-99', 'write-100', ''),
       fc.string({ unit: 'binary-ascii', maxLength: 20 }),
       fc.string({ minLength: 220, maxLength: 260 }),
+      fc.string({ minLength: 125, maxLength: 130 }),
     );
     const command = fc.array(argument, { minLength: 1, maxLength: 5 });
     fc.assert(
@@ -104,4 +105,12 @@ describe('the backlog', () => {
       1_428_425,
     ]);
   });
+});
+
+test('[K70] a backlog does not share a block that differs only in a long argument', () => {
+  const [own, other] = ['a', 'b'].map((letter) => [['SET', 'key', letter.repeat(30_000)]]);
+  const block = feedBacklog(createBacklog(0), createStream(other ?? [], 0), SIZE);
+  const backlog = createBacklog(0);
+  feedBacklog(backlog, { ...createStream(own ?? [], 0), aside: { block } }, SIZE);
+  expect(backlogFrom(backlog, 1)).toEqual(own);
 });

@@ -7,6 +7,8 @@ export interface Backlog {
   blocks: BacklogBlock[];
   /** The begun block, in pieces. Texts never change, so checkpoints share them. */
   tail: string[];
+  /** The long arguments of those pieces. */
+  long: string[];
   /** The last command of those pieces. */
   last: readonly string[];
   /** The messages after it, which are not packed yet. */
@@ -32,6 +34,7 @@ export function createBacklog(offset: number): Backlog {
   return {
     blocks: [],
     tail: [],
+    long: [],
     last: [],
     latest: [],
     tailBytes: 0,
@@ -62,6 +65,7 @@ export function feedBacklog(backlog: Backlog, message: StreamMessage, size: numb
   if (block !== null) {
     backlog.blocks.push(block);
     backlog.tail = [];
+    backlog.long = [];
     backlog.last = [];
     backlog.tailBytes = 0;
   }
@@ -69,15 +73,16 @@ export function feedBacklog(backlog: Backlog, message: StreamMessage, size: numb
   return block;
 }
 
-function blockOf({ tail, tailBytes: bytes }: Backlog, given: BacklogBlock | null): BacklogBlock {
+function blockOf({ tail, long, tailBytes: bytes }: Backlog, given: BacklogBlock | null): BacklogBlock {
   const packed = tail.join('');
-  return given?.packed === packed ? given : { immutable: true, packed, bytes };
+  const isEqual = given?.packed === packed && long.every((argument, i) => argument === given.long[i]);
+  return isEqual ? given : { immutable: true, packed, long: long.slice(), bytes };
 }
 
 function packLatest(backlog: Backlog): void {
   const commands: (readonly string[])[] = [];
   for (const message of backlog.latest) commands.push(...message.commands);
-  backlog.tail.push(squeeze(commands, backlog.last));
+  backlog.tail.push(squeeze(commands, backlog.last, backlog.long));
   backlog.last = commands.at(-1) ?? backlog.last;
   backlog.latest = [];
 }
@@ -136,10 +141,10 @@ export function backlogFrom(backlog: Backlog, from: number): (readonly string[])
 }
 
 /** The commands that are kept, the newest first. */
-export function* newestFirst({ blocks, tail, latest }: Backlog): Generator<readonly string[]> {
+export function* newestFirst({ blocks, tail, long, latest }: Backlog): Generator<readonly string[]> {
   yield* latest.flatMap(({ commands }) => commands).toReversed();
-  yield* stretch(tail.join('')).toReversed();
-  for (const { packed } of blocks.toReversed()) yield* stretch(packed).toReversed();
+  yield* stretch(tail.join(''), long).toReversed();
+  for (const block of blocks.toReversed()) yield* stretch(block.packed, block.long).toReversed();
 }
 
 const LONG = 0xff; // the number follows in digits, up to a colon
@@ -170,15 +175,20 @@ function reader(packed: string): Reader {
 
 /**
  * Packs commands. Of each argument, the beginning that it shares with the same argument of the command before is left out. The
- * parts are joined, because engines keep a text that grows by += as a tree.
+ * parts are joined, because engines keep a text that grows by += as a tree. A long argument goes into `long` instead.
  */
-function squeeze(commands: readonly (readonly string[])[], last: readonly string[]): string {
+function squeeze(commands: readonly (readonly string[])[], last: readonly string[], long: string[]): string {
   const parts: string[] = [];
   let before = last;
   for (const argv of commands) {
     parts.push(packNumber(argv.length));
     for (let i = 0; i < argv.length; i++) {
       const argument = argv[i] as string;
+      if (argument.length >= LONG_ARGUMENT) {
+        parts.push(packNumber(IN_LONG));
+        long.push(argument);
+        continue;
+      }
       const shared = i < before.length ? sharedBeginning(argument, before[i] as string) : 0;
       parts.push(packBoth(shared, argument.length - shared), argument.slice(shared));
     }
@@ -187,12 +197,14 @@ function squeeze(commands: readonly (readonly string[])[], last: readonly string
   return parts.join('');
 }
 
-function stretch(squeezed: string): (readonly string[])[] {
+function stretch(squeezed: string, long: readonly string[]): (readonly string[])[] {
   const read = reader(squeezed);
   const commands: (readonly string[])[] = [];
   let before: readonly string[] = [];
+  let taken = 0;
   const argument = (_: unknown, i: number): string => {
     const both = read.number();
+    if (both === IN_LONG) return long[taken++] as string;
     const [shared, own] =
       both < SMALL * SMALL ? [Math.floor(both / SMALL), both % SMALL] : [read.number(), read.number()];
     return (before[i] ?? '').slice(0, shared) + read.text(own);
@@ -203,6 +215,10 @@ function stretch(squeezed: string): (readonly string[])[] {
 
 /** Two numbers below this fit into one character. Larger ones follow separately. */
 const SMALL = 15;
+/** Stands in place of the two numbers: the argument is the next of the long ones. */
+const IN_LONG = SMALL * SMALL + 1;
+/** K70. From this length on, the backlog shares an argument with the data set. */
+const LONG_ARGUMENT = 128;
 
 const packBoth = (a: number, b: number): string =>
   a < SMALL && b < SMALL
