@@ -18,6 +18,7 @@ import type { ClassTexts } from './class';
 import type { CompareTexts } from './compare';
 import type { DetailsTexts } from './details';
 import type { ChartTexts } from './charts';
+import type { TrafficTexts } from './traffic';
 import type { LearnTexts } from './learn';
 import type { NetworkTexts } from './network';
 import type { Reading } from './reading';
@@ -110,6 +111,7 @@ export interface Catalogue {
   readonly compare: CompareTexts;
   readonly details: DetailsTexts;
   readonly charts: ChartTexts;
+  readonly traffic: TrafficTexts;
   readonly learn: LearnTexts;
   readonly network: NetworkTexts;
   readonly reading: Reading;

@@ -61,3 +61,13 @@ test('a command in the past drops a person’s later actions, and those of a sto
   actOn(stored.side, set);
   expect(stored.types()).toBe('command');
 });
+
+test.each([
+  ['scale-out', 'workload'],
+  ['hot-key', 'workload workload'],
+  ['split-brain', 'workload cut'],
+])('a person’s rate drops only a scheduled rate: %s', (name, left) => {
+  const { side, types } = openAt(3_000_000, presetNamed(name)?.timeline);
+  actOn(side, { type: 'workload', rate: 5 });
+  expect(types()).toBe(left);
+});

@@ -23,6 +23,11 @@ const keeping: ReadonlySet<Action['type']> = new Set([
 
 export const keepsScheduled = ({ type }: Action): boolean => keeping.has(type);
 
+/** A person's workload takes the place of a scheduled one only if both set the same thing, such as the rate. */
+const leavesAlone = (action: Action, later: Action): boolean =>
+  action.type === 'workload' &&
+  (later.type !== 'workload' || Object.keys(action).every((field) => field === 'type' || !(field in later)));
+
 /** `branches` are those of the run in front: one that is compared with it also begins with the person's actions so far. */
 export function outlastsIn({ all: [root], given }: Branches, isScheduled = false): Outlasts {
   const actions = root?.actions.slice(0, given) ?? [];
@@ -30,5 +35,6 @@ export function outlastsIn({ all: [root], given }: Branches, isScheduled = false
   const isPreset = presets.some(({ timeline }) => printed(timeline) === opened);
   const all = isScheduled ? actions : isPreset ? presets.flatMap(({ timeline }) => timeline) : [];
   const scheduled = new Set(all.map((timed) => printed([timed])));
-  return (later, action) => keepsScheduled(action) && scheduled.has(printed([later]));
+  return (later, action) =>
+    (keepsScheduled(action) || leavesAlone(action, later.action)) && scheduled.has(printed([later]));
 }

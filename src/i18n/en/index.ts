@@ -16,6 +16,7 @@ import { classTexts } from './class';
 import { compare } from './compare';
 import { details } from './details';
 import { charts } from './charts';
+import { traffic } from './traffic';
 import { key } from './key';
 import { learn } from './learn';
 import { network } from './network';
@@ -62,6 +63,7 @@ export const catalogue: Catalogue = {
   compare,
   details,
   charts,
+  traffic,
   key,
   learn,
   network,

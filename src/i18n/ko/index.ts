@@ -17,6 +17,7 @@ import { classTexts } from './class';
 import { compare } from './compare';
 import { details } from './details';
 import { charts } from './charts';
+import { traffic } from './traffic';
 import { key } from './key';
 import { learn } from './learn';
 import { network } from './network';
@@ -56,6 +57,7 @@ export const catalogue: Catalogue = {
   compare,
   details,
   charts,
+  traffic,
   key,
   learn,
   network,

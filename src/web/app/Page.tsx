@@ -16,6 +16,7 @@ import { PageNotices } from './Offline';
 import type { Opened } from './open';
 import { Panel, useShownPanel } from './Panel';
 import { Scene } from '../panels/scene/Scene';
+import { TrafficRow } from '../panels/scene/TrafficRow';
 import { Transport } from '../panels/time/Transport';
 import { AddressSync } from '../panels/share/AddressSync';
 import { Announcer } from './Announcer';
@@ -94,6 +95,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
         <Scene fallen={fallen} name={comparing ? <FrontName /> : <ServedRow />} field={!presenting} />
         {comparing && <OtherScene />}
+        <TrafficRow />
       </main>
       <Panel />
       <Transport />

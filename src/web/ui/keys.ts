@@ -6,8 +6,10 @@ import { nextSpeed } from './speeds';
 import { focusNode } from './focus';
 import { isPopoverOpen } from './popover';
 
-const typing = 'input:not([type="radio"]), select, textarea, [contenteditable], dialog, .popover';
-const pressing = 'button, a, input, summary, [role="button"], [role="switch"]';
+const typing =
+  'input:not([type="radio"], [type="range"]), select, textarea, [contenteditable], dialog, .popover';
+const pressing = 'button, a, input:not([type="range"]), summary, [role="button"], [role="switch"]';
+const sliding = /^(?:Arrow|Page|Home|End)/;
 
 type Press = () => void;
 
@@ -58,6 +60,7 @@ function wantsSpace(target: Element): boolean {
 export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey || defaultPrevented) return false;
   if (!(target instanceof Element) || target.closest(typing)) return false;
+  if (target.matches('[type="range"]') && sliding.test(key)) return false;
   if (isPopoverOpen()) return false; // Escape closes that first
   return key === ' ' || key.length > 1 || useStore.getState().settings.shortcuts;
 }

@@ -1,0 +1,12 @@
+// English: the Traffic slider.
+import type { TrafficTexts } from '../traffic';
+import { count } from './format';
+
+export const traffic: TrafficTexts = {
+  name: 'Traffic',
+  rate: (perSecond) => `${count(perSecond, 'request', 'requests')} a second`,
+  slowed: (capacity, servers) =>
+    `${servers === 1 ? 'This' : 'Each'} server is slowed to about ${capacity} requests a second.`,
+  slowedShort: (capacity, servers) =>
+    `${servers === 1 ? 'Server' : 'Servers'} slowed to about ${capacity} a second`,
+};

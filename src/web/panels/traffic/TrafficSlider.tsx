@@ -1,0 +1,70 @@
+// The Traffic slider: sets the workload's rate in the running world, and says how slow its servers are.
+// Boundary: scene/TrafficRow.tsx decides whether a world has it, loads it, and keeps its room.
+import { useId } from 'react';
+import type { CSSProperties } from 'react';
+import { ratesIn } from '../../../runs/share/traffic';
+import { isServer } from '../../../scene/diagram/servers';
+import { controls, useLive, useStore } from '../../store';
+import { useWords } from '../../ui/words';
+import { capacityOf, scaleOf } from './scale';
+import { useRate } from './useRate';
+
+export interface TrafficProps {
+  /** Gets each rate that a person chooses, a few times a second. Without it, the run gets the rate and plays. */
+  readonly onRate?: ((rate: number) => void) | undefined;
+}
+
+function setRate(rate: number): void {
+  controls.workload({ rate });
+  if (!useStore.getState().playing) controls.play();
+}
+
+const isChangeAhead = (): boolean =>
+  ratesIn(useStore.getState().strip.actions.filter(({ at }) => at > useLive.getState().at)).length > 0;
+
+function Slowed({ id }: { readonly id: string }) {
+  const { traffic, number } = useWords();
+  const servers = useStore((state) => state.nodes).filter(isServer);
+  const capacity = capacityOf(
+    servers.map(({ commandTime }) => commandTime),
+    number,
+  );
+  return (
+    <p className="traffic-slowed">
+      <span id={id}>{capacity && traffic.slowed(capacity, servers.length)}</span>
+      <span aria-hidden="true">{capacity && traffic.slowedShort(capacity, servers.length)}</span>
+    </p>
+  );
+}
+
+export function TrafficSlider({ onRate = setRate }: TrafficProps) {
+  const { traffic } = useWords();
+  const id = useId();
+  const config = useStore(({ run }) => run?.config);
+  const branches = useStore((state) => state.branches.all); // a drag in the past must not change the range
+  const [rate, choose] = useRate(onRate);
+  if (!config) return null;
+  const rates = [config.rate, rate, ...ratesIn(branches.flatMap(({ own }) => own))];
+  const { max, step } = scaleOf(config['command-time'], rates);
+  return (
+    <div className="traffic">
+      <label htmlFor={id}>{traffic.name}</label>
+      <input
+        id={id}
+        type="range"
+        max={max}
+        step={step}
+        value={rate}
+        aria-valuetext={traffic.rate(rate)}
+        aria-describedby={`${id}-slowed`}
+        style={{ '--filled': rate / max } as CSSProperties}
+        onPointerDown={() => isChangeAhead() && choose(rate)} // that drops the change
+        onChange={({ target }) => choose(target.valueAsNumber)}
+      />
+      <span className="traffic-rate" aria-hidden="true" data-longest={traffic.rate(max)}>
+        {traffic.rate(rate)}
+      </span>
+      <Slowed id={`${id}-slowed`} />
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+// The rate that the Traffic slider shows: the run's own, or the person's choice until the run has it.
+import { useEffect, useRef, useState } from 'react';
+import { useLive, useStore } from '../../store';
+
+/** Each action stays in the run's timeline, so a drag sends only a few. Wall ms. */
+const SEND_EVERY_MS = 300;
+/** After that, the run has refused the rate, or has gone to another instant. */
+const WAIT_MS = 1000;
+
+export function useRate(send: (rate: number) => void): readonly [number, (rate: number) => void] {
+  const first = useStore(({ run }) => run?.config.rate ?? 0);
+  const rate = useLive(({ clients }) => clients.find(({ workload }) => workload)?.workload?.rate ?? first);
+  const [chosen, setChosen] = useState<{ readonly rate: number; readonly isSent: boolean } | null>(null);
+  const sentAt = useRef(-Infinity);
+  const latestSend = useRef(send);
+  useEffect(() => void (latestSend.current = send));
+  if (chosen?.isSent && chosen.rate === rate) setChosen(null);
+  useEffect(() => {
+    if (!chosen) return undefined;
+    const sendNow = (): void => {
+      sentAt.current = performance.now();
+      latestSend.current(chosen.rate);
+      setChosen((now) => (now === chosen ? { ...chosen, isSent: true } : now));
+    };
+    const timer = chosen.isSent
+      ? setTimeout(setChosen, WAIT_MS, null)
+      : setTimeout(sendNow, Math.max(0, sentAt.current + SEND_EVERY_MS - performance.now()));
+    return () => clearTimeout(timer);
+  }, [chosen]);
+  return [chosen?.rate ?? rate, (wanted) => setChosen({ rate: wanted, isSent: false })];
+}
