@@ -1,8 +1,7 @@
 // The table of all actions: the values that each takes, with units and ranges, and its note. It is the source of the type Action,
 // the lines and JSON of transcripts, the checks, the refusals and the ranges of forms. Boundary: act.ts carries actions out.
-import { MINUTE, commandTime, count, distributions, elementsPerMs, share, time } from './ranges';
+import { MINUTE, commandTime, count, distributions, elementsPerMs, readSources, share, time } from './ranges';
 import type { Quantity } from './ranges';
-import { readSources } from '../client/settings';
 import { versions } from '../versions';
 
 /** What chaos may do. */

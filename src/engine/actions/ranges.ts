@@ -13,6 +13,11 @@ export type Quantity =
 
 /** How a workload chooses its keys. */
 export const distributions = ['uniform', 'zipf', 'hot', 'tagged', 'alphabet'] as const;
+/** Where a client sends its reads. */
+export const readSources = ['master', 'replica', 'any'] as const;
+export type ReadFrom = (typeof readSources)[number];
+/** In the workload's pool for one server. */
+export const MAX_CONNECTIONS = 100;
 export const MINUTE = 60_000_000;
 export const time = (min: number, max = Infinity) => ({ kind: 'integer', unit: 'us', min, max }) as const;
 export const count = (min: number, max = Infinity) => ({ kind: 'integer', min, max }) as const;

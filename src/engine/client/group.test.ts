@@ -1,7 +1,7 @@
 // Clients without a cluster: which server they ask, how they find a master through sentinels, and how they notice stale replies.
 import { describe, expect, test } from 'vitest';
 import { array, bulk, error, integer, OK } from '../server/reply';
-import type { ReadFrom } from './settings';
+import type { ReadFrom } from '../actions/ranges';
 import type { Reply } from '../server/reply';
 import { seconds } from '../kernel/time';
 import { addressOf, scripted } from './testdata/scripted';

@@ -41,7 +41,7 @@ import {
   replacedMaster,
 } from './sentinels';
 import { TRANSACTION, nodeAt } from './sessions';
-import type { ReadFrom } from './settings';
+import type { ReadFrom } from '../actions/ranges';
 import { MOVED_PAUSE, TROUBLE_PAUSE, onSlots, refreshTable } from './slotTable';
 import { SESSIONS, exchangeOf, forgetExchange } from './state';
 import type { ClientState, Exchange, KnownNode, Link } from './state';

@@ -3,7 +3,7 @@
 import type { Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import { linkAt } from './links';
-import { MAX_CONNECTIONS } from './settings';
+import { MAX_CONNECTIONS } from '../actions/ranges';
 import { SESSIONS, createLink } from './state';
 import type { ClientState, Exchange, Pool, Queued } from './state';
 

@@ -3,7 +3,7 @@
 import type { Distribution } from './distribution';
 import { createGroup } from './groupState';
 import type { ClientGroup, GroupOptions } from './groupState';
-import type { ReadFrom } from './settings';
+import type { ReadFrom } from '../actions/ranges';
 import { NO_NOTE } from '../kernel/process';
 import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
 import { ZERO } from '../kernel/time';

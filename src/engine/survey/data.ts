@@ -13,6 +13,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
 import { atRiskOf, ledgerOf } from './observers';
+import { isHeavy } from './traffic';
 import { unreplicatedWrites } from './unreplicated';
 import type { DataView, DiskView, HotKey, ServerView } from './view';
 import { openAt } from '../cluster/cluster';
@@ -29,6 +30,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   const isSlotted = Boolean(first?.cluster);
   return {
     hasLostAgain: ledgerOf(run).hasLostAgain,
+    isHeavy: isHeavy(run),
     bins: isSlotted ? binsOf(servers, views) : [],
     hot: isSlotted ? hotKeyIn(run) : null,
     unreplicated: unreplicatedWrites(run, servers, views),

@@ -22,6 +22,8 @@ export interface DataView {
   readonly disk: DiskView | null;
   /** `lost` adds up the losses of several instants. */
   readonly hasLostAgain: boolean;
+  /** The workload uses a pool, or some server is slow or has much to do. */
+  readonly isHeavy?: boolean;
   /** Only if they were asked for. */
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;

@@ -5,7 +5,7 @@ import { isServer } from '../checkers/world';
 import { waitingFor, workloadIn } from '../client/observe';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import type { EvictedKey, LoadView } from './loadView';
+import type { EvictedKey, LoadView } from './view';
 
 const EVERY_US = 250_000;
 /** With the first, they span two seconds. */
@@ -13,7 +13,7 @@ const SAMPLES = 9;
 const SECOND = 1_000_000;
 
 /** The places of a process's counters in a sample. */
-const [BUSY, ANSWERED, RESPONSE_TIME, FAILED, EVICTED, COUNTERS] = [0, 1, 2, 3, 4, 5];
+const [BUSY, ANSWERED, RESPONSE_TIME, FAILED, EVICTED, COUNTERS] = [0, 1, 2, 3, 4, 5] as const;
 
 interface Sample {
   readonly immutable: true;

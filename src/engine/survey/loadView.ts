@@ -1,6 +1,5 @@
 // How busy a server is, and the requests that a picture shows. Source: SPEC V8, V9. Boundary: types only.
-import type { Distribution } from '../client/distribution';
-import type { ReadFrom } from '../client/settings';
+import type { ReadFrom, distributions } from '../actions/ranges';
 
 /** All but `waiting` are averages of the last two seconds. */
 export interface LoadView {
@@ -21,7 +20,7 @@ export interface WorkloadView {
   readonly rate: number;
   readonly keys: number;
   readonly reads: number;
-  readonly distribution: Distribution;
+  readonly distribution: (typeof distributions)[number];
   readonly readFrom: ReadFrom;
 }
 
@@ -42,8 +41,7 @@ export interface EvictedKey {
 
 /** What has happened in the last moment. */
 export interface TrafficView {
-  /** The workload uses a pool, or some server is slow or has much to do. Otherwise there are no `requests`. */
-  readonly isHeavy: boolean;
+  /** Only if the traffic is heavy. */
   readonly requests: readonly TracedRequest[];
   /** A sample. */
   readonly evicted: readonly EvictedKey[];

@@ -6,16 +6,22 @@ import type { ClientState } from '../client/state';
 import { ENTRY, TRACED_US } from '../client/trace';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import type { TracedRequest, TrafficView } from './loadView';
+import type { TracedRequest, TrafficView } from './view';
 import { meterOf } from './observers';
 
-/** A server is slow from this command time on. It has much to do if all requests would take a tenth of its time. Both in µs. */
-const [SLOW_US, MUCH_US] = [1000, 100_000];
+/** A server is slow from this command time on, µs. */
+const SLOW_US = 1000;
+/** It has much to do if all requests of a second would take it so long, µs. */
+const MUCH_US = 100_000;
 
-function isHeavy({ processes }: RunState, { pool, workload }: ClientState): boolean {
-  const times = processes.flatMap((each) => (isServer(each.kind) ? serverOf(each).serviceTime.command : []));
+export function isHeavy(run: RunState): boolean {
+  const client = workloadIn(run);
+  if (!client?.workload) return false;
+  const times = run.processes.flatMap((each) =>
+    isServer(each.kind) ? serverOf(each).serviceTime.command : [],
+  );
   const slowest = Math.max(...times);
-  return pool !== null || slowest >= SLOW_US || slowest * (workload?.rate ?? 0) >= MUCH_US;
+  return client.pool !== null || slowest >= SLOW_US || slowest * client.workload.rate >= MUCH_US;
 }
 
 function requestsOf(run: RunState, { trace, nodes }: ClientState): TracedRequest[] {
@@ -31,10 +37,8 @@ function requestsOf(run: RunState, { trace, nodes }: ClientState): TracedRequest
 
 export function trafficIn(run: RunState): TrafficView {
   const client = workloadIn(run);
-  const isShown = client !== undefined && isHeavy(run, client);
   return {
-    isHeavy: isShown,
-    requests: isShown ? requestsOf(run, client) : [],
+    requests: client && isHeavy(run) ? requestsOf(run, client) : [],
     evicted: meterOf(run).samples.flatMap(({ evicted }) => evicted),
   };
 }

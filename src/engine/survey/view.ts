@@ -6,6 +6,7 @@ import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
 import type { MigrationView, Range, Relations } from './relationsView';
 import type { LoadView } from './loadView';
+import type { Blocker, Ending, PastCondition, ServerCondition } from './serviceView';
 import type { Countdown, ElectionView } from './timerView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
@@ -14,6 +15,7 @@ export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type * from './dataView';
 export type * from './loadView';
 export type * from './placementView';
+export type * from './serviceView';
 export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
 
 /** A server or a sentinel; `role` tells which. */
@@ -184,57 +186,6 @@ export interface Segment {
   /** Why writes fail, and why reads do. Each is absent while they succeed. */
   readonly blocker?: Blocker;
   readonly readBlocker?: Blocker;
-}
-
-/** V2. Why a running server answers late, not at all, or refuses writes. */
-export type ServerCondition =
-  | 'loading' // it reads its data set
-  | 'diskStalled' // it waits for its disk, or would at its next write
-  | 'busy' // with one long command
-  | 'paused' // by CLIENT PAUSE, a manual failover or a shutdown
-  | 'overloaded' // requests queue up; clients fail only when the queue is longer than they wait
-  | 'outOfMemory'
-  | 'noReplicas'; // min-replicas-to-write
-
-/** N8. A server's last work: SHUTDOWN with or without a save, or a crash. */
-export type Ending = 'saves' | 'exits' | 'crashes';
-
-export interface PastCondition {
-  /** Of pauses only those by CLIENT PAUSE, of all commands or of writes, and the wait of SHUTDOWN. */
-  readonly condition: ServerCondition | 'writesPaused' | 'awaitsReplicas';
-  readonly command: string | null;
-  readonly from: number;
-  /** When the server was well again, or null. */
-  readonly overAt: number | null;
-}
-
-/** V2. Why a client's request fails. */
-export type OutageCause =
-  | ServerCondition
-  | 'noOwner' // no node claims the slot by its own table
-  | 'dead'
-  | 'frozen'
-  | 'unreachable' // a cut between client and server
-  | 'retransmission' // the network works again, but TCP has not sent the request again yet
-  | 'slowLink' // the reply would come after the client's timeout
-  | 'oldAddress' // the master is no longer at the address that the client has, and nothing tells it the new one
-  | 'noSentinel' // the client needs a master, and reaches no sentinel that names one
-  | 'clusterDown'
-  | 'announcedAddress' // the master announces an address at which it does not listen
-  | 'redirectLoop' // a slot migrates to a node that does not import it
-  | 'readOnly' // the server is a replica
-  | 'masterDown' // replica-serve-stale-data
-  | 'noAuth'
-  | 'maxClients';
-
-export interface Blocker {
-  readonly cause: OutageCause;
-  /** The process at which the request fails. It need not be the owner: a client may still wait at an old master or a sentinel. */
-  readonly node: string | null;
-  /** The first client that is affected; null for the assumed client of a world without clients. */
-  readonly client: string | null;
-  /** That process does its last work before it exits. */
-  readonly isEnding?: true;
 }
 
 /** No process in `from` can send to one in `to`. Unless it is one way, `from` is the smaller side. Cuts do not overlap. */

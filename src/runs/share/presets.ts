@@ -2,60 +2,16 @@
 // Boundary: figures only; titles and descriptions belong to i18n, under these names.
 import { configFields, withVersion } from '../../engine/config';
 import type { Config } from '../../engine/config';
-import type { Action, Duration, Instant, TimedAction } from '../../engine/record';
+import type { Duration, TimedAction } from '../../engine/record';
 import type { PlacedServer } from '../../engine/servers';
 import { DEFAULT_VERSION, NEWEST_VERSION, traitsOf, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
+import { loadPresets } from './loadPresets';
+import { at, presetNames, scenarioNames } from './preset';
+import type { Preset, PresetName } from './preset';
 
-export const presetNames = [
-  'alone',
-  'alone-rdb',
-  'alone-aof',
-  'replicas',
-  'stale-reads',
-  'chain',
-  'min-replicas',
-  'catching-up',
-  'sentinel',
-  'split-brain',
-  'split-brain-limited',
-  'too-few-sentinels',
-  'sentinel-zones',
-  'three-masters',
-  'six-masters-two-replicas',
-  'smallest',
-  'lagging-replica',
-  'partition',
-  'zones',
-  'spare-replica',
-  'upgrade',
-  'hash-tags',
-  'reshard',
-  'atomic-migration',
-  'too-busy',
-  'too-big',
-  'scale-out',
-  'hot-key',
-] as const;
-/** The lab has a name like the others. It shows nothing by itself, so it is in no list of presets. */
-export const scenarioNames = [...presetNames, 'lab'] as const;
-export type PresetName = (typeof scenarioNames)[number];
-
-type Workload = Extract<Action, { readonly type: 'workload' }>;
-
-interface Preset {
-  readonly name: PresetName;
-  /** The fields that differ from the engine's defaults. */
-  readonly config: Readonly<Partial<Config>>;
-  readonly seed: number;
-  readonly timeline: readonly TimedAction[];
-  /** The instant (µs) to show first. */
-  readonly from: number;
-  /** Its script upgrades servers from 7.0, so a chosen version is where that leads. */
-  readonly isUpgrade?: true;
-  /** Its script begins an atomic migration, which each version does in its own way, and 7.0 not at all. */
-  readonly isAtomic?: true;
-}
+export { presetNames, scenarioNames };
+export type { PresetName };
 
 /** The preset that opens when only a deployment is named. */
 export const firstPresets = {
@@ -66,8 +22,6 @@ export const firstPresets = {
 } as const satisfies Record<Config['deployment'], PresetName>;
 
 export const deploymentOf = ({ config }: Preset): Config['deployment'] => config.deployment ?? 'cluster';
-
-const at = (seconds: number): Instant => (seconds * 1_000_000) as Instant;
 
 /** What the worlds without slots have in common: the same seed, and a start after one second. */
 const group = (
@@ -186,23 +140,6 @@ const tagging = [
   'SET {name}:cart book',
   'MGET name {name}:cart',
 ];
-
-/** Each server answers 100 requests a second, so that an eye can follow them. A new replica is copied at once. */
-const slowed = {
-  version: 'redis-8.8',
-  'command-time': 10_000 as Duration,
-  connections: 4,
-  parameters: { 'repl-diskless-sync-delay': '0' },
-} as const;
-
-/** All is well at first. Then the workload changes. */
-const rush = (name: PresetName, config: Preset['config'], change: Omit<Workload, 'type'>): Preset => ({
-  name,
-  config: { ...slowed, ...config },
-  seed: 7,
-  timeline: [{ at: at(6), action: { type: 'workload', ...change } }],
-  from: at(2),
-});
 
 const worlds: readonly Preset[] = [
   group('alone', { ...alone, parameters: { save: '', appendonly: 'no' } }),
@@ -336,24 +273,7 @@ const worlds: readonly Preset[] = [
     action: { type: 'operate', argv: ['move-slots', 'n3', CART_SLOT, ...byKey] },
   }),
   { ...movingCart('atomic-migration', atomicMoves.target), isAtomic: true },
-  rush('too-busy', { ...alone, masters: 1, rate: 60, reads: 0.8 }, { rate: 140 }),
-  group(
-    'too-big', // its keys need about twice the memory that it has
-    {
-      ...slowed,
-      ...alone,
-      rate: 60,
-      reads: 0.2,
-      keys: 1200,
-      preload: 300,
-      'value-size': 16_000,
-      parameters: { ...slowed.parameters, maxmemory: '11mb', 'maxmemory-policy': 'allkeys-lru' },
-    },
-    [],
-    at(2),
-  ),
-  rush('scale-out', { masters: 3, replicas: 0, rate: 180, reads: 0.5 }, { rate: 340 }),
-  rush('hot-key', { masters: 3, replicas: 1, rate: 180 }, { distribution: 'hot' }),
+  ...loadPresets,
 ];
 
 const KEYS = configFields.keys.preset as number;

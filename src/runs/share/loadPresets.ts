@@ -1,0 +1,47 @@
+// The scenarios about load and memory. Boundary: figures only, as in presets.ts.
+import type { Action, Duration } from '../../engine/record';
+import { at } from './preset';
+import type { Preset, PresetName } from './preset';
+
+type Workload = Extract<Action, { readonly type: 'workload' }>;
+
+const alone = { deployment: 'standalone', masters: 1, replicas: 0 } as const;
+
+/** Each server answers 100 requests a second, so that an eye can follow them. A new replica is copied at once. */
+const slowed = {
+  version: 'redis-8.8',
+  'command-time': 10_000 as Duration,
+  connections: 4,
+  parameters: { 'repl-diskless-sync-delay': '0' },
+} as const;
+
+/** All is well at first. Then the workload changes. */
+const rush = (name: PresetName, config: Preset['config'], change: Omit<Workload, 'type'>): Preset => ({
+  name,
+  config: { ...slowed, ...config },
+  seed: 7,
+  timeline: [{ at: at(6), action: { type: 'workload', ...change } }],
+  from: at(2),
+});
+
+export const loadPresets: readonly Preset[] = [
+  rush('too-busy', { ...alone, rate: 60, reads: 0.8 }, { rate: 140 }),
+  {
+    name: 'too-big', // its keys need about twice the memory that it has
+    config: {
+      ...slowed,
+      ...alone,
+      rate: 60,
+      reads: 0.2,
+      keys: 1200,
+      preload: 300,
+      'value-size': 16_000,
+      parameters: { ...slowed.parameters, maxmemory: '11mb', 'maxmemory-policy': 'allkeys-lru' },
+    },
+    seed: 7,
+    timeline: [],
+    from: at(2),
+  },
+  rush('scale-out', { masters: 3, replicas: 0, rate: 180, reads: 0.5 }, { rate: 340 }),
+  rush('hot-key', { masters: 3, replicas: 1, rate: 180 }, { distribution: 'hot' }),
+];
