@@ -1,9 +1,11 @@
 // Shards, in English.
+import { megabytes, perSecond } from '../shards';
 import type { ShardsTexts } from '../shards';
-import { count, number } from './format';
+import { count, length, number } from './format';
 
 export const shards: ShardsTexts = {
   unserved: 'not served',
+  slow: 'overloaded',
   noOwner: 'no owner',
   pin(hashed, slot, owner) {
     const found = `slot ${slot}${owner === null ? '' : ` → ${owner}`}`;
@@ -14,6 +16,18 @@ export const shards: ShardsTexts = {
   gives: (slot) => [`still owns slot ${slot}`, 'still owns it', 'owns it'],
   copies: ['gets a copy first', 'gets a copy'],
   more: (keys) => [`+${number(keys)} more`, `+${number(keys)}`],
+  load: (us) => [
+    ...(us > 0
+      ? [`load · up to ${number(perSecond(us))} a second`, `load · max ${number(perSecond(us))}/s`]
+      : []),
+    'load',
+  ],
+  memory: (limit) => [`memory · ${number(megabytes(limit))} MB`, 'memory'],
+  percent: (share) => `${Math.round(share * 100)} %`,
+  answersIn: (us) => [`answers in ${length(us)}`, length(us)],
+  noReads: ['takes no reads', 'no reads'],
+  waiting: (requests) => [`${number(requests)} waiting`],
+  failing: (requests) => [`${number(requests)} a second fail`, `${number(requests)}/s fail`],
   holds: (keys) => `holds ${keys.join(', ')}`,
   down: 'down',
   hidden: (nodes) => `+${count(nodes, 'node', 'nodes')}`,

@@ -1,9 +1,11 @@
 // Shards, in Korean.
+import { megabytes, perSecond } from '../shards';
 import type { ShardsTexts } from '../shards';
-import { number } from './format';
+import { length, number } from './format';
 
 export const shards: ShardsTexts = {
   unserved: '서비스 중단',
+  slow: '과부하',
   noOwner: '미할당',
   pin(hashed, slot, owner) {
     const found = `슬롯 ${slot}${owner === null ? '' : ` → ${owner}`}`;
@@ -14,6 +16,13 @@ export const shards: ShardsTexts = {
   gives: (slot) => [`아직 슬롯 ${slot} 담당`, '아직 담당'],
   copies: ['먼저 복사하는 중', '복사 중'],
   more: (keys) => [`외 ${number(keys)}개`, `+${number(keys)}`],
+  load: (us) => [...(us > 0 ? [`부하 · 초당 최대 ${number(perSecond(us))}건`] : []), '부하'],
+  memory: (limit) => [`메모리 · ${number(megabytes(limit))} MB`, '메모리'],
+  percent: (share) => `${Math.round(share * 100)}%`,
+  answersIn: (us) => [`응답 시간 ${length(us)}`, `응답 ${length(us)}`, length(us)],
+  noReads: ['읽기 요청 없음', '읽기 없음'],
+  waiting: (requests) => [`${number(requests)}건 대기`],
+  failing: (requests) => [`초당 ${number(requests)}건 실패`],
   holds: (keys) => `저장된 키 ${keys.join(', ')}`,
   down: '장애',
   hidden: (nodes) => `노드 ${number(nodes)}대 생략`,

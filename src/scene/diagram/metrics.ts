@@ -33,3 +33,10 @@ export function loadOf(
   if (known(share) === null) return load;
   return { share: share ?? 0, responseTime: known(responseTime), answered, failed, waiting };
 }
+
+const hundredths = (share: number): number => Math.round(share * 100) / 100;
+
+export const usageOf = (node: ServerView, metrics: Float64Array) => ({
+  load: hundredths(loadOf(node, metrics).share),
+  memory: hundredths(memoryOf(node, metrics) ?? 0),
+});

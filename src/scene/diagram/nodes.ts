@@ -10,7 +10,7 @@ import type { KeyCount } from './keyCounts';
 import { dotsFrom } from './layout';
 import type { Layout, Seat } from './layout';
 import { isLong, marksOf, radiusFor, shownName } from './marks';
-import { metricsOf } from './metrics';
+import { metricsOf, usageOf } from './metrics';
 import { conditionOf, isPromoted, isServer, shardOf } from './servers';
 import type { NodeShape } from './shapes';
 import type {
@@ -219,6 +219,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
     timer: timerOf(node, world),
+    ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
     ballots: place?.beside === false && place.y > seat.y ? -1 : 1,
     cutOff,

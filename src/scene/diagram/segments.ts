@@ -13,6 +13,7 @@ const isWell = (node: NodeView | undefined): boolean => node?.process === 'up' &
 /** A ring as one process believes it has no blockers. */
 function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | undefined): Service {
   if (served) return readBlocker ? 'writeOnly' : 'served';
+  if (blocker?.cause === 'overloaded') return 'slow';
   if (blocker && !readBlocker) return 'readOnly';
   return isWell(owner) && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
 }
@@ -116,8 +117,8 @@ export interface SegmentShape {
   readonly name: string;
   /** -1: the slots have no owner. */
   readonly shard: number;
-  /** What a client gets. `down`: nothing, though the owner is well, because the whole cluster refuses. */
-  readonly service: 'served' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
+  /** What a client gets. `slow`: answers, but too late. `down`: nothing, though the owner is well, because the whole cluster refuses. */
+  readonly service: 'served' | 'slow' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
   /** It is down only until its owner hears of a promotion. */
   readonly resumes: boolean;
   readonly from: number;

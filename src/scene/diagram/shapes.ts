@@ -67,6 +67,8 @@ export interface NodeShape {
   readonly shard: number;
   readonly look: Look;
   readonly condition: ServerCondition | null;
+  /** Of a server: its load, and the share of maxmemory that is in use, 0…1. */
+  readonly usage?: { readonly load: number; readonly memory: number };
   readonly role: NodeView['role'];
   readonly process: NodeView['process'];
   readonly state: NodeView['state'];
@@ -208,6 +210,8 @@ export interface Scene<L extends Layout = Layout> {
 }
 
 export interface TextShape extends Point {
+  /** It stays readable while dots pass behind it. */
+  readonly hasHalo?: boolean;
   readonly key: string;
   readonly text: string;
   readonly tone: Tone;

@@ -105,7 +105,7 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
 interface Staged<S> {
   readonly scene: S;
   /** The client's part changes far more often than the rest. */
-  readonly changed: 'all' | 'client' | 'nothing';
+  readonly changed: 'all' | 'client' | 'traffic' | 'nothing';
 }
 
 export function updateStaging<L extends Layout, S extends Scene<L>>(
@@ -134,7 +134,10 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
     staged = { changed: 'all', scene: withRawReply(view.scene(request), request) };
   } else if (view.request && !input.whatIf && isOtherRequest) {
     staged = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
-  } else staged = { changed: 'nothing', scene: before };
+  } else {
+    const moved = view.traffic?.scene(request, before);
+    staged = moved ? { changed: 'traffic', scene: moved } : { changed: 'nothing', scene: before };
+  }
   staging.scene = staged.scene;
   takeIn(motion, input, layout, staged.scene.walls);
   return staged;

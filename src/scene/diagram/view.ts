@@ -45,6 +45,11 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
     scene(request: SceneRequest<L>, before: S): S;
     draw(layers: Layers, scene: S, brush: Brush): void;
   };
+  /** The part that moves with the time of the run. `scene` returns null while there is none. */
+  readonly traffic?: {
+    scene(request: SceneRequest<L>, before: S): S | null;
+    draw(layers: Layers, scene: S, brush: Brush): void;
+  };
   readonly backdrop?: Backdrop<S>;
   /** The height of the stage in a bare figure, px, at every width. web/player/bare.ts has the same figures. */
   bareHeight(world: Pick<StageInput, 'nodes' | 'data'> & { readonly isParted: boolean }): number;

@@ -27,6 +27,8 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-tilt': watch?.tilt ? 'true' : null,
     'data-follows': watch && watch.follows,
     'data-condition': shape.condition,
+    'data-load': shape.usage ? `${shape.usage.load}` : null,
+    'data-memory': shape.usage ? `${shape.usage.memory}` : null,
     'data-look': shape.look,
     'data-dot': shape.caption === '' && shape.look === 'replica' ? 'true' : null,
     'data-disputed': shape.disputed ? 'true' : null,

@@ -10,6 +10,7 @@ const below = [
     'segments',
     'strips',
     'cards',
+    'gauges',
     'keys',
     'watching',
     'links',

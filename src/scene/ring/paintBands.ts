@@ -24,7 +24,7 @@ function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScen
     pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
     pen.lineWidth = (outer - inner) * (segment.service === 'unserved' ? 0.25 : 1);
     pen.strokeStyle = segment.service === 'unserved' ? palette.failed : color(segment);
-    pen.globalAlpha = segment.service === 'down' ? 0.42 : 0.95;
+    pen.globalAlpha = segment.service === 'down' || segment.service === 'slow' ? 0.42 : 0.95;
     pen.stroke();
   }
   pen.globalAlpha = 1;

@@ -24,7 +24,7 @@ function titleOf(
         ? null
         : service === 'readOnly' || service === 'writeOnly'
           ? texts.partly[service]
-          : texts.shards.unserved;
+          : texts.shards[service === 'slow' ? 'slow' : 'unserved'];
   const left = box.left + type.facts * 0.45;
   for (const text of trouble ? [`${range} · ${trouble}`, trouble] : [range]) {
     const right = left + measure(text, 'strong', type.facts);

@@ -1,4 +1,5 @@
-// The client of Shards, between the bar and the servers: its command, its rays and the answer. Pure.
+// The client of Shards, above the servers: its command, its rays and the answer. Pure.
+import { isTrafficName } from '../../engine/names';
 import {
   answeredHop,
   clientIn,
@@ -18,7 +19,7 @@ import type { ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
 /** From the top of the grid to a card: straight down, or past the cards above it, on the side of the client. */
-function wayTo(server: string, layout: ShardsLayout): Point[] {
+export function wayTo(server: string, layout: ShardsLayout): Point[] {
   const [card, { grid, gap }] = [cardOf(server, layout), layout];
   if (!card) return [];
   const { box, row } = card;
@@ -90,7 +91,8 @@ function wordsOf(exchange: Exchange, room: number, { input, type, measure }: Sha
 export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, type, measure, quiet } = request;
   const { texts, selection, processes } = input;
-  const isInSight = request.exchange?.hops.some(({ to }) => layout.seats.has(to));
+  const isDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
+  const isInSight = !isDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
   const exchange = isInSight ? request.exchange : null;
   const [line, name, gap] = [layout.client, clientIn(processes, exchange), type.facts * 0.5];
   if (!line || input.whatIf || (name === null && !exchange)) return { clients: [], rays: [], pills: [] };

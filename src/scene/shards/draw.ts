@@ -13,6 +13,7 @@ import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
 import { drawKeys, drawPins } from './drawKeys';
+import { drawGauges, drawTraffic } from './drawLoad';
 import type { AreaShape, ArrowShape, CardShape, PieceShape, ShardsScene } from './shapes';
 
 function drawAreas(layer: Layer, { areas }: ShardsScene): void {
@@ -105,6 +106,8 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: Brush): vo
   drawAreas(layers.ground, scene);
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
+  drawGauges(layers, scene, brush);
+  drawTraffic(layers, scene, brush);
   drawArrows(layers.watching, scene, brush);
   layers.links.attr('data-large', brush.type.facts >= LARGE_FROM || null);
   drawLinks(layers.links, scene);

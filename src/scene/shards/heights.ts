@@ -1,8 +1,10 @@
 // Shares the height of the stage among pins, bar, client and cards. As it gets lower, the client goes, then the keys, then the pins.
-// Boundary: all lengths are in em of a label, and none depends on what happens in the run.
+// Under heavy traffic, the keys go first. Boundary: all lengths are in em of a label, and none depends on what happens in the run.
+import type { GaugeKind } from './shapes';
 
 export const KEY_LINE = 1.9;
 export const KEY_HEIGHT = 1.6;
+export const CLIENT_HEIGHT = 1.9;
 export const PAD = 0.45;
 export const LABEL_LINE = 1.3;
 /** From the middle of a node to the top of its crown, in radii. */
@@ -15,14 +17,21 @@ export interface Head {
   readonly lines: number;
 }
 
+/** The height of a gauge with its words, and of its bar alone. */
+export const gaugeHeights = { full: 2.1, thin: 0.75 } as const;
+export type GaugeSize = keyof typeof gaugeHeights;
+
 export interface Heights {
   readonly head: Head;
+  /** Above the bar. Under heavy traffic, the client stands there, too. */
   readonly pins: number;
   readonly bar: number;
   /** From the bar to the first row. */
   readonly funnel: number;
   readonly hasClient: boolean;
   readonly gap: number;
+  /** Of the first row, and of the others. */
+  readonly gauges: readonly [GaugeSize, GaugeSize];
   /** The lines for keys in each row. */
   readonly keyLines: readonly number[];
   readonly unused: number;
@@ -33,7 +42,13 @@ export interface Room {
   readonly cardWidth: number;
   readonly isSlotted: boolean;
   readonly hasZones: boolean;
+  readonly isHeavy: boolean;
+  /** Of each server. */
+  readonly gauges: readonly GaugeKind[];
 }
+
+/** What should have room. `lines` are those for keys, in all rows. */
+type Wish = Pick<Heights, 'pins' | 'funnel' | 'gauges'> & { readonly lines: number };
 
 export const headHeight = ({ r, isStacked, lines }: Head): number =>
   0.25 + r * (CROWN + 1.25) + (isStacked ? lines * LABEL_LINE : 0) + 0.25;
@@ -56,17 +71,22 @@ function spare(
   room: Room,
   rows: number,
   head: Head,
-  { pins, funnel }: Pick<Heights, 'pins' | 'funnel'>,
+  { pins, funnel, gauges: [first, others] }: Wish,
 ): number {
-  const above = funnel + titleOf(room) + (room.isSlotted ? pins + bands.bar : 0);
-  return room.height - above - rows * headHeight(head) - (rows - 1) * gapOf(room);
+  const above = funnel + titleOf(room) + (room.isSlotted ? pins + bands.bar : room.isHeavy ? pins : 0);
+  const gauges = room.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
+  return room.height - above - gauges - rows * headHeight(head) - (rows - 1) * gapOf(room);
 }
 
-const least = { pins: 0, funnel: bands.funnel, lines: 0 };
+const least: Wish = { pins: 0, funnel: bands.funnel, gauges: ['thin', 'thin'], lines: 0 };
+
+/** With the client, and a line of pins below it. */
+const aboveBar = ({ isSlotted }: Room): number => CLIENT_HEIGHT + (isSlotted ? 2 : 0.4);
 
 export function mostRows(room: Room): number {
+  const wish = room.isHeavy ? { ...least, pins: aboveBar(room) } : least;
   let rows = 1;
-  while (headsFor(room).some((head) => spare(room, rows + 1, head, least) >= 0)) rows++;
+  while (headsFor(room).some((head) => spare(room, rows + 1, head, wish) >= 0)) rows++;
   return rows;
 }
 
@@ -79,25 +99,31 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room):
   return Array.from({ length: rows }, (_, row) => (row === 0 ? first : others));
 }
 
-export function heightsOf(room: Room, rows: number): Heights {
-  const heads = headsFor(room);
+/** The first wish that has room, with the best head for it, and the height that is left. */
+const firstFitting = (wishes: readonly Wish[], room: Room, rows: number) =>
+  wishes
+    .flatMap((wish) => headsFor(room).map((head) => ({ ...wish, head, left: spare(room, rows, head, wish) })))
+    .reduce((best, next) => (best.left >= best.lines * KEY_LINE ? best : next));
+
+function usualHeights(room: Room, rows: number): Heights {
   const fewest = room.hasZones ? rows : 1;
   // With many rows, a run is about its replicas, so their keys matter more than the client.
   const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
   const wishes = [
     ...withClient.map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
-    ...[rows, fewest, 0].map((lines) => ({ ...least, pins: bands.pins, lines })),
-    least,
-  ];
-  const { head, pins, funnel, left } = wishes
-    .flatMap((wish) => heads.map((each) => ({ ...wish, head: each, left: spare(room, rows, each, wish) })))
-    .reduce((best, next) => (best.left >= best.lines * KEY_LINE ? best : next));
+    ...[rows, fewest, 0].map((lines) => ({ pins: bands.pins, funnel: bands.funnel, lines })),
+  ].flatMap((wish): Wish[] => [
+    { ...wish, gauges: ['full', 'full'] },
+    { ...wish, gauges: ['full', 'thin'] },
+  ]);
+  const { head, pins, funnel, gauges, left } = firstFitting([...wishes, least], room, rows);
   const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE)), rows, room);
   const rest = Math.max(0, left - KEY_LINE * keyLines.reduce((sum, lines) => sum + lines));
   const air = Math.min(1, rest / (rows + 2.5));
   return {
     head,
     keyLines,
+    gauges,
     pins: room.isSlotted ? pins : 0,
     bar: room.isSlotted ? bands.bar + air / 2 : 0,
     funnel: funnel + titleOf(room) + 3 * air,
@@ -106,3 +132,34 @@ export function heightsOf(room: Room, rows: number): Heights {
     unused: rest - air * (rows + 2.5),
   };
 }
+
+/** Requests fly above the bar, and queue below it. The first row has a line for keys that are evicted. */
+function heavyHeights(room: Room, rows: number): Heights {
+  const [pins, evicts] = [aboveBar(room), room.gauges.includes('memory') ? 1 : 0];
+  const wishes: Wish[] = [
+    { pins: pins + 1.5, funnel: 4.2, gauges: ['full', 'full'], lines: evicts },
+    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: evicts },
+    { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: evicts },
+    { pins, funnel: 2.6, gauges: ['full', 'thin'], lines: 0 },
+    { ...least, pins, funnel: 2.6 },
+    { ...least, pins },
+  ];
+  const { head, gauges, left, ...wish } = firstFitting(wishes, room, rows);
+  const lines = Math.max(wish.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE)));
+  const rest = Math.max(0, left - lines * KEY_LINE);
+  const air = Math.min(1.5, rest / (rows + 6));
+  return {
+    head,
+    gauges,
+    keyLines: Array.from({ length: rows }, (_, row) => (row === 0 ? lines : 0)),
+    pins: wish.pins + 4 * air,
+    bar: room.isSlotted ? bands.bar : 0,
+    funnel: wish.funnel + titleOf(room) + 3 * air,
+    hasClient: true,
+    gap: gapOf(room) + air,
+    unused: rest - air * (rows + 6),
+  };
+}
+
+export const heightsOf = (room: Room, rows: number): Heights =>
+  (room.isHeavy ? heavyHeights : usualHeights)(room, rows);

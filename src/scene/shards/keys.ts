@@ -125,10 +125,15 @@ export function contentsOf(
   const held = input.data?.placement?.servers.find(({ name }) => name === server);
   if (!held || process === 'dead') return { count: null, keys: [], chips: [], texts: [] };
   const { count } = held;
-  const card =
-    votes && ballots === 1
-      ? { ...whole, keys: { ...whole.keys, left: node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) } }
-      : whole;
+  // Evicted keys leave along the last line.
+  const isEvicting = input.data?.traffic?.evicted.some((each) => each.server === server);
+  const left =
+    votes && ballots === 1 ? node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) : whole.keys.left;
+  const card = {
+    ...whole,
+    keys: { ...whole.keys, left },
+    lines: Math.max(0, whole.lines - (isEvicting ? 1 : 0)),
+  };
   // Keys cross between masters. Among the many keys of a replica, they would only distract.
   const isMuted = node.role === 'replica' && held.keys.length < count;
   const keys = held.keys.filter(({ reason }) => !isMuted || reason !== 'migration');

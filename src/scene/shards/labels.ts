@@ -4,6 +4,7 @@ import { boxesOf } from '../diagram/gaps';
 import type { Label } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
 import { isLong } from '../diagram/marks';
+import { loadOf } from '../diagram/metrics';
 import { wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
 import { isServer } from '../diagram/servers';
@@ -11,6 +12,7 @@ import type { NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsual } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
 import { pinnedKeys } from './pins';
+import { cardOf } from './routes';
 import type { ShardsRequest } from './shapes';
 
 /** Its part in an atomic migration or in an open slot. The slots of a reshard pass too quickly to be named, unless one has a pin. */
@@ -25,18 +27,35 @@ function migrationTitles(name: string, request: ShardsRequest): readonly string[
   return open.to === name ? texts.shards.takes(open.slot) : texts.shards.gives(open.slot);
 }
 
+/** Under heavy traffic: its response time, or its load if its gauge has no room for that. Null if it answers no requests. */
+function loadStates(name: string, { input, layout }: ShardsRequest): readonly string[] | null {
+  const node = input.nodes.filter(isServer).find((each) => each.name === name);
+  const gauge = cardOf(name, layout)?.gauges.find(({ kind }) => kind === 'load');
+  if (!node || !gauge) return null;
+  const [{ share, responseTime }, { shards }] = [loadOf(node, input.metrics), input.texts];
+  if (responseTime === null) return node.role === 'replica' && node.linkUp ? shards.noReads : null;
+  return gauge.isThin
+    ? [`${shards.load(0).at(-1)} ${shards.percent(share)}`, shards.percent(share)]
+    : shards.answersIn(responseTime);
+}
+
 function reworded(worded: Worded, request: ShardsRequest): Worded {
   const { input } = request;
   const { shape, status, titles, states } = worded;
   const count = input.data?.placement?.servers.find(({ name }) => name === shape.name)?.count;
-  if (shape.watch || !isUsual(status)) return { ...worded, keys: null };
+  if (shape.watch || !isUsual(status)) {
+    const slow = status.kind === 'overloaded' ? loadStates(shape.name, request) : null;
+    return { ...worded, keys: null, states: [...(slow ?? []), ...states] };
+  }
   const isCounted = count !== undefined && (count > 0 || shape.slots !== '' || states.length === 0);
   return {
     ...worded,
     shape: { ...shape, slots: '' },
     keys: null,
     titles: [...migrationTitles(shape.name, request), ...titles],
-    states: isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : [],
+    states:
+      loadStates(shape.name, request) ??
+      (isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : []),
   };
 }
 

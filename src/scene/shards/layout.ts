@@ -4,24 +4,26 @@ import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
 import type { Seat } from '../diagram/layout';
-import { shardOf } from '../diagram/servers';
-import type { NodeView } from '../diagram/stage';
+import { isServer, shardOf } from '../diagram/servers';
+import type { NodeView, StageInput } from '../diagram/stage';
 import type { Arranging } from '../diagram/view';
 import { columnsOf, gridOf } from './grid';
 import {
+  CLIENT_HEIGHT,
   CROWN,
   KEY_HEIGHT,
   KEY_LINE,
   LABEL_LINE,
   PAD,
   bands,
+  gaugeHeights,
   headHeight,
   heightsOf,
   mostRows,
 } from './heights';
 import type { Head, Heights } from './heights';
 import { route } from './routes';
-import type { Card, ShardsLayout } from './shapes';
+import type { Card, GaugeKind, ShardsLayout } from './shapes';
 
 /** In em: a column with its gap, the widest card of several and of one, and the names of zones at the left. */
 const widths = { least: 7, card: 25, single: 34, zones: 6.5 } as const;
@@ -74,6 +76,15 @@ function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head,
   return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
 }
 
+const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === true && !whatIf;
+
+/** Those that have something to say. A student who looks for a fault gets none. */
+function gaugesIn(input: StageInput): GaugeKind[] {
+  const hasLimit = Boolean(input.data) && input.nodes.some((node) => isServer(node) && node.maxmemory > 0);
+  if (input.hidesConditions) return [];
+  return [...(isHeavy(input) ? (['load'] as const) : []), ...(hasLimit ? (['memory'] as const) : [])];
+}
+
 /** The grid, with the widths and heights that suit it. */
 function plan(request: Arranging, stage: Box) {
   const { input, type } = request;
@@ -81,11 +92,13 @@ function plan(request: Arranging, stage: Box) {
   const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / widths.least)));
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
+  const gauges = gaugesIn(input);
   const roomWith = (hasZones: boolean) => {
     const x = across(stage, Math.max(1, columns.length), hasZones, em);
     const note = shown < wanted && !input.hasField ? LABEL_LINE : 0;
     const height = (stage.bottom - stage.top) / em - note;
-    return { x, hasZones, height, cardWidth: x.card / em, isSlotted: input.deployment === 'cluster' };
+    const isSlotted = input.deployment === 'cluster';
+    return { x, hasZones, height, cardWidth: x.card / em, isSlotted, isHeavy: isHeavy(input), gauges };
   };
   const grid = gridOf(columns, input, { zoned: mostRows(roomWith(true)), plain: mostRows(roomWith(false)) });
   const room = roomWith(grid.zones.length > 0);
@@ -93,22 +106,39 @@ function plan(request: Arranging, stage: Box) {
     columns,
     grid,
     x: room.x,
+    gauges,
     heights: heightsOf(room, grid.rows),
     hidden: wanted - grid.cells.length,
   };
 }
 
-function down(stage: Box, { unused, pins, bar, funnel, head, gap, keyLines }: Heights, em: number) {
+function down(
+  stage: Box,
+  heights: Heights,
+  { gauges, isAbove }: { gauges: number; isAbove: boolean },
+  em: number,
+) {
+  const { unused, pins, bar, funnel, head, gap, keyLines } = heights;
   const top = stage.top + unused * em * 0.35;
   const barBottom = top + (pins + bar) * em;
+  const gaugeIn = (row: number): number => gaugeHeights[heights.gauges[row === 0 ? 0 : 1]];
   const rowTop = (row: number): number =>
     barBottom +
-    em * keyLines.slice(0, row).reduce((y, lines) => y + headHeight(head) + lines * KEY_LINE + gap, funnel);
-  const client = barBottom + (0.9 + (funnel - bands.client) / 4) * em;
+    em *
+      keyLines
+        .slice(0, row)
+        .reduce(
+          (y, lines, at) => y + headHeight(head) + gauges * gaugeIn(at) + lines * KEY_LINE + gap,
+          funnel,
+        );
+  const client = isAbove ? top : barBottom + (0.9 + (funnel - bands.client) / 4) * em;
+  const pinsTop = isAbove ? top + (pins - KEY_HEIGHT - 0.4) * em : top;
   return {
-    pins: { top, bottom: top + KEY_HEIGHT * em },
+    top,
+    gaugeIn,
+    pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT * em },
     bar: { top: top + pins * em, bottom: barBottom },
-    client: { top: client, bottom: client + 1.9 * em },
+    client: { top: client, bottom: client + CLIENT_HEIGHT * em },
     rows: (first: number, last: number) => ({
       top: rowTop(first),
       bottom: rowTop(last + 1) - gap * em,
@@ -116,26 +146,34 @@ function down(stage: Box, { unused, pins, bar, funnel, head, gap, keyLines }: He
   };
 }
 
+/** Below its head: the gauges, each so high, and then the keys. */
+function insideOf(box: Box, head: Head, kinds: readonly GaugeKind[], height: number, em: number) {
+  const pad = (box.right - box.left < 14 * em ? PAD / 2 : PAD * 1.5) * em;
+  const top = box.top + (headHeight(head) - 0.1) * em;
+  const span = { left: box.left + Math.max(pad, PAD * em), right: box.right - Math.max(pad, PAD * em) };
+  return {
+    gauges: kinds.map((kind, at) => ({
+      kind,
+      box: { ...span, top: top + at * height * em, bottom: top + (at + 1) * height * em },
+      isThin: height === gaugeHeights.thin,
+    })),
+    keys: { ...box, left: box.left + pad, right: box.right - pad, top: top + kinds.length * height * em },
+  };
+}
+
 function layoutOf(request: Arranging): ShardsLayout {
   const { input, size, type } = request;
   const [em, stage] = [type.facts, stageBox(request)];
-  const { columns, grid, x, heights, hidden } = plan(request, stage);
+  const { columns, grid, x, gauges, heights, hidden } = plan(request, stage);
   const { head, keyLines } = heights;
-  const y = down(stage, heights, em);
+  const y = down(stage, heights, { gauges: gauges.length, isAbove: isHeavy(input) }, em);
   const cards = grid.cells.map((cell): Card => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
-    const pad = (x.card < 14 * em ? PAD / 2 : PAD * 1.5) * em;
-    const keys = {
-      ...box,
-      left: left + pad,
-      right: box.right - pad,
-      top: box.top + (headHeight(head) - 0.1) * em,
-    };
     return {
       ...cell,
+      ...insideOf(box, head, gauges, y.gaugeIn(cell.row), em),
       box,
-      keys,
       lines: keyLines[cell.row] ?? 0,
       isStacked: head.isStacked,
       isApart: columns[cell.column]?.isApart ?? false,
@@ -156,10 +194,11 @@ function layoutOf(request: Arranging): ShardsLayout {
     cards,
     hidden,
     bar,
-    taken: bar ? [{ ...bar, top: y.pins.top }] : [],
+    taken: bar ? [{ ...bar, top: y.top }] : [],
+    isHeavy: isHeavy(input),
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
-    pins: heights.pins > 0 ? { ...stage, ...y.pins } : null,
+    pins: bar && heights.pins > 0 ? { ...stage, ...y.pins } : null,
     client: heights.hasClient ? { ...stage, ...y.client } : null,
     zones: grid.zones.map(({ first, last, ...zone }) => ({
       ...zone,
@@ -189,6 +228,8 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     asked,
     only,
     hasField,
+    isHeavy(input),
+    gaugesIn(input).length,
   ];
 }
 

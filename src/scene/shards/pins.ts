@@ -11,11 +11,13 @@ import { note } from './notes';
 import type { PinShape, ShardsRequest } from './shapes';
 import { segmentAt, shardAt, slotX } from './slots';
 
-/** What a person types, or else the keys of their last command and the followed key. As bytes. */
-export function pinnedKeys({ input: { draftKeys = [], key }, exchange }: ShardsRequest): readonly string[] {
+/** What a person types, or else the keys of their last command and the followed key, or else a hot key. As bytes. */
+export function pinnedKeys({ input, layout, exchange }: ShardsRequest): readonly string[] {
+  const { draftKeys = [], key, data } = input;
   const asked = exchange && !isTrafficName(exchange.client) ? (exchange.keys ?? []) : [];
   const followed = key?.name === undefined || asked.length > 1 ? [] : [key.name];
-  return [...new Set(draftKeys.length > 0 ? draftKeys : [...asked, ...followed])];
+  const own = [...new Set(draftKeys.length > 0 ? draftKeys : [...asked, ...followed])];
+  return own.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : own;
 }
 
 function partsOf(key: string): PinShape['parts'] {
@@ -35,7 +37,7 @@ interface Group {
 /** More names would stand far from their slot. */
 const MOST_NAMES = 3;
 
-function groupsOf(keys: readonly string[], { input: { texts, ring, data } }: ShardsRequest): Group[] {
+function groupsOf(keys: readonly string[], { input: { texts, ring, data }, layout }: ShardsRequest): Group[] {
   const { open = [], resharded = [] } = data?.placement ?? {};
   const moving = resharded.length > 0 ? resharded : open.map(({ slot }) => slot);
   const slots = new Set(keys.length > 0 ? keys.map(keySlot) : moving.slice(0, 2));
@@ -47,7 +49,12 @@ function groupsOf(keys: readonly string[], { input: { texts, ring, data } }: Sha
       const hashed = names[0]?.[1];
       const wordings =
         hashed === undefined ? [texts.slot(slot)] : texts.shards.pin(hashed, slot, owner && shownName(owner));
-      return { slot, names: names.slice(0, MOST_NAMES), wordings };
+      // Dots fly where the formula would stand.
+      return {
+        slot,
+        names: names.slice(0, MOST_NAMES),
+        wordings: layout.isHeavy && hashed ? wordings.slice(2) : wordings,
+      };
     });
 }
 
@@ -86,7 +93,7 @@ function wordsBeside(
     free = right + (isBefore ? 0 : width) + far;
     if (text && !isBefore && !fitsAfter) return null;
     const words = note(`pin ${at}`, text, { x: isBefore ? left - near : right + near, y }, type);
-    return { ...words, tone: 'ink', anchor: isBefore ? 'end' : 'start' };
+    return { ...words, tone: 'ink', hasHalo: true, anchor: isBefore ? 'end' : 'start' };
   });
 }
 
@@ -138,7 +145,9 @@ export function pinShapes(
   if (groups.length === 0)
     return {
       pins: [],
-      texts: [note('bar', input.texts.shards.bar, { x: bar.left + 2, y: bar.top - type.facts }, type)],
+      texts: layout.isHeavy
+        ? []
+        : [note('bar', input.texts.shards.bar, { x: bar.left + 2, y: bar.top - type.facts }, type)],
     };
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;

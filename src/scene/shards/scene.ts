@@ -2,30 +2,50 @@
 import { textBox } from '../diagram/gaps';
 import { linkShapes, threadOf } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
+import { isServer } from '../diagram/servers';
 import type { NodeShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { statusContextOf } from '../diagram/status';
 import { copiesOf, funnelsOf, piecesOf } from './bar';
 import { clientShapes } from './client';
+import { gaugesOf } from './gauges';
 import { contentsOf } from './keys';
 import { labelledNodes } from './labels';
 import { arrowsOf, wallsOf } from './lines';
 import { hiddenNote, zoneShapes } from './notes';
 import { pinShapes, pinnedKeys } from './pins';
+import { queueOf } from './queues';
 import { cardOf } from './routes';
 import type { CardShape, KeyShape, ShardsRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
+import { trafficShapes } from './traffic';
 
-function withSpokenKeys(
+function withSpokenContents(
   node: NodeShape,
   keys: readonly KeyShape[],
+  readings: readonly string[],
   { texts, playing }: StageInput,
 ): NodeShape {
   const names = keys.flatMap(({ state, text }) => (state === 'gone' ? [] : text));
-  if (playing || names.length === 0) return node;
-  const held = texts.shards.holds(names);
-  return { ...node, contents: [held], described: node.described ? `${node.described}, ${held}` : held };
+  const contents = [...readings, ...(names.length > 0 ? [texts.shards.holds(names)] : [])];
+  if (playing || contents.length === 0) return node;
+  return {
+    ...node,
+    contents,
+    described: [...(node.described ? [node.described] : []), ...contents].join(', '),
+  };
 }
+
+/** The gauges and the queue of each server that has a card. */
+const loadShapes = (request: ShardsRequest) =>
+  request.input.nodes.filter(isServer).flatMap((node) => {
+    const card = cardOf(node.name, request.layout);
+    if (!card || card.gauges.length === 0) return [];
+    return {
+      gauges: gaugesOf(card, node, request),
+      queue: request.layout.isHeavy ? queueOf(card, node, request) : null,
+    };
+  });
 
 export function shardsScene(request: ShardsRequest): ShardsScene {
   const { input, layout } = request;
@@ -39,13 +59,18 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     const card = cardOf(node.name, layout);
     return card ? { node, card, ...contentsOf(card, node, pinned, request) } : [];
   });
+  const loads = loadShapes(request);
   const cards = filled.map(
     ({ node: { name, shard, process }, card: { box, isApart }, count, keys }): CardShape => {
-      const look =
-        process === 'dead' ? 'dead' : isApart ? 'apart' : owners.includes(name) ? 'owner' : 'plain';
-      return { name, shard, box, look, count, keys };
+      const isStrained = loads.some(({ gauges }) =>
+        gauges.some(({ gauge }) => gauge.server === name && gauge.isAtLimit),
+      );
+      const usual = isApart ? 'apart' : isStrained ? 'strained' : owners.includes(name) ? 'owner' : 'plain';
+      return { name, shard, box, look: process === 'dead' ? 'dead' : usual, count, keys };
     },
   );
+  const [gauges, piles] = [loads.flatMap((load) => load.gauges), loads.flatMap(({ queue }) => queue ?? [])];
+  const queues = piles.map(({ queue }) => queue);
   const bar = layout.bar ? piecesOf(layout.bar, request) : [];
   const [links, zones, client] = [linkShapes(input, layout), zoneShapes(request), clientShapes(request)];
   const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...hiddenNote(request)];
@@ -56,7 +81,13 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     pins,
     cards,
     links,
-    nodes: filled.map(({ node, keys }) => withSpokenKeys(node, keys, input)),
+    queues,
+    gauges: gauges.map(({ gauge }) => gauge),
+    traffic: trafficShapes(queues, request),
+    nodes: filled.map(({ node, keys }) => {
+      const readings = gauges.flatMap(({ gauge, spoken }) => (gauge.server === node.name ? spoken : []));
+      return withSpokenContents(node, keys, readings, input);
+    }),
     chips: filled.flatMap(({ chips }) => chips),
     thread: threadOf(input, layout),
     walls: wallsOf(request, links),
@@ -65,10 +96,11 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       ...(layout.bar ? [...funnelsOf(bar, request), ...copiesOf(layout.bar, request)] : []),
     ],
     arrows: arrowsOf(request, world),
-    texts: [...pinTexts, ...notes],
+    texts: [...pinTexts, ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
+      ...layout.cards.flatMap((card) => card.gauges.map(({ box }) => box)),
       ...notes.map((text) => textBox(text, request)),
     ],
   };

@@ -14,8 +14,12 @@ export interface Cell {
   readonly row: number;
 }
 
+export type GaugeKind = 'load' | 'memory';
+
 export interface Card extends Cell {
   readonly box: Box;
+  /** The room of each gauge. A thin one has only its bar. */
+  readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly isThin: boolean }[];
   /** The room for keys, and the number of its lines. */
   readonly keys: Box;
   readonly lines: number;
@@ -34,6 +38,8 @@ export interface ShardsLayout extends Layout {
   /** The line of the pins, and that of the client. A low stage has neither. */
   readonly pins: Box | null;
   readonly client: Box | null;
+  /** The client stands above the bar, and its requests are dots. */
+  readonly isHeavy: boolean;
   /** The number of nodes that have no place. */
   readonly hidden: number;
 }
@@ -50,7 +56,7 @@ export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to
 }
 
 export interface CardShape extends Pick<Card, 'name' | 'box'> {
-  readonly look: 'plain' | 'apart' | 'dead' | 'owner';
+  readonly look: 'plain' | 'apart' | 'dead' | 'owner' | 'strained';
   readonly shard: number;
   /** Of all its keys. Null for a sentinel or a dead server. */
   readonly count: number | null;
@@ -90,12 +96,49 @@ export interface ArrowShape {
   readonly head: string;
 }
 
+export interface GaugeShape {
+  readonly server: string;
+  readonly kind: GaugeKind;
+  readonly shard: number;
+  /** 0…1. */
+  readonly share: number;
+  /** The server is overloaded, or full. */
+  readonly isAtLimit: boolean;
+  readonly box: Box;
+}
+
+/** The requests that wait for a server. */
+export interface QueueShape {
+  readonly server: string;
+  readonly shard: number;
+  readonly dots: readonly Point[];
+  /** Around as many dots as there are. */
+  readonly box: Box;
+}
+
+export interface EvictedShape extends Pick<KeyShape, 'server' | 'text' | 'box'> {
+  readonly opacity: number;
+}
+
+/** What moves with the time of the run. */
+export interface TrafficShapes {
+  /** It is drawn again when this changes. */
+  readonly stamp: string;
+  /** The requests on their way to each server. */
+  readonly flows: readonly Pick<QueueShape, 'server' | 'shard' | 'dots'>[];
+  readonly failures: readonly Point[];
+  readonly evicted: readonly EvictedShape[];
+}
+
 export interface ShardsScene extends Scene<ShardsLayout> {
   readonly bar: readonly PieceShape[];
   readonly areas: readonly AreaShape[];
   readonly pins: readonly PinShape[];
   readonly cards: readonly CardShape[];
   readonly arrows: readonly ArrowShape[];
+  readonly gauges: readonly GaugeShape[];
+  readonly queues: readonly QueueShape[];
+  readonly traffic: TrafficShapes;
   readonly texts: readonly TextShape[];
   readonly clients: readonly ClientShape[];
 }

@@ -75,6 +75,7 @@ function draw(running: Running, now: StageInput): void {
     still: resized || now.generation !== drawn?.generation || now.settings.reducedMotion,
   };
   if (changed === 'client') return view.request?.draw(surface.layers, scene, brush);
+  if (changed === 'traffic') return view.traffic?.draw(surface.layers, scene, brush);
   const moved = layout !== before?.layout;
   if (!drawn || !sameSettings(now, drawn)) running.palette = null;
   if (moved) running.options.onWanted(view.wants?.(layout) ?? null);

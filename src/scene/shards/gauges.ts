@@ -1,0 +1,58 @@
+// The gauges in a server's card: its load, and its memory against maxmemory. Pure.
+import { loadOf, memoryOf } from '../diagram/metrics';
+import type { TextShape } from '../diagram/shapes';
+import type { ServerView } from '../diagram/stage';
+import { note } from './notes';
+import type { Card, GaugeKind, GaugeShape, ShardsRequest } from './shapes';
+
+/** In em. */
+const BAR = 0.55;
+
+export const isFull = ({ isEvicting, outOfMemory }: ServerView): boolean =>
+  isEvicting || outOfMemory === true;
+export const isOverloaded = ({ condition }: ServerView): boolean => condition === 'overloaded';
+
+/** Null if the server has no such limit. */
+function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts } }: ShardsRequest) {
+  if (kind === 'load') {
+    const { share } = loadOf(node, metrics);
+    const titles = texts.shards.load(node.role === 'master' ? node.commandTime : 0);
+    return { share, isAtLimit: isOverloaded(node), titles };
+  }
+  const share = memoryOf(node, metrics);
+  return share === null
+    ? null
+    : { share, isAtLimit: isFull(node), titles: texts.shards.memory(node.maxmemory) };
+}
+
+export function gaugesOf(
+  card: Card,
+  node: ServerView,
+  request: ShardsRequest,
+): { gauge: GaugeShape; texts: TextShape[]; spoken: string }[] {
+  const { input, type, measure } = request;
+  const [em, { name: server, shard }] = [type.facts, node];
+  return card.gauges.flatMap(({ kind, box, isThin }) => {
+    const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
+    if (!reading) return [];
+    const { share, isAtLimit, titles } = reading;
+    const value = input.texts.shards.percent(share);
+    const room = box.right - box.left - measure(input.texts.shards.percent(1), 'strong', em) - em * 0.2;
+    const title = titles.find((text) => measure(text, 'plain', em) <= room) ?? '';
+    const [bottom, y] = [box.bottom - em * (isThin ? 0.2 : 0.3), box.top + em * 0.55];
+    const words: TextShape[] = [
+      note(`${kind} ${server}`, title, { x: box.left, y }, type),
+      {
+        ...note(`${kind} value ${server}`, value, { x: box.right, y }, type),
+        anchor: 'end',
+        isStrong: true,
+        tone: isAtLimit ? 'failed' : 'ink',
+      },
+    ];
+    return {
+      gauge: { server, kind, shard, share, isAtLimit, box: { ...box, top: bottom - BAR * em, bottom } },
+      texts: isThin ? [] : words,
+      spoken: `${titles.at(-1)} ${value}`,
+    };
+  });
+}

@@ -1,0 +1,79 @@
+// The requests that wait for a server: a pile of dots on its card, with their number and that of the failures. Pure.
+import type { Box } from '../diagram/geometry';
+import { loadOf } from '../diagram/metrics';
+import type { TextShape } from '../diagram/shapes';
+import type { ServerView } from '../diagram/stage';
+import { isOverloaded } from './gauges';
+import { note } from './notes';
+import { isClearTo } from './routes';
+import type { Card, QueueShape, ShardsRequest } from './shapes';
+
+/** From one dot to the next, em. */
+export const PITCH = 0.58;
+/** A pile has room for about so many. */
+const MOST_DOTS = 96;
+/** From this width of a card on, the words stand beside the pile, em. */
+const WIDE = 15;
+
+/** Above the card: up to the bar, or in a lower row the gap, beside the arrow from its master. */
+function roomAbove(card: Card, { layout, type }: ShardsRequest): Box {
+  const { box, row } = card;
+  const bottom = box.top - 2;
+  if (row > 0 || !isClearTo(card, -1, layout)) {
+    const x = layout.seats.get(card.name)?.x ?? box.left;
+    return { left: x + type.facts, right: box.right, top: box.top - layout.gap.y + 2, bottom };
+  }
+  return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 2, bottom };
+}
+
+export function queueOf(
+  card: Card,
+  node: ServerView,
+  request: ShardsRequest,
+): { queue: QueueShape; texts: TextShape[] } {
+  const { input, type, measure } = request;
+  const [em, room, { name: server, shard }] = [type.facts, roomAbove(card, request), node];
+  const { waiting, failed } = loadOf(node, input.metrics);
+  const [pitch, width, height] = [PITCH * em, room.right - room.left, room.bottom - room.top];
+  const isWide = card.box.right - card.box.left >= WIDE * em;
+  const wordsAbove = !isWide && height >= 2.4 * em ? 1.25 * em : 0;
+  const lines = Math.max(1, Math.min(10, Math.floor((height - wordsAbove) / pitch)));
+  const columns = Math.min(Math.floor(((isWide ? 0.4 : 0.9) * width) / pitch), Math.ceil(MOST_DOTS / lines));
+  const count = Math.min(waiting, columns * lines);
+  const middle = isWide && card.row > 0 ? room.left + (columns * pitch) / 2 : (room.left + room.right) / 2;
+  const center =
+    isWide && card.row === 0 ? Math.min(middle, room.right - 9.5 * em - (columns * pitch) / 2) : middle;
+  const dots = Array.from({ length: count }, (_, at) => {
+    const line = Math.floor(at / columns);
+    const inLine = Math.min(columns, count - line * columns);
+    return { x: center + ((at % columns) - (inLine - 1) / 2) * pitch, y: room.bottom - (line + 0.5) * pitch };
+  });
+  const half = (columns * pitch) / 2;
+  const box = {
+    left: center - half,
+    right: center + half,
+    top: room.bottom - Math.ceil(count / columns) * pitch,
+    bottom: room.bottom,
+  };
+  const queue = { server, shard, dots, box };
+  if (!isOverloaded(node) || height < 1.1 * em || !(isWide || wordsAbove)) return { queue, texts: [] };
+  const left = isWide ? room.right - box.right - em * 0.4 : width;
+  const said = [
+    input.texts.shards.waiting(waiting),
+    ...(isWide && failed >= 1 && height >= 2.4 * em ? [input.texts.shards.failing(Math.round(failed))] : []),
+  ].flatMap((wordings) => wordings.find((text) => measure(text, 'strong', em) <= left) ?? []);
+  const texts = said.map((text, at): TextShape => {
+    const place = isWide
+      ? { x: box.right + em * 0.4, y: room.bottom - (said.length - at - 0.5) * em * 1.2 }
+      : { x: middle, y: room.bottom - lines * pitch - wordsAbove / 2 };
+    const shape = note(`queue ${server} ${at}`, text, place, type);
+    return {
+      ...shape,
+      anchor: isWide ? 'start' : 'middle',
+      tone: 'failed',
+      isStrong: at === 0,
+      hasHalo: true,
+    };
+  });
+  return { queue, texts };
+}
