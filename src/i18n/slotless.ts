@@ -28,7 +28,8 @@ export type FormField =
   | 'loss'
   | 'duplicate'
   | 'maxmemory'
-  | 'command-time';
+  | 'command-time'
+  | 'connections';
 
 export interface SlotlessLabels {
   /** Title of the chooser. */
@@ -45,6 +46,7 @@ export interface SlotlessLabels {
     readonly changed: (actions: number, version: string) => string;
   };
   readonly presets: string;
+  readonly topics: Readonly<Record<'load' | 'slots', string>>;
   readonly morePresets: string;
   readonly fewerPresets: string;
   /** What each tool is for. */

@@ -36,6 +36,7 @@ export const labels: SlotlessLabels = {
       `${count(actions, 'action of this run was', 'actions of this run were')} changed to fit ${version}.`,
   },
   presets: 'Scenarios',
+  topics: { load: 'Load and memory', slots: 'Keys and slots' },
   morePresets: 'More scenarios',
   fewerPresets: 'Fewer scenarios',
   tools: {
@@ -43,7 +44,7 @@ export const labels: SlotlessLabels = {
     network: 'Cut, slow down or lose messages',
     slots: 'Move slots from one master to another',
     writes: 'What became of each write',
-    figures: 'Requests, errors and lag, second by second',
+    figures: 'Requests, errors, response time and lag',
     compare: 'Two worlds with the same faults',
   },
   purposes: {
@@ -98,6 +99,7 @@ export const labels: SlotlessLabels = {
     duplicate: 'Sent twice, %',
     maxmemory: 'maxmemory, MB (0: none)',
     'command-time': 'A command takes, µs',
+    connections: 'Pool size (0: none)',
   },
   persistence: {
     nothing: 'nothing',

@@ -34,6 +34,7 @@ export const labels: SlotlessLabels = {
     changed: (actions, version) => `이 실행의 조작 ${actions}개를 ${version}에 맞게 바꿨습니다.`,
   },
   presets: '시나리오',
+  topics: { load: '부하와 메모리', slots: '키와 슬롯' },
   morePresets: '시나리오 더 보기',
   fewerPresets: '시나리오 접기',
   tools: {
@@ -41,7 +42,7 @@ export const labels: SlotlessLabels = {
     network: '연결 차단, 지연, 메시지 유실',
     slots: '마스터 간 슬롯 이동',
     writes: '쓰기별 결과 확인',
-    figures: '초당 요청, 오류, 복제 지연',
+    figures: '초당 요청, 오류, 응답 시간, 복제 지연',
     compare: '두 구성에 같은 장애 재현',
   },
   purposes: {
@@ -96,6 +97,7 @@ export const labels: SlotlessLabels = {
     duplicate: '중복, %',
     maxmemory: 'maxmemory, MB(0이면 무제한)',
     'command-time': '명령당 처리 시간, µs',
+    connections: '커넥션 풀 크기(0이면 없음)',
   },
   persistence: { nothing: '없음', rdb: 'RDB 파일', aof: 'AOF' },
   distributions: {

@@ -31,6 +31,7 @@ const always: readonly NumberField[] = [
   'loss',
   'duplicate',
   'command-time',
+  'connections',
   'maxmemory',
 ];
 /** Shares in the engine, per cent in the form. */

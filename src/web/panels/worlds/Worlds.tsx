@@ -1,4 +1,4 @@
-// All worlds in one place: the version, four deployments with what each survives, their presets, and a form.
+// All worlds in one place: the version, four deployments with what each survives, their presets, two topics, and a form.
 import { useState } from 'react';
 import { deployments } from '../../../i18n';
 import type { Deployment, PresetName } from '../../../i18n';
@@ -13,7 +13,7 @@ import { VersionChoice } from './VersionChoice';
 /** For each deployment, the usual world and one that shows its main risk or remedy. The others are behind "More". */
 const featured: readonly PresetName[] = [
   'alone',
-  'alone-aof',
+  'too-busy',
   'replicas',
   'stale-reads',
   'sentinel',
@@ -21,6 +21,13 @@ const featured: readonly PresetName[] = [
   'three-masters',
   'partition',
 ];
+
+/** The whole list has these in a column of their own, and not below their deployment. */
+const topics = [
+  ['load', ['too-busy', 'too-big', 'scale-out', 'hot-key']],
+  ['slots', ['hash-tags', 'reshard', 'atomic-migration']],
+] as const;
+const inTopics = new Set<PresetName>(topics.flatMap(([, names]) => names));
 
 /** Closes the dialog by the element itself, so that the focus returns. */
 const leave = (from: Element): void => from.closest('dialog')?.close();
@@ -80,13 +87,32 @@ function WorldChoice({ deployment, isListed }: WorldProps) {
   );
 }
 
+function Topics() {
+  const { labels } = useWords().slotless;
+  return (
+    <div className="topics">
+      {topics.map(([topic, names]) => (
+        <section key={topic} aria-label={labels.topics[topic]}>
+          <h3>{labels.topics[topic]}</h3>
+          <ul className="presets">
+            {names.map((name) => (
+              <PresetChoice key={name} name={name} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
+
 export function WorldsDialog() {
   const { slotless } = useWords();
   const { open } = useDialogs();
   const [showsAll, showAll] = useState(false);
   const chosen = useStore((state) => state.run?.preset);
   const hasTerminal = useStore((state) => !state.presenting);
-  const isListed = (name: PresetName): boolean => showsAll || name === chosen || featured.includes(name);
+  const isListed = (name: PresetName): boolean =>
+    showsAll ? !inTopics.has(name) : name === chosen || featured.includes(name);
   return (
     <DialogFrame title={slotless.labels.worlds} wide>
       <VersionChoice />
@@ -94,6 +120,7 @@ export function WorldsDialog() {
         {deployments.map((deployment) => (
           <WorldChoice key={deployment} deployment={deployment} isListed={isListed} />
         ))}
+        {showsAll && <Topics />}
       </div>
       <div className="worlds-own">
         <button type="button" aria-expanded={showsAll} onClick={() => showAll(!showsAll)}>
