@@ -22,3 +22,26 @@ export interface ClientView {
 export interface ProgramView extends Pick<ClientView, 'name' | 'requests' | 'errors' | 'redirects'> {
   readonly connections: number;
 }
+
+/** What a run has cost its clients so far, and how busy and full its servers are. */
+export interface ClientTotals {
+  readonly writesAcknowledged: number;
+  readonly writesLost: number;
+  readonly writesAtRisk: number;
+  /** Writes that the master lacks. They do not count as lost, because their key was later overwritten or deleted, or has expired. */
+  readonly writesReplaced: number;
+  /** Error replies by their first word, without those that libraries expect. */
+  readonly errors: Readonly<Record<string, number>>;
+  /** The longest time in which some slot took no writes, and the one that is not over, or 0. In microseconds. */
+  readonly longestPause: number;
+  readonly currentPause: number;
+  /** Of any server, 0 to 1: the share of the last two seconds in which it worked, and the share of its `maxmemory` in use. */
+  readonly highestLoad: number;
+  readonly highestMemoryShare: number;
+  /** The workload's average in the last two seconds, or 0 without any reply. In microseconds. */
+  readonly responseTime: number;
+  /** The workload's requests that wait for a server now. */
+  readonly requestsWaiting: number;
+  /** The sum of `evicted_keys` in INFO. */
+  readonly keysEvicted: number;
+}

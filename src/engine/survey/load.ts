@@ -84,3 +84,6 @@ export function loadOf({ samples }: Meter, run: RunState, index: number): LoadVi
     waiting,
   };
 }
+
+export const keysEvictedIn = ({ processes }: RunState): number =>
+  processes.reduce((sum, each) => sum + (isServer(each.kind) ? serverOf(each).statistics.evictedKeys : 0), 0);

@@ -43,7 +43,7 @@ import {
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
-import { createMeter, takeSample } from './load';
+import { createMeter, keysEvictedIn, takeSample } from './load';
 import type { Meter } from './load';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
@@ -374,6 +374,7 @@ export function totals(run: RunState): Totals {
     writesAcknowledged: checkers.ledger.acknowledged,
     writesLost,
     keysLost: keysIn(checkers.ledger.preloaded.losses),
+    keysEvicted: keysEvictedIn(run),
     writesAtRisk: writesAtRisk(checkers.ledger, run, rolesOf(run), () => masterWithoutSlots(run)),
     unserved,
     unreadable: totalAt(monitor.reads, run.now),

@@ -12,6 +12,7 @@ import type { Countdown, ElectionView } from './timerView';
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
+export type { ClientTotals } from './clientView';
 export type * from './dataView';
 export type * from './loadView';
 export type * from './placementView';
@@ -264,17 +265,6 @@ export interface LedgerTotals {
   readonly firstRow: number;
 }
 
-/** What a served run has cost its clients so far. */
-export interface ClientTotals extends Pick<Totals, 'writesAcknowledged' | 'writesLost' | 'writesAtRisk'> {
-  /** Writes that the master lacks. They do not count as lost, because their key was later overwritten or deleted, or has expired. */
-  readonly writesReplaced: number;
-  /** Error replies by their first word, without those that libraries expect. */
-  readonly errors: Readonly<Record<string, number>>;
-  /** The longest time in which some slot took no writes, and the one that is not over, or 0. In microseconds. */
-  readonly longestPause: number;
-  readonly currentPause: number;
-}
-
 export interface Totals {
   readonly requests: number;
   readonly redirects: number;
@@ -283,6 +273,8 @@ export interface Totals {
   readonly writesLost: number;
   /** W12. Keys of time 0 that were lost before any client wrote them. */
   readonly keysLost: number;
+  /** The sum of `evicted_keys` in INFO. */
+  readonly keysEvicted: number;
   /** W11. Acknowledged writes that will be lost if things go on as they are. */
   readonly writesAtRisk: number;
   /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */

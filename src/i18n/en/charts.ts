@@ -1,5 +1,6 @@
 // English: a run over time.
 import type { ChartTexts } from '../charts';
+import { length } from './format';
 
 export const charts: ChartTexts = {
   lead: 'Click an instant to go there.',
@@ -8,8 +9,12 @@ export const charts: ChartTexts = {
   uncounted: 'Commands of redis-cli are not counted.',
   requests: 'Requests a second',
   errors: 'Errors a second',
+  responseTime: 'Average response time',
+  load: 'Highest load',
   behind: 'Replication lag',
   most: (value) => `at most ${value}`,
+  longest: (us) => `up to ${length(us)}`,
+  highest: (percent) => `up to ${percent} %`,
   about: (seconds) =>
     seconds === 0
       ? 'none seen'

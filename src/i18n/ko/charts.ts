@@ -1,5 +1,6 @@
 // Korean: a run over time.
 import type { ChartTexts } from '../charts';
+import { length } from './format';
 
 export const charts: ChartTexts = {
   lead: '원하는 시점을 누르면 그 시점으로 이동합니다.',
@@ -8,8 +9,12 @@ export const charts: ChartTexts = {
   uncounted: 'redis-cli로 보낸 명령은 집계하지 않습니다.',
   requests: '초당 요청 수',
   errors: '초당 오류 수',
+  responseTime: '평균 응답 시간',
+  load: '가장 바쁜 서버의 부하',
   behind: '복제 지연',
   most: (value) => `최대 ${value}`,
+  longest: (us) => `최대 ${length(us)}`,
+  highest: (percent) => `최대 ${percent}%`,
   about: (seconds) =>
     seconds === 0
       ? '관측되지 않음'

@@ -58,7 +58,7 @@ test('writes that only a frozen, replaced master has are at risk, in the summary
   expect(summary()).toMatch(/, 0 lost writes \(1 more at risk\)$/);
   const { longestPause, ...rest } = bridge.state().totals;
   expect(summary()).toContain(`longest pause ${(longestPause / 1e6).toFixed(1)} s, 1 error (1 ERR)`);
-  expect(rest).toEqual({
+  expect(rest).toMatchObject({
     writesAcknowledged: 1,
     writesLost: 0,
     writesAtRisk: 1,

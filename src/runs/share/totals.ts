@@ -1,10 +1,25 @@
-// What a run has cost its clients so far. Boundary: numbers for `serve`, and for the text around a figure.
+// What a run has cost its clients so far, and its load. Boundary: numbers for `serve`, and for the text around a figure.
 import type { Simulation } from '../../engine';
-import type { ClientTotals, Survey } from '../../engine/survey/view';
+import type { ClientTotals, ServerView, Survey } from '../../engine/survey/view';
+
+const highest = (shares: readonly number[]): number => Math.min(1, Math.max(0, ...shares));
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
+
+export function loadTotalsOf(nodes: readonly ServerView[]) {
+  const loads = nodes.map(({ load }) => load);
+  const answered = sumOf(loads.map((load) => load.answered));
+  const waited = sumOf(loads.map((load) => load.answered * (load.responseTime ?? 0)));
+  return {
+    highestLoad: highest(loads.map(({ share }) => share)),
+    highestMemoryShare: highest(nodes.map(({ memory, maxmemory }) => maxmemory && memory / maxmemory)),
+    responseTime: answered && Math.round(waited / answered),
+    requestsWaiting: sumOf(loads.map(({ waiting }) => waiting)),
+  };
+}
 
 export function totalsOf(
   simulation: Pick<Simulation, 'now' | 'service' | 'ledger'>,
-  { clients, totals }: Survey,
+  { clients, nodes, totals }: Survey,
 ): ClientTotals {
   const { since, outages } = simulation.service();
   const errors = new Map<string, number>();
@@ -22,6 +37,8 @@ export function totalsOf(
     errors: Object.fromEntries(errors),
     longestPause: outages.reduce((most, [from, to]) => Math.max(most, to - from), currentPause),
     currentPause,
+    ...loadTotalsOf(nodes),
+    keysEvicted: totals.keysEvicted,
   };
 }
 
@@ -32,20 +49,26 @@ export const inSeconds = (totals: ClientTotals): ClientTotals => ({
   ...totals,
   longestPause: totals.longestPause / SECOND_US,
   currentPause: totals.currentPause / SECOND_US,
+  responseTime: totals.responseTime / SECOND_US,
 });
 
 const count = (number: number): string => number.toLocaleString('en');
 
 /** Each total as it stands in a sentence. The author writes the unit. */
 export function printTotals(totals: ClientTotals): Readonly<Record<keyof ClientTotals, string>> {
-  const { longestPause, currentPause } = inSeconds(totals);
+  const { longestPause, currentPause, responseTime } = inSeconds(totals);
   return {
     writesAcknowledged: count(totals.writesAcknowledged),
     writesLost: count(totals.writesLost),
     writesAtRisk: count(totals.writesAtRisk),
     writesReplaced: count(totals.writesReplaced),
-    errors: count(Object.values(totals.errors).reduce((sum, number) => sum + number, 0)),
+    errors: count(sumOf(Object.values(totals.errors))),
     longestPause: longestPause.toFixed(1),
     currentPause: currentPause.toFixed(1),
+    highestLoad: totals.highestLoad.toFixed(2),
+    highestMemoryShare: totals.highestMemoryShare.toFixed(2),
+    responseTime: responseTime.toFixed(3),
+    requestsWaiting: count(totals.requestsWaiting),
+    keysEvicted: count(totals.keysEvicted),
   };
 }

@@ -33,3 +33,17 @@ test.each([1.05, 25, 400])('a single request is one a second, in a run of %d s',
   expect(samples.at(-1)?.at).toBe(end);
   expect(samples.filter(({ behind }) => behind !== null)).toEqual([]); // there is no replica
 });
+
+test('response time and load rise when the traffic passes a server’s capacity', () => {
+  const { config } = create(
+    { deployment: 'standalone', rate: 50, 'command-time': 10_000, connections: 4 },
+    1,
+  );
+  const rush = { at: 4_000_000 as Instant, action: { type: 'workload', rate: 150 } } as const;
+  const samples = sample({ config, seed: 1, timeline: [rush], end: 10_000_000 as Instant });
+  const [calm, last] = [samples.find(({ at }) => at === rush.at), samples.at(-1)];
+  expect(calm?.load).toBeCloseTo(0.5, 1);
+  expect(calm?.responseTime).toBeLessThan(15_000);
+  expect(last?.load).toBeCloseTo(1);
+  expect(last?.responseTime).toBeGreaterThan(config['pool-timeout'] * 0.9);
+});

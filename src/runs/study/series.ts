@@ -1,8 +1,9 @@
-// How a run went over time: requests, errors and lag between one instant and the next. Boundary: runs it again; a reader draws it.
+// How a run went over time: requests, errors, response time, load and lag between one instant and the next. Boundary: runs it again; a reader draws it.
 import { create } from '../../engine';
 import type { Config } from '../../engine/config';
 import type { Instant, TimedAction } from '../../engine/record';
 import type { ServerView } from '../../engine/survey/view';
+import { loadTotalsOf } from '../share/totals';
 
 export interface Course {
   readonly config: Config;
@@ -17,6 +18,10 @@ export interface Sample {
   /** Requests and errors of clients, counted in the busiest second that ends in the stretch. */
   readonly requests: number;
   readonly errors: number;
+  /** The workload's average over two seconds, µs; null without any reply. */
+  readonly responseTime: number | null;
+  /** Of the busiest server, 0…1. */
+  readonly load: number;
   /** Seconds that the furthest replica is behind; null if no replica can be measured. */
   readonly behind: number | null;
 }
@@ -50,10 +55,13 @@ function* readings({ config, seed, timeline, end }: Course, step: number): Gener
     const before = earlier.shift() ?? nothing;
     earlier.push(totals);
     const behind = nodes.map(measuredLag).reduce(larger, null);
+    const { responseTime, highestLoad } = loadTotalsOf(nodes);
     yield {
       at,
       requests: totals.requests - before.requests,
       errors: totals.errors - before.errors,
+      responseTime: responseTime || null,
+      load: highestLoad,
       behind: behind === null ? null : behind / SECOND,
     };
   }
@@ -66,11 +74,13 @@ export function sample(course: Course): readonly Sample[] {
   const samples: Sample[] = [];
   for (const reading of readings(course, step)) {
     const stretch = Math.ceil(reading.at / every) - 1;
-    const { requests, errors, behind } = samples[stretch] ?? reading;
+    const { requests, errors, responseTime, load, behind } = samples[stretch] ?? reading;
     samples[stretch] = {
       at: reading.at,
       requests: Math.max(requests, reading.requests),
       errors: Math.max(errors, reading.errors),
+      responseTime: larger(responseTime, reading.responseTime),
+      load: Math.max(load, reading.load),
       behind: larger(behind, reading.behind),
     };
   }

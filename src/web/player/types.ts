@@ -24,7 +24,7 @@ export interface CommandReply {
   readonly isError: boolean;
 }
 
-/** What the run has cost its clients so far, as in `GET /state` of `hashslot serve`. */
+/** What the run has cost its clients so far, and its load, as in `GET /state` of `hashslot serve`. */
 export interface Totals {
   readonly writesAcknowledged: number;
   readonly writesLost: number;
@@ -36,6 +36,15 @@ export interface Totals {
   /** Simulated seconds. */
   readonly longestPause: number;
   readonly currentPause: number;
+  /** Of any server, 0 to 1: the share of the last two seconds in which it worked, and the share of its `maxmemory` in use. */
+  readonly highestLoad: number;
+  readonly highestMemoryShare: number;
+  /** The workload's average in the last two seconds, or 0 without any reply. Simulated seconds. */
+  readonly responseTime: number;
+  /** The workload's requests that wait for a server now. */
+  readonly requestsWaiting: number;
+  /** The sum of `evicted_keys` in INFO. */
+  readonly keysEvicted: number;
 }
 
 /** The events whose `detail` says more. `ready`, `play`, `pause`, `ended`, `timeupdate` and `statechange` have none. */

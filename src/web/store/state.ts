@@ -199,6 +199,7 @@ export const noTotals: Totals = {
   lostInIncident: 0,
   outagesInIncident: 0,
   keysLost: 0,
+  keysEvicted: 0,
 };
 
 export const defaultSettings: Settings = {

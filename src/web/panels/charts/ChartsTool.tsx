@@ -1,4 +1,4 @@
-// The run over time: requests, errors, and how far replicas are behind. A click goes to that instant.
+// The run over time: requests, errors, response time, load, and how far replicas are behind. A click goes to that instant.
 // Boundary: study/series.ts counts, view/lines.ts draws.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ChartTexts } from '../../../i18n';
@@ -8,9 +8,11 @@ import { drawLine } from '../../view/lines';
 import { samplesOf } from '../../../worker/background';
 import { useWords } from '../../ui/words';
 
-const kinds = ['requests', 'errors', 'behind'] as const;
+const kinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;
 type Kind = (typeof kinds)[number];
 const HEIGHT = 64;
+/** A lower load gets no chart. */
+const NOTABLE_LOAD = 0.1;
 /** After that much more time, a run that plays is counted again. */
 const GROWTH = 1.2;
 
@@ -46,11 +48,20 @@ interface ChartProps {
   readonly samples: readonly Sample[];
 }
 
+function peakText(texts: ChartTexts, kind: Kind, most: number): string {
+  if (kind === 'responseTime') return texts.longest(most);
+  if (kind === 'load') return texts.highest(Math.round(most * 100));
+  return kind === 'behind' ? texts.about(most) : texts.most(most);
+}
+
+const isWorthDrawing = (sample: Sample, kind: Kind): boolean =>
+  kind === 'load' ? sample.load >= NOTABLE_LOAD : sample[kind] !== null;
+
 function Chart({ texts, kind, samples }: ChartProps) {
   const drawing = useRef<SVGSVGElement>(null);
   const now = useLive(({ at }) => at);
   const most = Math.max(0, ...samples.map((sample) => sample[kind] ?? 0));
-  const peak = kind === 'behind' ? texts.about(most) : texts.most(most);
+  const peak = peakText(texts, kind, most);
   const pick = useCallback((at: number) => controls.seek(at), []);
   useEffect(() => {
     const element = drawing.current;
@@ -72,7 +83,7 @@ export function ChartsTool() {
   const texts = useWords().charts;
   const samples = useSamples();
   const hasTerminal = useStore(({ strip }) => strip.actions.some(({ action }) => action.type === 'type'));
-  const shown = kinds.filter((kind) => samples?.some((sample) => sample[kind] !== null));
+  const shown = kinds.filter((kind) => samples?.some((sample) => isWorthDrawing(sample, kind)));
   return (
     <div className="column charts">
       <p className="muted">{samples ? (samples.length > 1 ? texts.lead : texts.early) : texts.counting}</p>
