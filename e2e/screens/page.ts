@@ -15,13 +15,15 @@ export const SOLVED = '.lesson .over, .lesson .won';
 /** The next suggested action of a scenario. The first match counts. */
 export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt button, .next-acts .primary';
 
+export const TRAFFIC = '.traffic input';
+
 export const LESSON_LIST = '.lessons';
 
 export const landmarks: Landmarks = {
   picture: '.hs-stage, .sequence',
   world: '.scene, .lesson-picture',
   control: 'button, a[href], input, select, textarea',
-  needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}`,
+  needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}, ${TRAFFIC}`,
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically: '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution)',
@@ -79,3 +81,4 @@ export async function makeMove(tab: Tab, { moves }: Puzzle, move: number): Promi
 
 export const undoMove = (tab: Tab) => tab.press('.lesson-actions > .soft');
 export const takeSuggestion = (tab: Tab) => tab.press(SUGGESTION);
+export const raiseTraffic = (tab: Tab) => tab.slideToEnd(TRAFFIC);

@@ -37,6 +37,8 @@ export const tabOf = (page: Page, device: Device, language: Language) => ({
   /** Scrolls to the match with this index, and clicks on it. Throws if there is none. */
   press: (selector: string, index = 0) =>
     page.evaluate((args) => window.screens.press(...args), [selector, index] as const),
+  /** Moves a range input to its highest value. Throws if there is none. */
+  slideToEnd: (selector: string) => page.evaluate((range) => window.screens.slideToEnd(range), selector),
   /** For the page's own shortcuts, such as PageDown. */
   key: (key: string) => page.evaluate((name) => window.screens.key(name), key),
   has: (selector: string) => page.evaluate((has) => window.screens.holds({ has }), selector),

@@ -3,7 +3,8 @@ import { builtInLessons } from '../../src/lessons/known';
 import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson';
 import { lessonGroups } from '../../src/lessons/order';
 import { answerOrder } from '../../src/lessons/shuffle';
-import { scenarioNames } from '../../src/runs/share/presets';
+import { presetNamed, scenarioNames } from '../../src/runs/share/presets';
+import { isAboutLoad } from '../../src/runs/share/traffic';
 import type { Condition } from './inPage/main';
 import * as page from './page';
 import type { Circumstances } from './rules';
@@ -148,6 +149,17 @@ async function followSuggestions(tab: Tab, look: Look, count: number): Promise<v
   }
 }
 
+async function walkScenario(tab: Tab, look: Look, name: string): Promise<void> {
+  await page.openScenario(tab, name);
+  await followSuggestions(tab, look, SUGGESTIONS);
+  const preset = presetNamed(name);
+  if (!preset || !isAboutLoad(preset.config, preset.timeline)) return;
+  await tab.takeTrail();
+  await page.raiseTraffic(tab);
+  await tab.pass(MIDWAY_MS);
+  await look('most traffic', { trail: await tab.takeTrail() });
+}
+
 const failoverIn =
   (open: (tab: Tab) => Promise<void>): Walk['go'] =>
   async (tab, look) => {
@@ -187,7 +199,7 @@ export const walks: readonly Walk[] = [
   ...scenarioNames.map((name): Walk => ({
     group: 'scenarios',
     name,
-    go: (tab, look) => page.openScenario(tab, name).then(() => followSuggestions(tab, look, SUGGESTIONS)),
+    go: (tab, look) => walkScenario(tab, look, name),
   })),
   ...Object.entries(views).map(([name, go]) => ({ group: 'views', name, go })),
 ];

@@ -55,12 +55,21 @@ async function press(selector: string, index: number): Promise<void> {
   await pass(RESPONSE_MS);
 }
 
+async function slideToEnd(selector: string): Promise<void> {
+  const [range] = rendered(selector);
+  if (!(range instanceof HTMLInputElement)) throw new Error(`nothing to slide: ${selector}`);
+  range.valueAsNumber = Number(range.max); // React ignores a change that was made through `value`
+  range.dispatchEvent(new Event('input', { bubbles: true }));
+  await pass(RESPONSE_MS);
+}
+
 const screens = {
   holdImport,
   holds,
   pass,
   press,
   settle,
+  slideToEnd,
   async key(key: string): Promise<void> {
     for (const type of ['keydown', 'keyup'])
       document.activeElement?.dispatchEvent(
