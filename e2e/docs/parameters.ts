@@ -32,6 +32,7 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   actions: ['what readers may do; empty for nothing', '[actions](actions.md), separated by `;`', 'figure'],
   selected: ['marks a node', 'a name, such as `n4`', 'figure'],
   field: ['shows the field for a key', FLAG, 'figure'],
+  traffic: ['shows the Traffic slider; by default, if servers are slowed or have a pool', FLAG, 'figure'],
   only: ['the servers that it is about', 'names, such as `n1 n4`', 'figure'],
   headline: ['your own words', 'a text, or `none`', 'figure'],
   bare: ['[no box and no bar](../articles.md#show-less)', FLAG, 'figure'],

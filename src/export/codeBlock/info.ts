@@ -4,7 +4,7 @@ import type { Mistake } from '../../runs/transcript';
 import { checkedFields } from '../../scene/figureMistakes';
 
 /** They may stand without a value. */
-const flags: readonly string[] = ['loop', 'autoplay', 'field', 'bare'];
+const flags: readonly string[] = ['loop', 'autoplay', 'field', 'traffic', 'bare'];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 const names: readonly string[] = [
   ...'view until t speed seed controls actions selected follow only headline theme lang title loading id'.split(

@@ -74,6 +74,8 @@ export interface Query {
   readonly follow: string | null;
   /** A figure has the field for a key. */
   readonly field: boolean | null;
+  /** A figure has the Traffic slider. */
+  readonly traffic: boolean | null;
   /** The processes that a figure is about. */
   readonly only: readonly string[] | null;
   /** The author's words, or `NO_HEADLINE`. */
@@ -262,6 +264,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     selected: read('selected', parseName, 'a process such as n1'),
     follow: parseKey(input.get('follow')),
     field: read('field', parseFlag, 'yes, no'),
+    traffic: read('traffic', (value) => value === 'traffic' || parseFlag(value), 'yes, no'),
     lesson: read('lesson', (value) => value, '') ?? (input.has(TOUR) ? TOUR : null),
     only: read('only', parseNames, 'names such as n1 n4', true),
     headline: input.get('headline')?.trim() || null,
@@ -303,6 +306,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (selected != null) params.set('selected', selected);
   if (follow != null) params.set('follow', printKey(follow));
   if (field != null) params.set('field', field ? 'yes' : 'no');
+  if (query.traffic != null) params.set('traffic', query.traffic ? 'yes' : 'no');
   if (query.only != null) params.set('only', query.only.join(' '));
   if (query.headline != null) params.set('headline', query.headline);
   if (query.bare != null) params.set('bare', query.bare ? 'yes' : 'no');

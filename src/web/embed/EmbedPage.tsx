@@ -1,4 +1,4 @@
-// The embedded page: only scene, sentence and time, from 320 px on, and of those what its author wants. Keys work only while the frame
+// The embedded page: only scene, sentence, traffic and time, from 320 px on, and of those what its author wants. Keys work only while the frame
 // has the focus.
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
@@ -8,6 +8,7 @@ import { checkedFields, selectedIn } from '../../scene/figureMistakes';
 import { Announcer } from '../app/Announcer';
 import type { Opened } from '../app/open';
 import { Scene } from '../panels/scene/Scene';
+import { TrafficRow } from '../panels/scene/TrafficRow';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { controls, useStore } from '../store';
 import { useEnding } from '../store/ending';
@@ -55,6 +56,12 @@ function useDirected({ fallen, search }: Props) {
   return { query, problems };
 }
 
+/** Whether the figure has the Traffic slider. Null leaves that to its world. */
+function trafficIn({ traffic, bare, actions }: Query): boolean | null {
+  const isAllowed = actions?.some((line) => /^workload\s(?:.*\s)?rate=/.test(line)) ?? true;
+  return traffic ?? (isAllowed && !bare ? null : false);
+}
+
 function Layout(props: Props) {
   const { search } = props;
   const { query, problems } = useDirected(props);
@@ -92,6 +99,7 @@ function Layout(props: Props) {
         field={findsSlots || (query.field ?? view === 'key')}
         isEnd={isEnd}
       />
+      <TrafficRow isShown={trafficIn(query)} />
       {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
       {shown === 'none' && !query.bare && (query.version !== null || !isDefault) && <RunVersion />}
       {isThere && <Announcer />}

@@ -20,6 +20,7 @@ export const parameters = [
   'selected',
   'follow',
   'field',
+  'traffic',
   'only',
   'headline',
   'bare',

@@ -10,13 +10,16 @@ const heights = {
   row: 90,
   sentinels: 60,
   headline: 46,
+  traffic: 56,
   bar: 56,
 } as const;
 /** Without `only`, Flow gets room for so many servers. */
 const USUAL_ROWS = 3;
 
-export const isBare = (element: Element): boolean =>
-  !/^(?:no|false|off|0)$/i.test(element.getAttribute('bare') ?? 'no');
+const isOn = (element: Element, flag: string): boolean =>
+  !/^(?:no|false|off|0)$/i.test(element.getAttribute(flag) ?? 'no');
+
+export const isBare = (element: Element): boolean => isOn(element, 'bare');
 
 function stageHeight(element: Element): number {
   if (element.getAttribute('view') !== 'flow') return heights.ringOrShards;
@@ -32,7 +35,8 @@ export function heightOf(element: Element): number {
   const drawn = Number(element.querySelector('img')?.getAttribute('height'));
   const headline = element.getAttribute('headline') === 'none' ? 0 : heights.headline;
   const bar = (element.getAttribute('controls') ?? 'none') === 'none' ? 0 : heights.bar;
-  return (drawn || stageHeight(element) + headline) + bar;
+  const traffic = isOn(element, 'traffic') ? heights.traffic : 0;
+  return (drawn || stageHeight(element) + headline) + traffic + bar;
 }
 
 /** As parameters for the frame. An author's `theme` has colours of its own. */
