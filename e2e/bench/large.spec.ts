@@ -172,6 +172,26 @@ test('the frame rate of a reshard under traffic in Shards', async ({ page }) => 
   await expect(progress).toContainText('of 5,000 slots'); // it has lasted all the while
 });
 
+for (const scenario of ['too-busy', 'too-big', 'scale-out', 'hot-key'])
+  for (const slower of [1, 4])
+    test(`the frame rate of ${scenario} at the slider's end, on 1/${slower} of the processor`, async ({
+      page,
+    }) => {
+      await openPage(page, `?scenario=${scenario}&t=8s`);
+      await page.getByRole('slider', { name: 'Traffic' }).press('End');
+      await (
+        await page.context().newCDPSession(page)
+      ).send('Emulation.setCPUThrottlingRate', { rate: slower });
+      await expect(page.locator('[data-load="1"]').first()).toBeAttached();
+      const seconds = async (): Promise<number> => {
+        const [, minutes, rest] = /(\d+):([\d.]+)/.exec(await page.locator('.transport').innerText()) ?? [];
+        return 60 * Number(minutes) + Number(rest);
+      };
+      const [name, from, began] = [`${scenario}${slower > 1 ? '-slow' : ''}`, await seconds(), Date.now()];
+      await reportFrames(page, name);
+      report(`${name}-pace`, (1000 * ((await seconds()) - from)) / (Date.now() - began), 'simulated-s/s');
+    });
+
 test('frames while the rows of 120 pasted servers are simulated', async ({ page }) => {
   await openPage(page, '');
   await page.getByRole('button', { name: 'Your cluster', exact: true }).click();

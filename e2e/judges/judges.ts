@@ -23,6 +23,7 @@ import { profileNames } from './profiles';
 import type { ProfileName } from './profiles';
 import { runForClaims } from './randomRun';
 import { checkSequence } from './sequence/checkSequence';
+import { checkLoad } from './load';
 import { checkShards } from './shards/checkShards';
 import { checkBacklog } from './backlog';
 import { checkTiles } from './tiles';
@@ -105,6 +106,13 @@ export const judges = {
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkShards(seed, profile, reached), reached };
+    },
+  },
+  load: {
+    profiles: ['plain'],
+    check({ seed }) {
+      const reached = new Map<string, number>();
+      return { findings: checkLoad(seed, reached), reached };
     },
   },
   backlog: {

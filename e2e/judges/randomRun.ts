@@ -171,6 +171,6 @@ export const runForClaims = (seed: number, profile?: ProfileName): RandomRun =>
 
 /** The run so far, to drop on the page or to give to `hashslot run`. */
 export const transcriptOf = (
-  { simulation: { config, seed, now }, timeline }: RandomRun,
+  { simulation: { config, seed, now }, timeline }: Pick<RandomRun, 'simulation' | 'timeline'>,
   title: string,
 ): string => copyRun({ config, seed, timeline, end: now }, title);

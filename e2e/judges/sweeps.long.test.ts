@@ -10,6 +10,7 @@ const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
   sequence: sweep(8),
   tiles: sweep(40, 4),
   shards: isNight ? sweep(16) : [7], // a short run with a failover
+  load: sweep(100, 3),
   backlog: sweep(100, 6),
   service: sweep(100, 24),
   migrations: sweep(60, 10),

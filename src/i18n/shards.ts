@@ -18,7 +18,7 @@ export interface ShardsTexts {
   more(keys: number): readonly string[];
   /** The titles of gauges, from a server's command time in µs (0 leaves it out) and its maxmemory in bytes. */
   load(commandTime: number): readonly string[];
-  memory(limit: number): readonly string[];
+  memory(limit: number, isEvicting: boolean): readonly string[];
   /** Of a share, 0…1. */
   percent(share: number): string;
   answersIn(us: number): readonly string[];

@@ -24,7 +24,10 @@ function after(...lines: readonly string[]): StageInput {
   function* look() {
     const moment = yield* watcher.momentAt(end);
     const servers = moment.known.nodes.map(({ name }) => name);
-    return { ...inputFrom(moment, en), data: yield* watcher.dataWith({ placement: { servers } }) };
+    return {
+      ...inputFrom(moment, en),
+      data: yield* watcher.dataWith({ placement: { servers }, traffic: true }),
+    };
   }
   return carryOut(look());
 }
@@ -65,6 +68,12 @@ const halfMoved = after(
 const crossSlot = after(...THREE, 'client c1 MGET user:81 user:82');
 const lostZone = after('cluster masters=3 replicas=1 zones=3 preload=300', 'kill z1', 'run for=1s');
 const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
+const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
+const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
+const full = after(
+  `standalone ${SLOWED} rate=60 reads=0% value-size=20000 maxmemory=7mb maxmemory-policy=allkeys-lru`,
+  'run until=5s',
+);
 
 describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
   test('an open slot shows both halves, an outline, and the three steps of ASK', () => {
@@ -99,6 +108,26 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     }
   });
 
+  test('only the master of a hot key is at its limit, and has a queue and failures', () => {
+    const { scene } = drawn(hotKey, stage);
+    expect(
+      scene.gauges.flatMap(({ server, share, isAtLimit }) => (isAtLimit ? [server, share] : [])),
+    ).toEqual(['n2', 1]);
+    expect(scene.queues.flatMap(({ server, dots }) => (dots.length > 20 ? server : []))).toEqual(['n2']);
+    expect(scene.traffic.failures).not.toEqual([]);
+    expect(scene.pins.map(({ parts }) => parts.join(''))).toEqual(['user:1']);
+  });
+
+  test('a full server has a full gauge, and evicted keys leave it', () => {
+    const { root, scene } = drawn(full, stage);
+    expect(scene.gauges.map(({ kind, isAtLimit }) => `${kind} ${isAtLimit}`)).toEqual([
+      'load false',
+      'memory true',
+    ]);
+    expect(scene.traffic.evicted).not.toEqual([]);
+    expect(keysIn(root)).toEqual([]);
+  });
+
   test('zones are named rows, and a lost one is dark', () => {
     const { scene } = drawn(lostZone, stage);
     expect(textsOf(scene).join(' ')).toMatch(/zone 1 (is )?down zone 2 zone 3/);
@@ -116,7 +145,7 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     const { width, height, theme } = stages[stage];
     const letters = { type: typeScale(width, theme), measure: roughly };
     const typing = { ...crossSlot, draftKeys: ['a', 'a-rather-long-key', '{b}c', 'b', 'session:1234', 'z'] };
-    for (const input of [halfMoved, crossSlot, lostZone, large, typing]) {
+    for (const input of [halfMoved, crossSlot, lostZone, large, typing, hotKey, full]) {
       const { scene } = drawn({ ...input, texts }, stage);
       const boxes = [
         ...scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
@@ -158,4 +187,13 @@ test('a server that has not joined stands apart, and `only` leaves servers out',
   const input = after(...THREE, 'add', 'run for=1s');
   expect(drawn(input).scene.cards.at(-1)).toMatchObject({ name: 'n4', look: 'apart' });
   expect(namesOf(drawn({ ...input, only: ['n2', 'n3'] }).scene)).toBe('n2 n3');
+});
+
+test('twice the traffic is twice as many dots, and a fast server has neither dots nor gauges', () => {
+  const dotsAt = (settings: string): number =>
+    drawn(after(`standalone ${settings}`, 'run until=3s')).scene.traffic.flows.flatMap(({ dots }) => dots)
+      .length;
+  expect(dotsAt(`${SLOWED} rate=80`) / dotsAt(`${SLOWED} rate=40`)).toBeCloseTo(2, 0);
+  expect(dotsAt('rate=80')).toBe(0);
+  expect(drawn(lostZone).scene.gauges).toEqual([]);
 });

@@ -22,7 +22,11 @@ export const shards: ShardsTexts = {
       : []),
     'load',
   ],
-  memory: (limit) => [`memory · ${number(megabytes(limit))} MB`, 'memory'],
+  memory: (limit, isEvicting) => [
+    ...(isEvicting ? [`memory · ${number(megabytes(limit))} MB · evicts keys`] : []),
+    `memory · ${number(megabytes(limit))} MB`,
+    'memory',
+  ],
   percent: (share) => `${Math.round(share * 100)} %`,
   answersIn: (us) => [`answers in ${length(us)}`, length(us)],
   noReads: ['takes no reads', 'no reads'],

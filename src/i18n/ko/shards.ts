@@ -17,7 +17,11 @@ export const shards: ShardsTexts = {
   copies: ['먼저 복사하는 중', '복사 중'],
   more: (keys) => [`외 ${number(keys)}개`, `+${number(keys)}`],
   load: (us) => [...(us > 0 ? [`부하 · 초당 최대 ${number(perSecond(us))}건`] : []), '부하'],
-  memory: (limit) => [`메모리 · ${number(megabytes(limit))} MB`, '메모리'],
+  memory: (limit, isEvicting) => [
+    ...(isEvicting ? [`메모리 · ${number(megabytes(limit))} MB · 키 제거 중`] : []),
+    `메모리 · ${number(megabytes(limit))} MB`,
+    '메모리',
+  ],
   percent: (share) => `${Math.round(share * 100)}%`,
   answersIn: (us) => [`응답 시간 ${length(us)}`, `응답 ${length(us)}`, length(us)],
   noReads: ['읽기 요청 없음', '읽기 없음'],

@@ -22,7 +22,7 @@ function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts 
   const share = memoryOf(node, metrics);
   return share === null
     ? null
-    : { share, isAtLimit: isFull(node), titles: texts.shards.memory(node.maxmemory) };
+    : { share, isAtLimit: isFull(node), titles: texts.shards.memory(node.maxmemory, node.isEvicting) };
 }
 
 export function gaugesOf(

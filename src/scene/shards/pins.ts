@@ -49,12 +49,7 @@ function groupsOf(keys: readonly string[], { input: { texts, ring, data }, layou
       const hashed = names[0]?.[1];
       const wordings =
         hashed === undefined ? [texts.slot(slot)] : texts.shards.pin(hashed, slot, owner && shownName(owner));
-      // Dots fly where the formula would stand.
-      return {
-        slot,
-        names: names.slice(0, MOST_NAMES),
-        wordings: layout.isHeavy && hashed ? wordings.slice(2) : wordings,
-      };
+      return { slot, names: names.slice(0, MOST_NAMES), wordings: layout.isHeavy && hashed ? [] : wordings }; // dots fly there
     });
 }
 
@@ -93,7 +88,7 @@ function wordsBeside(
     free = right + (isBefore ? 0 : width) + far;
     if (text && !isBefore && !fitsAfter) return null;
     const words = note(`pin ${at}`, text, { x: isBefore ? left - near : right + near, y }, type);
-    return { ...words, tone: 'ink', hasHalo: true, anchor: isBefore ? 'end' : 'start' };
+    return { ...words, tone: 'ink', anchor: isBefore ? 'end' : 'start' };
   });
 }
 

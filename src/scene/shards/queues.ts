@@ -75,5 +75,6 @@ export function queueOf(
       hasHalo: true,
     };
   });
-  return { queue, texts };
+  const top = isWide ? box.top : room.bottom - lines * pitch - wordsAbove;
+  return { queue: { ...queue, box: { ...box, top } }, texts };
 }

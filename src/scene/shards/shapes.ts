@@ -112,7 +112,7 @@ export interface QueueShape {
   readonly server: string;
   readonly shard: number;
   readonly dots: readonly Point[];
-  /** Around as many dots as there are. */
+  /** Around its dots, and words above them. */
   readonly box: Box;
 }
 

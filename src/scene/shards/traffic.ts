@@ -1,7 +1,7 @@
 // What moves with the time of the run: a dot for each request, from the client through its slot to its server; a cross for each
 // failure; and keys that are evicted. Pure. Boundary: a real request arrives far sooner. Its dot only begins when it does.
 import { SLOTS, between } from '../diagram/geometry';
-import type { Point } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
 import { measured, pointAt } from '../diagram/paths';
 import { keyText } from '../key/text';
 import { wayTo } from './client';
@@ -16,8 +16,8 @@ const SECOND = 1_000_000;
 const DELAY_US = 250_000;
 const FLIGHT_US = 900_000;
 const FAILURE_US = 500_000;
-/** The share of a flight that leads to the bar. */
-const TO_BAR = 0.55;
+/** The share of a flight that leads to the bar. To a lower row, the share that leads to the first one. */
+const [TO_BAR, TO_GRID] = [0.55, 0.75];
 /** More crosses at one server would hide its queue. */
 const MOST_FAILURES = 14;
 
@@ -32,18 +32,42 @@ function flightTo(
   const { bar, client, grid } = layout;
   const source = { x: (grid.left + grid.right) / 2, y: client?.bottom ?? 0 };
   const way = wayTo(server, layout);
-  const [entry = source] = way;
   const rest = way.length > 1 ? measured(way) : null;
-  const middle = bar ? (bar.top + bar.bottom) / 2 : (source.y + grid.top) / 2;
-  const width = Math.min(grid.right - grid.left, 15 * type.facts);
-  return (slot, share) => {
-    const via = { x: bar ? slotX(bar, slot) : source.x + width * (slot / SLOTS - 0.5), y: middle };
-    if (share < TO_BAR) return between(source, via, share / TO_BAR);
-    const onward = (share - TO_BAR) / (1 - TO_BAR);
-    if (rest) return onward < 0.5 ? between(via, entry, onward * 2) : pointAt(rest, onward * 2 - 1);
+  function toGrid(slot: number, share: number): Point {
     const x = (box.left + box.right) / 2 + scatter(slot) * (box.right - box.left);
-    return between(via, { x, y: Math.max(middle, box.top - 2) }, onward);
-  };
+    const end = rest && way[0] ? way[0] : { x, y: box.bottom };
+    if (!bar) {
+      const at = between(source, end, share);
+      return { ...at, x: at.x + 40 * type.facts * (slot / SLOTS - 0.5) * share * (1 - share) };
+    }
+    const via = { x: slotX(bar, slot), y: (bar.top + bar.bottom) / 2 };
+    return share < TO_BAR
+      ? between(source, via, share / TO_BAR)
+      : between(via, end, (share - TO_BAR) / (1 - TO_BAR));
+  }
+  if (!rest) return toGrid;
+  return (slot, share) =>
+    share < TO_GRID ? toGrid(slot, share / TO_GRID) : pointAt(rest, (share - TO_GRID) / (1 - TO_GRID));
+}
+
+const isIn = ({ left, right, top, bottom }: Box, { x, y }: Point): boolean =>
+  left <= x && x <= right && top <= y && y <= bottom;
+
+/** A failed request leaves its queue to the left, or upwards where the card is narrow. */
+function failurePlace(
+  { server, box }: QueueShape,
+  at: number,
+  share: number,
+  { layout, type }: ShardsRequest,
+): Point {
+  const [em, place] = [type.facts, scatter(at % SLOTS) + 0.5];
+  const room = Math.min(3 * em, box.left - (cardOf(server, layout)?.box.left ?? 0));
+  return room < em
+    ? { x: box.left + place * (box.right - box.left), y: box.top - em * (0.2 + share) }
+    : {
+        x: box.left - 0.4 * em - share * (room - 0.4 * em),
+        y: box.bottom - 0.4 * em - place * Math.max(0, box.bottom - box.top - 0.6 * em),
+      };
 }
 
 /** A key slides out of its card, along the last line. Of the four in a second, as many are shown as have room. */
@@ -81,20 +105,14 @@ export function trafficShapes(queues: readonly QueueShape[], request: ShardsRequ
       const dots = recent(server, false, FLIGHT_US).map(({ at, slot }) =>
         placeOf(slot, (now - at) / FLIGHT_US),
       );
-      return { server, shard, dots };
+      return { server, shard, dots: dots.filter((dot) => !isIn(queue.box, dot)) };
     }),
-    failures: queues.flatMap(({ server, box }) => {
-      const failed = recent(server, true, FAILURE_US);
+    failures: queues.flatMap((queue) => {
+      const failed = recent(queue.server, true, FAILURE_US);
       const every = Math.ceil(failed.length / MOST_FAILURES);
       return failed
         .filter(({ at }) => at % every === 0)
-        .map(({ at }) => ({
-          x: box.left - type.facts * (0.4 + (2.6 * (now - at)) / FAILURE_US),
-          y:
-            box.bottom -
-            type.facts * 0.4 -
-            (scatter(at % SLOTS) + 0.5) * Math.max(0, box.bottom - box.top - type.facts * 0.6),
-        }));
+        .map(({ at }) => failurePlace(queue, at, (now - at) / FAILURE_US, request));
     }),
     evicted: evictedShapes(now, request),
   };
