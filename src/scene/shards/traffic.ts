@@ -90,7 +90,7 @@ function evictedShapes(now: number, request: ShardsRequest): EvictedShape[] {
 }
 
 export function trafficShapes(queues: readonly QueueShape[], request: ShardsRequest): TrafficShapes {
-  const { input, type } = request;
+  const { input } = request;
   const [now, all] = [input.at - DELAY_US, input.data?.traffic?.requests ?? []];
   const recent = (server: string, hasFailed: boolean, lasts: number) =>
     all.filter(
