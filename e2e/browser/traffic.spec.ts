@@ -5,11 +5,6 @@ import { expect, node, openPage, seriousViolations, test } from './fixtures';
 const sliderOf = (page: Page) => page.getByRole('slider', { name: 'Traffic' });
 const loadOf = async (page: Page, id: string) => Number(await node(page, id).getAttribute('data-load'));
 
-async function seekTo(page: Page, key: 'Home' | 'End'): Promise<void> {
-  await page.locator('.strip').focus();
-  await page.keyboard.press(key);
-}
-
 test('a drag overloads the server, and the slider follows the run back in time', async ({ page }) => {
   await openPage(page, '?scenario=too-busy&t=3s&autoplay=no&speed=1');
   const [slider, rate] = [sliderOf(page), page.locator('.traffic-rate')];
@@ -31,7 +26,11 @@ test('a drag overloads the server, and the slider follows the run back in time',
   await expect(slider).toHaveAttribute('aria-valuetext', '590 requests a second');
   await slider.press('Space');
   await expect(page.locator('.play')).toHaveAttribute('aria-label', 'Play');
-  await seekTo(page, 'Home');
+  await slider.press('ControlOrMeta+z');
+  await expect(rate).not.toHaveText('590 requests a second');
+  await slider.press('ControlOrMeta+Shift+z');
+  await expect(rate).toHaveText('590 requests a second');
+  await page.locator('.strip').press('Home');
   await expect(rate).toHaveText('60 requests a second');
 });
 

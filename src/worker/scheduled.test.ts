@@ -5,6 +5,7 @@ import type { Action, Config, Instant, TimedAction } from '../engine';
 import { presetNamed } from '../runs/share/presets';
 import { print, revive, seek } from '../runs/timeline';
 import { actOn, createSide, turn } from './side';
+import { turnsOn } from './strip';
 
 const preset = presetNamed('split-brain');
 const config = parseConfig({ ...preset?.config, preload: 0, rate: 1 }) as Config;
@@ -70,4 +71,22 @@ test.each([
   const { side, types } = openAt(3_000_000, presetNamed(name)?.timeline);
   actOn(side, { type: 'workload', rate: 5 });
   expect(types()).toBe(left);
+});
+
+test('a drag has one mark, and one undo takes it back without the scenario’s own change before it', () => {
+  const { side, go, types } = openAt(6_500_000, presetNamed('scale-out')?.timeline);
+  const drag = (...instants: number[]): void => {
+    for (const at of instants) {
+      go(at);
+      actOn(side, { type: 'workload', rate: 5 });
+    }
+  };
+  drag(6_500_000, 6_800_000, 9_000_000, 9_300_000, 9_600_000);
+  const marks = turnsOn(side.framing.strip, side.player.actions).filter(({ kind }) => kind === 'action');
+  expect(marks.map(({ at }) => at)).toEqual([6_000_000, 9_000_000]);
+  const left = (['undo', 'undo', 'redo', 'redo'] as const).map((type) => {
+    go(turn(side, { type, run: 1 }));
+    return types().split(' ').length;
+  });
+  expect(left).toEqual([3, 1, 3, 6]);
 });

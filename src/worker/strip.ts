@@ -3,6 +3,7 @@
 import { historyOf } from '../engine';
 import type { Seen, Service } from '../engine';
 import type { Action, Note, TimedAction } from '../engine/record';
+import { continuesDrag } from '../runs/timeline';
 import { sayingOf, shapes } from './marks';
 import type { Strip } from './protocol';
 
@@ -156,6 +157,7 @@ export function turnsOn(
   const marks = [...noted, ...begun.filter(({ at, who }) => !taken.has(`${at} ${who}`))];
   const told = new Set(marks.map(({ at }) => at));
   const acted = actions
+    .filter((timed, index) => !continuesDrag(actions[index - 1], timed))
     .filter(({ at, action }) => !spoken.has(action.type) && !told.has(at))
     .map(({ at }): Mark => ({ at, kind: 'action', n: 0, who: '' }));
   return [...acted, ...marks].sort((a, b) => a.at - b.at);

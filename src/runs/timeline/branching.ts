@@ -4,6 +4,7 @@ import type { Refusal } from '../../engine/actions/refusals';
 import type { Action, TimedAction } from '../../engine/record';
 import { currentOf, fork, grow, isOwnFrom, redo, rename, restart, rootOf, switchTo, undo } from './branches';
 import type { Branches } from './branches';
+import { continuesDrag } from './drags';
 import { logUpTo } from './notes';
 import type { NoteLog } from './notes';
 import { act, goTo, isInPast, placeFor } from './player';
@@ -49,7 +50,11 @@ export function actOn(player: Player, branching: Branching, action: Action, outl
 
 /** Returns the instant to run on to, or null when there is nothing to undo. */
 export function undoOn(player: Player, branching: Branching, outlasts?: Outlasts): number | null {
-  const { applied, actions, simulation } = player;
+  const { actions, simulation } = player;
+  const { all, given } = branching.branches;
+  const isGiven = (index: number): boolean => index < given && all[0]?.actions[index] === actions[index];
+  let { applied } = player;
+  while (continuesDrag(actions[applied - 2], actions[applied - 1]) && !isGiven(applied - 2)) applied--;
   const last = actions[applied - 1];
   if (!last) return null;
   const { at, action } = last;

@@ -16,3 +16,4 @@ export {
   switchOn,
   undoOn,
 } from './branching';
+export { continuesDrag } from './drags';

@@ -15,6 +15,8 @@ const HEIGHT = 64;
 const NOTABLE_LOAD = 0.1;
 /** After that much more time, a run that plays is counted again. */
 const GROWTH = 1.2;
+/** Each count starts an engine, so it waits for the end of a drag of the Traffic slider. */
+const SETTLE_MS = 500;
 
 async function countAgain(): Promise<readonly Sample[]> {
   const record = await controls.record();
@@ -22,9 +24,18 @@ async function countAgain(): Promise<readonly Sample[]> {
   return samplesOf(record.triple);
 }
 
+function useSettled(value: number): number {
+  const [settled, settle] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(settle, SETTLE_MS, value);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
+}
+
 /** Null until the run has been counted for the first time. */
 function useSamples(): readonly Sample[] | null {
-  const actions = useStore(({ strip }) => strip.actions.length);
+  const actions = useSettled(useStore(({ strip }) => strip.actions.length));
   const run = useStore((state) => state.run?.number);
   const [samples, setSamples] = useState<readonly Sample[] | null>(null);
   const counted = samples?.at(-1)?.at ?? 0;

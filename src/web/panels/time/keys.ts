@@ -6,7 +6,8 @@ import { isFree } from '../../ui/keys';
 import { moveBy, moveToShare, step, toEvent } from './moves';
 import { showWhole, viewNow, zoom } from './window';
 
-const elsewhere = 'input, select, textarea, [contenteditable], dialog, .popover, [role="tab"], [role="grid"]';
+const elsewhere =
+  'input:not([type="range"]), select, textarea, [contenteditable], dialog, .popover, [role="tab"], [role="grid"]';
 
 const small = (): number => viewNow().span / 100;
 
