@@ -38,6 +38,7 @@ const totals = {
   lostInIncident: 0,
   outagesInIncident: 0,
   keysLost: 0,
+  keysEvicted: 0,
 };
 const quiet: Frame = {
   at: 1,
