@@ -1,9 +1,9 @@
 // The numbers of a lesson's facts, in docs/reference/lessons.md. The compiler asks for each new one.
-import type { quantities, quantitiesOfServers } from '../../src/engine/survey/facts';
+import type { Gauge, Quantity, QuantityOfServer } from '../../src/engine/survey/facts';
 import { described, paragraphs } from './markdown';
 import type { Regions } from './markdown';
 
-const ofRun: Readonly<Record<(typeof quantities)[number], string>> = {
+const ofRun: Readonly<Record<Exclude<Quantity, Gauge>, string>> = {
   acknowledged: 'writes that were answered without an error',
   lost: 'those of them that are [lost](../service.md#lost-writes)',
   'at-risk': 'those that will be lost if nothing changes',
@@ -14,6 +14,9 @@ const ofRun: Readonly<Record<(typeof quantities)[number], string>> = {
   moved: "MOVED replies that corrected a workload's slot table, or that another client followed",
   stale: 'reads that missed a write of the same client',
   outage: 'the [time without service](../service.md), in all',
+  throughput: "the workload's requests a second that were answered without an error in the last two seconds",
+  failing: 'those that failed',
+  servers: 'running servers, without sentinels',
   masters: 'running masters',
   replicas: 'running replicas',
   unserved: 'slots to which clients cannot write now; without a cluster, 0 or 16384',
@@ -23,7 +26,7 @@ const ofRun: Readonly<Record<(typeof quantities)[number], string>> = {
   synced: 'masters with a replica that keeps up',
 };
 
-const ofServer: Readonly<Record<(typeof quantitiesOfServers)[number], string>> = {
+const ofServer: Readonly<Record<Exclude<QuantityOfServer, Gauge>, string>> = {
   keys: 'its keys',
   slots: 'its slots',
   memory: 'bytes in use',
@@ -36,9 +39,18 @@ const ofServer: Readonly<Record<(typeof quantitiesOfServers)[number], string>> =
   synced: 'those of them that are connected, and less than a second behind',
 };
 
+const gauges: Readonly<Record<Gauge, string>> = {
+  load: 'the share of the last two seconds in which it worked, as in `load < 80%`',
+  'response-time': "the average time that the workload's requests took then, waiting included",
+  evicting: 'keys that it evicted a second then',
+  waiting: "the workload's requests that wait for it now",
+  'memory-share': 'the share of its `maxmemory` that is in use; without a limit, no comparison holds',
+};
+
 export const facts: Regions = {
   numbers: paragraphs(
     described(['number', 'of the whole run'], ofRun),
     described(['number', 'of one server, as in `n4 keys > 0`'], ofServer),
+    described(['number', 'of one server; without a name, the highest of any'], gauges),
   ),
 };

@@ -93,11 +93,28 @@ function countOf(name: string | null, [what, comparison, number, surplus]: reado
   if (!comparison) return { kind: 'count', count, name, than: null };
   if (!COMPARISON.test(comparison.text))
     throw new Wrong(comparison.column, `expected =, !=, <, >, <= or >=, not ${comparison.text}`);
-  const value = numberOf(number?.text ?? '');
-  if (value === null)
-    throw new Wrong(number?.column ?? comparison.column + 1, 'expected a number or a time such as 2s');
+  const unit = units[count] ?? anyUnit;
+  const value = unit.read(number?.text ?? '');
+  if (value === null) throw new Wrong(number?.column ?? comparison.column + 1, `expected ${unit.example}`);
   if (surplus) throw new Wrong(surplus.column, `expected the end of the fact, not ${surplus.text}`);
   return { kind: 'count', count, name, than: { comparison: comparison.text as Comparison, number: value } };
 }
 
-const numberOf = (text: string): number | null => parseInteger(text) ?? parseTime(text);
+interface Unit {
+  readonly read: (text: string) => number | null;
+  readonly example: string;
+}
+
+const anyUnit: Unit = {
+  read: (text) => parseInteger(text) ?? parseTime(text),
+  example: 'a number or a time such as 2s',
+};
+const percent: Unit = {
+  read: (text) => (text.endsWith('%') ? parseInteger(text.slice(0, -1)) : null),
+  example: 'a whole percentage such as 80%',
+};
+const units: Readonly<Partial<Record<string, Unit>>> = {
+  load: percent,
+  'memory-share': percent,
+  'response-time': { read: parseTime, example: 'a time such as 50ms' },
+};

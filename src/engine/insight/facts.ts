@@ -3,10 +3,11 @@ import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import { serverNamed } from '../checkers/world';
 import type { RunState } from '../kernel/state';
-import { ledgerOf } from '../survey/observers';
+import { failureRate } from '../survey/load';
+import { ledgerOf, meterOf } from '../survey/observers';
 import { survey } from '../survey/survey';
-import { ANY_MASTER, UNSERVED_BY_MASTERS, compare, quantities } from '../survey/facts';
-import type { Fact, Quantity, QuantityOfServer } from '../survey/facts';
+import { ANY_MASTER, UNSERVED_BY_MASTERS, compare, isGauge, quantities } from '../survey/facts';
+import type { Fact, Gauge, Quantity, QuantityOfServer } from '../survey/facts';
 import type { Range, SentinelView, ServerView, Survey } from '../survey/view';
 import type { Looked } from './looked';
 import { countCutOff, countSynced, countUnsettled } from '../survey/soundness';
@@ -102,10 +103,30 @@ function numberOf(
       16_384 - sizeOf(masters.flatMap(({ clusterState, slots }) => (clusterState === 'ok' ? slots : [])))
     );
   }
+  if (isGauge(count)) {
+    const readings = seen.nodes.filter(runs).flatMap((server) => gaugeOf(count, server) ?? []);
+    return readings.length > 0 ? Math.max(...readings) : null;
+  }
   const isQuantity = (quantities as readonly string[]).includes(count);
   return isQuantity
-    ? numberInRun(count as Quantity, seen, looked)
+    ? numberInRun(count as Exclude<Quantity, Gauge>, seen, looked)
     : notes.reduce((sum, { type }) => sum + (type === count ? 1 : 0), 0);
+}
+
+/** Whole numbers. A rate is rounded up, so that 0 means none. */
+function gaugeOf(gauge: Gauge, { load, memory, maxmemory }: ServerView): number | null {
+  switch (gauge) {
+    case 'load':
+      return Math.round(100 * load.share);
+    case 'memory-share':
+      return maxmemory > 0 ? Math.round((100 * memory) / maxmemory) : null;
+    case 'response-time':
+      return load.responseTime;
+    case 'waiting':
+      return load.waiting;
+    case 'evicting':
+      return Math.ceil(load.evicted);
+  }
 }
 
 function numberOfServer(
@@ -114,6 +135,7 @@ function numberOfServer(
   nodes: readonly ServerView[],
   run: RunState,
 ): number | null {
+  if (isGauge(count)) return runs(server) ? gaugeOf(count, server) : null;
   switch (count) {
     case 'slots':
       return sizeOf(server.slots);
@@ -131,7 +153,7 @@ function numberOfServer(
 }
 
 function numberInRun(
-  count: Quantity,
+  count: Exclude<Quantity, Gauge>,
   { nodes, ring, clients, totals }: Survey,
   { run, notes }: Looked,
 ): number {
@@ -158,6 +180,12 @@ function numberInRun(
     case 'masters':
     case 'replicas':
       return withRole(count.slice(0, -1));
+    case 'servers':
+      return nodes.filter(runs).length;
+    case 'throughput':
+      return Math.round(nodes.reduce((sum, { load }) => sum + load.answered, 0));
+    case 'failing':
+      return Math.ceil(failureRate(meterOf(run)));
     case 'synced':
       return nodes.filter((one) => one.role === 'master' && countSynced(run, one, nodes) > 0).length;
     case 'cut-off':

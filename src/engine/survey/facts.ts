@@ -23,6 +23,11 @@ export type State = (typeof states)[number];
 /** In the place of a name, before `has`: any master, so that a goal does not tell which. */
 export const ANY_MASTER = 'master';
 
+/** How busy and how full a server is now. Without a name, each is the highest of any running server. */
+export const gauges = ['load', 'memory-share', 'response-time', 'waiting', 'evicting'] as const;
+export type Gauge = (typeof gauges)[number];
+export const isGauge = (count: string): count is Gauge => (gauges as readonly string[]).includes(count);
+
 /** What can be counted: in the whole run, and of one server. Besides these, notes are counted by their type. */
 export const quantities = [
   'lost',
@@ -42,6 +47,10 @@ export const quantities = [
   'cut-off',
   'protected',
   'synced',
+  'servers',
+  'throughput',
+  'failing',
+  ...gauges,
 ] as const;
 /** What `unserved` meant up to rules 3: slots without a working master. Work handed in then is still marked by it. */
 export const UNSERVED_BY_MASTERS = 'unserved-by-masters';
@@ -56,6 +65,7 @@ export const quantitiesOfServers = [
   'knows',
   'epoch',
   'scripted',
+  ...gauges,
 ] as const;
 export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];
@@ -70,7 +80,7 @@ export type Fact =
       /** With `has`: the key has this string as its value, or has another value. */
       readonly value?: { readonly text: string; readonly isEqual: boolean };
     }
-  /** Times are microseconds. Without `than` it only asks for the number. */
+  /** Times are microseconds, and shares are percent. Without `than` it only asks for the number. */
   | {
       readonly kind: 'count';
       readonly count: string;

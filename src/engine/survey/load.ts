@@ -19,6 +19,8 @@ interface Sample {
   readonly immutable: true;
   readonly at: number;
   readonly counters: Float64Array;
+  /** The workload's failed requests, also those that reached no server. */
+  readonly errors: number;
   /** The last key that each server has evicted since the sample before. */
   readonly evicted: readonly EvictedKey[];
 }
@@ -50,8 +52,16 @@ export function takeSample(meter: Meter, run: RunState): void {
     const at = link.answered + link.failed > 0 ? listenerAt(run, link) * COUNTERS : -1;
     if (at >= 0) counters.set([link.answered, link.responseTime, link.failed], at + ANSWERED);
   }
-  if (meter.samples.push({ immutable: true, at: now, counters, evicted }) > SAMPLES) meter.samples.shift();
+  const errors = workloadIn(run)?.errors ?? 0;
+  if (meter.samples.push({ immutable: true, at: now, counters, errors, evicted }) > SAMPLES)
+    meter.samples.shift();
   meter.dueAt = now - (now % EVERY_US) + EVERY_US;
+}
+
+/** The workload's requests that fail in a second. */
+export function failureRate({ samples }: Meter): number {
+  const [first, last] = [samples[0], samples.at(-1)];
+  return first && last && first !== last ? ((last.errors - first.errors) * SECOND) / (last.at - first.at) : 0;
 }
 
 export const idle: LoadView = {

@@ -1,6 +1,7 @@
 // English: facts about a run, such as the goals of lessons.
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
-import { ANY_MASTER } from '../../engine/survey/facts';
+import { ANY_MASTER, isGauge } from '../../engine/survey/facts';
+import type { Gauge } from '../../engine/survey/facts';
 import { printable } from '../../runs/rediscli/printable';
 import { length, number } from './format';
 import { isVersion, versionName } from '../../engine/versions';
@@ -22,7 +23,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 /** One, and several. */
 const things: Readonly<
   Record<
-    | Exclude<Quantity, 'outage'>
+    | Exclude<Quantity, 'outage' | Gauge>
     | 'unplugged'
     | 'cut'
     | 'restarted'
@@ -43,6 +44,9 @@ const things: Readonly<
   stale: ['stale value was read', 'stale values were read'],
   masters: ['master runs', 'masters run'],
   replicas: ['replica runs', 'replicas run'],
+  servers: ['server runs', 'servers run'],
+  throughput: ['request a second is answered', 'requests a second are answered'],
+  failing: ['request a second fails', 'requests a second fail'],
   unserved: ['slot is not served', 'slots are not served'],
   unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
   'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
@@ -81,7 +85,7 @@ function counted([one, many]: readonly [string, string], than: Than): string {
 }
 
 /** What a server has, with the verb before it. */
-const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) => string>> = {
+const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: Than) => string>> = {
   keys: (name, than) => `${name} has ${counted(['key', 'keys'], than)}`,
   slots: (name, than) => `${name} has ${counted(['slot', 'slots'], than)}`,
   replicas: (name, than) => `${name} has ${counted(['replica', 'replicas'], than)}`,
@@ -101,6 +105,23 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
   memory: (name, than) => `${name} uses ${amounts[than.comparison]} ${number(than.number)} bytes`,
 };
 
+const percent = (than: Than): string => `${amounts[than.comparison]} ${than.number} %`;
+
+/** Without a name, it is about the server with the highest number. */
+const gauges: Readonly<Record<Gauge, (name: string | null, than: Than) => string>> = {
+  load: (name, than) => `${name ?? 'the busiest server'} is ${percent(than)} busy`,
+  'memory-share': (name, than) => `${name ?? 'the fullest server'} uses ${percent(than)} of its memory`,
+  'response-time': (name, than) =>
+    `${name ?? 'the slowest server'} answers in ${amounts[than.comparison]} ${length(than.number)}`,
+  waiting: (name, than) =>
+    `${counted(['request waits', 'requests wait'], than)} for ${name ?? 'the busiest server'}`,
+  evicting(name, than) {
+    if (isNone(than)) return name === null ? 'no server evicts keys' : `${name} evicts no keys`;
+    const keys = isSome(than) ? 'keys' : `${counted(['key', 'keys'], than)} a second`;
+    return `${name ?? 'the fullest server'} evicts ${keys}`;
+  },
+};
+
 const isThing = (count: string): count is keyof typeof things => Object.hasOwn(things, count);
 
 export function fact(one: Fact): string {
@@ -111,7 +132,10 @@ export function fact(one: Fact): string {
   }
   const { name, count } = one;
   const than = one.than ?? { comparison: '>=', number: 0 };
-  if (name !== null) return ofServers[count as QuantityOfServer](name, than);
+  if (isGauge(count)) return gauges[count](name, than);
+  if (name !== null) return ofServers[count as keyof typeof ofServers](name, than);
+  if (count === 'failing' && (isNone(than) || isSome(than)))
+    return isNone(than) ? 'no request fails' : 'requests fail';
   if (count === 'unserved' && isNone(than)) return 'clients can write every key';
   if (isThing(count)) return counted(things[count], than);
   if (count !== 'outage') return `${count} happened ${counted(['time', 'times'], than)}`;

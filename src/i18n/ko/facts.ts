@@ -1,6 +1,7 @@
 // Korean: facts about a run, such as the goals of lessons.
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
-import { ANY_MASTER } from '../../engine/survey/facts';
+import { ANY_MASTER, isGauge } from '../../engine/survey/facts';
+import type { Gauge } from '../../engine/survey/facts';
 import { josa } from '../josa';
 import { printable } from '../../runs/rediscli/printable';
 import { length, number } from './format';
@@ -26,7 +27,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 /** What is counted, and in which unit. */
 const things: Readonly<
   Record<
-    | Exclude<Quantity, 'outage'>
+    | Exclude<Quantity, 'outage' | Gauge>
     | 'unplugged'
     | 'cut'
     | 'restarted'
@@ -47,6 +48,9 @@ const things: Readonly<
   stale: ['오래된 값 읽기', '회'],
   masters: ['실행 중인 마스터', '대'],
   replicas: ['실행 중인 레플리카', '대'],
+  servers: ['실행 중인 서버', '대'],
+  throughput: ['초당 처리하는 요청', '개'],
+  failing: ['초당 실패하는 요청', '개'],
   unserved: ['서비스가 중단된 슬롯', '개'],
   unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
   'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
@@ -82,7 +86,7 @@ function counted([what, unit]: readonly [string, string], than: Than): string {
   return `${what} ${bounds[than.comparison](`${number(than.number)}${unit}`)}`;
 }
 
-const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) => string>> = {
+const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: Than) => string>> = {
   keys: (name, than) => `${name}의 ${counted(['키', '개'], than)}`,
   slots: (name, than) => `${name}의 ${counted(['슬롯', '개'], than)}`,
   replicas: (name, than) => `${name}의 ${counted(['레플리카', '대'], than)}`,
@@ -101,6 +105,21 @@ const ofServers: Readonly<Record<QuantityOfServer, (name: string, than: Than) =>
   memory: (name, than) => `${name}의 메모리 ${bounds[than.comparison](`${number(than.number)}바이트`)}`,
 };
 
+const percent = (than: Than): string => bounds[than.comparison](`${than.number}%`);
+
+/** Without a name, it is about the server with the highest number. */
+const gauges: Readonly<Record<Gauge, (name: string | null, than: Than) => string>> = {
+  load: (name, than) => `${name ?? '가장 바쁜 서버'}의 부하 ${percent(than)}`,
+  'memory-share': (name, than) => `${name ?? '가장 많이 찬 서버'}의 메모리 사용률 ${percent(than)}`,
+  'response-time': (name, than) =>
+    `${name ?? '가장 느린 서버'}의 응답 시간 ${bounds[than.comparison](length(than.number))}`,
+  waiting: (name, than) => `${name ?? '가장 바쁜 서버'}의 ${counted(['대기 요청', '개'], than)}`,
+  evicting: (name, than) =>
+    isNone(than)
+      ? `${name === null ? '' : `${name}에서 `}축출되는 키 없음`
+      : `${name ?? '가장 많이 찬 서버'}에서 ${counted(['초당 축출되는 키', '개'], than)}`,
+};
+
 const isThing = (count: string): count is keyof typeof things => Object.hasOwn(things, count);
 
 export function fact(one: Fact): string {
@@ -111,7 +130,9 @@ export function fact(one: Fact): string {
   }
   const { name, count } = one;
   const than = one.than ?? { comparison: '>=', number: 0 };
-  if (name !== null) return ofServers[count as QuantityOfServer](name, than);
+  if (isGauge(count)) return gauges[count](name, than);
+  if (name !== null) return ofServers[count as keyof typeof ofServers](name, than);
+  if (count === 'failing' && isNone(than)) return '실패하는 요청 없음';
   if (count === 'unserved' && isNone(than)) return '클라이언트가 모든 키에 쓸 수 있음';
   if (isThing(count)) return counted(things[count], than);
   if (count !== 'outage') return counted([`${count} 이벤트`, '회'], than);
