@@ -40,6 +40,14 @@ async function typeLines(page: Page, lines: readonly string[], press: Press): Pr
   }
 }
 
+/** The slider has ten requests a second for each press of a key. */
+async function slideTo(page: Page, rate: number, press: Press): Promise<void> {
+  const slider = page.getByRole('slider');
+  await press(slider);
+  const steps = (rate - Number(await slider.inputValue())) / 10;
+  for (let i = 0; i < Math.abs(steps); i++) await page.keyboard.press(steps > 0 ? 'ArrowRight' : 'ArrowLeft');
+}
+
 /** Asks for all hints and the solution, and does what that says. */
 async function solve(page: Page, press: Press): Promise<void> {
   const [tabs, solution] = [page.locator('.brief-tabs button'), page.locator('.solution')];
@@ -57,7 +65,9 @@ async function solve(page: Page, press: Press): Promise<void> {
     );
   for (const { text, code } of moves) {
     const name = /“(.+)”/.exec(text)?.[1];
+    const rate = /(?:Traffic|트래픽)\D+(\d+)/.exec(text)?.[1];
     if (code !== undefined) await typeLines(page, code.trim().split('\n'), press);
+    else if (rate !== undefined) await slideTo(page, Number(rate), press);
     else if (name === undefined) await expect(masters.nth(count)).toBeVisible();
     else {
       const button = page.locator('.lesson-buttons').getByRole('button', { name, exact: true });
@@ -75,8 +85,10 @@ export async function takeLesson(page: Page, press: Press): Promise<void> {
     if (await page.locator('.goal').isVisible()) return solve(page, press);
     if ((await onward.getAttribute('data-press')) === 'diagnose') await press(onward);
     if (await page.locator('.question').isVisible()) await press(page.getByRole('radio').first());
-    await press(onward);
-    await expect(page.locator('.answer')).toBeVisible();
+    if ((await onward.getAttribute('data-press')) !== 'next') {
+      await press(onward);
+      await expect(page.locator('.answer')).toBeVisible();
+    }
     await expect(page.locator('.lesson .refused')).toHaveCount(0);
     await press(onward);
   }

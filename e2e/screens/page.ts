@@ -73,7 +73,7 @@ export const playSolution = (tab: Tab) => tab.press(STEP_BUTTON);
 /** `move` is a position in the puzzle's moves. Returns false if the page does not offer that move now. */
 export async function makeMove(tab: Tab, { moves }: Puzzle, move: number): Promise<boolean> {
   const button = `[data-move="${move}"]:not([aria-disabled="true"])`;
-  const server = /\b[ns]\d+\b/.exec(moves[move]?.text ?? '')?.[0];
+  const server = /\b[ns]\d+\b/.exec(moves[move]?.lines[0] ?? '')?.[0];
   if (server) await tab.press(`.hs-node[data-node="${server}"]`);
   if (await tab.has(button)) await tab.press(button);
   return tab.has(PLAYING);

@@ -82,7 +82,7 @@ async function walkPuzzle(tab: Tab, look: Look, challenge: Challenge, puzzle: Pu
   await page.undoMove(tab);
   for (const [index, move] of puzzle.best.entries())
     if (!(await watch(tab, within(look, `move ${index + 1}`), () => page.makeMove(tab, puzzle, move))))
-      throw new Error(`the move is not offered: ${puzzle.moves[move]?.text}`);
+      throw new Error(`the move is not offered: ${puzzle.moves[move]?.lines[0]}`);
   if (!(await tab.has(page.SOLVED))) throw new Error('the solution does not win');
 }
 

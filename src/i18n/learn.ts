@@ -96,6 +96,7 @@ export interface LearnTexts {
   readonly typeAndWait: string;
   readonly awaitFailover: string;
   readonly press: (button: string) => string;
+  readonly slide: (rate: number) => string;
   readonly cutLink: (one: string, other: string) => string;
   readonly playSolution: string;
   /** A fact of the goal can never hold again in this run. Null if the lesson gives the reason. */

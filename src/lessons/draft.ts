@@ -1,7 +1,7 @@
 // A lesson while it is read, and what must hold of it at the end. Source: docs/lessons.md. Boundary: parse.ts fills it.
 import { isMistake } from '../runs/transcript';
 import type { OpenQuestion } from './answers';
-import type { Block, Challenge, DeadEnd, Lesson, Part, Step, WrittenFact } from './lesson';
+import type { Block, Button, Challenge, DeadEnd, Lesson, Part, Step, WrittenFact } from './lesson';
 import { WrongLine } from './outline';
 import { bestOf } from './puzzle';
 import type { OpenPuzzle } from './puzzle';
@@ -14,7 +14,7 @@ export type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
   goal: WrittenFact[];
   hints: string[];
   solution: Block | null;
-  buttons: Block[];
+  buttons: Button[];
   deadEnds: DeadEnd[];
   puzzle: OpenPuzzle | null;
   /** A do block is still to come, or has come. */
@@ -105,12 +105,13 @@ function finishStep(open: OpenStep): Step {
     throw wrongAt(line, 'a goal needs a solution, which shows that it can be reached');
   if (goal.length === 0 && (solution || puzzle || hints.length + buttons.length + deadEnds.length > 0))
     throw wrongAt(line, 'hints and a solution need a goal: a block that begins with ```goal');
-  for (const button of buttons) check(button);
+  if (puzzle && step.hasSlider) throw wrongAt(line, 'a puzzle has only its moves, and no slider');
+  for (const button of buttons) for (const text of button.lines) check({ line: button.line, lines: [text] });
   const challenge: Challenge | null = solution && {
     goal,
     hints,
     solution,
-    ...(buttons.length > 0 && { buttons: buttons.flatMap(({ lines }) => lines) }),
+    ...(buttons.length > 0 && { buttons }),
     ...(deadEnds.length > 0 && { deadEnds }),
     ...(puzzle && { puzzle: { ...puzzle, best: bestOf(puzzle.moves, solution) } }),
   };

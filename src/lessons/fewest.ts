@@ -6,7 +6,7 @@ import { describeMistake, isMistake, runTranscript } from '../runs/transcript';
 import type { Mistake, Script } from '../runs/transcript';
 import { isTrue } from './check';
 import type { Lesson, Part } from './lesson';
-import { LINES_OF_MOVE, scriptOf } from './script';
+import { scriptOf } from './script';
 
 /** Any solution of at most that many moves, or null. `index` is that of the puzzle's step. */
 export function findSolution(part: Part, index: number, most: number): readonly number[] | null {
@@ -17,7 +17,7 @@ export function findSolution(part: Part, index: number, most: number): readonly 
     return script;
   };
   const start = scriptWith([]);
-  const moves = (puzzle?.moves ?? []).map((_, i) => scriptWith([i]).lines.slice(-LINES_OF_MOVE));
+  const moves = (puzzle?.moves ?? []).map((_, i) => scriptWith([i]).lines.slice(start.lines.length));
   const simulation = create(start.world.config, start.world.seed, {});
 
   /** Carries out lines from where the simulation stands. */
@@ -54,7 +54,7 @@ export const shortcutsIn = ({ parts }: Lesson): readonly Mistake[] =>
       const puzzle = challenge?.puzzle;
       const found = puzzle && findSolution(part, index, puzzle.best.length - 1);
       if (!found) return [];
-      const moves = found.map((move) => puzzle.moves[move]?.text).join(', ');
+      const moves = found.map((move) => puzzle.moves[move]?.lines.join(' + ')).join(', ');
       return { line: challenge.solution.line, column: 1, message: `a shorter solution is: ${moves}` };
     }),
   );

@@ -49,6 +49,8 @@ export interface Step {
   readonly isCard?: boolean;
   /** Nothing explains what is wrong, from this step to the end of its part. */
   readonly hidesStory?: boolean;
+  /** The Traffic slider acts on the step's run. */
+  readonly hasSlider?: boolean;
   /** Commands that the step's terminal offers. One that ends with … is completed by the student. */
   readonly chips?: readonly string[];
   /** Without `does`, it is one of knowledge. */
@@ -86,8 +88,8 @@ export interface Challenge {
   readonly hints: readonly string[];
   /** One way to reach it. There may be others. */
   readonly solution: Block;
-  /** Lines of a transcript that the student gets as buttons, besides those that the solution needs. */
-  readonly buttons?: readonly string[];
+  /** The student gets them besides those that the solution needs. */
+  readonly buttons?: readonly Button[];
   readonly deadEnds?: readonly DeadEnd[];
   readonly puzzle?: Puzzle;
 }
@@ -96,17 +98,15 @@ export interface Challenge {
 export interface Puzzle {
   /** How long the run goes on after each move. The goal counts only then. */
   readonly waitUs: number;
-  readonly moves: readonly PuzzleMove[];
+  readonly moves: readonly Button[];
   /** The solution, as positions in `moves`. No other is shorter. */
   readonly best: readonly number[];
 }
 
-export interface PuzzleMove {
+/** Actions that one press carries out: a button of a task, or a move of a puzzle. */
+export interface Button extends Block {
   /** Null: the page finds words. */
   readonly label: string | null;
-  /** One action of a transcript, and its line in the file. */
-  readonly text: string;
-  readonly line: number;
 }
 
 /** Tells a student to start again, while all of its facts hold. */

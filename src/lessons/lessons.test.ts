@@ -17,9 +17,10 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, question, does, chips, challenge, isShards }) => ({
+    steps: steps.map(({ name, question, does, chips, challenge, isShards, hasSlider }) => ({
       name,
       isShards,
+      hasSlider,
       answers: question?.answers.map((answer) => [
         answer.name,
         answer.isRight,
@@ -27,7 +28,9 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
       ]),
       does: does?.lines,
       goal: challenge?.goal.map(({ fact }) => fact),
-      moves: challenge?.puzzle?.moves.map(({ text }) => text),
+      moves: challenge?.puzzle?.moves.map(({ lines }) => lines),
+      buttons: challenge?.buttons?.map(({ lines }) => lines),
+      deadEnds: challenge?.deadEnds?.map(({ facts }) => facts.map(({ fact }) => fact)),
       waitUs: challenge?.puzzle?.waitUs,
       chips,
       hints: challenge?.hints.length,

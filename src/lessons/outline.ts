@@ -22,9 +22,10 @@ const markers = [
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
   ['view', /^view:\s+(?=(?:sequence|ring|shards|card)$)/],
   ['style', /^style:\s+(?=tour$)/],
+  ['slider', /^slider:\s+(?=traffic$)/],
   ['story', /^story:\s+(?=hidden$)/],
   ['rotate', /^rotate:\s+(?=[ns]\d)/],
-  ['buttons', /^buttons:\s+(?=`)/],
+  ['buttons', /^buttons:\s+(?=[^`]*`)/],
   ['chips', /^chips:\s+(?=`)/],
   ['moves', /^moves \(\d[\w.]*\):\s+/],
   ['stuck', /^stuck:\s+/],
@@ -33,7 +34,7 @@ const markers = [
 ] as const;
 
 const oneLine: ReadonlySet<string> = new Set(
-  'blank rule title part name follow view style story rotate'.split(' '),
+  'blank rule title part name follow view style slider story rotate'.split(' '),
 );
 
 /** A line with its marker, and the lines that continue it. */

@@ -3,6 +3,7 @@ import { linesOf } from '../runs/transcript';
 import type { Mistake } from '../runs/transcript';
 import { Wrong } from '../runs/transcript/script';
 import { answer, deadEnd, explain, factsIn } from './answers';
+import { readButtons } from './buttons';
 import { COMMENT, finish } from './draft';
 import type { Draft, OpenPart, OpenStep, Passage } from './draft';
 import type { Block, Lesson, WrittenFact } from './lesson';
@@ -123,18 +124,16 @@ function headStep(step: OpenStep, text: string): void {
 }
 
 function readSetting(step: OpenStep, segment: Segment): void {
-  const { marker, line, text, begin } = segment;
+  const { marker, text, begin } = segment;
   const words = text.slice(begin);
   if (marker === 'headline') headStep(step, words);
   else if (marker === 'follow') step.follows = words.slice(1, -1);
   else if (marker === 'story') step.hidesStory = true;
+  else if (marker === 'slider') step.hasSlider = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
   else if (marker === 'moves') step.puzzle = readMoves(segment);
-  else if (marker === 'chips')
-    step.chips = [...(step.chips ?? []), ...codesIn(segment, 'commands as code, such as `DBSIZE`, `GET …`')];
-  else
-    for (const action of codesIn(segment, 'lines of a transcript as code, such as `kill n1`, `heal`'))
-      step.buttons.push({ line, lines: [action] });
+  else if (marker === 'chips') step.chips = [...(step.chips ?? []), ...chipsIn(segment)];
+  else for (const button of readButtons(segment)) step.buttons.push(button);
 }
 
 function readView(draft: Draft, name: string): void {
@@ -143,9 +142,10 @@ function readView(draft: Draft, name: string): void {
   else (draft.parts.length === 0 ? draft : stepOf(draft, 'view:')).isShards = name === 'shards';
 }
 
-function codesIn({ text, begin }: Segment, expected: string): readonly string[] {
+function chipsIn({ text, begin }: Segment): readonly string[] {
   const words = text.slice(begin);
-  if (!/^(?:`[^`]+`[\s,]*)+$/.test(words)) throw new Wrong(begin + 1, `expected ${expected}`);
+  if (!/^(?:`[^`]+`[\s,]*)+$/.test(words))
+    throw new Wrong(begin + 1, 'expected commands as code, such as `DBSIZE`, `GET …`');
   return [...words.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
 }
 
@@ -194,6 +194,7 @@ function readSegment(draft: Draft, segment: Segment): void {
     case 'headline':
     case 'follow':
     case 'story':
+    case 'slider':
     case 'buttons':
     case 'chips':
     case 'moves':
@@ -207,12 +208,8 @@ function readSegment(draft: Draft, segment: Segment): void {
       return ask(stepOf(draft, '?'), words);
     case 'hint':
       return readHints(draft, segment);
-    case 'comment': {
-      const rest = text.slice(text.indexOf('-->') + '-->'.length);
-      if (rest === '') draft.open = open;
-      else draft.into.push(COMMENT + rest);
-      return;
-    }
+    case 'comment':
+      return skipComment(draft, text, open);
     case 'bullet':
     case 'number':
       if (isAsking(draft) || (marker === 'bullet' && ANSWER.test(words)))
@@ -231,6 +228,12 @@ function readSegment(draft: Draft, segment: Segment): void {
         throw new Wrong(1, 'expected # and a space before the title, or ## and a space before a part');
   }
   addProse(draft, segment, open);
+}
+
+function skipComment(draft: Draft, text: string, open: Passage | null): void {
+  const rest = text.slice(text.indexOf('-->') + '-->'.length);
+  if (rest === '') draft.open = open;
+  else draft.into.push(COMMENT + rest);
 }
 
 /** A list item that ends with a fact is a misplaced answer. A hash tag such as {user} is no fact. */

@@ -36,9 +36,9 @@ test('a puzzle has moves with labels, a solution among them, and text for afterw
   expect(puzzleOf(lesson)).toEqual({
     waitUs: 2_000_000,
     moves: [
-      { label: null, text: 'kill n1', line: 6 },
-      { label: null, text: 'restart n1', line: 6 },
-      { label: 'Write a key', text: WRITE, line: 7 },
+      { label: null, lines: ['kill n1'], line: 6 },
+      { label: null, lines: ['restart n1'], line: 6 },
+      { label: 'Write a key', lines: [WRITE], line: 7 },
     ],
     best: [2, 0],
   });
@@ -59,6 +59,7 @@ test.each([
   [textOf([WRITE], 'moves (2): `kill n1`'), 6, 'the time after each move'],
   [textOf([WRITE], 'moves (2s): kill n1'), 6, 'as code'],
   [textOf([WRITE], 'moves (2s): `kill n1`,\n`run for=1s`'), 7, 'an action'],
+  [textOf([WRITE], `${MOVES}\nslider: traffic`), 5, 'no slider'],
   [textOf([WRITE], 'chips: `DBSIZE` and more'), 6, 'commands as code'],
 ])('mistake %# is reported with its line', (text, line, words) => {
   expect(parseLesson(text)).toMatchObject({ line, message: expect.stringContaining(words) as string });
@@ -72,6 +73,19 @@ test('a solution must work, and no other may be shorter', () => {
   expect(shortcutsIn(lessonOf(textOf([WRITE, WRITE, 'kill n1'])))).toEqual([
     { line: 12, column: 1, message: `a shorter solution is: ${WRITE}, kill n1` },
   ]);
+});
+
+test('a move may have several lines, and counts as one', () => {
+  const both = lessonOf(textOf([WRITE, 'kill n1'], `${MOVES},\nBoth \`${WRITE}\` +\n\`kill n1\``));
+  expect(puzzleOf(both)).toMatchObject({
+    moves: { 3: { label: 'Both', lines: [WRITE, 'kill n1'] } },
+    best: [3],
+  });
+  expect(checkLesson(both, 1)).toEqual([]);
+  const long = lessonOf(
+    textOf(['kill n1', 'restart n1', WRITE, 'kill n1'], `${MOVES}, \`${WRITE}\` + \`kill n1\``),
+  );
+  expect(shortcutsIn(long)).toHaveLength(1);
 });
 
 test('moves from a link must exist, and be neither too few nor too many', () => {

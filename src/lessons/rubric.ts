@@ -40,7 +40,7 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
       }),
       ...(challenge && { goal: challenge.goal.map(({ text }) => text) }),
       ...(challenge?.puzzle && {
-        moves: challenge.puzzle.moves.map(({ text }) => text),
+        moves: challenge.puzzle.moves.map(({ lines }) => lines.join('\n')),
         waitUs: challenge.puzzle.waitUs,
       }),
     })),

@@ -14,13 +14,12 @@ export interface Upto {
   readonly seed?: number;
 }
 
-/** Its action, and the wait after it. */
-export const LINES_OF_MOVE = 2;
-
 const blocksOfMoves = ({ moves, waitUs }: Puzzle, made: readonly number[]): readonly Block[] =>
   made
     .flatMap((move) => moves[move] ?? [])
-    .map(({ line, text }) => ({ line, lines: [text, `run for=${printTime(waitUs)}`] }));
+    .flatMap(({ line, lines }) =>
+      [...lines, `run for=${printTime(waitUs)}`].map((text) => ({ line, lines: [text] })),
+    );
 
 function blocksOf({ world, steps }: Part, { steps: count, solved, moves = [] }: Upto): readonly Block[] {
   const done = steps.slice(0, count);

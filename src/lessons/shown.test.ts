@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { languageCodes } from '../runs/share/languages';
 import { builtInLessons } from './known';
 import type { Part, Step } from './lesson';
-import { actionsOf } from './solution';
+import { typedIn } from './solution';
 
 /** A command with its subcommand, and the setting that it changes. */
 function termsOf([name = '', second = '', third = '']: readonly string[]): readonly string[] {
@@ -13,8 +13,8 @@ function termsOf([name = '', second = '', third = '']: readonly string[]): reado
   return [['CLUSTER', 'SENTINEL', 'REPLICAOF'].includes(name) ? `${name} ${second}` : name];
 }
 
-const commandsOf = (part: Part, { challenge }: Step): readonly (readonly string[])[] =>
-  (challenge && !challenge.puzzle ? actionsOf(part, challenge.solution) : []).flatMap((action) => {
+const commandsOf = (part: Part, step: Step): readonly (readonly string[])[] =>
+  (step.challenge?.puzzle ? [] : typedIn(part, step)).flatMap((action) => {
     if (action.type === 'command') return [termsOf(action.argv)];
     if (action.type === 'operate') return [termsOf(['redis-cli', '--cluster', ...action.argv])];
     return action.type === 'type' ? [termsOf(action.line.split(' '))] : [];

@@ -27,25 +27,29 @@ function taskOf({ parts }: Lesson) {
 }
 
 function shownSolution(lesson: Lesson, seed: number): readonly Move[] {
-  const { part, challenge } = taskOf(lesson);
+  const { part, step } = taskOf(lesson);
   const script = scriptOf(part, { steps: part.steps.length, solved: true, seed });
   const done = isMistake(script) ? script : runTranscript(script);
   if (isMistake(done)) throw new Error(done.message);
   const { nodes, sentinels } = create(done.triple.config, seed).survey();
   const lengths = lengthsFrom(done.instants, beginnings(part).at(-1) ?? 0);
-  return movesOf(part, challenge, lengths, [...nodes, ...sentinels]);
+  return movesOf(part, step, lengths, [...nodes, ...sentinels]);
 }
 
 /** A student needs a second for each line, and waits until `sleep` is over. */
-const asStudent = (move: Move): readonly string[] =>
-  move.type === 'await'
-    ? ['run until=promoted within=60s']
-    : move.type === 'press'
-      ? [printTimed({ at: 0 as Instant, action: move.action }).replace(/^\S+ /, ''), 'run for=1s']
-      : move.lines.flatMap((line) => [
-          `$ ${line}`,
-          `run for=${1 + Number(/^sleep (\d+)/.exec(line)?.[1] ?? 0)}s`,
-        ]);
+function asStudent(move: Move): readonly string[] {
+  if (move.type === 'await') return ['run until=promoted within=60s'];
+  if (move.type === 'slide') return [`workload rate=${move.rate}`, 'run for=1s'];
+  if (move.type === 'press')
+    return [
+      ...move.actions.map((action) => printTimed({ at: 0 as Instant, action }).replace(/^\S+ /, '')),
+      'run for=1s',
+    ];
+  return move.lines.flatMap((line) => [
+    `$ ${line}`,
+    `run for=${1 + Number(/^sleep (\d+)/.exec(line)?.[1] ?? 0)}s`,
+  ]);
+}
 
 test.for([...lessons].map(([name, lesson], i) => ({ name, lesson, seed: 20 + i })))(
   'the shown solution of $name reaches the goal, with the number $seed',
@@ -79,7 +83,9 @@ test('ids, addresses, quotes and waits are written for the shell', () => {
     { name: 'n4', address: '10.0.0.4:7003' },
   ];
   const id = '$(redis-cli -h 10.0.0.4 -p 7003 CLUSTER MYID)';
-  expect(movesOf(part, { ...challenge, solution: { line: 1, lines } }, [0, 1_500_000], servers)).toEqual([
+  expect(
+    movesOf(part, { challenge: { ...challenge, solution: { line: 1, lines } } }, [0, 1_500_000], servers),
+  ).toEqual([
     {
       type: 'type',
       lines: [
@@ -90,7 +96,7 @@ test('ids, addresses, quotes and waits are written for the shell', () => {
         'yes',
       ],
     },
-    { type: 'press', action: { type: 'kill', id: 'n1' } },
+    { type: 'press', label: null, actions: [{ type: 'kill', id: 'n1' }] },
   ]);
 });
 

@@ -91,6 +91,7 @@ export const learn: LearnTexts = {
   typeAndWait: 'Type this, and wait until the $ is back:',
   awaitFailover: 'Wait until a replica has become master.',
   press: (button) => `Press “${button}”.`,
+  slide: (rate) => `Drag Traffic to ${number(rate)} requests a second.`,
   cutLink: (one, other) => `Cut the link between ${one} and ${other}`,
   playSolution: 'Do it for me',
   failed: (fact) => `This try cannot succeed any more.${fact === null ? '' : ` The goal was: ${fact}.`}`,

@@ -55,10 +55,10 @@ export function momentsOf(part: Part): readonly Moment[] {
 }
 
 function movesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
-  const challenge = part.steps[index]?.challenge;
-  if (!challenge) return [];
+  const step = part.steps[index];
+  if (!step?.challenge) return [];
   const { instants } = validate(runTranscript(validate(scriptOf(part, { steps: index + 1, solved: true }))));
-  return movesOf(part, challenge, lengthsFrom(instants, beginnings(part)[index + 1] ?? 0), nodes);
+  return movesOf(part, step, lengthsFrom(instants, beginnings(part)[index + 1] ?? 0), nodes);
 }
 
 function validate<T extends object>(result: T | Mistake): T {

@@ -1,27 +1,30 @@
-// The actions of a task that are no commands. A button that makes no sense now stays in its place, so that the focus does, too.
-import { useMemo } from 'react';
-import type { Action } from '../../../engine/record';
+// The actions of a task that are not typed. A button that makes no sense now stays in its place, so that the focus does, too.
+import type { TaskButton } from '../../../lessons/solution';
 import { possible } from '../../../scene/offers/allowed';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { buttonText } from './moveText';
 
-export function Buttons({ actions }: { readonly actions: readonly Action[] }) {
+export function Buttons({ buttons }: { readonly buttons: readonly TaskButton[] }) {
   const words = useWords();
   const context = useOfferContext();
-  const allowed = useMemo(() => actions.map((action) => ({ action, node: null })), [actions]);
-  const now = possible(allowed, context);
+  const firsts = buttons.flatMap(({ actions: [action] }) => (action ? { action, node: null } : []));
+  const now = possible(firsts, context).map(({ action }) => action);
+  const isOperating = context.servers.some(({ relations }) => relations.operated);
+  const isPossible = ({ actions }: TaskButton): boolean =>
+    now.some((action) => action === actions[0]) &&
+    !(isOperating && actions.some(({ type }) => type === 'operate'));
   return (
-    <div className="lesson-buttons" data-many={actions.length > 2}>
-      {allowed.map((one) => (
+    <div className="lesson-buttons" data-many={buttons.length > 2}>
+      {buttons.map((button) => (
         <button
-          key={JSON.stringify(one.action)}
+          key={JSON.stringify(button.actions)}
           type="button"
-          aria-disabled={!now.includes(one)}
-          onClick={() => now.includes(one) && controls.perform(one.action)}
+          aria-disabled={!isPossible(button)}
+          onClick={() => isPossible(button) && button.actions.forEach(controls.perform)}
         >
-          {buttonText(words, one.action, context.nodes)}
+          {buttonText(words, button, context.nodes)}
         </button>
       ))}
     </div>

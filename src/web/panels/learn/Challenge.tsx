@@ -2,7 +2,7 @@
 import { useMemo, useRef } from 'react';
 import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
-import { actionsOf, buttonsOf } from '../../../lessons/solution';
+import { actionsOf, buttonsOf, hasTerminal } from '../../../lessons/solution';
 import { useWords } from '../../ui/words';
 import { isCommand } from '../terminal/screens';
 import type { Input } from '../terminal/TerminalScreen';
@@ -15,6 +15,7 @@ import type { WrapCode } from './Prose';
 import { Solution } from './Solution';
 import { stepStateAt } from './stepState';
 import { StepTerminal } from './StepTerminal';
+import { Traffic } from './Traffic';
 import { useGoal } from './useGoal';
 
 /** One line with arguments. The name of a command alone is only mentioned. */
@@ -54,21 +55,22 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
   const { located, place, state } = props;
   const subject = firstTargetOf(challenge, place);
   const { part, step } = located;
-  const { buttons, follows } = useMemo(
+  const { buttons, isTyped, follows } = useMemo(
     () => ({
-      buttons: buttonsOf(part, challenge),
+      buttons: buttonsOf(part, step),
+      isTyped: hasTerminal(part, step),
       follows: actionsOf(part, challenge.solution).some(
         (one) => one.type === 'command' && isClientName(one.id),
       ),
     }),
-    [part, challenge],
+    [part, step, challenge],
   );
   const { input, wrap } = useInsert();
   const status = useGoal(props, challenge);
   const goal = <Goal {...props} status={status} />;
   const result = <Result {...props} status={status} />;
   const solution = state.isShown && (
-    <Solution {...{ located, challenge, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
+    <Solution {...{ located, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
   );
   if (state.phase !== 'asked')
     return (
@@ -88,13 +90,16 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
       ) : (
         <Brief {...props} text={[...step.text, ...step.because]} {...{ goal, solution, wrap }} />
       )}
-      <Buttons actions={buttons} />
-      <StepTerminal
-        chips={state.tab === 'solution' ? undefined : step.chips}
-        follows={follows}
-        subject={subject}
-        input={input}
-      />
+      <Traffic {...props} />
+      <Buttons buttons={buttons} />
+      {isTyped && (
+        <StepTerminal
+          chips={state.tab === 'solution' ? undefined : step.chips}
+          follows={follows}
+          subject={subject}
+          input={input}
+        />
+      )}
     </>
   );
 }

@@ -6,6 +6,7 @@ import { useStore as useValue } from 'zustand';
 import type { Lesson as Read } from '../../../lessons/lesson';
 import { plainText } from '../../../lessons/markdown';
 import { findStep, nearestStep } from '../../../lessons/places';
+import { hasTerminal } from '../../../lessons/solution';
 import { parseQuery } from '../../../runs/share/query';
 import type { LessonPlace } from '../../store';
 import { useWords } from '../../ui/words';
@@ -36,6 +37,7 @@ function kindOf(located: LocatedStep): string {
   const { challenge, isCard } = located.step;
   if (located.isTour) return isCard ? 'card' : 'tour';
   if (challenge?.puzzle) return 'puzzle';
+  if (challenge && !hasTerminal(located.part, located.step)) return 'buttons';
   return challenge || hidesStory(located) || usesTerminal(located) ? 'terminal' : 'question';
 }
 
@@ -86,7 +88,13 @@ export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNo
   const step = { located, place, state };
   const { text, because, isCard } = located.step;
   return (
-    <main className="lesson" data-kind={kindOf(located)} data-step={place.step} data-phase={state.phase}>
+    <main
+      className="lesson"
+      data-kind={kindOf(located)}
+      data-slider={located.part.steps.some(({ hasSlider }) => hasSlider)}
+      data-step={place.step}
+      data-phase={state.phase}
+    >
       <Definitions value={lesson.definitions}>
         <Title {...step} />
         {isCard ? (

@@ -13,13 +13,13 @@ import type { LocatedStep, StepProps } from './lessons';
 import { puzzleLabels } from './moveText';
 import { canMove, makeMove } from './puzzleMoves';
 
-/** Empty unless the step is a puzzle. */
+/** Empty unless the step is a puzzle. A move of several lines has the place of its first. */
 export function useBoard({ part, step }: LocatedStep) {
   const words = useWords();
   const context = useOfferContext();
   const puzzle = step.challenge?.puzzle;
   const actions = useMemo(
-    () => (puzzle ? actionsOf(part, { lines: puzzle.moves.map(({ text }) => text) }) : []),
+    () => puzzle?.moves.flatMap((move) => actionsOf(part, move).slice(0, 1)) ?? [],
     [part, puzzle],
   );
   const labels = useMemo(() => (puzzle ? puzzleLabels(words, part, puzzle) : []), [words, part, puzzle]);

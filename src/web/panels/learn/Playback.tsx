@@ -3,6 +3,7 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
 import { PlayButton, signs } from '../time/Transport';
+import { keepsRunning } from './lessons';
 import type { StepProps } from './lessons';
 import { goTo, run } from './moves';
 import { watchLastMove } from './puzzleMoves';
@@ -46,7 +47,10 @@ export function Playback({ mayRestart, ...props }: StepProps & { readonly mayRes
           </svg>
         </button>
       )}
-      {(state.phase === 'playing' || acted || (isTask && state.phase === 'asked')) && <PlayButton />}
+      {(state.phase === 'playing' ||
+        acted ||
+        keepsRunning(located) ||
+        (isTask && state.phase === 'asked')) && <PlayButton />}
     </>
   );
 }

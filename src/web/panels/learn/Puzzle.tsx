@@ -12,7 +12,7 @@ import { Brief } from './Brief';
 import type { StepProps } from './lessons';
 import { useBoard } from './MoveMenu';
 import { Pane } from './Pane';
-import { Prose } from './Prose';
+import { Line, Prose } from './Prose';
 import { canMove, makeMove, replay } from './puzzleMoves';
 import { Solved } from './Solved';
 import { useSteady } from './useSteady';
@@ -49,17 +49,26 @@ function Standing({ located, said }: Pick<Props, 'located'> & { readonly said: s
   return <span aria-busy={!seen}> {first}</span>;
 }
 
+/** The author's words for the position that the last move has led to. */
+function useRemark({ step }: Props['located']): string | undefined {
+  const { deadEnds = [] } = step.challenge ?? {};
+  const all = deadEnds.flatMap(({ facts }) => facts);
+  const seen = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
+  return deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds))?.text;
+}
+
 /** A move is named at once, and then the story tells what comes of it. */
 function Outcome({ located, state: { phase, moves } }: Props) {
   const move = useBoard(located).labels[moves.at(-1) ?? -1];
   const news = useHeadline(false)?.headline ?? '';
   const headline = useSteady(news, phase === 'playing', move && `${move} …`);
   const isOver = phase !== 'playing' && moves.length > 0;
+  const remark = useRemark(located);
   const said = isOver ? headline.replace(/(?<![.!?])$/, '.') : headline;
   return (
     <p className="puzzle-outcome" data-begun={moves.length > 0} role="status" aria-busy={phase === 'playing'}>
-      {said}
-      {isOver && <Standing located={located} said={said} />}
+      {isOver && remark ? <Line text={remark} /> : said}
+      {isOver && !remark && <Standing located={located} said={said} />}
     </p>
   );
 }

@@ -1,6 +1,5 @@
 // One way to the goal: what to type and what to press.
 import { useCallback } from 'react';
-import type { Challenge } from '../../../lessons/lesson';
 import { movesOf } from '../../../lessons/solution';
 import { isMistake } from '../../../runs/transcript';
 import { useStore } from '../../store';
@@ -15,12 +14,11 @@ import type { WrapCode } from './Prose';
 
 interface Props {
   readonly located: LocatedStep;
-  readonly challenge: Challenge;
   readonly place: LessonPlace;
   readonly wrap: WrapCode | undefined;
 }
 
-export function Solution({ located, challenge, place: { seed }, wrap = (_, code) => code }: Props) {
+export function Solution({ located, place: { seed }, wrap = (_, code) => code }: Props) {
   const words = useWords();
   const nodes = useStore((state) => state.nodes);
   const solved = useLater(useCallback(() => solutionOf(located, { seed }), [located, seed])).value;
@@ -28,7 +26,7 @@ export function Solution({ located, challenge, place: { seed }, wrap = (_, code)
   return (
     <section className="solution" aria-label={words.learn.tabs.solution}>
       <ol>
-        {movesOf(located.part, challenge, solved.lengths, nodes).map((move, i) => (
+        {movesOf(located.part, located.step, solved.lengths, nodes).map((move, i) => (
           <li key={i}>
             {moveText(words, move, nodes)}
             {move.type === 'type' && (

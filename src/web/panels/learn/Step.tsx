@@ -9,6 +9,7 @@ import { Line, Prose } from './Prose';
 import { Question } from './Question';
 import { updateStepState } from './stepState';
 import { StepTerminal } from './StepTerminal';
+import { Traffic } from './Traffic';
 import { useFirstAct, useRange } from './useLesson';
 
 /** The chosen answer and the right one. */
@@ -92,6 +93,7 @@ export function Step(props: StepProps) {
         <Pane key="answer">
           <Answer {...props} />
         </Pane>
+        <Traffic {...props} />
         {terminal}
       </>
     );
@@ -102,6 +104,7 @@ export function Step(props: StepProps) {
           <Prose text={text} hasTerms={!located.isTour} />
         </Pane>
       )}
+      <Traffic {...props} />
       {isSearch && <Investigation {...props} />}
       {question && (!isSearch || state.isDiagnosing) && (
         <Question {...props} question={question} onSubmit={() => (does ? void run(place) : check(place))} />

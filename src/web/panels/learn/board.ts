@@ -15,6 +15,7 @@ export interface BoardMove {
 
 function namesIn(action: Action): readonly string[] {
   if (action.type === 'cut' || action.type === 'heal') return [...(action.from ?? []), ...(action.to ?? [])];
+  if (action.type === 'operate') return action.argv[0] === 'scale-out' ? action.argv.slice(1) : [];
   return 'id' in action ? [withoutConnection(action.id)] : [];
 }
 

@@ -83,6 +83,10 @@ export const hidesStory = (located: LocatedStep): boolean => upTo(located).some(
 export const isInvestigation = (located: LocatedStep): boolean =>
   !located.step.challenge && !located.step.does && hidesStory(located);
 
+/** A step that has only text and the Traffic slider. */
+export const keepsRunning = ({ step: { hasSlider, question, does, challenge } }: LocatedStep): boolean =>
+  hasSlider === true && !question && !does && !challenge;
+
 /** Whether the step's own event is typed in a terminal. */
 export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'type');

@@ -3,10 +3,10 @@ import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
 import type { Part, Puzzle } from '../../../lessons/lesson';
 import { actionsOf } from '../../../lessons/solution';
-import type { Move } from '../../../lessons/solution';
+import type { Move, TaskButton } from '../../../lessons/solution';
 import { actionText } from '../time/actionText';
 
-export function buttonText(words: Catalogue, action: Action, nodes: readonly { name: string }[]): string {
+function actionLabel(words: Catalogue, action: Action, nodes: readonly { name: string }[]): string {
   if (action.type !== 'heal' && (action.type !== 'cut' || action.oneWay)) return actionText(words, action);
   const { from: [who = '*', ...more] = [], to = [] } = action;
   const [whom = '*'] = to;
@@ -19,15 +19,20 @@ export function buttonText(words: Catalogue, action: Action, nodes: readonly { n
   return actionText(words, isFromAll ? { ...action, to: ['*'] } : action);
 }
 
-/** The author's label of each move, or the words of its button in a task. */
+/** The author's label, or the words of its actions. */
+export const buttonText = (
+  words: Catalogue,
+  { label, actions }: TaskButton,
+  nodes: readonly { name: string }[],
+): string => label ?? actions.map((action) => actionLabel(words, action, nodes)).join(' + ');
+
 export const puzzleLabels = (words: Catalogue, part: Part, { moves }: Puzzle): readonly string[] =>
-  actionsOf(part, { lines: moves.map(({ text }) => text) }).map(
-    (action, i) => moves[i]?.label ?? buttonText(words, action, []),
-  );
+  moves.map((move) => buttonText(words, { label: move.label, actions: actionsOf(part, move) }, []));
 
 export function moveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
   const { learn } = words;
   if (move.type === 'await') return learn.awaitFailover;
-  if (move.type === 'press') return learn.press(buttonText(words, move.action, nodes));
+  if (move.type === 'press') return learn.press(buttonText(words, move, nodes));
+  if (move.type === 'slide') return learn.slide(move.rate);
   return move.lines.at(-1)?.startsWith('sleep ') ? learn.typeAndWait : learn.type;
 }

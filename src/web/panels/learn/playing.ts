@@ -1,6 +1,6 @@
 // Carries out the transcript of a part once, in a worker of its own, and says at which instants its steps begin and end.
 import type { Config } from '../../../engine/config';
-import { LINES_OF_MOVE, beginnings, lineOf, scriptOf } from '../../../lessons/script';
+import { beginnings, lengthOf, lineOf, scriptOf } from '../../../lessons/script';
 import type { Upto } from '../../../lessons/script';
 import type { Part } from '../../../lessons/lesson';
 import { lengthsFrom } from '../../../lessons/solution';
@@ -101,7 +101,7 @@ export async function lastMoveOf(
 ): Promise<TimeRange | Mistake> {
   const played = await play(part, { steps: index + 1, moves });
   if (isMistake(played)) return played;
-  const before = (beginnings(part)[index + 1] ?? 0) + (moves.length - 1) * LINES_OF_MOVE;
+  const before = lengthOf(part, { steps: index + 1, moves: moves.slice(0, -1) });
   return { begin: momentAfter(played, before), end: momentAfter(played, Infinity), missed: [] };
 }
 

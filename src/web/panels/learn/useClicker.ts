@@ -11,11 +11,11 @@ const ways: Readonly<Record<string, 'on' | 'back'>> = {
   ArrowLeft: 'back',
 };
 
-/** Page Down also works from the terminal's input. The other keys belong to the control that has the focus, if it uses them. */
+/** Page Down also works from the terminal's input and the slider. The other keys belong to the control that has the focus, if it uses them. */
 function isMeant(event: KeyboardEvent): boolean {
   const { key, target } = event;
   if (!(target instanceof Element)) return false;
-  if (key.startsWith('Page')) return isFree(event) || target.closest('.step-terminal') !== null;
+  if (key.startsWith('Page')) return isFree(event) || target.closest('.step-terminal, .traffic') !== null;
   return isFree(event) && !target.closest(key.startsWith('Arrow') ? 'input' : 'button, a, input, svg');
 }
 
