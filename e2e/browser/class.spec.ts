@@ -111,6 +111,23 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await expect(page.locator('.handed-questions tbody')).toHaveText(/Who takes over\?0 of 10nobody.*\(1\)/);
 });
 
+test('a task that is solved with a button and the Traffic slider is handed in, and marked', async ({
+  page,
+}) => {
+  await openPage(page, '?lesson=scaling&step=task&seed=5&speed=5');
+  await expect(page.locator('.step-terminal')).toHaveCount(0);
+  await page.getByRole('slider').fill('380');
+  await expect(node(page, 'n2')).toHaveAttribute('data-load', '1');
+  await press(page, 'Add a master');
+  await expect(node(page, 'n4')).toHaveAttribute('data-slots', /\d/);
+  await press(page, 'Add a master'); // it waits until the first has its share
+  await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
+  const link = await handIn(page, 'goal');
+  await openPage(page, '?class');
+  await page.getByLabel('Links').fill(`Ada\t${link}`);
+  await expect(rowsOf(page).first()).toContainText('Adareached', { timeout: 30_000 });
+});
+
 test('on a shared tablet, each student keeps her number, and the teacher finds all links', async ({
   page,
 }) => {

@@ -49,6 +49,13 @@ test.describe('on a phone', () => {
     await expect(page.locator('.lesson-score')).toHaveText('0 moves · fewest: 2');
   });
 
+  test('a move of two lines is one press, and the author says what came of it', async ({ page }) => {
+    await openPage(page, '?lesson=puzzle-rush&speed=100');
+    await button(page, 'Add a master').tap();
+    await expect(outcome(page)).toContainText('three servers are enough');
+    await expect(page.locator('.lesson-score')).toHaveText('1 move · fewest: 3');
+  });
+
   test('a tap does not wait for the move before it', async ({ page }) => {
     await openPage(page, '?lesson=puzzle-stop&speed=1/50');
     for (const name of ['n1', 'n4']) {

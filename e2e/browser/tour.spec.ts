@@ -62,6 +62,15 @@ test('a clicker, the keyboard, Back and the browser move through the steps', asy
   await expectStep(page, 6);
 });
 
+test('the one server runs out by itself, the reader relieves it, and a clicker goes on', async ({ page }) => {
+  await openPage(page, '?tour&step=sharding&speed=5');
+  await expect(node(page, 'n1')).toHaveAttribute('data-load', '1');
+  await page.getByRole('slider').fill('30');
+  await expect(node(page, 'n1')).toHaveAttribute('data-load', /^0\.[23]/);
+  await page.getByRole('slider').press('PageDown');
+  await expectStep(page, 14);
+});
+
 test('before its scripts have arrived, the tour shows no ring', async ({ page }) => {
   await page.route(/assets\/.*\.js$/, () => undefined);
   await page.goto('?tour', { waitUntil: 'commit' });

@@ -1,7 +1,7 @@
 // The lessons of the page in their groups, in the order in which they build on each other. Each is a file of that name in every language.
 export const lessonGroups = [
   { group: 'start', names: ['tour'] },
-  { group: 'basics', names: ['alone', 'replica', 'sentinels', 'slots', 'moved', 'failover'] },
+  { group: 'basics', names: ['alone', 'replica', 'sentinels', 'scaling', 'slots', 'moved', 'failover'] },
   { group: 'faults', names: ['lost', 'catching-up', 'majority', 'partition', 'lock'] },
   { group: 'operating', names: ['build', 'growing', 'spare', 'gossip', 'upgrade', 'night'] },
   {
@@ -9,6 +9,8 @@ export const lessonGroups = [
     names: [
       'puzzle-stop',
       'puzzle-lose',
+      'puzzle-hot',
+      'puzzle-rush',
       'puzzle-depose',
       'puzzle-wipe',
       'puzzle-hurry',

@@ -14,6 +14,7 @@ type Claim = readonly [begins: string, facts: string, then?: string];
 
 const WAIT = 'run for=2m';
 const DROP = 'cut n1 | n2\nclient c1 SET score 7\nkill n1';
+const SCALE_OUT = 'add\noperator scale-out\nrun for=5s';
 const slotsOf = (names: string, slots: string): string =>
   names
     .split(' ')
@@ -74,27 +75,29 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['Replacing a dead master', 'n1 dead, masters = 1, lost = 0'],
   ],
   sharding: [
+    ['When traffic or data outgrow', 'servers = 1, load < 70%, errors = 0'],
+    ['When traffic or data outgrow', 'load = 100%, waiting > 50, failing > 50', 'run for=3s'],
     [
-      'When the data outgrows',
-      'n1 keys > 0, n2 keys > 0, n3 keys > 0',
-      'workload rate=50 reads=0%\nrun for=1s',
+      'When traffic or data outgrow',
+      'load < 90%, failing > 0',
+      'workload rate=60\nnode n1 CONFIG SET maxmemory 1\nrun for=3s',
     ],
-    ['The bar shows 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
+    ['A bigger one', 'throughput > 170, errors = 0', 'cpu n1 command-time=4ms\nrun for=3s'],
   ],
   cluster: [
-    ["A key's name decides", 'n2 owns name, n2 has name = Ada'],
-    ['Servers that share the keys', 'n1 knows = 3, n1 has score, n2 has name, n3 has cart'],
+    ['Splitting the keys', 'n1 has score, n2 has name, n3 has cart, throughput > 170, errors = 0'],
+    ['The bar shows 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
   ],
   moved: [
-    ['n1 does not have this key', 'n2 owns name'],
-    ['It answers MOVED', 'redirected = 1'],
+    ["A key's name decides", 'n2 owns name, n2 has name = Ada'],
+    ['So n1 answers MOVED', 'redirected = 1'],
   ],
   found: [
     ['n2 has the value', 'n2 has name = Ada, redirected = 1'],
     [
       'In a real app',
       'redirectFollowed = 1, n1 has name = Lin',
-      'client c2 GET name\noperator reshard n1 --cluster-from n2 --cluster-to n1 --cluster-slots 400 --cluster-yes\nclient c2 SET name Lin',
+      'client c2 GET name\nnode n1 CLUSTER MIGRATION IMPORT 5461 5860\nrun for=1s\nclient c2 SET name Lin',
     ],
   ],
   watch: [
@@ -114,12 +117,12 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ],
   ],
   fourth: [
-    ['n1 is back', 'n1 replica of n4'],
-    ['The new server n7', 'masters = 4, n7 knows = 7, n7 keys = 0'],
+    ['The traffic has grown again', 'masters = 3, load = 100%, waiting > 30, failing > 0'],
+    ['This time, you need no bigger', 'failing = 0', SCALE_OUT],
   ],
   'scale-out': [
-    ['n7 took slots', `${slotsOf('n2 n3 n4 n7', '= 4096')}, n7 keys > 20, lost = 0`],
-    ['Growing by adding servers', 'masters = 4, unsettled = 0'],
+    ['n4 took slots', `${slotsOf('n1 n2 n3 n4', '= 4096')}, outage = 0, lost = 0, failing = 0, waiting < 10`],
+    ['Growing by adding servers', 'masters = 4, unsettled = 0, throughput > 320'],
   ],
   compare: [
     ['Each of them can lose', 'n2 master, lost = 1', `sentinel replicas=1\nrun for=2s\n${DROP}\n${WAIT}`],
@@ -174,12 +177,6 @@ test.for(steps)('the step $name says what its run shows', ({ name, paragraphs, l
     return facts.split(', ').flatMap((fact) => (holds(fact) ? [] : `${begins}: ${fact}`));
   });
   expect(untrue).toEqual([]);
-});
-
-test('no request fails while the fourth master gets its share', () => {
-  const lines = steps.find(({ name }) => name === 'scale-out')?.lines ?? [];
-  const holds = after(lines.join('\n').replace('node n7 CLUSTER MIGRATION', 'workload rate=50\n$&'));
-  expect(['requests > 100', 'errors = 0'].filter((fact) => !holds(fact))).toEqual([]);
 });
 
 test('the card ticks what each deployment does', () => {

@@ -2,9 +2,10 @@
 import { expect, test } from 'vitest';
 import { languageCodes } from '../runs/share/languages';
 import { parseQuery } from '../runs/share/query';
-import { builtInLessons } from './known';
+import { builtInLessons, versionsOf } from './known';
 import { plainText } from './markdown';
 import { parseLesson } from './parse';
+import { stepsIn } from './rubric';
 import { tableIn } from './table';
 
 const lesson = (...lines: readonly string[]) =>
@@ -55,10 +56,14 @@ test('?tour names the lesson, unless the address names another', () => {
   expect(['?tour', '?tour&lesson=lost'].map((each) => parseQuery(each).lesson)).toEqual(['tour', 'lost']);
 });
 
-test.for(languageCodes)('the tour has six parts, and at most two sentences a step, in %s', (language) => {
+test('each step of the first version still has its name', () => {
+  const versions = versionsOf('tour').map((each) => stepsIn(each).map(({ name }) => name));
+  expect(versions.at(-1)).toEqual(versions[0]);
+});
+
+test.for(languageCodes)('the tour has at most 22 steps, of two sentences each, in %s', (language) => {
   const { parts = [] } = builtInLessons(language).get('tour') ?? {};
   const steps = parts.flatMap((part) => part.steps);
-  expect(parts).toHaveLength(6);
   expect(steps.length).toBeLessThanOrEqual(22);
   for (const { name, text } of steps)
     expect(plainText(text.join('\n\n')).match(/[.?](?: |$)/g)?.length, `${name}`).toBeLessThanOrEqual(2);
