@@ -211,7 +211,7 @@ export interface Scene<L extends Layout = Layout> {
 
 export interface TextShape extends Point {
   /** It stays readable while dots pass behind it. */
-  readonly hasHalo?: boolean;
+  readonly isOutlined?: boolean;
   readonly key: string;
   readonly text: string;
   readonly tone: Tone;

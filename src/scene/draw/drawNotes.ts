@@ -9,8 +9,8 @@ export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
     .selectAll<SVGTextElement, TextShape>('text')
     .data(texts, ({ key }) => key)
     .join('text')
-    .each(function place({ text, tone, pile, anchor, size, isStrong, hasHalo, x, y }) {
-      const classes = `hs-note hs-tone-${tone}${isStrong ? ' hs-strong' : ''}${hasHalo ? ' hs-halo' : ''}${pile ? ` hs-pile hs-pile-${pile}` : ''}`;
+    .each(function place({ text, tone, pile, anchor, size, isStrong, isOutlined, x, y }) {
+      const classes = `hs-note hs-tone-${tone}${isStrong ? ' hs-strong' : ''}${isOutlined ? ' hs-outlined' : ''}${pile ? ` hs-pile hs-pile-${pile}` : ''}`;
       setAll(this, { class: classes, 'text-anchor': anchor, 'font-size': size, x, y });
       write(this, text);
     });

@@ -72,7 +72,7 @@ export function queueOf(
       anchor: isWide ? 'start' : 'middle',
       tone: 'failed',
       isStrong: at === 0,
-      hasHalo: true,
+      isOutlined: true,
     };
   });
   const top = isWide ? box.top : room.bottom - lines * pitch - wordsAbove;
