@@ -116,7 +116,7 @@ test('a task that is solved with a button and the Traffic slider is handed in, a
 }) => {
   await openPage(page, '?lesson=scaling&step=task&seed=5&speed=5');
   await expect(page.locator('.step-terminal')).toHaveCount(0);
-  await page.getByRole('slider').fill('380');
+  await page.getByRole('slider').fill('360');
   await expect(node(page, 'n2')).toHaveAttribute('data-load', '1');
   await press(page, 'Add a master');
   await expect(node(page, 'n4')).toHaveAttribute('data-slots', /\d/);

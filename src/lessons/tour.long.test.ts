@@ -90,7 +90,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   ],
   moved: [
     ["A key's name decides", 'n2 owns name, n2 has name = Ada'],
-    ['So n1 answers MOVED', 'redirected = 1'],
+    ['So n3 answers MOVED', 'redirected = 1'],
   ],
   found: [
     ['n2 has the value', 'n2 has name = Ada, redirected = 1'],

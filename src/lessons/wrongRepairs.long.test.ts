@@ -63,7 +63,8 @@ test.each([
   ['slots', 'client c1 MSET a 1 b 2 c 3; 1'],
   ['slots', 'client c1 SET foo 1; client c1 SET user:7 1; client c1 SET user:8 1; 1'],
   ['scaling', 'workload rate=600; 3'],
-  ['scaling', 'cpu n1 command-time=5ms; workload rate=480; 4'],
+  ['scaling', 'cpu n1 command-time=5ms; workload rate=370; 3'],
+  ['scaling', 'cpu n1 command-time=5ms; workload rate=600; 3'],
   ['moved', 'node n1 SET city a; node n1 SET name b; 1'],
   ['gossip', 'node n1 CLUSTER FORGET <n4>; kill n4; 5'],
   [
@@ -159,7 +160,7 @@ test.each([
 });
 
 test.each([
-  ['scaling', 'workload rate=360; 2; add; operator scale-out; 12'],
+  ['scaling', 'workload rate=340; 2; add; operator scale-out; 8'],
   ['lost', 'heal; 4; kill n1; 10'],
   ['lost', 'heal; node n1 SHUTDOWN; 20'],
   ['growing', 'operator fix 127.0.0.1:7000; 3'],
