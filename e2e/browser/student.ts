@@ -44,6 +44,7 @@ async function typeLines(page: Page, lines: readonly string[], press: Press): Pr
 async function slideTo(page: Page, rate: number, press: Press): Promise<void> {
   const slider = page.getByRole('slider');
   await press(slider);
+  await slider.focus(); // a tap does not give it the focus
   const steps = (rate - Number(await slider.inputValue())) / 10;
   for (let i = 0; i < Math.abs(steps); i++) await page.keyboard.press(steps > 0 ? 'ArrowRight' : 'ArrowLeft');
 }
