@@ -18,6 +18,8 @@ export interface Beat {
 const TICK_MS = 50;
 /** In a wait, the clock and the client's request change this often. */
 const WAIT_MS = 800;
+/** While requests are drawn as dots. */
+const DOTS_MS = 100;
 /** The first picture can be read, and the outcome stays. */
 const FIRST_MS = 1200;
 const LAST_MS = 4000;
@@ -49,10 +51,10 @@ const hasNews = ({ notes, nodes, ring, cuts }: Frame): boolean =>
 /** Null if it would last longer than the limit. */
 export function* beatsOf(
   watcher: Watcher,
-  { from, until }: { from: number; until: number },
+  { from, until, hasDots = false }: { from: number; until: number; hasDots?: boolean },
 ): Work<readonly Beat[] | null> {
   let before = yield* watcher.play(from, until);
-  let beat: Beat = { at: from, ms: FIRST_MS };
+  let beat: Beat = { at: from, ms: hasDots ? 0 : FIRST_MS };
   const beats = [beat];
   for (let wall = FIRST_MS + LAST_MS; before.playing; wall += TICK_MS) {
     if (wall >= movingLimits.seconds * 1000) return null;
@@ -60,7 +62,11 @@ export function* beatsOf(
     const messages = wall === FIRST_MS + LAST_MS ? [{ type: 'director', on: true } as const] : [];
     const frame = yield { messages, elapsed: TICK_MS };
     const isMoving = isTravelling(frame) || isTravelling(before) || askedIn(frame) !== askedIn(before);
-    const isDue = isMoving || hasNews(frame) || !frame.playing || (frame.holding === 0 && beat.ms >= WAIT_MS);
+    const isDue =
+      isMoving ||
+      hasNews(frame) ||
+      !frame.playing ||
+      (frame.holding === 0 && beat.ms >= (hasDots ? DOTS_MS : WAIT_MS));
     if (isDue && frame.at > beat.at) beats.push((beat = { at: frame.at, ms: 0 }));
     beat.ms += TICK_MS;
     before = frame;

@@ -1,7 +1,7 @@
 // Draws load as SVG: gauges, queues, and what moves with the time of the run. All dots of one kind are one path.
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { rectOf, setAll, settle, write } from '../draw/brush';
+import { rectOf, setAll, setLine, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import type { Layers } from '../draw/layers';
 import type { EvictedShape, GaugeShape, QueueShape, ShardsScene } from './shapes';
@@ -9,10 +9,10 @@ import type { EvictedShape, GaugeShape, QueueShape, ShardsScene } from './shapes
 type Dots = Pick<QueueShape, 'server' | 'shard' | 'dots'>;
 
 /** Each has a round cap, and no length. */
-const dotsPath = (dots: readonly Point[]): string =>
-  dots.map(({ x, y }) => `M${x.toFixed(1)} ${y.toFixed(1)}h0`).join('');
+const dotsPath = (dots: readonly Point[], digits: number): string =>
+  dots.map(({ x, y }) => `M${x.toFixed(digits)} ${y.toFixed(digits)}h0`).join('');
 
-function drawDots(layer: Layer, kind: string, all: readonly Dots[], width: number): void {
+function drawDots(layer: Layer, kind: 'queue' | 'requests', all: readonly Dots[], width: number): void {
   layer
     .selectAll<SVGPathElement, Dots>(`path.hs-${kind}`)
     .data(all)
@@ -22,7 +22,7 @@ function drawDots(layer: Layer, kind: string, all: readonly Dots[], width: numbe
         class: `hs-${kind} ${hueClass(shard)}`,
         'data-to': server,
         'stroke-width': width,
-        d: dotsPath(dots),
+        d: dotsPath(dots, kind === 'queue' ? 1 : 0),
       });
     });
 }
@@ -64,6 +64,7 @@ function drawEvicted(layer: Layer, evicted: readonly EvictedShape[], em: number)
       const group = enter.append('g').attr('class', 'hs-key hs-key-evicted');
       group.append('rect');
       group.append('text').attr('class', 'hs-mono');
+      group.append('line');
       return group;
     })
     .each(function place({ text, box, opacity }) {
@@ -72,6 +73,7 @@ function drawEvicted(layer: Layer, evicted: readonly EvictedShape[], em: number)
       const words = this.querySelector('text');
       setAll(words, { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2, 'font-size': em });
       write(words, text);
+      setLine(this.querySelector('line'), { x: box.left, y: box.bottom }, { x: box.right, y: box.top });
     });
 }
 

@@ -65,7 +65,7 @@ export function queueOf(
   const texts = said.map((text, at): TextShape => {
     const place = isWide
       ? { x: box.right + em * 0.4, y: room.bottom - (said.length - at - 0.5) * em * 1.2 }
-      : { x: middle, y: room.bottom - lines * pitch - wordsAbove / 2 };
+      : { x: middle, y: box.top - wordsAbove / 2 };
     const shape = note(`queue ${server} ${at}`, text, place, type);
     return {
       ...shape,
@@ -75,6 +75,6 @@ export function queueOf(
       isOutlined: true,
     };
   });
-  const top = isWide ? box.top : room.bottom - lines * pitch - wordsAbove;
+  const top = box.top - wordsAbove;
   return { queue: { ...queue, box: { ...box, top } }, texts };
 }
