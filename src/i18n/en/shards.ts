@@ -26,6 +26,7 @@ export const shards: ShardsTexts = {
     ...(isEvicting ? [`memory · ${number(megabytes(limit))} MB · evicts keys`] : []),
     `memory · ${number(megabytes(limit))} MB`,
     'memory',
+    'mem',
   ],
   percent: (share) => `${Math.round(share * 100)} %`,
   answersIn: (us) => [`answers in ${length(us)}`, length(us)],

@@ -8,8 +8,10 @@ import type { Card, GaugeKind, GaugeShape, ShardsRequest } from './shapes';
 /** In em. */
 const BAR = 0.55;
 
-export const isFull = ({ isEvicting, outOfMemory }: ServerView): boolean =>
-  isEvicting || outOfMemory === true;
+/** A replica does not evict, and is as full as its master. */
+const FULL = 0.99;
+
+const isFull = ({ isEvicting, outOfMemory }: ServerView): boolean => isEvicting || outOfMemory === true;
 export const isOverloaded = ({ condition }: ServerView): boolean => condition === 'overloaded';
 
 /** Null if the server has no such limit. */
@@ -22,7 +24,11 @@ function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts 
   const share = memoryOf(node, metrics);
   return share === null
     ? null
-    : { share, isAtLimit: isFull(node), titles: texts.shards.memory(node.maxmemory, node.isEvicting) };
+    : {
+        share,
+        isAtLimit: isFull(node) || share >= FULL,
+        titles: texts.shards.memory(node.maxmemory, node.isEvicting),
+      };
 }
 
 export function gaugesOf(
@@ -52,7 +58,7 @@ export function gaugesOf(
     return {
       gauge: { server, kind, shard, share, isAtLimit, box: { ...box, top: bottom - BAR * em, bottom } },
       texts: isThin ? [] : words,
-      spoken: `${titles.at(-1)} ${value}`,
+      spoken: `${titles[0]} ${value}`,
     };
   });
 }

@@ -25,8 +25,8 @@ import type { Head, Heights } from './heights';
 import { route } from './routes';
 import type { Card, GaugeKind, ShardsLayout } from './shapes';
 
-/** In em: a column with its gap, the widest card of several and of one, and the names of zones at the left. */
-const widths = { least: 7, card: 25, single: 34, zones: 6.5 } as const;
+/** In em: a column with its gap, the same without keys under heavy traffic, the widest card of several and of one, and the names of zones at the left. */
+const widths = { least: 7, heavy: 5, card: 25, single: 34, zones: 6.5 } as const;
 
 /** What the page's controls leave free. Lines run below the last row. */
 function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
@@ -44,7 +44,8 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
 function across(stage: Box, columns: number, hasZones: boolean, em: number) {
   const whole = stage.right - stage.left;
   const names = hasZones && whole >= (widths.zones + 13 * columns) * em ? widths.zones * em : 0;
-  const gap = em * ((whole - names) / columns < 14 * em ? 0.9 : 1.7);
+  const each = (whole - names) / columns / em;
+  const gap = em * (each < widths.least ? 0.4 : each < 14 ? 0.9 : 1.7);
   const card = Math.min(
     (columns > 1 ? widths.card : widths.single) * em,
     (whole - names + gap) / columns - gap,
@@ -89,7 +90,8 @@ function gaugesIn(input: StageInput): GaugeKind[] {
 function plan(request: Arranging, stage: Box) {
   const { input, type } = request;
   const em = type.facts;
-  const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / widths.least)));
+  const least = isHeavy(input) ? widths.heavy : widths.least;
+  const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / least)));
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
   const gauges = gaugesIn(input);
