@@ -86,7 +86,7 @@ export const judges = {
     },
   },
   sequence: {
-    profiles: profileNames,
+    profiles: profileNames.filter((name) => name !== 'load'),
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkSequence(runForClaims(seed, profile), reached), reached };

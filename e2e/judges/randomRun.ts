@@ -16,6 +16,7 @@ import { profileOf } from './profiles';
 import type { Profile, ProfileName } from './profiles';
 import { drawCacheLines } from './randomCache';
 import { drawSetUp } from './randomLab';
+import { drawLoadedWorld, drawLoadLines } from './randomLoad';
 import { drawSettings } from './randomSettings';
 import { withSocketLoad } from './randomSocketLoad';
 import { drawAssignment } from './randomSlots';
@@ -79,6 +80,7 @@ function firstMoves(
 ): PlannedMove[] {
   const { seed, config } = simulation;
   if (profile.lab) return drawSetUp(seed, chance);
+  if (profile.load) return [];
   if (profile.preloaded && chance(5) > 0) return keyLoss(simulation.survey(), config, chance);
   const isAtomic = simulation.survey().nodes.every((node) => migratesAtomically(node, node));
   if (isAtomic && config.deployment === 'cluster' && (breaksReshard || seed % 2 === 0))
@@ -93,7 +95,9 @@ function worldOf(
   given?: Partial<Config>,
 ): Omit<DrawnVersions, 'newer'> {
   const config: Partial<Config> = {
-    ...(profile.lab ? { lab: true, keys: 100 } : drawWorld(seed, chance, profile)),
+    ...(profile.lab
+      ? { lab: true, keys: 100 }
+      : (profile.load ? drawLoadedWorld : drawWorld)(seed, chance, profile)),
     ...given,
   };
   if (!profile.versions) return { config, withUpgrade: (action) => action };
@@ -133,7 +137,8 @@ export function randomRun(seed: number, options: RunOptions = {}): RandomRun {
       return;
     }
     if (assignsSlots) act(drawAssignment({ chance, survey: simulation.survey() }));
-    act(drawLines({ chance, config: simulation.config, survey: simulation.survey(), message }));
+    const draw = { chance, config: simulation.config, survey: simulation.survey(), message };
+    act((profile.load && drawLoadLines(draw)) ?? drawLines(draw));
     left -= 1;
     dueAt +=
       left === 0

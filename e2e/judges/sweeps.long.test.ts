@@ -17,11 +17,16 @@ const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
   verdicts: sweep(20),
 };
 
+/** These runs have ten times as many requests. */
+const FEW_LOADED = isNight ? 16 : 2;
+
 describe.each(Object.keys(judges) as JudgeName[])('the judge of %s', (name) => {
   const judge: Judge = judges[name];
   // Each profile goes on with the next seeds, so that together they have every deployment.
   const trials = judge.profiles.flatMap((profile, index) =>
-    seeds[name].map((seed) => ({ profile, seed: seed + index * seeds[name].length })),
+    seeds[name]
+      .slice(0, profile === 'load' ? FEW_LOADED : Infinity)
+      .map((seed) => ({ profile, seed: seed + index * seeds[name].length })),
   );
   test.for(trials)('finds nothing: profile $profile, seed $seed', (trial, { task }) => {
     const command = commandFor(name, trial);

@@ -57,6 +57,7 @@ export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
 export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';
 export { createPlacementReader } from './survey/placement';
+export { strainsIn } from './survey/shortage';
 export { trafficIn } from './survey/traffic';
 export type { PlacementReader } from './survey/placement';
 export { createTileReader } from './survey/tiles';

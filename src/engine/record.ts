@@ -69,6 +69,7 @@ export interface NoteContext extends Inheritance {
   readonly nodes?: number;
   readonly sentinels?: number;
   readonly clients?: number;
+  readonly shortage?: Shortage;
   /** Real programs have connected. */
   readonly hasPrograms?: true;
   /** No cut is left. */
@@ -202,3 +203,15 @@ export interface Listener {
 export type ProcessStatus = 'up' | 'frozen' | 'dead';
 export type { Duration, Instant, Message, NoteNumber, ProcessIndex };
 export type { MigrationFailure } from './cluster/notes';
+
+/** What the servers lacked when a person acted. */
+export interface Shortage {
+  readonly isOverloaded: boolean;
+  /** A master evicts keys or refuses writes. */
+  readonly isFull: boolean;
+  readonly hotKey: string | null;
+  /** The workload's writes alone are more than all masters together can answer. */
+  readonly isWriteBound: boolean;
+  /** Of the server that the action is about, before it. */
+  readonly maxmemory: number;
+}

@@ -61,6 +61,13 @@ export type OfferKind =
   | 'assign'
   | 'closeSlots'
   | 'finishMove'
+  // Load and memory.
+  | 'faster'
+  | 'larger'
+  | 'readReplicas'
+  | 'scaleOut'
+  | 'split'
+  | 'moreTraffic'
   // The whole.
   | 'healAll'
   | 'add'
@@ -76,7 +83,7 @@ export interface Offered {
   readonly who: string;
   /** The second process of the offer, or the name of a version; empty if there is none. */
   readonly whom: string;
-  /** µs, bytes or replicas, depending on the kind. */
+  /** µs, bytes, servers or requests a second, depending on the kind. */
   readonly amount: number;
   /** The server starts as this version, which is another than it has. */
   readonly version?: Version;

@@ -2,6 +2,7 @@
 // Boundary: types only; scene/story finds out which one holds.
 import type { CopyLoop, Range } from '../engine/survey/view';
 import type { Away, Outage } from './outage';
+import type { LoadSituation } from './load';
 import type { MigrationSituation } from './migration';
 import type { ResyncSituation } from './resync';
 
@@ -150,6 +151,7 @@ export type Situation =
   | { readonly type: 'unfed'; readonly node: string; readonly master: string }
   | CutLine
   | Outage
+  | LoadSituation
   | AwaitsCopy
   | RepeatedCopy
   | UnreadableCopy

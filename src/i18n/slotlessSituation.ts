@@ -1,6 +1,7 @@
 // Everything that can be going on in a world without slots, as data. Each kind has a claim in e2e/judges/claims/slotless.
 // Boundary: types only; scene/story finds out which one holds.
 import type { Prospects, SentinelObstacle, Unsuitable } from '../engine/survey/view';
+import type { LoadSituation } from './load';
 import type { Outage } from './outage';
 import type {
   AwaitsCopy,
@@ -196,6 +197,7 @@ export type ServerSituation =
   | Tagged<OfServers>
   | CutLine
   | Outage
+  | LoadSituation
   | AwaitsCopy
   | ResyncSituation
   | RepeatedCopy

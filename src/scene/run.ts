@@ -1,7 +1,7 @@
 // What is known of a run at one instant: the input of sentences, offers and the diagram. Pure.
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
-import type { Cut, NodeView, Outlook, Segment } from '../engine/survey/view';
+import type { Cut, NodeView, Outlook, Segment, ServerView, Strain } from '../engine/survey/view';
 import type { Strip } from '../worker/protocol';
 
 export type { Note, NoteType } from '../engine/record';
@@ -65,3 +65,10 @@ export const isAllWritable = ({ ring }: Pick<RunView, 'ring'>): boolean => ring.
 /** Clients can read and write every key. */
 export const isAllServed = ({ ring }: Pick<RunView, 'ring'>): boolean =>
   ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
+
+/** The workload has a pool of connections, so an overloaded server stays in service. */
+export const hasPool = (config: RunInfo['config'] | null | undefined): boolean =>
+  (config?.connections ?? 0) > 0;
+
+export const strainOn = (node: ServerView, kind: Strain['kind']): Strain | undefined =>
+  isUp(node) ? node.strains?.find((strain) => strain.kind === kind && strain.to === null) : undefined;

@@ -99,7 +99,12 @@ interface Means {
 }
 
 export function createClock(opening: Opening, { create, wall }: Means): Clock {
-  const director = createDirector(silenceOf(opening.config), opening.config.lab && LAB_PACE);
+  const isRealTime = opening.config.connections > 0;
+  const director = createDirector(
+    silenceOf(opening.config),
+    isRealTime || opening.config.lab ? LAB_PACE : undefined,
+  );
+  director.isRealTime = isRealTime;
   director.hasWorkload = opening.config.rate > 0;
   director.scriptEnd = opening.scriptEnd ?? 0;
   const moving: Moving = {

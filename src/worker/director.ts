@@ -1,5 +1,6 @@
 // The director sets the pace: it runs through waiting fast and slows down where something happens, so that one action tells its
 // whole story in about a quarter of a minute. Pure: wall time is handed in, so that tests drive it by hand.
+import { isLoss } from '../engine/actions/notes';
 import { isLabName } from '../engine/names';
 import type { Note } from '../engine/record';
 import { hasteAfter, isExchange, isNews } from './haste';
@@ -47,12 +48,14 @@ export interface Director {
   isScripted: boolean;
   stale: number;
   hasWorkload: boolean;
+  /** Load is felt only in real time, so only a failover is directed. */
+  isRealTime: boolean;
   brief: Brief | null;
 }
 
 /** Nothing happens: heartbeats can be watched, a few a second. */
 export const CALM_PACE = 1 / 4;
-/** A tutorial's waits are meant in real time. */
+/** A tutorial's waits are meant in real time, and so is load. */
 export const LAB_PACE = 1;
 /** The pace at the beginning of a run, from which it speeds up: the first 20 ms take two seconds. */
 const OPENING_PACE = 1 / 20_000;
@@ -118,6 +121,7 @@ export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Direct
   isScripted: false,
   stale: 0,
   hasWorkload: true,
+  isRealTime: false,
   brief: null,
 });
 
@@ -151,8 +155,13 @@ export function hear(director: Director, note: Note): boolean {
 const isTurn = ({ held }: Director, { type }: Note): boolean =>
   weightOf(type).turns === true && !held.has(type);
 
+const isOfFailover = ({ situation }: Director, note: Note): boolean =>
+  note.type !== 'redirected' &&
+  (isLoss(note) || weightOf(note.type).turns === true || isTurnComing(situation));
+
 /** Some notes matter only in some stories: redirects, answers to clients, votes refused by a node that has none. */
 function isMeant(director: Director, note: Note): boolean {
+  if (director.isRealTime && !isOfFailover(director, note)) return false;
   switch (note.type) {
     case 'redirected':
       return isRedirectMeant(director, note);
@@ -235,7 +244,10 @@ export function look(director: Director, situation: Situation, now: number, end 
   if ('isUnnoticed' in before && !('isUnnoticed' in situation)) director.waited = 0;
   if (director.end !== end) {
     director.end = end;
-    director.calm = end === Infinity ? director.usual : clamp(paceFor(end, now, CALM_MS), CALM_PACE, FASTEST);
+    director.calm =
+      end === Infinity || director.isRealTime
+        ? director.usual
+        : clamp(paceFor(end, now, CALM_MS), CALM_PACE, FASTEST);
   }
   const isWaiting = willEnd(director, situation, now);
   if (same && isWaiting === director.isWaiting) return;
@@ -247,7 +259,7 @@ export function look(director: Director, situation: Situation, now: number, end 
 
 /** A failover keeps its own pace, also in a script. */
 function keepTime(director: Director, situation: Situation, now: number, end: number): void {
-  director.isScripted = now < director.scriptEnd && !isTurnComing(situation);
+  director.isScripted = !director.isRealTime && now < director.scriptEnd && !isTurnComing(situation);
   if (!director.isScripted) director.stale = 0;
   if (end === Infinity) director.brief = null;
   const { brief } = director;
@@ -270,6 +282,7 @@ export function willEnd(
 function cruiseFor({ situation, calm, nodeTimeoutMs }: Director, now: number): number {
   switch (situation.waiting) {
     case 'nothing':
+    case 'load':
       return calm;
     case 'detection':
     case 'gossip':
@@ -306,6 +319,7 @@ function usualPace(director: Director): number {
   const isVoting = director.start === VOTE_PACE;
   if (director.left > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
   if (isVoting && director.quiet < VOTE_FLIES_MS) return VOTE_PACE;
+  if (director.isRealTime && !isTurnComing(director.situation)) return director.usual;
   const operating = director.situation.waiting === 'operation';
   const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * leisure(director);
   const start = operating ? Math.max(director.start, CALM_PACE) : director.start;

@@ -28,6 +28,7 @@ export const shapes = {
   diskStalled: 'fault',
   overloaded: 'fault',
   outOfMemory: 'fault',
+  evicting: 'fault',
   noReplicas: 'fault',
   paused: 'fault',
   writesPaused: 'fault',

@@ -16,6 +16,8 @@ export type Situation =
   | { readonly waiting: 'votes' }
   /** A redis-cli --cluster is at work: hundreds of slots, one after the other. */
   | { readonly waiting: 'operation' }
+  /** A queue grows or drains, or memory fills up, after a change. */
+  | { readonly waiting: 'load' }
   /** A new master is not yet known to all, or not yet ready. */
   | { readonly waiting: 'gossip' }
   /** A replica is about to migrate or to reach its master, or is copying it. A sentinel may be about to promote one. */
@@ -42,16 +44,21 @@ const urgency: Readonly<Record<Situation['waiting'], number>> = {
   operation: 1.5,
   gossip: 1.2,
   copy: 1,
+  load: 0.5,
   nothing: 0,
 };
 
-type Seen = Pick<Survey, 'outlook' | 'nodes'> & {
+type Seen = Pick<Survey, 'outlook' | 'nodes' | 'isSettling'> & {
   readonly sentinels?: Survey['sentinels'];
   readonly operating?: boolean;
 };
 
 export function situationOf(seen: Seen, deployment: Config['deployment'] = 'cluster'): Situation {
-  if (deployment !== 'cluster') return groupWait(seen);
+  const wait = deployment === 'cluster' ? clusterWait(seen) : groupWait(seen);
+  return wait.waiting === 'nothing' && seen.isSettling ? { waiting: 'load' } : wait;
+}
+
+function clusterWait(seen: Seen): Situation {
   const { outlook, nodes, operating = false } = seen;
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const judged = new Set(outlook.map(({ master }) => master));

@@ -1,10 +1,12 @@
 // The data of the timeline strip: marks, and stretches without service. It grows while the run moves into new time;
 // running again over known time adds nothing. Pure.
-import { historyOf } from '../engine';
+import { historyOf, strainsIn } from '../engine';
 import type { Seen, Service } from '../engine';
 import type { Action, Note, TimedAction } from '../engine/record';
 import { continuesDrag } from '../runs/timeline';
+import { wavesOf } from './waves';
 import { sayingOf, shapes } from './marks';
+import type { Saying } from './marks';
 import type { Strip } from './protocol';
 
 type Mark = Strip['marks'][number];
@@ -107,13 +109,18 @@ export function paint(
 
 /** Marks the conditions that servers have had up to the present. */
 export function markConditions(strip: StripLog, { run }: Seen): void {
-  for (const [index, { name: who }] of run.processes.entries())
-    for (const { condition: says, from: at } of historyOf(run, index)) {
-      const key = `${at} ${who} ${says}`;
-      if (strip.conditions.has(key)) continue;
-      strip.conditions.set(key, { mark: { at, kind: shapes[says], n: 0, who, says }, seenAt: run.now });
-      strip.changed = true;
-    }
+  function mark(at: number, who: string, says: Saying): void {
+    const key = `${at} ${who} ${says}`;
+    if (strip.conditions.has(key)) return;
+    strip.conditions.set(key, { mark: { at, kind: shapes[says], n: 0, who, says }, seenAt: run.now });
+    strip.changed = true;
+  }
+  const { hasPool, servers } = strainsIn(run);
+  for (const [index, { name }] of run.processes.entries())
+    for (const { condition, from } of historyOf(run, index))
+      if (!hasPool || condition !== 'overloaded') mark(from, name, condition);
+  for (const { kind, from, nodes } of wavesOf(servers))
+    mark(from, nodes[0] ?? '', kind === 'overload' ? 'overloaded' : 'evicting');
 }
 
 /** The strip of a branch that leaves here, without anything that was painted after this instant. */

@@ -46,3 +46,14 @@ export interface TrafficView {
   /** A sample. */
   readonly evicted: readonly EvictedKey[];
 }
+
+/** V10. A period in which a server cannot keep up with the workload's pool, or is full and evicts keys. */
+export interface Strain {
+  readonly kind: 'overload' | 'eviction';
+  readonly from: number;
+  /** Null while it lasts. */
+  readonly to: number | null;
+  /** It ended because the server got better, and not because it stopped or its trouble changed. */
+  readonly isCured: boolean;
+  readonly hotKey: string | null;
+}

@@ -27,6 +27,7 @@ import { agreementAt, inheritance, slowRetryAt } from './failureContext';
 import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { fullResync, partialResync } from './resyncContext';
+import { shortageAt } from './shortage';
 import { whySilent } from './silence';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from './stranded';
@@ -391,5 +392,7 @@ function replierOf(run: RunState, from: string): string {
 export function withContext(run: RunState, note: Note, previous: Note | null): Note {
   if (note.type === 'reply') return { ...note, from: replierOf(run, note.from) };
   const read = readers[note.type] as Reader<NoteType> | undefined;
+  const shortage = shortageAt(run, note);
+  if (shortage) return { ...note, context: { ...read?.(run, note, previous), shortage } };
   return read ? { ...note, context: read(run, note, previous) } : note;
 }

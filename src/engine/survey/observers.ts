@@ -59,6 +59,8 @@ import { createRows, followRow } from './rows';
 import type { Rows } from './rows';
 import { createShards, followShard } from './shards';
 import type { Shards } from './shards';
+import { createStrains, followChange, followStrains } from './strains';
+import type { Strains } from './strains';
 import { followResyncs } from './tiles/resyncs';
 import type { Resyncs } from './tiles/resyncs';
 import { cutsIn } from './cuts';
@@ -87,6 +89,7 @@ interface Observed {
   readonly trails: Trails;
   readonly pauses: Pauses;
   readonly meter: Meter;
+  readonly strains: Strains;
 }
 
 export interface Observers {
@@ -118,6 +121,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     trails: createTrails(),
     pauses: new Map(),
     meter: createMeter(),
+    strains: createStrains(),
   };
 }
 
@@ -168,7 +172,7 @@ export function createObservers(
       updateIncident(held.run);
       if (first.lab && monitorOf(held.run).changedAt === held.run.now) lookAtLab(held.run);
       followPause(stateOf(held.run).pauses, held.run, process);
-      if (held.run.now >= meterOf(held.run).dueAt) takeSample(meterOf(held.run), held.run);
+      if (held.run.now >= meterOf(held.run).dueAt) sampleLoad(held.run);
       checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
     },
@@ -179,6 +183,11 @@ export function createObservers(
       lookAtAll(!isRefused);
     },
   };
+}
+
+function sampleLoad(run: RunState): void {
+  takeSample(meterOf(run), run);
+  followStrains(strainsOf(run), run, monitorOf(run));
 }
 
 function updateIncident(run: RunState): void {
@@ -206,6 +215,7 @@ function followNote(
   followCopies(state.copyLoops, process, body);
   followResyncs(state.resyncs, process, body);
   followScaling(state.scalings, process, body);
+  followChange(state.strains, run, body);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
   followPast(state.past, run, process, body);
   if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);
@@ -231,6 +241,7 @@ export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;
+export const strainsOf = (run: RunState): Strains => stateOf(run).strains;
 export const rowsOf = (run: RunState): Rows => stateOf(run).rows;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 

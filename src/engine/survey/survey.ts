@@ -39,6 +39,7 @@ import {
   scalingsOf,
   shardOf,
   totals,
+  strainsOf,
 } from './observers';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
@@ -88,6 +89,7 @@ function observe(run: RunState, config: Config): Survey {
       clients: clients(run),
       totals: totals(run),
       operating: false,
+      ...settling(run),
     };
   }
   const nodes = nodesOf(run);
@@ -115,6 +117,7 @@ function observe(run: RunState, config: Config): Survey {
     clients: clients(run),
     totals: totals(run),
     operating: isOperating(run),
+    ...settling(run),
   };
 }
 
@@ -181,7 +184,10 @@ type OwnView = Pick<
   | 'commandTime'
   | 'load'
   | 'isEvicting'
+  | 'strains'
 >;
+
+const settling = (run: RunState) => run.now < strainsOf(run).settlesAt && { isSettling: true };
 
 /** What a server shows about itself, in a cluster or not. */
 function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, leaders: Leaders): OwnView {
@@ -189,6 +195,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
   const episode = status === 'up' ? inEffect(monitorOf(run).episodes[index], run.now) : null;
   const lag = lagOf(seen, master);
   const load = loadOf(meterOf(run), run, index);
+  const strains = strainsOf(run).servers.get(index)?.strains;
   const isMaster = cluster === null ? !isReplica(server) : iAmMaster(cluster);
   return {
     index,
@@ -227,6 +234,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     commandTime: server.serviceTime.command,
     load,
     isEvicting: load.evicted > 0,
+    ...(strains && { strains }),
   };
 }
 

@@ -5,7 +5,7 @@ import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
 import type { MigrationView, Range, Relations } from './relationsView';
-import type { LoadView } from './loadView';
+import type { LoadView, Strain } from './loadView';
 import type { Blocker, Ending, PastCondition, ServerCondition } from './serviceView';
 import type { Countdown, ElectionView } from './timerView';
 
@@ -129,6 +129,7 @@ export interface ServerView extends ProcessView {
   readonly load: LoadView;
   /** It has evicted keys in the last two seconds. */
   readonly isEvicting: boolean;
+  readonly strains?: readonly Strain[];
   readonly election: ElectionView | null;
   readonly countdown?: Countdown;
   /** A sentinel has chosen it as the next master. */
@@ -342,4 +343,6 @@ export interface Survey {
   readonly totals: Totals;
   /** A person's redis-cli --cluster is at work, as the operator or in a terminal. */
   readonly operating: boolean;
+  /** V10. The effect of a change of the workload, or of a remedy, has yet to show. */
+  readonly isSettling?: boolean;
 }

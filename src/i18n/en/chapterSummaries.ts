@@ -7,6 +7,7 @@ import type { By, ChapterTexts, Did, SummaryOf } from '../chapters';
 import type { Side } from '../cut';
 import { isScriptError } from '../../runs/rediscli/scriptError';
 import { printable } from '../wire';
+import { loadChapters } from './load';
 import { cleared } from './clearedChapter';
 import {
   abandoned,
@@ -173,6 +174,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
   ...failoverChapters,
+  ...loadChapters,
   cleared,
   oldAddress: {
     title: ({ by }) => `${some(by)} tried an old address`,

@@ -1,6 +1,7 @@
 // What can be done now, in English.
 import type { OfferTexts } from '../offers';
 import { count, length } from './format';
+import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
@@ -14,6 +15,7 @@ const time = (us: number): string => length(us).replace('.0', '');
 
 export const offers: OfferTexts = {
   names: {
+    ...loadOffers,
     kill: ({ who }) => `Kill ${named(who)}`,
     restart: ({ who, version }) =>
       `Bring ${who === '*' ? 'all' : named(who)} back${version ? ` as ${versionName(version)}` : ''}`,

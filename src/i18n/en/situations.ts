@@ -5,6 +5,7 @@ import { rangeText } from '../format';
 import { sentences } from '../sentences';
 import type { Refused, SituationOf } from '../situation';
 import { count as counted, number } from './format';
+import { loadSituations } from './load';
 import { outage } from './outages';
 import { redirected } from './redirects';
 import {
@@ -155,6 +156,7 @@ export const situations: SituationTexts = {
   }),
   cutLine: lineIsCut,
   outage,
+  ...loadSituations,
   awaitsCopy,
   repeatedCopy,
   unreadableCopy,

@@ -32,6 +32,7 @@ export const time: TimeTexts = {
     loading: (who) => `${who} loads its data`,
     diskStalled: (who) => `${who} is held up by its disk`,
     overloaded: (who) => `${who} is overloaded`,
+    evicting: (who) => `${who} is full and evicts keys`,
     outOfMemory: (who) => `${who} is out of memory`,
     noReplicas: (who) => `${who} has too few replicas to take writes`,
     paused: (who) => `${who} pauses its clients`,

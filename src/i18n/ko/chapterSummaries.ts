@@ -7,6 +7,7 @@ import type { ChapterTexts, Did, SummaryOf } from '../chapters';
 import type { Side } from '../cut';
 import { josa } from '../josa';
 import { isScriptError } from '../../runs/rediscli/scriptError';
+import { loadChapters } from './load';
 import { printable } from '../wire';
 import { at, length, list, number } from './format';
 import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
@@ -161,6 +162,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
   ...failoverChapters,
+  ...loadChapters,
   cleared: {
     title: ({ node, by, was }) =>
       `${by.length > 2 ? '다른 노드가' : subject(by)} ${node} ${was === 'suspected' ? '장애 의심을' : was === 'failed' ? '장애 판정을' : '다운 판단을'} 해제했습니다`,

@@ -1,6 +1,7 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
 import { at, number } from './format';
+import { loadOpenings, split } from './load';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -123,7 +124,9 @@ export const chapters: ChapterTexts = {
       line: '종료하면 디스크에 남긴 데이터만 돌아옵니다.',
     },
   },
+  split,
   openings: {
+    ...loadOpenings,
     'alone-rdb': {
       title: '주기적으로 저장하는 서버',
       line: '몇 초마다 RDB 파일을 저장합니다. 종료하면 마지막 저장 이후의 쓰기가 유실됩니다.',

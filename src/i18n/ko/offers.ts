@@ -2,6 +2,7 @@
 import { josa } from '../josa';
 import type { OfferTexts } from '../offers';
 import { length } from './format';
+import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
@@ -14,6 +15,7 @@ const time = (us: number): string => length(us).replace('.0', '');
 
 export const offers: OfferTexts = {
   names: {
+    ...loadOffers,
     kill: ({ who }) => `${named(who)} 강제 종료`,
     restart: ({ who, version }) =>
       `${version ? `${versionName(version)} 버전으로 ` : ''}${who === '*' ? '모두' : named(who)} 재시작`,

@@ -6,6 +6,7 @@ import { josa } from '../josa';
 import { sentences } from '../sentences';
 import type { Refused, SituationOf } from '../situation';
 import { number } from './format';
+import { loadSituations } from './load';
 import { outage } from './outages';
 import { redirected } from './redirects';
 import {
@@ -140,6 +141,7 @@ export const situations: SituationTexts = {
   }),
   cutLine: lineIsCut,
   outage,
+  ...loadSituations,
   awaitsCopy,
   repeatedCopy,
   unreadableCopy,

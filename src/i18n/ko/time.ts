@@ -32,6 +32,7 @@ export const time: TimeTexts = {
     loading: (who) => `${who} 데이터 로딩`,
     diskStalled: (who) => `${who} 디스크 대기`,
     overloaded: (who) => `${who} 과부하`,
+    evicting: (who) => `${who} 메모리 부족으로 키 제거`,
     outOfMemory: (who) => `${who} 메모리 한도 도달`,
     noReplicas: (who) => `${who} 레플리카 부족으로 쓰기 거부`,
     paused: (who) => `${who} 요청 보류`,

@@ -26,22 +26,20 @@ const rush = (name: PresetName, config: Preset['config'], change: Omit<Workload,
 
 export const loadPresets: readonly Preset[] = [
   rush('too-busy', { ...alone, rate: 60, reads: 0.8 }, { rate: 140 }),
-  {
-    name: 'too-big', // its keys need about twice the memory that it has
-    config: {
-      ...slowed,
+  rush(
+    'too-big', // its 360 keys need about twice the memory that it has
+    {
       ...alone,
       rate: 60,
       reads: 0.2,
-      keys: 1200,
-      preload: 300,
-      'value-size': 16_000,
-      parameters: { ...slowed.parameters, maxmemory: '11mb', 'maxmemory-policy': 'allkeys-lru' },
+      keys: 90,
+      preload: 90,
+      'value-size': 32_000,
+      parameters: { ...slowed.parameters, maxmemory: '7mb', 'maxmemory-policy': 'allkeys-lru' },
     },
-    seed: 7,
-    timeline: [],
-    from: at(2),
-  },
-  rush('scale-out', { masters: 3, replicas: 0, rate: 180, reads: 0.5 }, { rate: 340 }),
-  rush('hot-key', { masters: 3, replicas: 1, rate: 180 }, { distribution: 'hot' }),
+    { keys: 360 },
+  ),
+  rush('scale-out', { masters: 3, replicas: 0, rate: 180, reads: 0.5 }, { rate: 330 }),
+  // The hot key alone is too much for one server.
+  rush('hot-key', { masters: 3, replicas: 1, rate: 210, reads: 0.9 }, { distribution: 'hot' }),
 ];

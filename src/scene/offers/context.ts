@@ -2,19 +2,29 @@
 import { CLIENTS } from '../../engine/names';
 import { cutTest, divisionOf } from '../diagram/cuts';
 import { isSentinel, isServer } from '../diagram/servers';
-import type { RunInfo, RunView } from '../run';
+import { hasPool } from '../run';
+import type { NodeView, RunInfo, RunView } from '../run';
+import type { Traffic } from '../story/facts';
 import type { OfferContext } from './offer';
 
-type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> & {
-  readonly run: (Pick<RunInfo, 'config'> & Partial<RunInfo>) | null;
-};
+type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
+  Traffic & {
+    readonly run: (Pick<RunInfo, 'config'> & Partial<RunInfo>) | null;
+  };
 
-export function offerContextOf({ nodes, ring, cuts, run }: Seen): OfferContext {
+/** The queue of a pool is in the client. The server still answers its peers and a person in time. */
+const withoutQueue = (node: NodeView): NodeView =>
+  isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;
+
+export function offerContextOf({ nodes: seen, ring, cuts, run, rate, readFrom }: Seen): OfferContext {
+  const nodes = hasPool(run?.config) ? seen.map(withoutQueue) : seen;
   const isCut = cutTest(cuts);
   return {
     deployment: run?.config.deployment ?? 'cluster',
     config: run?.config ?? null,
     hasPrograms: run?.processes?.includes(CLIENTS) === true,
+    rate: rate ?? run?.config.rate ?? 0,
+    readFrom: readFrom ?? run?.config['read-from'] ?? 'master',
     nodes,
     servers: nodes.filter(isServer),
     sentinels: nodes.filter(isSentinel),

@@ -48,10 +48,10 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   zones: { steps: [kill('z1'), restart('z1')], shows: 'followed' },
   'spare-replica': { steps: [kill('n5'), kill('n2')], shows: 'promoted' },
   'hash-tags': { steps: [], shows: 'asked' },
-  'too-busy': { steps: [], shows: 'added' },
-  'too-big': { steps: [], shows: 'added' },
-  'scale-out': { steps: [], shows: 'migration' },
-  'hot-key': { steps: [], shows: 'added' },
+  'too-busy': { steps: [{ kind: 'faster', who: 'n1' }], shows: 'remedy' },
+  'too-big': { steps: [{ kind: 'larger', who: 'n1' }], shows: 'remedy' },
+  'scale-out': { steps: [{ kind: 'scaleOut', who: 'n1' }], shows: 'remedy' },
+  'hot-key': { steps: [{ kind: 'readReplicas', who: 'n2' }], shows: 'remedy' },
   upgrade: { steps: [{ kind: 'upgrade', who: 'n1' }], shows: 'copied' },
 };
 

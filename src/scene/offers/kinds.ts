@@ -12,6 +12,8 @@ interface OfferRow {
   readonly isFault?: true;
   /** The offer changes no role, no vote and no link between members. */
   readonly isInert?: true;
+  /** The offer is only a suggestion, and is withheld until the last change of load has shown its effect. */
+  readonly isAboutLoad?: true;
 }
 
 export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
@@ -69,6 +71,12 @@ export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
   unplug: { group: 'machine', isGrave: true, isFault: true },
   restartEmpty: { group: 'machine', isGrave: true },
   processor: { group: 'machine' },
+  faster: { group: 'machine', isInert: true, isAboutLoad: true },
+  larger: { group: 'machine', isAboutLoad: true },
+  readReplicas: { group: 'members', isInert: true, isAboutLoad: true },
+  scaleOut: { group: 'members', isAboutLoad: true },
+  split: { group: 'members', isInert: true, isAboutLoad: true },
+  moreTraffic: { group: 'machine', isInert: true, isAboutLoad: true },
   stallDisk: { group: 'machine', isFault: true },
   moveBack: { group: 'machine', isGrave: true },
   reboot: { group: 'machine', isGrave: true },

@@ -1,12 +1,13 @@
 // The page's next suggestions, as offers: what brings service back, then other repairs, then the steps of a server that comes
 // or goes, then the kill of one more master.
 // Boundary: pure. A world's guide only chooses among the offers that the state asks for.
-import { isAllServed, isUp } from '../run';
+import { hasPool, isAllServed, isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isBystander } from './disputes';
 import { guideOf, healsItself, isWatched } from './guide';
 import type { Suggestion } from './guide';
+import { remedies, trafficOffers } from './loadOffers';
 import { networkRepairs } from './networkRepairs';
 import {
   actingMaster,
@@ -121,6 +122,20 @@ function handoverEnds(context: OfferContext): readonly Offer[] | null {
     : [...abortFailoverOffers(master, context), ...repair];
 }
 
+/** With a pool, a server that has found its place needs no further steps. */
+const isSettled = ({ config, servers }: OfferContext): boolean =>
+  hasPool(config) && servers.every((node) => hasSlots(node) || node.linkUp);
+
+/** Remedies, if load or memory is all that keeps clients from their data. In a calm world with a pool, more traffic. */
+function loadSteps(context: OfferContext, isScripted: boolean): readonly Offer[] {
+  const { blockers, servers, config } = context;
+  if (blockers.some(({ cause }) => cause !== 'overloaded' && cause !== 'outOfMemory')) return [];
+  const isCalm = hasPool(config) && !isScripted && isAllServed(context);
+  const isJoining =
+    isScaling(context) || servers.some(({ spare, knows }) => spare || (knows === 1 && servers.length > 1));
+  return [...remedies(context), ...(isCalm && !isJoining ? trafficOffers(context) : [])];
+}
+
 /** `isScripted`: the scenario has actions of its own ahead, which a fault would spoil. */
 export function nextOffers(
   context: OfferContext,
@@ -139,6 +154,8 @@ export function nextOffers(
     ...offers,
   ];
   const broken = guided(allRepairs(context));
+  const ofLoad = broken.length === 0 ? loadSteps(context, isScripted) : [];
+  if (ofLoad.length > 0) return ofLoad;
   const isServed = isAllServed(context);
   const repairs = withoutIdleSentinels(
     isServed ? broken : withoutIdleReplicas([...guided(curesIn(context)), ...broken], context),
@@ -152,13 +169,17 @@ export function nextOffers(
   const mayKill =
     !isScripted &&
     !isWatched(preset) &&
+    !hasPool(context.config) &&
     isServed &&
     !isRisky &&
     !context.servers.some(isUnsettled) &&
     !isScaling(context);
   const victim = mayKill ? usedFirst(context).find((node) => isReplaceable(node, context)) : undefined;
   // A new member helps nothing while writes are at stake.
-  const scaling = isServed && repairs.every((offer) => isSafe(offer, context)) ? nextSteps(context) : [];
+  const scaling =
+    isServed && !isSettled(context) && repairs.every((offer) => isSafe(offer, context))
+      ? nextSteps(context)
+      : [];
   const onward = scaling.filter((offer) => !isUndoing(offer, context));
   const wanted = [
     ...restartAllOffers(context),
@@ -178,6 +199,10 @@ export function nextOffers(
     ...(victim ? lifeOffers(victim).filter(({ kind }) => kind === 'kill') : []),
     ...scaling,
   ];
+  return firstFew(wanted);
+}
+
+function firstFew(wanted: readonly Offer[]): readonly Offer[] {
   const chosen: Offer[] = [];
   // A second replica to promote, or the same link from its other end, is no other suggestion.
   const isLike = (a: Offer, b: Offer): boolean =>

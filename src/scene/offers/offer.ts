@@ -5,6 +5,7 @@ import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
 import { isUp } from '../run';
 import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../run';
+import type { Traffic } from '../story/facts';
 import { offerKinds } from './kinds';
 
 /** One action that makes sense now, or several in order. */
@@ -15,7 +16,7 @@ export interface Offer extends Offered {
 }
 
 /** Everything from which offers are made. */
-export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'> {
+export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, Traffic {
   readonly deployment: Deployment;
   readonly nodes: readonly NodeView[];
   /** The nodes that are no sentinels. */
@@ -44,6 +45,7 @@ export interface ComparedWorld {
 }
 
 export const isGrave = ({ kind }: Offer): boolean => offerKinds[kind].isGrave === true;
+export const isAboutLoad = ({ kind }: Offer): boolean => offerKinds[kind].isAboutLoad === true;
 export const isIn = (group: OfferGroup, { kind }: Offer): boolean => offerKinds[kind].group === group;
 
 export interface Details {

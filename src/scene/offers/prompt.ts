@@ -1,6 +1,7 @@
 // The page's suggestion at a node of the scene, as an offer: the first step of the world's guide, until a person has
 // done something. Pure.
 import { isAction } from '../../engine/actions/notes';
+import { hasPool } from '../run';
 import type { RunView } from '../run';
 import { guideOf, isWatched, scriptOf } from './guide';
 import { fits } from './next';
@@ -21,7 +22,7 @@ function victimIn(context: OfferContext): string | null {
 }
 
 export function promptIn(context: OfferContext, { notes, preset }: Seen): Offer | null {
-  if (isWatched(preset)) return null;
+  if (isWatched(preset) || hasPool(context.config)) return null;
   const script = scriptOf(preset);
   if (context.blockers.length > 0 || notes.some((note) => isDone(note) && !script.has(note.at))) return null;
   const [step = { kind: 'kill' as const, who: victimIn(context) ?? '' }] = guideOf(preset)?.steps ?? [];

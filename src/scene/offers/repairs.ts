@@ -14,6 +14,7 @@ import {
   meetAllOffers,
 } from './clusterRepairs';
 import { isHinderedByCut } from './disputes';
+import { fasterOffers, largerOffers } from './loadOffers';
 import { restoreLinkOffers } from './networkOffers';
 import { networkRepairs } from './networkRepairs';
 import {
@@ -247,8 +248,13 @@ const atServer =
 const setting = (node: ServerView, context: OfferContext, wanted: Offer['kind'], value: number) =>
   offersFor(node, context).filter(({ kind, amount }) => kind === wanted && amount === value);
 
-const faster = (node: ServerView, context: OfferContext) =>
-  setting(node, context, 'processor', node.commandTime > 10 ? 10 : 1);
+const faster = (node: ServerView, context: OfferContext) => fasterOffers([node], context);
+
+/** The limit goes only if twice as much is too little, or more than a machine has. */
+function moreMemory(node: ServerView, context: OfferContext): readonly Offer[] {
+  const larger = obeys(node) ? largerOffers([node], context) : [];
+  return larger.length > 0 ? larger : setting(node, context, 'memory', 0);
+}
 
 /** A master that returns empty takes its replicas' data with it, so what lets a replica take over comes first. */
 const gone: Cure = (node, context) => {
@@ -352,10 +358,7 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
     ...(expectsReplica(node, context) ? [] : setting(node, context, 'guard', 0)),
     ...unlockOffers(node, context),
   ]),
-  outOfMemory: atServer((node, context) => [
-    ...setting(node, context, 'memory', 0),
-    ...unlockOffers(node, context),
-  ]),
+  outOfMemory: atServer((node, context) => [...moreMemory(node, context), ...unlockOffers(node, context)]),
   overloaded: atServer(faster),
   paused: atServer(unpauseOffers),
   noAuth: atServer(unlockOffers),

@@ -302,6 +302,7 @@ const fixKeepsKeys: Proof = (_, { servers }) =>
   !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);
 
 const always: Proof = () => true;
+const safe = (...kinds: readonly OfferKind[]) => Object.fromEntries(kinds.map((kind) => [kind, always]));
 
 /** An offer of any other kind is never known to be safe. */
 const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
@@ -312,18 +313,13 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   repair: fixKeepsKeys,
   finishMove: about(({ relations }) => relations.stranded?.hasTwins !== true),
   meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
-  add: always,
-  addReplica: always, // it only starts an empty server
-  wait: always,
-  keepNothing: always,
-  keepRdb: always,
-  keepAof: always,
-  // These five are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
-  join: always,
-  joinAsReplica: always,
-  fill: always,
-  empty: always,
-  rebalance: always,
+  // `addReplica` only starts an empty server.
+  ...safe('add', 'addReplica', 'wait', 'keepNothing', 'keepRdb', 'keepAof'),
+  ...safe('readReplicas', 'split', 'moreTraffic'),
+  // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
+  ...safe('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
+  faster: about((node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null)),
+  larger: isSafeToAllowWrites,
   remove: isSpared,
   forget: isSpared,
   shutDown: isSpared,

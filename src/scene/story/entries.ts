@@ -17,7 +17,17 @@ export interface Entry {
   readonly set?: SetChapter;
 }
 
-const actions: readonly SummaryType[] = ['action', 'cut', 'healed', 'repointed', 'did', 'asked', 'added'];
+const actions: readonly SummaryType[] = [
+  'action',
+  'cut',
+  'healed',
+  'repointed',
+  'did',
+  'asked',
+  'added',
+  'traffic',
+  'remedy',
+];
 const steps: readonly SummaryType[] = [
   'suspected',
   'cleared',

@@ -12,7 +12,9 @@ export interface Look extends Known, Pick<RunView, 'strip'> {
   readonly at: number;
 }
 
-export function eyes(simulation: Simulation, strip: StripLog, notes: readonly Note[]): () => Look {
+type Watched = Pick<Simulation, 'config' | 'seed' | 'now' | 'survey' | 'service' | 'read'>;
+
+export function eyes(simulation: Watched, strip: StripLog, notes: readonly Note[]): () => Look {
   const config = simulation.config;
   const run = { number: 1, preset: null, config, seed: simulation.seed, processes: [] };
   return () => {

@@ -1,6 +1,7 @@
 // Questions about the run that several situations ask, with slots or without. Pure.
 import type { ClientView } from '../../engine';
 import { isLoss, isProcessEnd } from '../../engine/actions/notes';
+import type { WorkloadView } from '../../engine/survey/view';
 import type { Away, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/situation';
 import { isAllServed, isAllWritable } from '../run';
@@ -15,9 +16,20 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly justFrom: number;
   /** The same for the answer to a person's command, which stays a little longer. */
   readonly recentFrom: number;
+  /** "Split it" has opened the run. */
+  readonly isSplit?: boolean;
 } & Figures;
 
-type Figures = Omit<Cost, 'ongoing'> &
+/** The present settings of the workload, if there is one. */
+export type Traffic = Partial<Pick<WorkloadView, 'rate' | 'readFrom'>>;
+
+export function trafficOf(clients: readonly ClientView[]): Traffic {
+  const workload = clients.find((client) => client.workload)?.workload;
+  return workload ? { rate: workload.rate, readFrom: workload.readFrom } : {};
+}
+
+type Figures = Traffic &
+  Omit<Cost, 'ongoing'> &
   Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'> & {
     /** Without a cluster: the master to which all clients write. Null if they differ, or if there are none. */
     readonly writesTo: string | null;
@@ -33,6 +45,7 @@ export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 
 /** What sentences take from the counters and the clients, which change all the time. */
 export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figures => ({
+  ...trafficOf(clients),
   writesTo: commonMaster(clients),
   unserved: toWholeMs(totals.unservedInIncident),
   outages: totals.outagesInIncident,

@@ -19,7 +19,13 @@ export interface HeadlineRow {
   readonly namesZone?: true;
 }
 
+const loadKinds = {
+  strained: { tone: 'failed', phase: 'lasting' },
+  balanced: { tone: 'ink', phase: 'calm', isNoNews: true },
+} as const;
+
 export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
+  ...loadKinds,
   quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', isNoNews: true },
   ready: { tone: 'agreed', phase: 'calm' },
   unformed: { tone: 'ink' },
@@ -82,6 +88,7 @@ export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
 };
 
 export const slotlessKinds: Readonly<Record<SlotlessSituation['type'], HeadlineRow>> = {
+  ...loadKinds,
   watched: { tone: 'ink', phase: 'calm', isNoNews: true, yieldsToRisk: true },
   unwatched: { tone: 'suspected', phase: 'lasting' },
   noPassword: { tone: 'suspected' },

@@ -3,6 +3,7 @@ import type { ChapterTexts, Opening, StartKind } from '../../i18n/chapters';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { scriptOf } from '../offers/guide';
+import { hasPool } from '../run';
 import type { RunView } from '../run';
 import type { Chapter } from './chapters';
 import { isOpening } from './chapters/ahead';
@@ -45,10 +46,23 @@ function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: R
   return isChanged ? null : preset.name;
 }
 
-export const startOf = (chapters: readonly Chapter[], coming: Coming, now: Run): Start =>
-  isOpening(chapters, now)
+/** A scenario about load keeps its paragraph, since its numbers mean nothing without it. */
+function slowedPreset({ run }: Run): PresetName | null {
+  const preset = presetNamed(run.preset ?? '');
+  if (!preset?.config.connections) return null;
+  const { parameters, ...settings } = preset.config;
+  const isSame = (['command-time', 'masters', 'replicas', 'value-size'] as const).every(
+    (name) => (settings[name] ?? run.config[name]) === run.config[name],
+  );
+  return isSame && parameters?.['maxmemory'] === run.config.parameters['maxmemory'] ? preset.name : null;
+}
+
+export function startOf(chapters: readonly Chapter[], coming: Coming, now: Run): Start {
+  if (hasPool(now.run.config)) return { kind: null, preset: slowedPreset(now) };
+  return isOpening(chapters, now)
     ? { kind: kindOf(coming, now), preset: presetOf(chapters, now) }
     : { kind: null, preset: null };
+}
 
 export const startText = ({ kind, preset }: Start, texts: ChapterTexts): Opening | null =>
   (preset && texts.openings[preset]) ?? (kind && texts.start[kind]);

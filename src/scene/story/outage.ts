@@ -2,6 +2,7 @@
 import type { Blocker } from '../../engine/survey/view';
 import type { Outage } from '../../i18n';
 import { chainedTo } from '../diagram/servers';
+import { hasPool } from '../run';
 import { awayOf, isCutTowards } from './facts';
 import type { Known } from './facts';
 
@@ -51,10 +52,13 @@ const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): bo
   isCutTowards(cuts, node, client) &&
   !isCutTowards(cuts, client, node);
 
-/** A server that is busy, overloaded, loading or has a stalled disk. It says nothing of requests: ask `outageOf` first. */
+/** A server that is busy, overloaded, loading or has a stalled disk. It says nothing of requests: ask `outageOf` first. load.ts tells of a pool's queues. */
 export function strainOf(known: Known): Outage | null {
   for (const { name: node, process, condition, diskStalled } of known.nodes) {
-    const isStrain = condition === 'busy' || condition === 'overloaded' || condition === 'loading';
+    const isStrain =
+      condition === 'busy' ||
+      (condition === 'overloaded' && !hasPool(known.run.config)) ||
+      condition === 'loading';
     const cause = isStrain ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
     if (cause) return { ...detailsOf({ cause, node }, known), fails: 'none', allKeys: false };
   }

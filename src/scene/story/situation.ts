@@ -10,6 +10,7 @@ import { outcome, returning, switchover } from './cluster/outcome';
 import { clusterDown } from './cluster/service';
 import { repeatedCopyOf } from './copyLoop';
 import type { Known } from './facts';
+import { overloaded, unlessAboutLoad } from './load';
 import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';
 import { newsIn } from './cluster/nodes';
@@ -19,7 +20,8 @@ export const situationOf = (known: Known): Situation =>
   manualFailover(known) ??
   failover(known) ??
   failing(known) ??
-  unlessAstray(serving(known), known);
+  asked(known) ??
+  unlessAboutLoad(unlessAstray(serving(known), known), known);
 
 function failing(known: Known): Situation | null {
   if (isAllServed(known)) return null;
@@ -41,8 +43,8 @@ function serving(known: Known): Situation {
     notes.findLast((note) => isLoss(note) || note.type === 'promoted' || note.type === 'slotOpened')?.type ===
     'slotOpened';
   return (
-    asked(known) ??
     strainOf({ ...known, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
+    overloaded(known) ??
     (isMoveNews ? moving(known) : null) ??
     (newsIn(known).some(({ type }) => type === 'slotSnapshotBegun') ? migrating(known) : null) ??
     repeatedCopyOf(known) ??

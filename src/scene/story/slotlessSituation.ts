@@ -11,6 +11,7 @@ import { awaitedCopyOf } from './firstCopy';
 import { alikeAway, detached, groupOf, leftBehind } from './group';
 import type { MasterGroup } from './group';
 import { slotlessKinds } from './kinds';
+import { overloaded, unlessAboutLoad } from './load';
 import { outageOf, strainOf } from './outage';
 import { copyingOf, resyncedOf } from './resync';
 import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
@@ -24,6 +25,7 @@ const byUrgency: readonly ((group: MasterGroup) => SlotlessSituation | null)[] =
   rivals,
   failing,
   repeatedCopyOf,
+  overloaded,
   strainOf,
   doubts,
   wrongPasswordOf,
@@ -46,9 +48,9 @@ export function slotlessSituationOf(known: Known): SlotlessSituation {
   if (!group) return { type: 'well', afterCut: false, ...costOf(known) };
   for (const find of byUrgency) {
     const found = find(group);
-    if (found) return unlessEndangered(found, group);
+    if (found) return unlessAboutLoad(unlessEndangered(found, group), known);
   }
-  return unlessEndangered(calm(group), group);
+  return unlessAboutLoad(unlessEndangered(calm(group), group), known);
 }
 
 const unlessEndangered = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>

@@ -26,7 +26,9 @@ export const pageViewOf = (scenario?: string | null, deployment?: string): Stage
   shardsOnPage.includes(scenario ?? '') ? 'shards' : viewFor(deployment);
 
 export const usualView = ({ run }: Pick<State, 'run'>): StageViewName =>
-  pageViewOf(run?.preset, run?.config.deployment);
+  run?.config.deployment === 'cluster' && run.config.connections > 0
+    ? 'shards'
+    : pageViewOf(run?.preset, run?.config.deployment);
 
 /** Two compared clusters are drawn alike. `first` is the usual view of the page's own world. */
 export const viewBeside = (first: StageViewName, own: StageViewName): StageViewName =>

@@ -10,6 +10,7 @@ import type { ClaimJudge } from '../claim';
 import { firstFalse, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { hasData } from '../initialKeys/truth';
+import { loadChapterClaims } from '../load/chapters';
 import { actionClaims } from './actions';
 import { clusterClaims, isCandidate, isRedisCliAtWork } from './cluster';
 import { endsOnTime, hasOnlyEnded, omitsEnd } from './ends';
@@ -75,6 +76,7 @@ const claims: Claims = {
   ...serverClaims,
   ...clusterClaims,
   ...sentinelClaims,
+  ...loadChapterClaims,
   condition,
   keysLost,
   migration,
@@ -170,7 +172,7 @@ export function chaptersOn({ look, run }: Screen): readonly Chapter[] {
   const chapters = noted.get(last) ?? chaptersOf(look.notes, look.run);
   noted.set(last, chapters);
   const counted = withLosses(chapters, ledgerOf(run.simulation.state).lost);
-  return withConditions(withKeyLosses(counted, look.nodes), look.nodes);
+  return withConditions(withKeyLosses(counted, look.nodes), look.nodes, look.run.config);
 }
 
 /** What each chapter of a run said when it was last checked. */

@@ -13,6 +13,7 @@ import { masterOf } from './cluster';
 import { countOpen } from '../../openMarks';
 import { nameOfId, added, clusterOf, justNow, nameAt, notesOf, rowsAbout, since, stateOf } from './evidence';
 import type { Claim, Claims, Evidence } from './evidence';
+import { waitingKeys } from '../load/truth';
 import { reasonClauses } from './reasons';
 import { hasAnswered, isBack, watchedBy } from './sentinel';
 
@@ -37,6 +38,7 @@ export function hasCondition(
     stateOf(at),
   ];
   const { parameters, persistence, master } = server;
+  const waiting = Math.max(backlog.length, waitingKeys(at, node).length);
   const getsWrites =
     processOf(at, node).kind !== 'node' ||
     clusterOf(at, node).importing.size > 0 ||
@@ -49,9 +51,7 @@ export function hasCondition(
     loading: persistence.loading !== null,
     diskStalled: persistence.stalledUntil > now && (busyUntil > now || parameters.appendfsync === 'always'),
     overloaded:
-      processOf(at, node).status === 'up' &&
-      backlog.length * server.serviceTime.command >= 10_000 &&
-      backlog.length > 1,
+      processOf(at, node).status === 'up' && waiting * server.serviceTime.command >= 10_000 && waiting > 1,
     outOfMemory:
       master === null && parameters.maxmemory > 0 && memoryUse(server).total > parameters.maxmemory,
     noReplicas: master === null && getsWrites && server.goodReplicas < parameters['min-replicas-to-write'],

@@ -7,13 +7,15 @@ import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
 import { outageKind, outageKinds } from '../headlines/outage';
 import { firstFalse, isAllServed } from '../headlines/truth';
+import { loadClaims } from '../load/headlines';
+import { rememberLoad } from '../load/truth';
 import type { Claim, Claims } from './claim';
 import { failoverClaims } from './failover';
 import { isCommandPending } from './future';
 import { outcomeClaims } from './outcome';
 import { serviceClaims } from './service';
 
-const claims: Claims = { ...failoverClaims, ...outcomeClaims, ...serviceClaims };
+const claims: Claims = { ...failoverClaims, ...outcomeClaims, ...serviceClaims, ...loadClaims };
 
 /** Causes that a cluster does not have, or tells in a sentence of its own. */
 const elsewhere = ['outage', ...['noSentinel', 'readOnly', 'masterDown', 'noOwner'].map(outageKind)];
@@ -39,6 +41,7 @@ export const clusterJudge: ClaimJudge = {
   kinds: [...Object.keys(claims), ...outageKinds].filter((kind) => !elsewhere.includes(kind)),
   statements(screen) {
     rememberService(screen);
+    rememberLoad(screen);
     return labSituationOf(screen.look) ? [] : [statementOf(situationOf(screen.look), screen)];
   },
 };

@@ -5,10 +5,10 @@ import { EVERYBODY } from '../../../../src/engine/kernel/turns';
 import { nodesOf } from '../../../../src/engine/checkers/world';
 import { memoryUse } from '../../../../src/engine/server';
 import { pausedNow } from '../../../../src/engine/server/clients/pause';
-import type { Request } from '../../../../src/engine/server/messages';
 import type { Blocker, OutageCause, Segment } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
+import { waitingKeys } from '../load/truth';
 import { endingOf } from './ending';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf } from './truth';
 import type { Clauses } from './truth';
@@ -34,11 +34,7 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
     serverOf(screen, node).pauses.has(pausedBy) &&
     onlyWrites === (pausedNow(serverOf(screen, node)) !== 'all'),
   overloaded({ node, key }, screen) {
-    const keys = processOf(screen, node).backlog.flatMap((input) =>
-      input.type === 'message' && input.message.kind === 'request'
-        ? [(input.message as Request).argv[1]]
-        : [],
-    );
+    const keys = waitingKeys(screen, node);
     const wait = (keys.length + 1) * serverOf(screen, node).serviceTime.command;
     return wait >= 10_000 && (key === null || keys.filter((one) => one === key).length > keys.length / 4);
   },

@@ -4,7 +4,6 @@ import { clock } from '../../../../src/engine/cluster/cluster';
 import { FAIL, FAILING, addressOf, hasFlag, knows } from '../../../../src/engine/cluster/table';
 import { EVERYBODY } from '../../../../src/engine/kernel/turns';
 import { memoryUse } from '../../../../src/engine/server';
-import type { Request } from '../../../../src/engine/server/messages';
 import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { keyCount } from '../../../../src/engine/server/keyspace/slots';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
@@ -15,6 +14,7 @@ import { hasLeft, segmentsOf, shared, unserved, wasReplaced } from './shared';
 import type { Claim, Said } from './shared';
 import type { Truth } from './truth';
 import { isOnlyMaster, justWritten, steadyWriters } from './writes';
+import { waitingKeys } from '../load/truth';
 import { endingOf } from '../headlines/ending';
 import { hasRefusedCopy } from '../headlines/copyLoop';
 
@@ -50,11 +50,12 @@ const lacksReplicas = (name: string, truth: Truth): boolean =>
 export function isWell(name: string, truth: Truth): boolean {
   const { persistence, serviceTime } = truth.server(name);
   const { now } = truth.state;
+  // A server that may evict any key makes room before its next command.
+  const refusesWrites =
+    isFull(name, truth) && !truth.server(name).parameters['maxmemory-policy'].startsWith('allkeys');
   const waits =
     truth.process(name).busyUntil > now + 100_000 + serviceTime.command || persistence.stalledUntil > now;
-  return (
-    truth.isUp(name) && !waits && !persistence.loading && !isFull(name, truth) && !lacksReplicas(name, truth)
-  );
+  return truth.isUp(name) && !waits && !persistence.loading && !refusesWrites && !lacksReplicas(name, truth);
 }
 
 const accepts = (name: string, truth: Truth): boolean =>
@@ -153,16 +154,10 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
     'it is ending in that way': node.ending !== undefined && node.ending === endingOf(screen, name),
   }),
   shutsDown: pause('shutdown'),
-  overloaded({ name, node: { hotKey } }, truth) {
-    const keys = truth
-      .process(name)
-      .backlog.flatMap((input) =>
-        input.type === 'message' && input.message.kind === 'request'
-          ? [(input.message as Request).argv[1]]
-          : [],
-      );
+  overloaded({ name, node: { hotKey }, screen }, truth) {
+    const keys = waitingKeys(screen, name);
     return {
-      'requests queue up': keys.length > 0,
+      'requests queue up': keys.length > 0 || truth.process(name).busyUntil > truth.state.now,
       'one key is hot': hotKey === null || keys.filter((key) => key === hotKey).length > keys.length / 4,
     };
   },

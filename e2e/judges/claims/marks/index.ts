@@ -6,6 +6,7 @@ import type { Screen } from '../../screens';
 import { replayed } from '../chapters/replayed';
 import { hasCondition } from '../chapters/servers';
 import type { ClaimJudge } from '../claim';
+import { isEvicting } from '../load/truth';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 
@@ -55,7 +56,7 @@ const conditions: readonly Condition[] = [
 ];
 const isCondition = (says: Saying): says is Condition => conditions.some((each) => each === says);
 
-const claims: Readonly<Record<Exclude<Saying, Condition>, Claim>> = {
+const claims: Readonly<Record<Exclude<Saying, Condition | 'evicting'>, Claim>> = {
   died: (who, note, screen) => ({
     ...did('killed', 'unplugged', 'exited')(who, note, screen),
     'it did not shut down': !isShutdown(note),
@@ -113,6 +114,8 @@ export const marks: ClaimJudge = {
         check() {
           if (checked.has(mark)) return null;
           checked.add(mark);
+          if (says === 'evicting')
+            return firstFalse({ 'it evicted keys': isEvicting(replayed(screen, at), who) });
           if (isCondition(says))
             return firstFalse({
               'it was in that condition': hasCondition(replayed(screen, at), { node: who, condition: says }),

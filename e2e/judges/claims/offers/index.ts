@@ -7,7 +7,7 @@ import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { offerContextOf } from '../../../../src/scene/offers/context';
 import { offerText } from '../../../../src/scene/offers/offerText';
 import { nextOffers } from '../../../../src/scene/offers/next';
-import { isIn } from '../../../../src/scene/offers/offer';
+import { isAboutLoad, isIn } from '../../../../src/scene/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
 import { offersFor } from '../../../../src/scene/offers/offers';
 import { promptIn } from '../../../../src/scene/offers/prompt';
@@ -67,14 +67,19 @@ function wayBack(screen: Screen): readonly Statement[] {
   ];
 }
 
+/** Forks of a busy run are slow, so remedies for load are judged only while some data or service is in danger. */
+const isAtStake = ({ look }: Screen): boolean => look.atRisk > 0 || look.ring.some(({ served }) => !served);
+
 /** The page shows the next acts only when the story has come to rest. */
 const lastCopies = (screen: Screen, context: OfferContext, next: readonly Offer[]): readonly Statement[] =>
-  (!isCommandUnderWay(screen) && isAtRest(comingOn(screen)) ? next : []).map((offer, at) => ({
-    kind: 'lastCopy',
-    text: (words) => `${offerText(offer, context, words.offers)} (keeps what can be kept)`,
-    check: () => null,
-    checkInFork: () => whyDestructive(screen, offer, at === 0),
-  }));
+  (!isCommandUnderWay(screen) && isAtRest(comingOn(screen)) ? next : [])
+    .filter((offer) => !isAboutLoad(offer) || isAtStake(screen))
+    .map((offer, at) => ({
+      kind: 'lastCopy',
+      text: (words) => `${offerText(offer, context, words.offers)} (keeps what can be kept)`,
+      check: () => null,
+      checkInFork: () => whyDestructive(screen, offer, at === 0),
+    }));
 
 /** A running replica has keys, and its master's slots all lack an owner. */
 function hasHeir({ run, look }: Screen): boolean {

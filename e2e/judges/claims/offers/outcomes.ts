@@ -2,6 +2,7 @@
 import { ownerOf, SLOTS } from '../../../../src/engine/cluster/slots';
 import type { Note, Simulation } from '../../../../src/engine';
 import { addressOf, knows } from '../../../../src/engine/cluster/table';
+import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { zoneOf } from '../../../../src/engine/world/zones';
 import type { OfferKind } from '../../../../src/i18n/offers';
@@ -184,5 +185,17 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   keepRdb: keeps(true, false),
   keepAof: keeps(false, true),
   memory: ({ who, amount }, { server }) => server(who).parameters.maxmemory === amount,
+  faster: ({ who }, { server, before }) =>
+    server(who).serviceTime.command === Math.ceil(before.server(who).serviceTime.command / 2),
+  larger: ({ who }, { server, before }) =>
+    server(who).parameters.maxmemory === 2 * before.server(who).parameters.maxmemory,
+  readReplicas: ({ who }, { seated, masterOf, state, server }) =>
+    workloadIn(state)?.readFrom === 'any' &&
+    seated.some((name) => masterOf(name) === who && server(name).master?.state === 'connected'),
+  scaleOut: ({ whom }, after) => slotCount(whom, after) > 0,
+  // It opens another run: src/web/panels/worlds/split.test.ts.
+  split: ({ who }, { slotted, server }) => !slotted && server(who).master === null,
+  moreTraffic: ({ amount }, { state, before }) =>
+    workloadIn(state)?.workload?.rate === (amount || 2 * (workloadIn(before.state)?.workload?.rate ?? 0)),
   add: (_, { seated, before }) => seated.length === before.seated.length + 1,
 };

@@ -6,6 +6,7 @@ import { offerContextOf } from '../../../../src/scene/offers/context';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
 import { offersFor, offersForAll } from '../../../../src/scene/offers/offers';
+import { trafficOf } from '../../../../src/scene/story/facts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { truthOf } from '../labels/truth';
@@ -16,8 +17,14 @@ const SECOND = 1_000_000;
 export const textOf = (offer: Offer): string => words.names[offer.kind](offer);
 
 export function contextOf(simulation: Simulation): OfferContext {
-  const { nodes, sentinels, ring, cuts } = simulation.survey();
-  return offerContextOf({ nodes: [...nodes, ...sentinels], ring, cuts, run: simulation });
+  const { nodes, sentinels, ring, cuts, clients } = simulation.survey();
+  return offerContextOf({
+    nodes: [...nodes, ...sentinels],
+    ring,
+    cuts,
+    run: simulation,
+    ...trafficOf(clients),
+  });
 }
 
 export const allOffers = (context: OfferContext): readonly Offer[] => [

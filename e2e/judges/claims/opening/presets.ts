@@ -1,4 +1,5 @@
 // The claims of the presets' own first paragraphs: the fork does what the paragraph suggests, and the rest of the preset's script.
+import { create } from '../../../../src/engine';
 import type { Instant, Note } from '../../../../src/engine';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import type { PresetName } from '../../../../src/runs/share/presets';
@@ -41,15 +42,30 @@ const detours = ({ notes }: Fork): string =>
       return note.type === 'reply' && note.reply.type === 'error' ? note.reply.text.split(' ', 1) : [];
     })
     .join(' ');
+/** These paragraphs stay, and tell how the run began: so many servers, each of which answers about 100 requests a second. */
+const isSlowed =
+  (servers: number): Claim =>
+  ({ simulation: { config, seed } }) => {
+    const flooded = create({ ...config, rate: 1000, distribution: 'uniform' }, seed);
+    flooded.runUntil(3_000_000 as Instant);
+    const { nodes } = flooded.survey();
+    return (
+      nodes.length === servers &&
+      nodes.every(({ role, load }) => role !== 'master' || Math.abs(load.answered - 100) < 10)
+    );
+  };
 const healed = [20, 'heal', 30];
 
 /** Null for a preset without a paragraph of its own. */
 export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   lab: null,
-  'too-busy': null,
-  'too-big': null,
-  'scale-out': null,
-  'hot-key': null,
+  'too-busy': isSlowed(1),
+  'too-big': (copy, screen) =>
+    isSlowed(1)(copy, screen) &&
+    copy.simulation.config['value-size'] === 32_000 &&
+    copy.simulation.config.parameters['maxmemory'] === '7mb',
+  'scale-out': isSlowed(3),
+  'hot-key': isSlowed(6),
   alone: null,
   replicas: null,
   sentinel: null,

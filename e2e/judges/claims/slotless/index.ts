@@ -7,6 +7,7 @@ import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
+import { rememberLoad } from '../load/truth';
 import { sentinelClaims } from './sentinels';
 import { rememberFirstMaster } from './promotion';
 import { serverClaims } from './servers';
@@ -98,6 +99,7 @@ export const slotlessJudge: ClaimJudge = {
   kinds: Object.keys(claims),
   statements(screen) {
     rememberService(screen);
+    rememberLoad(screen);
     rememberFirstMaster(screen);
     return labSituationOf(screen.look) ? [] : [statementOf(slotlessSituationOf(screen.look), screen)];
   },

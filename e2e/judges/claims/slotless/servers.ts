@@ -7,6 +7,7 @@ import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoo
 import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
+import { loadClaims } from '../load/headlines';
 import { outageClauses } from '../headlines/outage';
 import { endedAs, isBlocked, serverOf, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
@@ -65,6 +66,7 @@ function keeping(node: string, keepers: readonly string[], screen: Screen): Clau
 }
 
 export const serverClaims: Claims<ServerSituation> = {
+  ...loadClaims,
   alone: {
     now: ({ node, keeps }, screen) => ({
       'it is the only server': areSame(serversIn(screen), [node]) && isMaster(screen, node),

@@ -3,6 +3,7 @@ import { hasLoss } from '../../loss';
 import type { Cost } from '../../situation';
 import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
 import { count } from '../format';
+import { loadSituations } from '../load';
 import { outage } from '../outages';
 import {
   atRisk,
@@ -156,6 +157,7 @@ export const situations: SlotlessSituationTexts = {
   }),
   cutLine: lineIsCut,
   outage,
+  ...loadSituations,
   awaitsCopy,
   repeatedCopy,
   unreadableCopy,

@@ -4,6 +4,7 @@ import type { Cost } from '../../situation';
 import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
 import { josa } from '../../josa';
 import { number } from '../format';
+import { loadSituations } from '../load';
 import { outage } from '../outages';
 import {
   atRisk,
@@ -155,6 +156,7 @@ export const situations: SlotlessSituationTexts = {
   }),
   cutLine: lineIsCut,
   outage,
+  ...loadSituations,
   awaitsCopy,
   repeatedCopy,
   unreadableCopy,

@@ -1,7 +1,7 @@
 // The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
 import type { Ahead } from '../../../i18n/chapters';
 import { guideOf, isWatched } from '../../offers/guide';
-import { isAllWritable } from '../../run';
+import { hasPool, isAllWritable } from '../../run';
 import type { Note, NoteType } from '../../run';
 import type { Chapter } from './chapter';
 import { inCluster, willClientsFollow } from './clusterAhead';
@@ -66,14 +66,20 @@ function firstSteps(now: Now): Coming {
   const servers = serversOf(now.nodes);
   const victim =
     servers.find(({ name }) => name === first?.who) ?? servers.find(({ slots }) => slots.length > 0);
-  if (!victim || isWatched(now.run.preset) || (first && first.kind !== 'kill')) return nothing;
+  if (!victim || hasPool(now.run.config) || isWatched(now.run.preset) || (first && first.kind !== 'kill'))
+    return nothing;
   return victim.role === 'replica'
     ? stepsFor(victim.name, 'killReplica')
     : stepsFor(victim.name, 'killMaster', ...afterKill(now));
 }
 
 /** Until an action, a world shows only what clients meet with. */
-const quiet: ReadonlySet<Chapter['summary']['type']> = new Set(['redirected', 'stale', 'did'] as const);
+const quiet: ReadonlySet<Chapter['summary']['type']> = new Set([
+  'redirected',
+  'stale',
+  'did',
+  'traffic',
+] as const);
 export const hasBegun = (chapters: readonly Chapter[]): boolean =>
   chapters.some(({ summary }) => !quiet.has(summary.type));
 
@@ -121,6 +127,9 @@ export function comingOf(chapters: readonly Chapter[], now: Now): Coming {
     ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
   );
   if (isUnsettled || isCommandPending(now)) return nothing;
-  if (deployment === 'cluster') return afterJoin(now) ?? inCluster(chapters, now);
+  // A remedy is told as a whole.
+  const joining =
+    chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : afterJoin(now);
+  if (deployment === 'cluster') return joining ?? inCluster(chapters, now);
   return deployment === 'sentinel' ? bySentinels(now) : byHand(now);
 }

@@ -1,5 +1,6 @@
 // A chapter of the story: notes that belong together, told in one sentence. It says what was true at the time of its notes.
 import type { ChapterSummary, SummaryOf, SummaryType } from '../../../i18n/chapters';
+import type { LoadSummary } from '../../../i18n/load';
 import type { Note, NoteType } from '../../run';
 import { inOrder } from '../../../engine/names';
 
@@ -13,7 +14,7 @@ export interface Chapter {
 }
 
 /** The kinds of chapter that are made of notes. */
-export type NotedType = Exclude<SummaryType, 'condition' | 'keysLost'>;
+export type NotedType = Exclude<SummaryType, 'condition' | 'keysLost' | LoadSummary['type']>;
 
 /** A chapter while its notes are gathered. */
 export interface Gathered {

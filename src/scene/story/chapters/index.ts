@@ -1,9 +1,11 @@
 // The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
+import { hasPool } from '../../run';
 import type { NodeView, Note, RunInfo } from '../../run';
 import type { Chapter } from './chapter';
 import { withCourses } from './course';
 import { withEnd } from './ends';
 import { gather } from './gather';
+import { strainChapters, withRemedies } from './load';
 import { withRemoval } from './removal';
 import { scriptedIn } from './scripted';
 import { summarize } from './summarize';
@@ -13,10 +15,7 @@ export type { Chapter } from './chapter';
 
 const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 
-export function chaptersOf(
-  notes: readonly Note[],
-  run: Pick<RunInfo, 'preset' | 'setUp'>,
-): readonly Chapter[] {
+export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly Chapter[] {
   const scripted = scriptedIn(run);
   const chapters = gather(notes, scripted).flatMap((gathered) => {
     const summary = summarize(gathered, scripted);
@@ -25,9 +24,10 @@ export function chaptersOf(
       ? [{ key: `${type} ${own[0].n}`, at: timeOf(gathered, summary), notes: own, summary }]
       : [];
   });
-  return withCourses(chapters, notes)
+  const told = withCourses(chapters, notes)
     .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
+  return withRemedies(told, { notes, config: run.config, scripted });
 }
 
 /** A former master loses its own writes some time after it has become a replica. */
@@ -81,14 +81,22 @@ function withEnding(chapters: readonly Chapter[], node: NodeView): readonly Chap
     : chapters;
 }
 
-export function withConditions(noted: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
+/** With a pool, short queues come and go, so only lasting ones are told. */
+export function withConditions(
+  noted: readonly Chapter[],
+  nodes: readonly NodeView[],
+  config?: RunInfo['config'],
+): readonly Chapter[] {
   const chapters = nodes.reduce(withEnding, noted);
   // A process that is ending is busy, too, but its end has been told.
   const isEnding = (name: string, from: number): boolean =>
     chapters.some(({ at, summary }) => at === from && summary.type === 'ended' && summary.node === name);
   const conditions = nodes.flatMap((node) =>
     (node.role === 'sentinel' ? [] : (node.history ?? []))
-      .filter(({ from }) => !isEnding(node.name, from))
+      .filter(
+        ({ from, condition }) =>
+          !isEnding(node.name, from) && !(condition === 'overloaded' && hasPool(config)),
+      )
       .map(({ from: at, ...past }): Chapter => ({
         key: `${past.condition} ${node.name} ${at}`,
         at,
@@ -96,16 +104,21 @@ export function withConditions(noted: readonly Chapter[], nodes: readonly NodeVi
         summary: { type: 'condition', node: node.name, ...past },
       })),
   );
-  return conditions.length === 0 ? chapters : [...chapters, ...conditions].toSorted(byTime);
+  const more = [...conditions, ...strainChapters(nodes.filter((node) => node.role !== 'sentinel'))];
+  return more.length === 0 ? chapters : [...chapters, ...more].toSorted(byTime);
 }
 
 /** The whole story of one look at a run. The page does the same in steps, and remembers each. */
 export function storyOf({ notes, run, nodes }: Told, writesLost: number): readonly Chapter[] {
-  return withConditions(withKeyLosses(withLosses(chaptersOf(notes, run), writesLost), nodes), nodes);
+  return withConditions(
+    withKeyLosses(withLosses(chaptersOf(notes, run), writesLost), nodes),
+    nodes,
+    run.config,
+  );
 }
 
 interface Told {
   readonly notes: readonly Note[];
-  readonly run: Pick<RunInfo, 'preset' | 'setUp'>;
+  readonly run: Pick<RunInfo, 'preset' | 'setUp'> & Partial<Pick<RunInfo, 'config'>>;
   readonly nodes: readonly NodeView[];
 }

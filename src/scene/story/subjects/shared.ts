@@ -59,6 +59,8 @@ export const sharedSubjects: Subjects<Extract<Situation, { type: Shared }>> = {
     ...(key !== null && { key }),
   }),
   awaitsCopy: ({ nodes, master }, known) => ({ ...links(nodes, [master], known), message: 'sync' }),
+  strained: ({ nodes, hotKey }) => ({ ...about(nodes), ...(hotKey !== null && { key: hotKey }) }),
+  balanced: ({ masters }) => (masters.length === 1 ? request(masters) : about()),
   copying: sync,
   resynced: sync,
   repeatedCopy: sync,
@@ -69,6 +71,8 @@ export const sharedSubjects: Subjects<Extract<Situation, { type: Shared }>> = {
 type Shared =
   | 'cutLine'
   | 'outage'
+  | 'strained'
+  | 'balanced'
   | 'awaitsCopy'
   | 'copying'
   | 'resynced'

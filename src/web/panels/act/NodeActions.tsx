@@ -13,6 +13,10 @@ import { Beside } from './Beside';
 import { useIsOver } from '../../ui/served';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
+import { nextOffers } from '../../../scene/offers/next';
+import { isAboutLoad } from '../../../scene/offers/offer';
+import type { Offer, OfferContext } from '../../../scene/offers/offer';
+import { hasPool } from '../../../scene/run';
 import { offerText } from '../../../scene/offers/offerText';
 import { placeOf, promptIn } from '../../../scene/offers/prompt';
 import { useOfferContext } from './useOfferContext';
@@ -38,6 +42,16 @@ function AtNode(props: AtNodeProps) {
   return <Beside {...props} place={place} className="prompt" />;
 }
 
+/** A figure stays with its world, so it offers no new run. */
+function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undefined {
+  if (isSettling && hasPool(context.config)) return undefined;
+  const remedy =
+    hasPool(context.config) &&
+    nextOffers(context, null).find((each) => isAboutLoad(each) && each.kind !== 'split');
+  if (remedy) return remedy.kind === 'moreTraffic' ? undefined : remedy;
+  return nextSteps(context).find((each) => !isUndoing(each, context));
+}
+
 /** Without a layout there is no ring, and it stands in a corner. */
 export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
   const { offers: texts } = useWords();
@@ -49,7 +63,8 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const view = useStore((state) => state.keyView);
   const isPresenting = useStore((state) => state.presenting); // a slide has a button of its own
   const isOver = useIsOver();
-  const step = hasStory ? undefined : nextSteps(context).find((each) => !isUndoing(each, context));
+  const isSettling = useStore((state) => state.isWaiting);
+  const step = hasStory ? undefined : stepInFigure(context, isSettling);
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   const isResharding = context.servers.some(({ movesSlotsTo }) => movesSlotsTo !== null); // its progress needs the room
   if (!offer || isResharding || isAsked || isJudged || isOver || isPresenting) return null;

@@ -1,7 +1,9 @@
 // The world from which a panel makes offers, with the one that it is compared with. It stays the same object until
 // something changes on which offers depend.
 import { useMemo } from 'react';
-import { beside, controls, front, useStateOf, useStore } from '../../store';
+import { useShallow } from 'zustand/react/shallow';
+import { trafficOf } from '../../../scene/story/facts';
+import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useRunStores } from '../../ui/runStores';
 import type { OfferContext } from '../../../scene/offers/offer';
@@ -12,7 +14,14 @@ function useContextOf(stores: RunStores): OfferContext {
   const run = useStateOf(stores, (state) => state.run);
   const ring = useStateOf(stores, (state) => state.ring);
   const cuts = useStateOf(stores, (state) => state.cuts);
-  return useMemo(() => offerContextOf({ nodes, ring, cuts, run }), [nodes, ring, cuts, run]);
+  const traffic = useLiveOf(
+    stores,
+    useShallow(({ clients }) => trafficOf(clients)),
+  );
+  return useMemo(
+    () => offerContextOf({ nodes, ring, cuts, run, ...traffic }),
+    [nodes, ring, cuts, run, traffic],
+  );
 }
 
 export function useOfferContext(): OfferContext {

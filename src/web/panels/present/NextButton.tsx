@@ -1,11 +1,11 @@
 // The large button of a slide, which a clicker presses with Page Down. It takes the suggested action, or skips to what comes first.
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { isGrave } from '../../../scene/offers/offer';
+import { isAboutLoad, isGrave } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
 import { controls, useStore } from '../../store';
 import type { State } from '../../store';
 import { useWords } from '../../ui/words';
-import { takeStep } from '../act/carryOut';
+import { changeLoad, takeStep } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
 import { toEvent } from '../time/moves';
 import { useNextOffer } from './useNextOffer';
@@ -52,6 +52,7 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
     pressedAt.current = isDue ? branches : null;
     hasSkipped.current = !isDue;
     controls.select(null);
+    if (isDue && isAboutLoad(offer)) return changeLoad(offer);
     takeStep(isDue ? offer.actions : []);
     if (isDue) controls.play();
     else controls.skip();

@@ -3,6 +3,9 @@ import { carryOut, takeStep } from '../act/carryOut';
 import { offerText } from '../../../scene/offers/offerText';
 import { scriptOf } from '../../../scene/offers/guide';
 import { nextOffers } from '../../../scene/offers/next';
+import { isAboutLoad, isIn } from '../../../scene/offers/offer';
+import type { Offer, OfferContext } from '../../../scene/offers/offer';
+import { hasPool } from '../../../scene/run';
 import { isUndoing } from '../../../scene/offers/scaling';
 import { useOfferContext } from '../act/useOfferContext';
 import { markCutChildren } from '../../ui/markCut';
@@ -52,6 +55,12 @@ function useIsScriptAhead(preset: string | null): boolean {
   return useRunLive(({ at }) => at < last);
 }
 
+/** With a pool, the next change of load or members waits until the last one has shown its effect. */
+function useIsDue({ config }: OfferContext): (offer: Offer) => boolean {
+  const isSettling = useRunState((state) => state.isWaiting) && hasPool(config);
+  return (offer) => !isSettling || !(isAboutLoad(offer) || isIn('members', offer));
+}
+
 export function NextActions({
   chapters,
   coming,
@@ -67,7 +76,9 @@ export function NextActions({
   const isScripted = useIsScriptAhead(preset);
   const isOver = useIsOver();
   const isWaiting = useRunState((state) => state.isWaiting && state.playing);
-  const isResting = (hasBegun(chapters) || context.blockers.length > 0) && isAtRest(coming);
+  const isDue = useIsDue(context);
+  const isResting =
+    (hasBegun(chapters) || hasPool(context.config) || context.blockers.length > 0) && isAtRest(coming);
   if (!isResting) return null;
   const again = !isWaiting && chapters.some(isAct) && (
     <button type="button" className="soft" onClick={replay}>
@@ -75,7 +86,7 @@ export function NextActions({
     </button>
   );
   if (isOver) return <div className="next-acts">{again}</div>;
-  const next = withKeyKill(nextOffers(context, preset, isScripted), view, context, notes);
+  const next = withKeyKill(nextOffers(context, preset, isScripted), view, context, notes).filter(isDue);
   const unset = view && maySet(view, context, notes) ? view.key : null;
   const read = view && replicaRead(view, context);
   const move = view && keyMove(view, context);

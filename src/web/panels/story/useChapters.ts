@@ -13,6 +13,7 @@ import { withoutFirstRedirects } from '../../../scene/story/entries';
 import { startOf, startText } from '../../../scene/story/opening';
 import type { Opening } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
+import { useIsSplit } from './useKnown';
 
 export function useChapters(): readonly Chapter[] {
   const run = useRunState((state) => state.run);
@@ -21,7 +22,10 @@ export function useChapters(): readonly Chapter[] {
   const noted = useMemo(() => (run ? withoutFirstRedirects(chaptersOf(notes, run)) : []), [notes, run]);
   const writesLost = useRunLive(({ totals }) => totals.writesLost);
   const counted = useMemo(() => withLosses(noted, writesLost), [noted, writesLost]);
-  return useMemo(() => withConditions(withKeyLosses(counted, nodes), nodes), [counted, nodes]);
+  return useMemo(
+    () => withConditions(withKeyLosses(counted, nodes), nodes, run?.config),
+    [counted, nodes, run],
+  );
 }
 
 /** There may be 20,000 rows to look at. */
@@ -54,5 +58,7 @@ export function useComing(chapters: readonly Chapter[]): Coming | null {
 export function useStart(chapters: readonly Chapter[], coming: Coming | null): Opening | null {
   const [now, words] = [useNow(), useWords()];
   const actions = useRunState(({ strip }) => strip.actions);
+  const isSplit = useIsSplit();
+  if (isSplit) return words.chapters.split;
   return now && coming && startText(startOf(chapters, coming, { ...now, actions }), words.chapters);
 }

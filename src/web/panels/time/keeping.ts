@@ -51,6 +51,13 @@ function forget(run: KeptRun | null): void {
   offer.setState(null, true);
 }
 
+/** Opens another run, and offers the present one again even if a person has done nothing in it. */
+export function leaveFor(open: () => void): void {
+  const run = keptRunOf(useStore.getState(), frames);
+  open();
+  if (run) remember(run);
+}
+
 /** A world that starts over is offered its own run rather than the latest one. */
 function offerOwnRun({ run, opened }: State): void {
   const own = run && !opened?.world.branches && left.runs.find((other) => isSameWorld(other, run));

@@ -25,7 +25,7 @@ export function deployed(deployment: Deployment, { run, notes }: Running, versio
 }
 
 /** A person's changes of the workload while the run went on. */
-function workSince(notes: readonly Note[]): Partial<Config> {
+export function workSince(notes: readonly Note[]): Partial<Config> {
   const changes = notes.flatMap((note) => {
     if (note.type !== 'workloadChanged') return [];
     const { rate, keys, reads, distribution, readFrom } = note;

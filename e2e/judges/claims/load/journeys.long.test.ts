@@ -1,0 +1,169 @@
+// The scenarios about load as a visitor goes through them: the worker's clock, and the page's words and suggestions.
+import { describe, expect, test } from 'vitest';
+import { create } from '../../../../src/engine';
+import type { Config, Note } from '../../../../src/engine';
+import { parseConfig } from '../../../../src/engine/config';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { presetNamed } from '../../../../src/runs/share/presets';
+import { offerContextOf } from '../../../../src/scene/offers/context';
+import { scriptEndOf } from '../../../../src/scene/offers/guide';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { offerText } from '../../../../src/scene/offers/offerText';
+import { storyOf } from '../../../../src/scene/story/chapters';
+import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { eyes } from '../../../../src/scene/story/eyes';
+import { headlineOf } from '../../../../src/scene/story/headline';
+import { createClock, nowOf, tick } from '../../../../src/worker/clock';
+import { actOn } from '../../../../src/worker/side';
+import { steer } from '../../../../src/worker/steering';
+import { createStrip } from '../../../../src/worker/strip';
+import { checkClaims } from '../../checkClaims';
+import { actionOf } from '../../randomRun';
+import { claimJudges } from '..';
+import { runOf } from '../judged';
+
+const FRAME_MS = 100;
+
+function visit(name: string, settings: Partial<Config> = {}) {
+  const preset = presetNamed(name) ?? expect.unreachable();
+  const config = parseConfig({ ...preset.config, ...settings }) as Config;
+  const opening = { ...preset, type: 'open', run: 1, config, scriptEnd: scriptEndOf(name) } as const;
+  const clock = createClock(opening, { create, wall: { now: () => 0, sliceMs: 10, share: 0 } });
+  const [side] = clock.sides;
+  const [notes, headlines] = [[] as Note[], [] as string[]];
+  const look = () => {
+    const seen = eyes(side.player.simulation, createStrip(), notes)();
+    return { ...seen, run: { ...seen.run, preset: name } };
+  };
+  const state = { isWaiting: false };
+  function wait(seconds: number): void {
+    for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
+      const [frame] = tick(clock, FRAME_MS);
+      if (frame?.reset) notes.length = 0;
+      notes.push(...(frame?.notes ?? []));
+      state.isWaiting = frame?.isWaiting ?? false;
+      const { headline } = headlineOf(look(), en);
+      if (headline !== headlines.at(-1)) headlines.push(headline);
+    }
+  }
+  function offers() {
+    const context = offerContextOf(look());
+    return nextOffers(context, name).map((offer) => ({
+      ...offer,
+      text: offerText(offer, context, en.offers),
+    }));
+  }
+  function press(text: string): void {
+    const offer = offers().find((each) => each.text.includes(text)) ?? expect.unreachable(text);
+    for (const action of offer.actions) expect(actOn(side, action)).toBeNull();
+  }
+  return {
+    clock,
+    headlines,
+    state,
+    look,
+    wait,
+    press,
+    act: (line: string) => actOn(side, actionOf(line)),
+    suggested: () => offers().map(({ text }) => text),
+    line: () => headlineOf(look(), en).line,
+    story: () =>
+      storyOf(look(), 0).map((chapter) =>
+        Object.values(chapterText(chapter, en)).filter(Boolean).join(' / '),
+      ),
+  };
+}
+
+describe.each(['too-busy', 'too-big', 'scale-out', 'hot-key'])('%s', (name) => {
+  test('[V10] goes from calm through trouble to calm, in real time', () => {
+    const page = visit(name);
+    page.wait(11);
+    const suggested = page.suggested();
+    page.press(suggested[0] ?? '');
+    page.wait(10);
+    expect(nowOf(page.clock) / 1_000_000).toBeCloseTo(23, 0);
+    expect(Math.max(...page.look().nodes.map(({ load }) => load.waiting))).toBeLessThan(16);
+    expect(page.suggested()).toEqual([expect.stringMatching(/the traffic/)]);
+    expect({ suggested, headlines: page.headlines, story: page.story() }).toMatchSnapshot();
+  });
+
+  test('a skip after the rush ends where the trouble has begun', () => {
+    const page = visit(name);
+    page.wait(4.1);
+    steer(page.clock, { type: 'skip', run: 1 });
+    page.wait(1);
+    expect(page.headlines.at(-1)).toMatch(/keep up|hot key|is full/);
+    expect(page.state.isWaiting).toBe(false);
+  });
+});
+
+test.each([
+  ['too-big', 'twice as fast', {}, 'A faster server has no more memory.'],
+  ['too-big', 'new replica', {}, 'A replica adds no room'],
+  ['too-busy', 'new replica', { reads: 0.2 }, 'A replica takes no writes'],
+  ['hot-key', 'add a master', {}, 'No new master can split a hot key'],
+])('in %s, "%s" does not help, and the page says why', (name, remedy, settings, why) => {
+  const page = visit(name, settings);
+  page.wait(10);
+  page.press(remedy);
+  page.wait(10);
+  expect(page.headlines.slice(2)).toEqual([]);
+  expect(page.line()).toContain(why);
+  expect(page.story().join('\n')).toContain(why);
+});
+
+test('a replica that helps is not said to be in vain', () => {
+  const page = visit('too-busy');
+  page.wait(8);
+  page.press('new replica');
+  page.wait(8);
+  expect(page.headlines.slice(1)).toEqual(['n1 cannot keep up', 'n1 and a replica share the load']);
+  expect(page.story().join('\n')).not.toContain('takes no writes');
+});
+
+test('there is no larger machine after two doublings', () => {
+  const page = visit('too-busy');
+  for (const step of ['twice as fast', 'Double', 'twice as fast', 'Double']) {
+    page.wait(7);
+    page.press(step);
+  }
+  page.wait(4);
+  expect(page.suggested()).toEqual(['Split it into three masters', 'Read from a new replica of n1']);
+});
+
+test.each([295])('at %i a second, three masters at their limit change the headline seldom', (rate) => {
+  const page = visit('scale-out');
+  page.wait(5);
+  page.act(`workload rate=${rate}`);
+  page.wait(40);
+  expect(page.headlines.length).toBeLessThanOrEqual(9);
+});
+
+test('a drag of the slider is one chapter', () => {
+  const page = visit('too-busy');
+  for (let rate = 59; rate >= 40; rate--) {
+    page.wait(0.1);
+    page.act(`workload rate=${rate}`);
+  }
+  page.wait(0.1);
+  expect(page.story()).toEqual(['You lowered the traffic to 40 a second']);
+});
+
+test('a failover is still directed', () => {
+  const page = visit('hot-key');
+  page.wait(1);
+  page.act('kill n1');
+  page.wait(0.5);
+  expect(nowOf(page.clock)).toBeLessThan(3_100_000);
+});
+
+test('a server without a pool that evicts keys says so', () => {
+  const run = runOf(
+    'standalone rate=500 reads=0% keys=100000 maxmemory=1200kb maxmemory-policy=allkeys-lru seed=7\nrun until=12s',
+  );
+  const reached = new Map<string, number>();
+  expect(checkClaims(run, claimJudges, reached)).toEqual([]);
+  expect([...reached.keys()]).toEqual(
+    expect.arrayContaining(['slotless/strained', 'chapters/strain', 'marks/evicting']),
+  );
+});

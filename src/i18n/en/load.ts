@@ -1,0 +1,135 @@
+// Load and memory in English: headlines, chapters and remedies.
+import type { ChapterTexts } from '../chapters';
+import type { Futility, LoadSituation, Remedy } from '../load';
+import type { OfferTexts } from '../offers';
+import type { Said } from '../situation';
+import { count, number } from './format';
+import { capital, does, few, names } from './said';
+
+type Of<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
+
+const size = (bytes: number): string =>
+  bytes < 1 << 20 ? `${bytes >> 10} kB` : `${number(bytes / (1 << 20))} MB`;
+
+const futilities: Readonly<Record<Futility, string>> = {
+  noMemory: 'A faster server has no more memory.',
+  noSpeed: 'More memory makes no server faster.',
+  noRoom: 'A replica adds no room: it holds the same keys.',
+  noWrites: 'A replica takes no writes, and those alone are too many.',
+  oneKey: 'No new master can split a hot key: it stays in one slot.',
+};
+
+/** While a remedy takes effect, and if it is not enough. */
+const efforts: Readonly<Record<Remedy, string>> = {
+  faster: 'Even at the higher speed, requests are still waiting.',
+  larger: 'The memory limit has been raised.',
+  replicas: 'Replicas can take reads, but no writes.',
+  master: 'A new master takes a share of the slots.',
+};
+
+function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' | 'hotKey'>): Said {
+  if (kind === 'eviction')
+    return {
+      headline: `${does(nodes, 'is full and evicts', 'are full and evict', 'masters')} old keys`,
+      line: 'At maxmemory, each new key pushes out another.',
+    };
+  return hotKey === null
+    ? {
+        headline: `${nodes.length > 3 ? `${capital(few(nodes.length))} servers` : names(nodes)} cannot keep up`,
+        line: 'Requests queue up. Those that wait too long fail.',
+      }
+    : {
+        headline: `One hot key overloads ${names(nodes, 'servers')}`,
+        line: `Requests for ${hotKey} fill the queue. A key has only one master.`,
+      };
+}
+
+const cures = {
+  overload: 'The queues have drained.',
+  eviction: 'There is room for new keys again.',
+} as const;
+
+function sharing({ masters, readers }: Of<'balanced'>): Said {
+  const owners = masters.length === 1 ? names(masters) : `${capital(few(masters.length))} masters`;
+  if (readers > 0)
+    return {
+      headline: `${owners} and ${readers === 1 ? 'a replica' : `${few(readers)} replicas`} share the load`,
+      line: 'Replicas take reads, but no writes.',
+    };
+  return masters.length === 1
+    ? { headline: `${owners} carries the whole load`, line: 'It runs one command at a time.' }
+    : { headline: `${owners} share the load`, line: 'Each answers only for the keys in its own slots.' };
+}
+
+export const loadSituations = {
+  strained(of: Of<'strained'>): Said {
+    const { headline, line } = trouble(of);
+    return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };
+  },
+  balanced(of: Of<'balanced'>): Said {
+    const { headline, line } = sharing(of);
+    if (of.isNewRun) return { headline, line: 'This is a new run, with the same workload.' };
+    return { headline, line: of.cured ? cures[of.cured] : line };
+  },
+};
+
+export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' | 'relief' | 'remedy'> = {
+  traffic: {
+    title({ change, amount = 0, by }) {
+      if (change === 'hot') return 'One key becomes popular';
+      if (change === 'keys') return `Clients now use ${count(amount, 'key', 'keys')}`;
+      const [yours, own] = change === 'more' ? ['raised', 'rises'] : ['lowered', 'falls'];
+      return `${by === 'you' ? `You ${yours} the traffic` : `Traffic ${own}`} to ${number(amount)} a second`;
+    },
+    line: ({ change }) => (change === 'hot' ? 'Half of all requests ask for it.' : ''),
+  },
+  strain: { title: (of) => trouble(of).headline, line: (of) => trouble(of).line },
+  relief: { title: ({ kind }) => cures[kind].slice(0, -1) },
+  remedy: {
+    title: ({ remedy, nodes }) =>
+      ({
+        faster: `Scale up: ${does(nodes, 'is', 'are', 'servers')} faster`,
+        larger: `Scale up: ${does(nodes, 'has', 'have', 'servers')} more memory`,
+        replicas: `Clients read from ${nodes.length > 0 ? `a new replica, ${names(nodes)}` : 'replicas, too'}`,
+        master: `Scale out: ${nodes.length > 0 ? names(nodes) : 'a new master'} joins`,
+      })[remedy],
+    line({ remedy, nodes, amount, isDone, futile }) {
+      if (futile) return futilities[futile];
+      if (remedy === 'master') return isDone ? 'It has taken its share of the slots, with their keys.' : '';
+      if (remedy === 'replicas') return 'Writes still go to the master.';
+      if (amount === 0) return '';
+      return remedy === 'larger'
+        ? `maxmemory is now ${size(amount)}.`
+        : `${nodes.length === 1 ? 'It' : 'Each'} can answer about ${number(amount)} requests a second.`;
+    },
+  },
+};
+
+const slowed = 'slowed to about 100 requests a second, so that you can watch them.';
+
+export const loadOpenings: ChapterTexts['openings'] = {
+  'too-busy': { title: 'One server, before a rush', line: `It is ${slowed}` },
+  'too-big': {
+    title: 'One server, with 7 MB of memory',
+    line: `Each key takes 32 kB. The server is ${slowed}`,
+  },
+  'scale-out': { title: 'Three masters, before a rush', line: `Each is ${slowed}` },
+  'hot-key': { title: 'Three masters, each with a replica', line: `Each server is ${slowed}` },
+};
+
+export const split: ChapterTexts['split'] = {
+  title: 'A new run: a cluster of three masters',
+  line: 'Each is like your single server, and the workload is the same. It begins again with the first keys.',
+};
+
+const servers = (who: string, amount: number): string => (amount > 1 ? `${few(amount)} servers` : who);
+
+export const loadOffers = {
+  faster: ({ who, amount }) => `Scale up: make ${servers(who, amount)} twice as fast`,
+  larger: ({ who, amount }) => `Scale up: give ${servers(who, amount)} twice the memory`,
+  readReplicas: ({ who, whom }) => (whom ? `Read from a new replica of ${who}` : 'Read from replicas'),
+  scaleOut: () => 'Scale out: add a master',
+  split: () => 'Split it into three masters',
+  moreTraffic: ({ amount }) =>
+    amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',
+} satisfies Partial<OfferTexts['names']>;

@@ -1,0 +1,134 @@
+// Load and memory in Korean: headlines, chapters and remedies.
+import type { ChapterTexts } from '../chapters';
+import { josa } from '../josa';
+import type { Futility, LoadSituation, Remedy } from '../load';
+import type { OfferTexts } from '../offers';
+import type { Said } from '../situation';
+import { number } from './format';
+import { names } from './said';
+
+type Of<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
+
+const size = (bytes: number): string =>
+  bytes < 1 << 20 ? `${bytes >> 10}kB` : `${number(bytes / (1 << 20))}MB`;
+
+const futilities: Readonly<Record<Futility, string>> = {
+  noMemory: '서버가 빨라져도 메모리는 늘지 않습니다.',
+  noSpeed: '메모리를 늘려도 서버는 빨라지지 않습니다.',
+  noRoom: '레플리카는 같은 키를 복제하므로 저장 공간이 늘지 않습니다.',
+  noWrites: '레플리카는 쓰기를 받지 않는데, 쓰기만으로도 한계를 넘습니다.',
+  oneKey: '핫 키는 슬롯 하나에 속하므로 마스터를 늘려도 나눌 수 없습니다.',
+};
+
+/** While a remedy takes effect, and if it is not enough. */
+const efforts: Readonly<Record<Remedy, string>> = {
+  faster: '처리 속도를 높였지만 아직 대기 중인 요청이 있습니다.',
+  larger: '메모리 한도를 높였습니다.',
+  replicas: '레플리카는 읽기만 나눠 맡을 수 있습니다.',
+  master: '새 마스터가 슬롯 일부를 넘겨받습니다.',
+};
+
+function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' | 'hotKey'>): Said {
+  const who = josa(names(nodes, '서버'), '이/가');
+  if (kind === 'eviction')
+    return {
+      headline: `${who} 가득 차 기존 키를 제거합니다`,
+      line: 'maxmemory에 도달해 새 키가 들어올 때마다 다른 키가 밀려납니다.',
+    };
+  return hotKey === null
+    ? {
+        headline: `${who} 요청을 감당하지 못합니다`,
+        line: '요청이 대기열에 쌓이고, 너무 오래 기다린 요청은 실패합니다.',
+      }
+    : {
+        headline: `핫 키 하나로 ${who} 과부하 상태입니다`,
+        line: `${hotKey} 키 요청이 대기열을 채웁니다. 키 하나는 마스터 1대가 맡습니다.`,
+      };
+}
+
+const cures = {
+  overload: '밀린 요청이 해소됐습니다.',
+  eviction: '새 키를 저장할 공간이 생겼습니다.',
+} as const;
+
+function sharing({ masters, readers }: Of<'balanced'>): Said {
+  const owners = masters.length === 1 ? names(masters) : `마스터 ${number(masters.length)}대`;
+  if (readers > 0)
+    return {
+      headline: `${josa(owners, '과/와')} 레플리카 ${number(readers)}대가 부하를 나눕니다`,
+      line: '레플리카는 읽기만 처리합니다.',
+    };
+  return masters.length === 1
+    ? { headline: `${josa(owners, '이/가')} 모든 부하를 맡습니다`, line: '명령은 한 번에 하나씩 실행됩니다.' }
+    : { headline: `${owners}가 부하를 나눕니다`, line: '마스터마다 자기 슬롯의 키만 처리합니다.' };
+}
+
+export const loadSituations = {
+  strained(of: Of<'strained'>): Said {
+    const { headline, line } = trouble(of);
+    return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };
+  },
+  balanced(of: Of<'balanced'>): Said {
+    const { headline, line } = sharing(of);
+    if (of.isNewRun) return { headline, line: '같은 워크로드로 새로 시작한 실행입니다.' };
+    return { headline, line: of.cured ? cures[of.cured] : line };
+  },
+};
+
+export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' | 'relief' | 'remedy'> = {
+  traffic: {
+    title({ change, amount = 0, by }) {
+      if (change === 'hot') return '키 하나에 요청이 몰립니다';
+      if (change === 'keys') return `클라이언트가 쓰는 키가 ${number(amount)}개가 됐습니다`;
+      const [yours, own] = change === 'more' ? ['늘렸', '늘었'] : ['줄였', '줄었'];
+      return `트래픽${by === 'you' ? '을' : '이'} 초당 ${number(amount)}개로 ${by === 'you' ? yours : own}습니다`;
+    },
+    line: ({ change }) => (change === 'hot' ? '전체 요청의 절반이 이 키를 사용합니다.' : ''),
+  },
+  strain: { title: (of) => trouble(of).headline, line: (of) => trouble(of).line },
+  relief: { title: ({ kind }) => cures[kind].slice(0, -1) },
+  remedy: {
+    title: ({ remedy, nodes }) =>
+      ({
+        faster: `${names(nodes, '서버')}의 속도를 높였습니다(스케일 업)`,
+        larger: `${names(nodes, '서버')}의 메모리를 늘렸습니다(스케일 업)`,
+        replicas: `${nodes.length > 0 ? `새 레플리카 ${names(nodes)}` : '레플리카'}에서도 읽습니다`,
+        master: `${josa(`새 마스터 ${names(nodes)}`.trim(), '을/를')} 추가했습니다(스케일 아웃)`,
+      })[remedy],
+    line({ remedy, nodes, amount, isDone, futile }) {
+      if (futile) return futilities[futile];
+      if (remedy === 'master') return isDone ? '자기 몫의 슬롯을 키와 함께 넘겨받았습니다.' : '';
+      if (remedy === 'replicas') return '쓰기는 여전히 마스터가 처리합니다.';
+      if (amount === 0) return '';
+      return remedy === 'larger'
+        ? `maxmemory는 이제 ${size(amount)}입니다.`
+        : `${nodes.length === 1 ? '' : '서버마다 '}초당 약 ${number(amount)}개를 처리할 수 있습니다.`;
+    },
+  },
+};
+
+const slowed = '눈으로 따라갈 수 있도록 서버 속도를 초당 약 100개로 낮췄습니다.';
+
+export const loadOpenings: ChapterTexts['openings'] = {
+  'too-busy': { title: '요청이 몰리기 전의 서버 1대', line: slowed },
+  'too-big': { title: '메모리가 7MB인 서버 1대', line: `키 하나가 32kB를 차지합니다. ${slowed}` },
+  'scale-out': { title: '요청이 몰리기 전의 마스터 3대', line: slowed },
+  'hot-key': { title: '레플리카가 1대씩 있는 마스터 3대', line: slowed },
+};
+
+export const split: ChapterTexts['split'] = {
+  title: '마스터 3대 클러스터로 새로 실행',
+  line: '서버 사양과 워크로드는 단일 서버 때와 같습니다. 데이터는 초기 상태에서 다시 시작합니다.',
+};
+
+const servers = (who: string, amount: number): string => (amount > 1 ? `서버 ${number(amount)}대` : who);
+
+export const loadOffers = {
+  faster: ({ who, amount }) => `스케일 업: ${servers(who, amount)} 속도 2배`,
+  larger: ({ who, amount }) => `스케일 업: ${servers(who, amount)} 메모리 2배`,
+  readReplicas: ({ who, whom }) => (whom ? `${who}에 레플리카를 추가해 읽기 분산` : '레플리카로 읽기 분산'),
+  scaleOut: () => '스케일 아웃: 마스터 추가',
+  split: () => '마스터 3대로 나누기',
+  moreTraffic: ({ amount }) =>
+    amount > 0 ? `트래픽을 초당 ${number(amount)}개로 늘리기` : '트래픽 2배로 늘리기',
+} satisfies Partial<OfferTexts['names']>;

@@ -1,0 +1,19 @@
+// Sizes as `maxmemory` takes them. Pure.
+const units: Readonly<Record<string, number>> = {
+  '': 1,
+  k: 1e3,
+  m: 1e6,
+  g: 1e9,
+  kb: 1 << 10,
+  mb: 1 << 20,
+  gb: 1 << 30,
+};
+
+/** NaN if the text is no size. */
+export function bytesIn(text: string): number {
+  const [, digits, unit = ''] = /^(\d+)([kmg]b?)?$/.exec(text.toLowerCase()) ?? [];
+  return Number(digits) * (units[unit] ?? 1);
+}
+
+export const bytesText = (bytes: number): string =>
+  bytes % (1 << 20) === 0 ? `${bytes / (1 << 20)}mb` : bytes % 1024 === 0 ? `${bytes / 1024}kb` : `${bytes}`;
