@@ -16,7 +16,7 @@ import { PageNotices } from './Offline';
 import type { Opened } from './open';
 import { Panel, useShownPanel } from './Panel';
 import { Scene } from '../panels/scene/Scene';
-import { TrafficRow } from '../panels/scene/TrafficRow';
+import { TrafficRow, useHasTraffic } from '../panels/scene/TrafficRow';
 import { Transport } from '../panels/time/Transport';
 import { AddressSync } from '../panels/share/AddressSync';
 import { Announcer } from './Announcer';
@@ -68,6 +68,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const isBehind = useBehind(() => '') !== null;
   const isComputing = useComputing() !== null;
   const hasPrograms = useHasPrograms();
+  const hasTraffic = useHasTraffic();
   useKeys(
     useMemo(
       () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
@@ -92,7 +93,12 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         {labels.page.skipToStory}
       </a>
       <PageNotices />
-      <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
+      <main
+        className="main"
+        aria-label={labels.stage.name}
+        data-comparing={comparing}
+        data-traffic={hasTraffic}
+      >
         <Scene fallen={fallen} name={comparing ? <FrontName /> : <ServedRow />} field={!presenting} />
         {comparing && <OtherScene />}
         <TrafficRow />

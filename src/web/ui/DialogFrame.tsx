@@ -7,11 +7,12 @@ import { useWords } from './words';
 
 interface Props {
   readonly wide?: boolean;
+  readonly className?: string;
   readonly title: string;
   readonly children: ReactNode;
 }
 
-export function DialogFrame({ title, wide = false, children }: Props) {
+export function DialogFrame({ title, wide = false, className = '', children }: Props) {
   const { labels } = useWords();
   const { close } = useDialogs();
   const frame = useRef<HTMLDialogElement>(null);
@@ -24,7 +25,7 @@ export function DialogFrame({ title, wide = false, children }: Props) {
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- Esc does the same for the keyboard
     <dialog
       ref={frame}
-      className={wide ? 'dialog dialog-wide' : 'dialog'}
+      className={`${wide ? 'dialog dialog-wide' : 'dialog'} ${className}`}
       aria-labelledby="dialog-title"
       onClose={close}
       onClick={(event) => event.target === frame.current && leave()}

@@ -12,13 +12,16 @@ interface Props extends TrafficProps {
   readonly isShown?: boolean | null;
 }
 
-export function TrafficRow({ isShown, onRate }: Props) {
-  const isWanted = useStore(
+export const useHasTraffic = (): boolean =>
+  useStore(
     ({ opened, verdict }) =>
       opened !== null &&
       verdict === null &&
       isAboutLoad(opened.world.config as Partial<Config>, opened.world.timeline),
   );
+
+export function TrafficRow({ isShown, onRate }: Props) {
+  const isWanted = useHasTraffic();
   return (
     (isShown ?? isWanted) && (
       <div className="traffic-row">

@@ -114,7 +114,7 @@ export function WorldsDialog() {
   const isListed = (name: PresetName): boolean =>
     showsAll ? !inTopics.has(name) : name === chosen || featured.includes(name);
   return (
-    <DialogFrame title={slotless.labels.worlds} wide>
+    <DialogFrame title={slotless.labels.worlds} wide className={showsAll ? 'all-worlds' : ''}>
       <VersionChoice />
       <div className="worlds">
         {deployments.map((deployment) => (
