@@ -49,7 +49,7 @@ export function largerOffers(nodes: readonly ServerView[], context: OfferContext
     ),
   ]);
   const actions = all.map((node) => say(node, 'CONFIG', 'SET', 'maxmemory', bytesText(2 * node.maxmemory)));
-  return able[0] ? [offer('larger', { who: able[0], amount: all.length }, ...actions)] : [];
+  return able[0] ? [offer('larger', { who: able[0], amount: able.length }, ...actions)] : [];
 }
 
 /** A server that was started, and has no part yet; or else the one that `add` starts. */
@@ -91,7 +91,8 @@ function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd
   if (!who) return [];
   if (context.deployment === 'standalone')
     return context.compared || context.hasPrograms || !context.rate ? [] : [offer('split', { who })];
-  if (context.deployment !== 'cluster' || !mayAdd) return [];
+  // A server that is full without any keys has none to give away.
+  if (context.deployment !== 'cluster' || !mayAdd || (isFull(who) && who.keys === 0)) return [];
   const { name, start } = recruit(context);
   return [offer('scaleOut', { who, whom: name }, ...start, operate('scale-out', name))];
 }

@@ -5,6 +5,7 @@ import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { offLabels, promptSpot } from '../../../scene/diagram/promptSpot';
 import { boxAt } from '../../../scene/diagram/spot';
+import type { Places } from '../../../scene/diagram/spot';
 import { setPromptBox } from '../../store/promptBox';
 import { firstSpot } from '../../firstScreen/take';
 import { useIsFirstRun } from '../../store/firstRun';
@@ -42,6 +43,12 @@ function AtNode(props: AtNodeProps) {
   return <Beside {...props} place={place} className="prompt" />;
 }
 
+/** A card under load has no room for a button: evicted keys leave at its foot. */
+const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Places, 'shown'> => ({
+  ...layout,
+  shown: [...(layout.shown ?? []), ...(layout.cards ?? []).map(({ name, box }) => ({ node: name, box }))],
+});
+
 /** A figure stays with its world, so it offers no new run. */
 function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undefined {
   if (isSettling && hasPool(context.config)) return undefined;
@@ -75,7 +82,7 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   );
   if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
-    <AtNode layout={layout} node={placeOf(offer, context)}>
+    <AtNode layout={isAboutLoad(offer) ? withFullCards(layout) : layout} node={placeOf(offer, context)}>
       {button}
     </AtNode>
   );
