@@ -33,6 +33,6 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await openPage(page, '?scenario=reshard&compare=atomic-migration&t=3.9s&speed=1');
     await expect(page.locator('#story')).toContainText('n3 answers: moved to n2');
-    await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('#story').getByText('n2 answers').last()).toBeInViewport({ ratio: 1 });
   });
 }

@@ -34,7 +34,7 @@ test('every visitor sees a client that asks the wrong server, is told MOVED, and
 });
 
 test('a click on a redirect shows the raw reply', async ({ page }) => {
-  await openPage(page, '?scenario=reshard&view=ring&t=3.5s&autoplay=no');
+  await openPage(page, '?scenario=reshard&view=ring&t=3.2s&autoplay=no');
   await expect(pill(page)).toHaveText('ASK n2');
   await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
   await pill(page).click();

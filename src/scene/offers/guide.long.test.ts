@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { presetNamed, presetNames } from '../../runs/share/presets';
 import { begin } from '../story/testdata/played';
-import { chaptersOf } from '../story/chapters';
+import { storyOf } from '../story/chapters';
 import { comingOf, hasBegun, isAtRest } from '../story/chapters/ahead';
 import { guides, scriptEndOf } from './guide';
 import { nextOffers } from './next';
@@ -22,7 +22,7 @@ describe.each(presetNames)('%s', (name) => {
     for (let second = opened; second < longest; second++) {
       played.run(second);
       const now = played.look();
-      const chapters = chaptersOf(now.notes, now.run);
+      const chapters = storyOf(now, 0);
       const coming = comingOf(chapters, now);
       const hasShown = chapters.some(({ summary }) => summary.type === shows) || coming.never?.why === shows;
       if (hasShown) return;

@@ -86,9 +86,10 @@ export function drawTraffic(layers: Layers, { traffic, layout }: ShardsScene, { 
   stamps.set(place, stamp);
   drawDots(layers.spokes, 'requests', traffic.flows, em * 0.38);
   const arm = em * 0.42;
+  const size = arm.toFixed(1);
   const crosses = traffic.failures.map(
     ({ x, y }) =>
-      `M${(x - arm / 2).toFixed(1)} ${(y - arm / 2).toFixed(1)}l${arm.toFixed(1)} ${arm.toFixed(1)}m0 ${-arm.toFixed(1)}l${-arm.toFixed(1)} ${arm.toFixed(1)}`,
+      `M${(x - arm / 2).toFixed(1)} ${(y - arm / 2).toFixed(1)}l${size} ${size}m0 -${size}l-${size} ${size}`,
   );
   layers.spokes
     .selectAll('path.hs-failures')

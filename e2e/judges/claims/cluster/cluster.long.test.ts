@@ -184,10 +184,13 @@ test('the headline of a returned master gives way to a server that joins, and to
   expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toMatch(/^Four masters share all keys/);
 });
 
-// Nothing happens to the cluster of hash-tags. routing.test.ts has its headlines.
+// Nothing happens to the cluster of hash-tags. routing.test.ts has its headlines, and ../load those of worlds with a pool.
 const small = presets.filter(
   (preset) =>
-    deploymentOf(preset) === 'cluster' && (preset.config.masters ?? 3) < 10 && preset.name !== 'hash-tags',
+    deploymentOf(preset) === 'cluster' &&
+    (preset.config.masters ?? 3) < 10 &&
+    preset.name !== 'hash-tags' &&
+    !preset.config.connections,
 );
 
 test.each(small)('the preset $name, pressed as offered', ({ name, config, seed, timeline: given }) => {

@@ -52,11 +52,15 @@ function balanced({ masters, readers, cured }: Of<'balanced'>, screen: Screen): 
   );
   const isQueued = (name: string): boolean =>
     lately(screen, name, 1.5).every(({ keys }) => keys.length >= 40);
-  const isFull = (name: string): boolean =>
-    serverOf(screen, name).master === null &&
-    serverOf(screen, name).parameters['maxmemory-policy'] !== 'noeviction' &&
-    memoryUse(serverOf(screen, name)).total > 0.99 * serverOf(screen, name).parameters.maxmemory &&
-    lately(screen, name, 1.5).every(({ isEvicting }) => isEvicting);
+  // The page learns of an eviction with the next sample of the load, so the latest ones do not count.
+  const isFull = (name: string): boolean => {
+    const known = lately(screen, name, 1.2).filter(({ at }) => screen.run.simulation.now - at > 400_000);
+    const server = serverOf(screen, name);
+    return (
+      (known.at(-1)?.evicted ?? 0) > (known[0]?.evicted ?? 0) &&
+      memoryUse(server).total > 0.99 * server.parameters.maxmemory
+    );
+  };
   return {
     'there is traffic': (client?.workload?.rate ?? 0) > 0,
     'they are the masters':

@@ -41,6 +41,7 @@ interface Moment {
   readonly name: string;
   readonly keys: readonly (string | undefined)[];
   readonly isEvicting: boolean;
+  readonly evicted: number;
 }
 
 const SECOND = 1_000_000;
@@ -55,6 +56,7 @@ export function rememberLoad(screen: Screen): void {
     name,
     keys: processOf(screen, name).status === 'up' ? waitingKeys(screen, name) : [],
     isEvicting: isEvicting(screen, name),
+    evicted: serverOf(screen, name).statistics.evictedKeys,
   }));
   moments.set(screen.run, [...kept, ...present]);
 }

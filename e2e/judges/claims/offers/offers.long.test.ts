@@ -53,7 +53,7 @@ const outages: [what: string, lines: string, pressed: string[]][] = [
     'cluster masters=3 replicas=0 formed=no rate=10; run for=1s',
     ['Create the cluster'],
   ],
-  ['no memory', full, ['Take the memory limit off n1']],
+  ['no memory', full, ['Scale up: give n1 twice the memory']],
   ['a cut link', `${cluster}; cut w1 | n1; run for=1s`, ['Heal the link between n1 and the client']],
   ['a slow link', `${replicas}; link w1 n1 latency=3s`, ['Restore the link between n1 and the client']],
   ['a pause', `${replicas}; node n1 CLIENT PAUSE 900000 WRITE`, ['End the pause of n1']],
@@ -214,10 +214,17 @@ const moments = [
   `${watched}; node n2 CONFIG SET replica-priority 50; node n3 CONFIG SET replica-read-only no; node n3 SET own 1; run for=11s; kill n1; run for=200ms`,
 ];
 
+const slowed = 'version=redis-8.8 command-time=10ms connections=4 preload=100 repl-diskless-sync-delay=0';
+const underLoad = [
+  `standalone ${slowed} rate=50; run for=1s`,
+  `standalone ${slowed} rate=150; run for=2s`,
+  `cluster masters=3 replicas=0 ${slowed} rate=400; run for=2s`,
+];
+
 test('every offer is accepted, and does what it says', () => {
   const carried = new Set<string>();
   const settings = new Set<string>();
-  const wrong = [...moments, ...outages.map(([, lines]) => lines)].flatMap((lines) => {
+  const wrong = [...moments, ...outages.map(([, lines]) => lines), ...underLoad].flatMap((lines) => {
     const screen = screenAfter(lines);
     const context = contextOf(screen.run.simulation);
     const offers = moments.includes(lines)

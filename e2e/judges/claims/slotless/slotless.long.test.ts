@@ -126,8 +126,14 @@ test.each<[words: string, world: string, steps: Steps]>([
   expect(lastWords(runOf(worldOf(world), steps))).toContain(words);
 });
 
+// ../load/journeys.long.test.ts presses the steps of the scenarios about load.
 test.each(
-  presets.filter((preset) => deploymentOf(preset) !== 'cluster' && guides[preset.name].steps.length > 0),
+  presets.filter(
+    (preset) =>
+      deploymentOf(preset) !== 'cluster' &&
+      !preset.config.connections &&
+      guides[preset.name].steps.length > 0,
+  ),
 )('the steps that $name suggests end with service', ({ name, config, seed, timeline }) => {
   const { steps } = guides[name];
   const master = steps.find(({ kind }) => kind === 'promote')?.who ?? 'n1';
