@@ -32,7 +32,7 @@ function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' 
   const who = josa(names(nodes, '서버'), '이/가');
   if (kind === 'eviction')
     return {
-      headline: `${who} 가득 차 기존 키를 제거합니다`,
+      headline: `${who} 가득 차 기존 키를 축출합니다`,
       line: 'maxmemory에 도달해 새 키가 들어올 때마다 다른 키가 밀려납니다.',
     };
   return hotKey === null

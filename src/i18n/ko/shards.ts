@@ -18,7 +18,7 @@ export const shards: ShardsTexts = {
   more: (keys) => [`외 ${number(keys)}개`, `+${number(keys)}`],
   load: (us) => [...(us > 0 ? [`부하 · 초당 최대 ${number(perSecond(us))}개`] : []), '부하'],
   memory: (limit, isEvicting) => [
-    ...(isEvicting ? [`메모리 · ${number(megabytes(limit))} MB · 키 제거 중`] : []),
+    ...(isEvicting ? [`메모리 · ${number(megabytes(limit))} MB · 키 축출 중`] : []),
     `메모리 · ${number(megabytes(limit))} MB`,
     '메모리',
   ],

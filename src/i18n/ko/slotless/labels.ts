@@ -71,7 +71,7 @@ export const labels: SlotlessLabels = {
     'hash-tags': '슬롯이 달라 실패한 MGET을 중괄호로 해결합니다',
     'atomic-migration': '같은 슬롯을 한 번에 옮겨 MOVED만 한 번 받습니다',
     'too-busy': '서버 1대가 요청을 감당하지 못해 대기열이 쌓입니다',
-    'too-big': '서버 1대의 메모리가 가득 차 키가 제거됩니다',
+    'too-big': '서버 1대의 메모리가 가득 차 키가 축출됩니다',
     'scale-out': '과부하인 마스터 3대에 1대를 추가합니다',
     'hot-key': '마스터를 늘려도 키 하나의 부하는 나눌 수 없습니다',
     'sentinel-zones': '존 3개에 센티널과 서버가 1대씩 있습니다',
