@@ -70,6 +70,8 @@ export interface NoteContext extends Inheritance {
   readonly sentinels?: number;
   readonly clients?: number;
   readonly shortage?: Shortage;
+  /** Keys have been evicted, so a missing value need not be a sign of lag. */
+  readonly hasEvicted?: true;
   /** Real programs have connected. */
   readonly hasPrograms?: true;
   /** No cut is left. */

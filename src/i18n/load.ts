@@ -20,6 +20,8 @@ export type LoadSituation =
   | {
       readonly type: 'balanced';
       readonly masters: readonly string[];
+      /** The world is about memory, and not about load. */
+      readonly isAboutMemory: boolean;
       /** How many replicas get reads. */
       readonly readers: number;
       /** The strain that has been cured since the workload last changed. */

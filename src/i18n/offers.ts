@@ -68,6 +68,7 @@ export type OfferKind =
   | 'scaleOut'
   | 'split'
   | 'moreTraffic'
+  | 'moreData'
   // The whole.
   | 'healAll'
   | 'add'

@@ -70,5 +70,9 @@ export const isAllServed = ({ ring }: Pick<RunView, 'ring'>): boolean =>
 export const hasPool = (config: RunInfo['config'] | null | undefined): boolean =>
   (config?.connections ?? 0) > 0;
 
+/** The data is large enough to fill the servers. */
+export const isAboutMemory = (config: RunInfo['config'], servers: readonly ServerView[]): boolean =>
+  config['value-size'] > 0 && servers.some(({ maxmemory }) => maxmemory > 0);
+
 export const strainOn = (node: ServerView, kind: Strain['kind']): Strain | undefined =>
   isUp(node) ? node.strains?.find((strain) => strain.kind === kind && strain.to === null) : undefined;

@@ -25,6 +25,7 @@ import type { ServerProcess } from '../server/state';
 import { isOperating } from '../actions/operator';
 import { agreementAt, inheritance, slowRetryAt } from './failureContext';
 import { cutOffAnswerer, isCreating, isFollowed, isRefusedByReplica, isTooEarly, unevenIn } from './redisCli';
+import { keysEvictedIn } from './load';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { fullResync, partialResync } from './resyncContext';
 import { shortageAt } from './shortage';
@@ -255,6 +256,7 @@ function copiedMaster(run: RunState, name: string): NoteContext {
 const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
   unplugged: census,
+  staleRead: (run) => (keysEvictedIn(run) > 0 ? { hasEvicted: true } : {}),
   answered: (run, note) => ({ cutOffServer: cutOffAnswerer(run, note), isTooEarly: isTooEarly(run, note) }),
   operatorDone: (run, { ok }, previous) =>
     !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},

@@ -20,8 +20,8 @@ const LASTING = 3 * SECOND;
 const RELIEF = SECOND / 2;
 /** A server is no longer full below this share of maxmemory. */
 const FULL = 0.95;
-/** The time in which a change shows its effect: on a queue, and on a full server. */
-const SETTLES = { queue: 5 * SECOND, memory: 2 * SECOND } as const;
+/** The time in which a change shows its effect: in a calm world, on a queue, and on a full server. */
+const SETTLES = { calm: 5 * SECOND, queue: 3 * SECOND, memory: 2 * SECOND } as const;
 
 interface Watched {
   /** Replaced when it changes, since surveys share it. */
@@ -90,7 +90,7 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
   const isDraining = now < settlesAt && all.some(({ open }) => open);
   const isRelieved =
     !isAnyLong &&
-    now - changedAt < 2 * SETTLES.queue &&
+    now - changedAt < 2 * SETTLES.calm &&
     all.every(({ watched, open }) => !open || (open.from <= changedAt && now - watched.queuedAt >= RELIEF));
   for (const one of all) {
     const { watched, process, waiting, open } = one;
@@ -142,5 +142,9 @@ export function followChange(log: Strains, run: RunState, note: NoteBody): void 
   log.changedAt = run.now;
   const isCalm = openStrains(log).length === 0;
   if (type === 'workloadChanged' && !isCalm && !('readFrom' in note)) return;
-  log.settlesAt = run.now + SETTLES[isCalm || openStrains(log, 'overload').length > 0 ? 'queue' : 'memory'];
+  const overloads = openStrains(log, 'overload');
+  // Moving slots does not cool a hot key.
+  const isMove = type === 'slotsTakenOver' || type === 'operatorDone';
+  if (isMove && overloads.some(({ hotKey }) => hotKey !== null)) return;
+  log.settlesAt = run.now + SETTLES[isCalm ? 'calm' : overloads.length > 0 ? 'queue' : 'memory'];
 }

@@ -35,7 +35,7 @@ function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' 
     };
   return hotKey === null
     ? {
-        headline: `${nodes.length > 3 ? `${capital(few(nodes.length))} servers` : names(nodes)} cannot keep up`,
+        headline: `${nodes.length > 3 ? 'Several servers' : names(nodes)} cannot keep up`,
         line: 'Requests queue up. Those that wait too long fail.',
       }
     : {
@@ -49,13 +49,17 @@ const cures = {
   eviction: 'There is room for new keys again.',
 } as const;
 
-function sharing({ masters, readers }: Of<'balanced'>): Said {
+function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
   const owners = masters.length === 1 ? names(masters) : `${capital(few(masters.length))} masters`;
   if (readers > 0)
     return {
       headline: `${owners} and ${readers === 1 ? 'a replica' : `${few(readers)} replicas`} share the load`,
       line: 'Replicas take reads, but no writes.',
     };
+  if (isAboutMemory)
+    return masters.length === 1
+      ? { headline: `All data goes to ${owners}`, line: 'Each key takes up some of its memory.' }
+      : { headline: `${owners} share the data`, line: 'Each stores only the keys in its own slots.' };
   return masters.length === 1
     ? { headline: `${owners} carries the whole load`, line: 'It runs one command at a time.' }
     : { headline: `${owners} share the load`, line: 'Each answers only for the keys in its own slots.' };
@@ -132,4 +136,5 @@ export const loadOffers = {
   split: () => 'Split it into three masters',
   moreTraffic: ({ amount }) =>
     amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',
+  moreData: () => 'Double the data',
 } satisfies Partial<OfferTexts['names']>;

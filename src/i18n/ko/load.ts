@@ -29,7 +29,7 @@ const efforts: Readonly<Record<Remedy, string>> = {
 };
 
 function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' | 'hotKey'>): Said {
-  const who = josa(names(nodes, '서버'), '이/가');
+  const who = josa(kind === 'overload' && nodes.length > 3 ? '여러 서버' : names(nodes, '서버'), '이/가');
   if (kind === 'eviction')
     return {
       headline: `${who} 가득 차 기존 키를 축출합니다`,
@@ -51,13 +51,17 @@ const cures = {
   eviction: '새 키를 저장할 공간이 생겼습니다.',
 } as const;
 
-function sharing({ masters, readers }: Of<'balanced'>): Said {
+function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
   const owners = masters.length === 1 ? names(masters) : `마스터 ${number(masters.length)}대`;
   if (readers > 0)
     return {
       headline: `${josa(owners, '과/와')} 레플리카 ${number(readers)}대가 부하를 나눕니다`,
       line: '레플리카는 읽기만 처리합니다.',
     };
+  if (isAboutMemory)
+    return masters.length === 1
+      ? { headline: `모든 데이터가 ${owners}에 저장됩니다`, line: '키가 늘어날수록 메모리를 더 차지합니다.' }
+      : { headline: `${owners}가 데이터를 나눠 저장합니다`, line: '마스터마다 자기 슬롯의 키만 저장합니다.' };
   return masters.length === 1
     ? { headline: `${josa(owners, '이/가')} 모든 부하를 맡습니다`, line: '명령은 한 번에 하나씩 실행됩니다.' }
     : { headline: `${owners}가 부하를 나눕니다`, line: '마스터마다 자기 슬롯의 키만 처리합니다.' };
@@ -131,4 +135,5 @@ export const loadOffers = {
   split: () => '마스터 3대로 나누기',
   moreTraffic: ({ amount }) =>
     amount > 0 ? `트래픽을 초당 ${number(amount)}개로 늘리기` : '트래픽 2배로 늘리기',
+  moreData: () => '데이터 2배로 늘리기',
 } satisfies Partial<OfferTexts['names']>;

@@ -16,7 +16,7 @@ type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
 const withoutQueue = (node: NodeView): NodeView =>
   isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;
 
-export function offerContextOf({ nodes: seen, ring, cuts, run, rate, readFrom }: Seen): OfferContext {
+export function offerContextOf({ nodes: seen, ring, cuts, run, rate, keys, readFrom }: Seen): OfferContext {
   const nodes = hasPool(run?.config) ? seen.map(withoutQueue) : seen;
   const isCut = cutTest(cuts);
   return {
@@ -24,6 +24,7 @@ export function offerContextOf({ nodes: seen, ring, cuts, run, rate, readFrom }:
     config: run?.config ?? null,
     hasPrograms: run?.processes?.includes(CLIENTS) === true,
     rate: rate ?? run?.config.rate ?? 0,
+    keys: keys ?? run?.config.keys ?? 0,
     readFrom: readFrom ?? run?.config['read-from'] ?? 'master',
     nodes,
     servers: nodes.filter(isServer),

@@ -77,6 +77,7 @@ export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
   scaleOut: { group: 'members', isAboutLoad: true },
   split: { group: 'members', isInert: true, isAboutLoad: true },
   moreTraffic: { group: 'machine', isInert: true, isAboutLoad: true },
+  moreData: { group: 'machine', isInert: true, isAboutLoad: true },
   stallDisk: { group: 'machine', isFault: true },
   moveBack: { group: 'machine', isGrave: true },
   reboot: { group: 'machine', isGrave: true },

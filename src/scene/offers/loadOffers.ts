@@ -1,7 +1,7 @@
-// The remedies for a server that is overloaded or full, and more traffic for a calm world with a pool. Pure.
+// The remedies for a server that is overloaded or full, and more traffic or data for a calm world with a pool. Pure.
 import { hasSlots } from '../diagram/servers';
 import { bytesIn, bytesText } from '../memorySize';
-import { hasPool, isUp, strainOn } from '../run';
+import { hasPool, isAboutMemory, isUp, strainOn } from '../run';
 import type { ServerView } from '../run';
 import { isMaster, isStranger, micros, offer, operate, placeOf, replicasOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
@@ -9,6 +9,7 @@ import type { Offer, OfferContext } from './offer';
 /** After two doublings there is no larger machine. */
 const LARGEST = 4;
 const MOST_TRAFFIC = 600;
+const MOST_DATA = 100_000_000;
 const MOST_REMEDIES = 4;
 
 const isOverloaded = (node: ServerView): boolean =>
@@ -130,9 +131,11 @@ export function remedies(context: OfferContext): readonly Offer[] {
   return [...order, ...(hasPool(config) ? vain : [])].flat().slice(0, MOST_REMEDIES);
 }
 
-export function trafficOffers({ servers, rate = 0 }: OfferContext): readonly Offer[] {
-  if (rate === 0 || rate >= MOST_TRAFFIC || servers.some((node) => isOverloaded(node) || isFull(node)))
-    return [];
+export function growthOffers({ servers, config, rate = 0, keys = 0 }: OfferContext): readonly Offer[] {
+  if (!config || rate === 0 || servers.some((node) => isOverloaded(node) || isFull(node))) return [];
+  if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MOST_DATA)
+    return [offer('moreData', {}, { type: 'workload', keys: 2 * keys })];
   const more = Math.min(2 * rate, MOST_TRAFFIC);
-  return [offer('moreTraffic', { amount: more === 2 * rate ? 0 : more }, { type: 'workload', rate: more })];
+  const amount = more === 2 * rate ? 0 : more;
+  return more > rate ? [offer('moreTraffic', { amount }, { type: 'workload', rate: more })] : [];
 }

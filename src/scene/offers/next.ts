@@ -7,7 +7,7 @@ import { hasSlots } from '../diagram/servers';
 import { isBystander } from './disputes';
 import { guideOf, healsItself, isWatched } from './guide';
 import type { Suggestion } from './guide';
-import { remedies, trafficOffers } from './loadOffers';
+import { remedies, growthOffers } from './loadOffers';
 import { networkRepairs } from './networkRepairs';
 import {
   actingMaster,
@@ -126,14 +126,14 @@ function handoverEnds(context: OfferContext): readonly Offer[] | null {
 const isSettled = ({ config, servers }: OfferContext): boolean =>
   hasPool(config) && servers.every((node) => hasSlots(node) || node.linkUp);
 
-/** Remedies, if load or memory is all that keeps clients from their data. In a calm world with a pool, more traffic. */
+/** Remedies, if load or memory is all that keeps clients from their data. In a calm world with a pool, more traffic or data. */
 function loadSteps(context: OfferContext, isScripted: boolean): readonly Offer[] {
   const { blockers, servers, config } = context;
   if (blockers.some(({ cause }) => cause !== 'overloaded' && cause !== 'outOfMemory')) return [];
   const isCalm = hasPool(config) && !isScripted && isAllServed(context);
   const isJoining =
     isScaling(context) || servers.some(({ spare, knows }) => spare || (knows === 1 && servers.length > 1));
-  return [...remedies(context), ...(isCalm && !isJoining ? trafficOffers(context) : [])];
+  return [...remedies(context), ...(isCalm && !isJoining ? growthOffers(context) : [])];
 }
 
 /** `isScripted`: the scenario has actions of its own ahead, which a fault would spoil. */

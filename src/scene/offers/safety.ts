@@ -315,7 +315,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
   // `addReplica` only starts an empty server.
   ...safe('add', 'addReplica', 'wait', 'keepNothing', 'keepRdb', 'keepAof'),
-  ...safe('readReplicas', 'split', 'moreTraffic'),
+  ...safe('readReplicas', 'split', 'moreTraffic', 'moreData'),
   // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
   ...safe('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
   faster: about((node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null)),

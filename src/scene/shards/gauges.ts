@@ -44,7 +44,10 @@ export function gaugesOf(
     const { share, isAtLimit, titles } = reading;
     const value = input.texts.shards.percent(share);
     const room = box.right - box.left - measure(input.texts.shards.percent(1), 'strong', em) - em * 0.2;
-    const title = titles.find((text) => measure(text, 'plain', em) <= room) ?? '';
+    const fitting = (most: number) => titles.find((text) => measure(text, 'plain', em) <= most);
+    // The bar shows the share anyway, so of two gauges the name matters more.
+    const onlyName = card.gauges.length > 1 && !fitting(room) ? fitting(box.right - box.left) : undefined;
+    const title = onlyName ?? fitting(room) ?? '';
     const [bottom, y] = [box.bottom - em * (isThin ? 0.2 : 0.3), box.top + em * 0.55];
     const words: TextShape[] = [
       note(`${kind} ${server}`, title, { x: box.left, y }, type),
@@ -57,7 +60,7 @@ export function gaugesOf(
     ];
     return {
       gauge: { server, kind, shard, share, isAtLimit, box: { ...box, top: bottom - BAR * em, bottom } },
-      texts: isThin ? [] : words,
+      texts: isThin ? [] : words.slice(0, onlyName ? 1 : 2),
       spoken: `${titles[0]} ${value}`,
     };
   });

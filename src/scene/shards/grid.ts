@@ -20,7 +20,8 @@ export interface Grid {
   readonly zones: readonly (Zone & { readonly first: number; readonly last: number })[];
 }
 
-const MOST_SHARDS = 6;
+/** Under heavy traffic there are more, since the slider's end needs seven masters. */
+const MOST_SHARDS = { usual: 6, heavy: 8 } as const;
 /** These columns come after those of all shards. */
 const [SENTINELS, APART] = [1e6, 2e6];
 
@@ -67,7 +68,8 @@ export function columnsOf(input: StageInput, most: number): Column[] {
   );
   const all = [...new Set(groups.values())].toSorted((a, b) => a - b);
   const preferred = important(input).flatMap((name) => groups.get(name) ?? []);
-  return limited(all, Math.min(most, MOST_SHARDS + (outsiders.size > 0 ? 1 : 0)), preferred).map((group) => ({
+  const shards = MOST_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
+  return limited(all, Math.min(most, shards + (outsiders.size > 0 ? 1 : 0)), preferred).map((group) => ({
     isApart: group === APART,
     members: nodes
       .filter(({ name }) => groups.get(name) === group)

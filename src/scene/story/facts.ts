@@ -21,11 +21,11 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
 } & Figures;
 
 /** The present settings of the workload, if there is one. */
-export type Traffic = Partial<Pick<WorkloadView, 'rate' | 'readFrom'>>;
+export type Traffic = Partial<Pick<WorkloadView, 'rate' | 'keys' | 'readFrom'>>;
 
 export function trafficOf(clients: readonly ClientView[]): Traffic {
   const workload = clients.find((client) => client.workload)?.workload;
-  return workload ? { rate: workload.rate, readFrom: workload.readFrom } : {};
+  return workload ? { rate: workload.rate, keys: workload.keys, readFrom: workload.readFrom } : {};
 }
 
 type Figures = Traffic &

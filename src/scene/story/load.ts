@@ -3,7 +3,7 @@ import { isAction } from '../../engine/actions/notes';
 import type { Strain } from '../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
-import { hasPool, isUp, namesOf, strainOn } from '../run';
+import { hasPool, isAboutMemory, isUp, namesOf, strainOn } from '../run';
 import { latest } from './facts';
 import type { Known } from './facts';
 import { remedyIn } from './remedies';
@@ -29,7 +29,7 @@ export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): Lo
 
 export const overloaded = (known: Known): LoadSituation | null => strained(known, 'overload');
 
-function balanced({ nodes, notes, readFrom = 'master', isSplit = false }: Known): LoadSituation {
+function balanced({ nodes, notes, run, readFrom = 'master', isSplit = false }: Known): LoadSituation {
   const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
   const fed = nodes.filter((node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''));
   const changedAt = notes.findLast((note) => note.type === 'workloadChanged' && !note.readFrom)?.at ?? 0;
@@ -37,6 +37,7 @@ function balanced({ nodes, notes, readFrom = 'master', isSplit = false }: Known)
   return {
     type: 'balanced',
     masters,
+    isAboutMemory: isAboutMemory(run.config, nodes),
     readers: readFrom === 'master' ? 0 : fed.length,
     cured: ended?.isCured && (ended.to ?? 0) > changedAt ? ended.kind : null,
     isNewRun: isSplit && !notes.some(isAction),

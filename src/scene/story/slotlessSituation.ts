@@ -228,7 +228,8 @@ function replication(group: MasterGroup): SlotlessSituation | null {
   const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
   if (copying?.master) return copyingOf(copying.name, copying.master, group);
   const read = latest(notes, 'staleRead');
-  if (read && read.n >= group.justFrom) return { type: 'staleRead', node: read.from };
+  if (read && read.n >= group.justFrom && !read.context?.hasEvicted)
+    return { type: 'staleRead', node: read.from };
   const unfed = detached(group, isFed);
   const awaited = awaitedCopyOf(replicas);
   const isSound = detached(group, (node) => node.awaitsCopy || node.connects || isFed(node)).length === 0;

@@ -32,7 +32,7 @@ const idsOf = ({ nodes }: Extract<Value, { readonly type: 'stream' }>): string[]
   itemsOf(nodes).flatMap(({ entries }) => entries.flatMap(({ id, deleted }) => (deleted ? [] : idText(id))));
 
 function printed(value: Value): string {
-  if (typeof value === 'string') return `"${value}"`;
+  if (typeof value === 'string') return `"${value.length > 22 ? `${value.slice(0, 21)}…` : value}"`;
   // A client that tries again may push the same twice. Three items are shown, and the rest are counted.
   if (value.type === 'list') {
     const items = itemsOf(value.items);

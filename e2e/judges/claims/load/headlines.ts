@@ -44,7 +44,7 @@ function strained({ kind, nodes, hotKey, remedy, futile }: Of<'strained'>, scree
   };
 }
 
-function balanced({ masters, readers, cured }: Of<'balanced'>, screen: Screen): Clauses {
+function balanced({ masters, readers, cured, isAboutMemory }: Of<'balanced'>, screen: Screen): Clauses {
   const client = workloadIn(screen.run.simulation.state);
   const names = serverNames(screen);
   const fed = names.filter(
@@ -65,6 +65,8 @@ function balanced({ masters, readers, cured }: Of<'balanced'>, screen: Screen): 
     'there is traffic': (client?.workload?.rate ?? 0) > 0,
     'they are the masters':
       masters.length > 0 && masters.every((name) => serverOf(screen, name).master === null),
+    'memory is limited':
+      !isAboutMemory || names.some((name) => serverOf(screen, name).parameters.maxmemory > 0),
     'so many replicas get reads': client?.readFrom === 'master' ? readers === 0 : readers <= fed.length,
     'no long queue is hidden': screen.run.simulation.now < 2_000_000 || !names.some(isQueued),
     'there is room': cured !== 'eviction' || !names.some(isFull),

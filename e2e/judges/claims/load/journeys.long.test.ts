@@ -83,7 +83,7 @@ describe.each(['too-busy', 'too-big', 'scale-out', 'hot-key'])('%s', (name) => {
     page.wait(10);
     expect(nowOf(page.clock) / 1_000_000).toBeCloseTo(23, 0);
     expect(Math.max(...page.look().nodes.map(({ load }) => load.waiting))).toBeLessThan(16);
-    expect(page.suggested()).toEqual([expect.stringMatching(/the traffic/)]);
+    expect(page.suggested()).toEqual([expect.stringMatching(/the (?:traffic|data)/)]);
     expect({ suggested, headlines: page.headlines, story: page.story() }).toMatchSnapshot();
   });
 
@@ -119,6 +119,33 @@ test('a replica that helps is not said to be in vain', () => {
   page.wait(8);
   expect(page.headlines.slice(1)).toEqual(['n1 cannot keep up', 'n1 and a replica share the load']);
   expect(page.story().join('\n')).not.toContain('takes no writes');
+});
+
+test('a read of an evicted key is not told as a stale read', () => {
+  const page = visit('too-big');
+  page.wait(8);
+  page.press('new replica');
+  page.wait(10);
+  expect(page.look().notes.map(({ type }) => type)).toContain('staleRead');
+  expect(page.story().join('\n')).not.toContain('old data');
+});
+
+test('twice the data fills the larger server, too', () => {
+  const page = visit('too-big');
+  for (const step of ['twice the memory', 'Double the data']) {
+    page.wait(9);
+    page.press(step);
+  }
+  page.wait(12);
+  expect(page.headlines.slice(-2)).toEqual(['All data goes to n1', 'n1 is full and evicts old keys']);
+});
+
+test('nothing is awaited from a new master beside a hot key', () => {
+  const page = visit('hot-key');
+  page.wait(8);
+  page.press('add a master');
+  page.wait(4);
+  expect(page.state.isWaiting).toBe(false);
 });
 
 test('there is no larger machine after two doublings', () => {

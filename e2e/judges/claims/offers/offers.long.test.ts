@@ -217,6 +217,7 @@ const moments = [
 const slowed = 'version=redis-8.8 command-time=10ms connections=4 preload=100 repl-diskless-sync-delay=0';
 const underLoad = [
   `standalone ${slowed} rate=50; run for=1s`,
+  `standalone ${slowed} rate=50 keys=100 value-size=1000 maxmemory=9mb; run for=1s`,
   `standalone ${slowed} rate=150; run for=2s`,
   `cluster masters=3 replicas=0 ${slowed} rate=400; run for=2s`,
 ];

@@ -197,5 +197,7 @@ export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
   split: ({ who }, { slotted, server }) => !slotted && server(who).master === null,
   moreTraffic: ({ amount }, { state, before }) =>
     workloadIn(state)?.workload?.rate === (amount || 2 * (workloadIn(before.state)?.workload?.rate ?? 0)),
+  moreData: (_, { state, before }) =>
+    workloadIn(state)?.workload?.keys === 2 * (workloadIn(before.state)?.workload?.keys ?? 0),
   add: (_, { seated, before }) => seated.length === before.seated.length + 1,
 };

@@ -330,7 +330,7 @@ const places: Places = {
   reply: replyPlace,
   gaveUp: gaveUpPlace,
   clientError: ({ error }, known) => errorPlace(error, known),
-  staleRead: (note) => opens('stale', note.from),
+  staleRead: ({ from, context }) => (context?.hasEvicted ? null : opens('stale', from)),
   violation: (note) => opens('fault', note.rule),
   handshakeFailed: null,
   addressUpdated: null,

@@ -55,7 +55,7 @@ function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undef
   const remedy =
     hasPool(context.config) &&
     nextOffers(context, null).find((each) => isAboutLoad(each) && each.kind !== 'split');
-  if (remedy) return remedy.kind === 'moreTraffic' ? undefined : remedy;
+  if (remedy) return remedy.kind === 'moreTraffic' || remedy.kind === 'moreData' ? undefined : remedy;
   return nextSteps(context).find((each) => !isUndoing(each, context));
 }
 
