@@ -78,6 +78,16 @@ test.describe('on a phone', () => {
   });
 });
 
+test('a move is skipped, even if it has not begun to play', async ({ page }) => {
+  await openPage(page, '?lesson=puzzle-rush&speed=0.01');
+  await button(page, 'Add a master').evaluate(async (move: HTMLElement) => {
+    move.click();
+    await Promise.resolve(); // React has drawn, and the worker has not answered
+    [...document.querySelectorAll('button')].find((each) => each.textContent === 'Skip ahead')?.click();
+  });
+  await expect(outcome(page)).toContainText('three servers are enough');
+});
+
 test('by keyboard, a server lists the moves that are left, and the win takes the focus', async ({ page }) => {
   await openPage(page, '?lesson=puzzle-lose&speed=100&moves=9-9');
   await expect(page.getByText('do not fit this puzzle')).toBeVisible();

@@ -13,11 +13,11 @@ import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
 import { goBack } from './back';
 import type { LocatedStep, StepProps } from './lessons';
-import { check, done, firstOf, goTo, leave, playSolution, run, showSolution, toEnd } from './moves';
+import { check, done, firstOf, goTo, leave, playSolution, run, showSolution } from './moves';
 import { Playback } from './Playback';
 import { leadsOn, pressesOf } from './presses';
 import type { Press, PressContext } from './presses';
-import { makeMove, playBest, undoMove } from './puzzleMoves';
+import { makeMove, playBest, skip, undoMove } from './puzzleMoves';
 import { updateStepState } from './stepState';
 import { useClicker } from './useClicker';
 import { firstAnswer, work } from './work';
@@ -44,7 +44,7 @@ function useButtons({ located, place, state }: StepProps): Buttons {
     choose: [learn.choose, () => undefined],
     run: [plainText(located.step.does?.label ?? learn.run), () => run(place)],
     check: [learn.check, () => check(place)],
-    skip: [learn.toEnd, () => toEnd(place)],
+    skip: [learn.toEnd, () => skip(place)],
     diagnose: [learn.diagnose, () => updateStepState(place, { isDiagnosing: true })],
     investigate: [learn.investigate, () => updateStepState(place, { isDiagnosing: false })],
     hint: [learn.hint, () => updateStepState(place, { hints: state.hints + 1, tab: state.hints })],

@@ -18,7 +18,7 @@ async function playLast(
 ): Promise<void> {
   const isWanted = (): boolean => isOnPage(place) && stepStateAt(place).moves === moves;
   const isAgain = stepStateAt(place).moves === moves;
-  updateStepState(place, { phase: 'playing', moves, queued: null, tab: 'task' });
+  updateStepState(place, { phase: 'playing', moves, queued: null, isSkipped: false, tab: 'task' });
   const range = await lastMoveOf(located, moves);
   if (!isWanted()) return;
   if (isMistake(range)) {
@@ -31,7 +31,14 @@ async function playLast(
     if (isWanted()) over(goal.every((_, i) => seen?.facts[i]?.holds));
   };
   watch(place, range, () => void judge(), { isAgain });
-  if (stepStateAt(place).queued !== null) toEnd(place);
+  const { queued, isSkipped } = stepStateAt(place);
+  if (isSkipped || queued !== null) toEnd(place);
+}
+
+/** A move may still be computed when the player skips it. */
+export function skip(place: LessonPlace): void {
+  updateStepState(place, { isSkipped: true });
+  toEnd(place);
 }
 
 export const canMove = ({ moves, isReached, isReplay }: StepState): boolean =>

@@ -28,6 +28,8 @@ export interface StepState {
   readonly moves: readonly number[];
   readonly queued: number | null;
   readonly dare: readonly number[] | null;
+  /** Skip has been pressed for the last move, perhaps before it began to play. */
+  readonly isSkipped: boolean;
   /** The moves are not the player's own. */
   readonly isReplay: boolean;
   /** Moves that Back has taken back, the next one first. */
@@ -50,6 +52,7 @@ const fresh: StepState = {
   moves: [],
   queued: null,
   dare: null,
+  isSkipped: false,
   isReplay: false,
   undone: [],
 };
