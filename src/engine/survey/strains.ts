@@ -7,6 +7,7 @@ import { waitingFor, workloadIn } from '../client/observe';
 import type { NoteBody } from '../kernel/process';
 import type { ProcessRecord, RunState } from '../kernel/state';
 import { mayEvict, memoryUse } from '../server/reports/memory';
+import type { ServerState } from '../server/state';
 import { hotKeyOf } from './hotKey';
 import type { Strain } from './view';
 
@@ -61,6 +62,11 @@ function end(watched: Watched, open: Strain, to: number, isCured: boolean): void
   watched.strains = watched.strains.map((strain) => (strain === open ? { ...open, to, isCured } : strain));
 }
 
+export function isNearlyFull(server: ServerState): boolean {
+  const { maxmemory } = server.parameters;
+  return maxmemory > 0 && memoryUse(server).total >= FULL * maxmemory;
+}
+
 function followEviction(watched: Watched, process: ProcessRecord, now: number): void {
   const server = serverOf(process);
   const hasEvicted = server.statistics.evictedKeys > watched.evicted;
@@ -68,8 +74,7 @@ function followEviction(watched: Watched, process: ProcessRecord, now: number): 
   const open = openIn(watched, 'eviction');
   if (!open && !hasEvicted) return;
   const runs = process.status === 'up' && server.master === null;
-  const { maxmemory } = server.parameters;
-  const isFull = maxmemory > 0 && memoryUse(server).total >= FULL * maxmemory;
+  const isFull = isNearlyFull(server);
   if (!open && runs && isFull && mayEvict(server)) begin(watched, 'eviction', now);
   if (open && !(runs && isFull && mayEvict(server))) end(watched, open, now, runs && !isFull);
 }

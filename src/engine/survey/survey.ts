@@ -41,6 +41,7 @@ import {
   totals,
   strainsOf,
 } from './observers';
+import { isNearlyFull } from './strains';
 import { nodeTimeoutUs } from './bus';
 import { downBecause, slotMoves } from './duties';
 import { toInstant } from './candidacy';
@@ -233,7 +234,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     maxmemory: server.parameters.maxmemory,
     commandTime: server.serviceTime.command,
     load,
-    isEvicting: load.evicted > 0,
+    isEvicting: load.evicted > 0 && isNearlyFull(server),
     ...(strains && { strains }),
   };
 }

@@ -127,7 +127,7 @@ export interface ServerView extends ProcessView {
   readonly maxmemory: number;
   readonly commandTime: number;
   readonly load: LoadView;
-  /** It has evicted keys in the last two seconds. */
+  /** It has evicted keys in the last two seconds, and is still full. */
   readonly isEvicting: boolean;
   readonly strains?: readonly Strain[];
   readonly election: ElectionView | null;
