@@ -176,8 +176,9 @@ function chipChecks(view: KeyView, truth: Truth): Checks {
     const ttl = found.msLeft === null ? '' : ` TTL ${Math.floor((found.msLeft + 500) / 1000)}`;
     const { entries } = found;
     const value = entries === null ? found.text : `${entries} ${entries === 1 ? 'entry' : 'entries'}`;
+    const short = value?.replace(/^(".{15}).{2,}"$/, '$1…"');
     return (
-      text !== `${view.key} ${value ?? '(nil)'}${ttl}${differs ? ` ≠ ${view.master ?? ''}`.trimEnd() : ''}` ||
+      text !== `${view.key} ${short ?? '(nil)'}${ttl}${differs ? ` ≠ ${view.master ?? ''}`.trimEnd() : ''}` ||
       !spoken.includes(entries === 0 ? 'empty stream' : (value ?? 'no key')) ||
       spoken.includes('not as') !== differs
     );
