@@ -135,7 +135,9 @@ export function growthOffers({ servers, config, rate = 0, keys = 0 }: OfferConte
   if (!config || rate === 0 || servers.some((node) => isOverloaded(node) || isFull(node))) return [];
   if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MOST_DATA)
     return [offer('moreData', {}, { type: 'workload', keys: 2 * keys })];
-  const more = Math.min(2 * rate, MOST_TRAFFIC);
+  // A cluster gets as much more as one master can answer, so that one more master is enough.
+  const step = config.deployment === 'cluster' ? Math.round(1_000_000 / config['command-time']) : rate;
+  const more = Math.min(rate + Math.min(step, rate), MOST_TRAFFIC);
   const amount = more === 2 * rate ? 0 : more;
   return more > rate ? [offer('moreTraffic', { amount }, { type: 'workload', rate: more })] : [];
 }
