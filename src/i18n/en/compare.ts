@@ -39,6 +39,10 @@ export const compare: CompareTexts = {
       title: 'One server, or a watched group?',
       text: 'Kill n1: the single server stays down until you restart it.',
     },
+    aloneCluster: {
+      title: 'One server, or three masters?',
+      text: 'The same traffic meets both. Drag it up, and see which chokes first.',
+    },
     reshardAtomic: {
       title: 'Move a slot key by key, or atomically?',
       text: 'The same reads meet both moves: ASK and TRYAGAIN in one world, one MOVED in the other.',

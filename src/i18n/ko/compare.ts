@@ -42,6 +42,10 @@ export const compare: CompareTexts = {
       title: '단일 서버와 센티널',
       text: 'n1을 강제 종료해 보세요. 단일 서버는 재시작할 때까지 복구되지 않습니다.',
     },
+    aloneCluster: {
+      title: '서버 1대와 마스터 3대',
+      text: '양쪽에 같은 트래픽을 보냅니다. 트래픽을 늘려 어느 쪽이 먼저 한계에 닿는지 확인하세요.',
+    },
     reshardAtomic: {
       title: '키 단위 리샤딩과 원자적 마이그레이션',
       text: '같은 읽기 요청이 한쪽에서는 ASK와 TRYAGAIN을, 다른 쪽에서는 MOVED 한 번만 받습니다.',

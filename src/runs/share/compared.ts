@@ -15,6 +15,7 @@ export const pairs = {
   sentinelCluster: ['sentinel', 'three-masters'],
   clusterGuarded: ['partition', GUARDED],
   aloneSentinel: ['alone', 'sentinel'],
+  aloneCluster: ['too-busy', 'three-masters'],
   reshardAtomic: ['reshard', 'atomic-migration'],
   rdbAof: ['alone-rdb', 'alone-aof'],
 } as const satisfies Readonly<Record<string, readonly [PresetName, Comparable]>>;
@@ -113,6 +114,8 @@ export function otherWorld(choice: Comparable, world: RunStart): RunStart | null
   const deployment = deploymentOf(other);
   const patient = isPatient(first.deployment) && isPatient(deployment);
   const parameters = Object.entries(first.parameters).filter(([name]) => kept.includes(name));
+  // The script of a scenario about load only changes the clients, which both worlds share.
+  const rush = first.connections > 0 && presetNamed(world.preset ?? '')?.timeline;
   return {
     config: {
       ...picked(first, ground),
@@ -123,7 +126,7 @@ export function otherWorld(choice: Comparable, world: RunStart): RunStart | null
     },
     seed,
     preset: other.name,
-    timeline: other.timeline,
+    timeline: rush && other.timeline.length === 0 ? rush : other.timeline,
     from: other.from,
   };
 }

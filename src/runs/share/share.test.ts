@@ -78,6 +78,14 @@ describe('worlds that are compared', () => {
     expect(config?.parameters).toEqual({ appendonly: 'yes' });
     expect(isConfigError(parseConfig(config ?? {}))).toBe(false);
   });
+  test('the rush of a scenario about load meets both worlds', () => {
+    const preset = presetNamed('too-busy') ?? expect.unreachable();
+    expect(otherWorld('three-masters', { ...preset, preset: 'too-busy' })).toMatchObject({
+      config: { rate: 60, connections: 4 },
+      timeline: [{ action: { type: 'workload', rate: 140 } }],
+    });
+  });
+
   test('what a preset is about stays its own', () => {
     const alone = presetNamed('alone');
     if (!alone) throw new Error('no alone');

@@ -1,5 +1,6 @@
 // What the actions of an offer mean in another world: the offer there that has the same actions, if there is one. Pure.
 import { newcomerMeetOffers } from './clusterOffers';
+import { growthOffers, remedies } from './loadOffers';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { offersFor, offersForAll } from './offers';
 import { allRepairs, curesIn, restartAllOffers } from './repairs';
@@ -18,6 +19,8 @@ function* offersAbout({ who, whom }: Offer, context: OfferContext): Generator<Of
     urgentRescues,
     precautions,
     newcomerMeetOffers,
+    remedies,
+    growthOffers,
   ])
     yield* offers(context);
 }

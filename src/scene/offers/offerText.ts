@@ -28,6 +28,8 @@ function warnsInOther(
 ): boolean {
   if (offerKinds[offer.kind].isFault || isIdleIn(offer, own, compared.context)) return false;
   const [same, other] = [counterpartOf(offer, compared), compared.context];
+  // These actions mean the same in every world.
+  if (!same && ['faster', 'moreTraffic', 'moreData'].includes(offer.kind)) return !isSafe(offer, other);
   if (!same) return !isOwnFault;
   return !(isOwnFault && isFault(same, other)) && !isSafe(same, other);
 }
