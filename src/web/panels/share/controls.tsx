@@ -13,7 +13,10 @@ export function Part({ heading, children, onOpen }: FoldProps) {
     <details
       className="share-part"
       name="share-part"
-      onToggle={({ currentTarget }) => onOpen?.(currentTarget.open)}
+      onToggle={({ currentTarget }) => {
+        if (currentTarget.open) currentTarget.scrollIntoView({ block: 'nearest' });
+        onOpen?.(currentTarget.open);
+      }}
     >
       <summary>{heading}</summary>
       {children}
