@@ -139,7 +139,8 @@ export function keepRuns(): () => void {
     if (state.opened !== before.opened) offerServed(state, before);
     if (state.run?.number === before.run?.number) {
       const isNews = state.branches !== before.branches && isAct(state, before);
-      if (isNews) offer.setState(null, true);
+      // "Split it" promises the way back.
+      if (isNews && !state.opened?.world.isSplit) offer.setState(null, true);
       return;
     }
     const run = leftRunOf(before);
