@@ -99,3 +99,9 @@ test('[V8] [V9] twice the traffic is twice the load, and twice the requests in a
     expect(Math.abs(trafficIn(simulation.state).requests.length - 1.2 * rate)).toBeLessThanOrEqual(1);
   }
 });
+
+test.each([1000, 1200, 5000])('[V9] at %i a second, a picture has the requests of 1,000', (rate) => {
+  const { simulation, wait } = world({ ...alone, rate, 'command-time': 10 as Duration });
+  wait(2);
+  expect(trafficIn(simulation.state).requests.length / 1200).toBeCloseTo(1, 1);
+});

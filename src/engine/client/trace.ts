@@ -3,8 +3,8 @@ import type { ClientState, Exchange } from './state';
 
 /** How long an entry is kept at least, µs. */
 export const TRACED_US = 1_200_000;
-/** Above this rate, only one request in ten is kept. */
-const ALL_UP_TO = 1000;
+/** At most so many requests a second are kept. */
+const MOST_RATE = 1000;
 /** An entry is these numbers: its instant, the node, the slot, and 1 for a failure. */
 export const ENTRY = 4;
 
@@ -15,7 +15,8 @@ export function trace(
   hasFailed: 0 | 1,
 ): void {
   const { trace: entries, workload } = client;
-  if (workload === null || target < 0 || (workload.rate > ALL_UP_TO && number % 10 !== 0)) return;
+  if (workload === null || target < 0) return;
+  if (workload.rate > MOST_RATE && (number * MOST_RATE) % workload.rate >= MOST_RATE) return;
   entries.push(now, target, slot, hasFailed);
   if (now - (entries[0] as number) < 2 * TRACED_US) return;
   let old = 0;

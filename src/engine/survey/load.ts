@@ -3,6 +3,7 @@
 import { serverOf } from '../availability/condition';
 import { isServer } from '../checkers/world';
 import { waitingFor, workloadIn } from '../client/observe';
+import type { NoteBody } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { EvictedKey, LoadView } from './view';
@@ -11,6 +12,8 @@ const EVERY_US = 250_000;
 /** With the first, they span two seconds. */
 const SAMPLES = 9;
 const SECOND = 1_000_000;
+/** After a change, the load is an average of at least so many samples. */
+const FEWEST_SAMPLES = 3;
 
 /** The places of a process's counters in a sample. */
 const [BUSY, ANSWERED, RESPONSE_TIME, FAILED, EVICTED, COUNTERS] = [0, 1, 2, 3, 4, 5] as const;
@@ -29,9 +32,15 @@ export interface Meter {
   /** The oldest first. */
   readonly samples: Sample[];
   dueAt: number;
+  /** When the workload or the speed of a server last changed. */
+  changedAt: number;
 }
 
-export const createMeter = (): Meter => ({ samples: [], dueAt: 0 });
+export const createMeter = (): Meter => ({ samples: [], dueAt: 0, changedAt: 0 });
+
+export function followLoadChange(meter: Meter, { type }: NoteBody, now: number): void {
+  if (type === 'workloadChanged' || type === 'cpuChanged') meter.changedAt = now;
+}
 
 export function takeSample(meter: Meter, run: RunState): void {
   const { now, processes } = run;
@@ -73,20 +82,22 @@ export const idle: LoadView = {
   waiting: 0,
 };
 
-export function loadOf({ samples }: Meter, run: RunState, index: number): LoadView {
+export function loadOf({ samples, changedAt }: Meter, run: RunState, index: number): LoadView {
   const [first, last, process] = [samples[0], samples.at(-1), run.processes[index]];
   if (!first || !last || first === last || !process || process.status === 'dead') return idle;
   const span = last.at - first.at;
   // A restart and CONFIG RESETSTAT set a counter back.
-  const growth = (counter: number): number =>
+  const growth = (counter: number, from = first): number =>
     Math.max(
       0,
-      (last.counters[index * COUNTERS + counter] ?? 0) - (first.counters[index * COUNTERS + counter] ?? 0),
+      (last.counters[index * COUNTERS + counter] ?? 0) - (from.counters[index * COUNTERS + counter] ?? 0),
     );
   const waiting = waitingFor(workloadIn(run), process.addresses.client);
   if (waiting === 0 && process.busyTime === 0) return idle;
+  const since = samples.find(({ at }, i) => at >= changedAt || i === samples.length - FEWEST_SAMPLES);
+  const from = since && since !== last ? since : first;
   return {
-    share: Math.min(1, growth(BUSY) / span),
+    share: Math.min(1, growth(BUSY, from) / (last.at - from.at)),
     responseTime: growth(ANSWERED) > 0 ? Math.round(growth(RESPONSE_TIME) / growth(ANSWERED)) : null,
     answered: (growth(ANSWERED) * SECOND) / span,
     failed: (growth(FAILED) * SECOND) / span,

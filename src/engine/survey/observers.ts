@@ -43,7 +43,7 @@ import {
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
-import { createMeter, keysEvictedIn, takeSample } from './load';
+import { createMeter, followLoadChange, keysEvictedIn, takeSample } from './load';
 import type { Meter } from './load';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
@@ -216,6 +216,7 @@ function followNote(
   followResyncs(state.resyncs, process, body);
   followScaling(state.scalings, process, body);
   followChange(state.strains, run, body);
+  followLoadChange(state.meter, body, run.now);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
   followPast(state.past, run, process, body);
   if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);

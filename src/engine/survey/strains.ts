@@ -79,7 +79,7 @@ function followEviction(watched: Watched, process: ProcessRecord, now: number): 
   if (open && !(runs && isFull && mayEvict(server))) end(watched, open, now, runs && !isFull);
 }
 
-/** The overloads of several servers begin and end together, if they nearly do. */
+/** The overloads of several servers begin together, if they nearly do. */
 function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunState): void {
   const { now } = run;
   const all = [...servers].flatMap(([index, watched]) => {
@@ -93,10 +93,7 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
   const isAnyLong = all.some(isLong);
   // A remedy moves the waiting requests to another server, which is no new overload yet.
   const isDraining = now < settlesAt && all.some(({ open }) => open);
-  const isRelieved =
-    !isAnyLong &&
-    now - changedAt < 2 * SETTLES.calm &&
-    all.every(({ watched, open }) => !open || (open.from <= changedAt && now - watched.queuedAt >= RELIEF));
+  const isRecent = now - changedAt < 2 * SETTLES.calm;
   for (const one of all) {
     const { watched, process, waiting, open } = one;
     const isQueued = watched.queuedAt === now;
@@ -104,7 +101,8 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
       if (!isDraining && (isLong(one) || (isAnyLong && isQueued && waiting >= QUEUE.beside)))
         begin(watched, 'overload', now, hotKeyOf(run, process));
     } else if (process.status !== 'up') end(watched, open, now, false);
-    else if (isRelieved || now - watched.queuedAt >= LASTING) end(watched, open, now, true);
+    else if (now - watched.queuedAt >= (isRecent && open.from <= changedAt ? RELIEF : LASTING))
+      end(watched, open, now, true);
     else if (waiting < QUEUE.long || hotKeyOf(run, process) === open.hotKey) watched.sameKeyAt = now;
     else if (now - watched.sameKeyAt >= SECOND) {
       end(watched, open, now, false);

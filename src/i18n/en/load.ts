@@ -23,7 +23,7 @@ const futilities: Readonly<Record<Futility, string>> = {
 const efforts: Readonly<Record<Remedy, string>> = {
   faster: 'Even at the higher speed, requests are still waiting.',
   larger: 'The memory limit has been raised.',
-  replicas: 'Replicas can take reads, but no writes.',
+  replicas: 'Replicas share the reads, but requests are still waiting.',
   master: 'A new master takes a share of the slots.',
 };
 

@@ -24,7 +24,7 @@ const futilities: Readonly<Record<Futility, string>> = {
 const efforts: Readonly<Record<Remedy, string>> = {
   faster: '처리 속도를 높였지만 아직 대기 중인 요청이 있습니다.',
   larger: '메모리 한도를 높였습니다.',
-  replicas: '레플리카는 읽기만 나눠 맡을 수 있습니다.',
+  replicas: '레플리카가 읽기를 나눠 맡지만 아직 대기 중인 요청이 있습니다.',
   master: '새 마스터가 슬롯 일부를 넘겨받습니다.',
 };
 

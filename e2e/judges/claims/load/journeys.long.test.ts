@@ -166,6 +166,25 @@ test.each([295])('at %i a second, three masters at their limit change the headli
   expect(page.headlines.length).toBeLessThanOrEqual(9);
 });
 
+test('[V8] the load is full within a second of more traffic', () => {
+  const page = visit('too-busy');
+  page.wait(1);
+  page.act('workload rate=270');
+  page.wait(1);
+  expect(page.look().nodes[0]?.load.share).toBeGreaterThan(0.98);
+});
+
+test('beside a world like it, a remedy does not warn of lost data', () => {
+  const page = visit('too-busy');
+  page.wait(8);
+  const own = offerContextOf(page.look());
+  const context = { ...own, compared: { own: 'A', other: 'B', context: own } };
+  expect(nextOffers(context, 'too-busy').map((offer) => offerText(offer, context, en.offers))).toEqual([
+    'Scale up: make n1 twice as fast',
+    'Read from a new replica of n1',
+  ]);
+});
+
 test('a drag of the slider is one chapter', () => {
   const page = visit('too-busy');
   for (let rate = 59; rate >= 40; rate--) {
