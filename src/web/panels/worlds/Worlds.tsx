@@ -14,14 +14,12 @@ import { VersionChoice } from './VersionChoice';
 const featured: readonly PresetName[] = [
   'alone',
   'too-busy',
-  'too-big',
   'replicas',
   'stale-reads',
   'sentinel',
   'split-brain',
   'three-masters',
   'partition',
-  'scale-out',
 ];
 
 /** The whole list has these in a column of their own, and not below their deployment. */
