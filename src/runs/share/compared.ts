@@ -114,8 +114,9 @@ export function otherWorld(choice: Comparable, world: RunStart): RunStart | null
   const deployment = deploymentOf(other);
   const patient = isPatient(first.deployment) && isPatient(deployment);
   const parameters = Object.entries(first.parameters).filter(([name]) => kept.includes(name));
-  // The script of a scenario about load only changes the clients, which both worlds share.
-  const rush = first.connections > 0 && presetNamed(world.preset ?? '')?.timeline;
+  // Both worlds have the same clients, so with a pool they share the scenario's changes of the workload.
+  const script = first.connections > 0 ? (presetNamed(world.preset ?? '')?.timeline ?? []) : [];
+  const rush = script.filter(({ action }) => action.type === 'workload');
   return {
     config: {
       ...picked(first, ground),
@@ -126,7 +127,7 @@ export function otherWorld(choice: Comparable, world: RunStart): RunStart | null
     },
     seed,
     preset: other.name,
-    timeline: rush && other.timeline.length === 0 ? rush : other.timeline,
+    timeline: other.timeline.length > 0 ? other.timeline : rush,
     from: other.from,
   };
 }

@@ -78,7 +78,7 @@ describe('worlds that are compared', () => {
     expect(config?.parameters).toEqual({ appendonly: 'yes' });
     expect(isConfigError(parseConfig(config ?? {}))).toBe(false);
   });
-  test('the rush of a scenario about load meets both worlds', () => {
+  test('both worlds get the rush of a scenario about load', () => {
     const preset = presetNamed('too-busy') ?? expect.unreachable();
     expect(otherWorld('three-masters', { ...preset, preset: 'too-busy' })).toMatchObject({
       config: { rate: 60, connections: 4 },
