@@ -70,7 +70,7 @@ export const isAllServed = ({ ring }: Pick<RunView, 'ring'>): boolean =>
 export const hasPool = (config: RunInfo['config'] | null | undefined): boolean =>
   (config?.connections ?? 0) > 0;
 
-/** The data is large enough to fill the servers. */
+/** Values are padded, and a server has a memory limit. */
 export const isAboutMemory = (config: RunInfo['config'], servers: readonly ServerView[]): boolean =>
   config['value-size'] > 0 && servers.some(({ maxmemory }) => maxmemory > 0);
 

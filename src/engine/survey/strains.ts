@@ -146,7 +146,7 @@ export function followChange(log: Strains, run: RunState, note: NoteBody): void 
   const isCalm = openStrains(log).length === 0;
   if (type === 'workloadChanged' && !isCalm && !('readFrom' in note)) return;
   const overloads = openStrains(log, 'overload');
-  // Moving slots does not cool a hot key.
+  // Moving slots does not help with a hot key.
   const isMove = type === 'slotsTakenOver' || type === 'operatorDone';
   if (isMove && overloads.some(({ hotKey }) => hotKey !== null)) return;
   log.settlesAt = run.now + SETTLES[isCalm ? 'calm' : overloads.length > 0 ? 'queue' : 'memory'];

@@ -41,7 +41,7 @@ export const compare: CompareTexts = {
     },
     aloneCluster: {
       title: 'One server, or three masters?',
-      text: 'The same traffic meets both. Drag it up, and see which chokes first.',
+      text: 'Both get the same traffic. Drag it up, and see which one is overloaded first.',
     },
     reshardAtomic: {
       title: 'Move a slot key by key, or atomically?',

@@ -9,6 +9,7 @@ import type { Offer, OfferContext } from './offer';
 /** After two doublings there is no larger machine. */
 const LARGEST = 4;
 const MOST_TRAFFIC = 600;
+/** In bytes. */
 const MOST_DATA = 100_000_000;
 const MOST_REMEDIES = 4;
 
