@@ -56,6 +56,7 @@ const web = [
   'app',
   'embed',
   'articles',
+  'gallery',
   'manual',
 ].map((name) => `web/${name}`);
 const node = ['node/bridge', 'node/cli', 'api'];
