@@ -22,9 +22,9 @@ function expectOutput(printed: string, shown: string | undefined): void {
 }
 
 test.each(transcripts.filter((example) => !showsResults(example)))(
-  'the transcript at $place runs, and gets the notes that it waits for',
+  'the transcript at $place runs without a warning',
   ({ text }) => {
-    expect(runExample(text).missed).toEqual([]);
+    expect(runExample(text).hints).toEqual([]);
   },
 );
 

@@ -15,9 +15,17 @@ function notText(reason: NotText): string {
   }
 }
 
-function hint({ line, why, what, more }: LineHint): string {
+function hint({ line, why, what, more, within }: LineHint): string {
   const neverRan = `Line ${line}${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {
+    case 'command':
+      return `The command in line ${line} failed: “${what}”.`;
+    case 'operator':
+      return `The operator of line ${line} stopped: “${what}”.`;
+    case 'mark':
+      return `The mark in line ${line} already shows the action of line ${what}. Let time pass between them, as with run for=500ms.`;
+    case 'missed':
+      return `Line ${line} waited ${within} for “${what}”, which did not happen.`;
     case 'behind':
       return `${neverRan} within the transcript: line ${what} still held the terminal.`;
     case 'unclosed':

@@ -10,9 +10,17 @@ const notText = (reason: NotText): string =>
     ? '일반 텍스트 파일이 아닙니다. 일반 텍스트로 저장하세요.'
     : `UTF-8 파일이 아닙니다(${reason.name}). UTF-8로 저장하세요.`;
 
-function hint({ line, why, what, more }: LineHint): string {
+function hint({ line, why, what, more, within }: LineHint): string {
   const neverRan = `${line}행${more ? ` 외 ${more}줄` : ''}이 실행되지 않았습니다.`;
   switch (why) {
+    case 'command':
+      return `${line}행의 명령이 실패했습니다(${what}).`;
+    case 'operator':
+      return `${line}행의 operator 작업이 중단됐습니다(${what}).`;
+    case 'mark':
+      return `${line}행의 mark에 ${what}행의 동작이 이미 반영되어 보입니다. 두 줄 사이에 run for=500ms처럼 시간을 두세요.`;
+    case 'missed':
+      return `${line}행에서 ${within} 동안 기다렸지만 “${what}” 이벤트가 발생하지 않았습니다.`;
     case 'behind':
       return `${what}행의 명령이 끝나지 않아 ${neverRan}`;
     case 'unclosed':

@@ -10,7 +10,6 @@ import {
   isMistake,
   marksOf,
   parseTranscript,
-  printTime,
   runTranscript,
 } from '../../runs/transcript';
 import type { Mark, Mistake } from '../../runs/transcript';
@@ -47,10 +46,7 @@ function ofTranscript({ name, text }: Input): FigureInput {
   warn(
     script.hints.map((hint) => `${name}: line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`),
   );
-  const { triple, hash, missed, hints, instants } = validate(runTranscript(script));
-  warn(
-    missed.map(({ line, note, within }) => `${name}: line ${line}: no ${note} within ${printTime(within)}`),
-  );
+  const { triple, hash, hints, instants } = validate(runTranscript(script));
   warn(hints.map((hint) => `${name}: line ${hint.line}: ${describeHint(hint)}`));
   warnIfOther(name, hash, { hash: hashNamedIn(script) });
   const { end: at, ...world } = triple;

@@ -9,6 +9,9 @@ import { lacksMasterauth } from './login';
 /** Why a line never ran. `what` is the line that it waited behind, its terminal, or the time of the transcript's end. */
 type Unrun = 'behind' | 'unclosed' | 'late';
 
+/** What went wrong in the run. `what` is the error, the operator's reason, the line that a mark shows, or the awaited note. */
+type WentWrong = 'command' | 'operator' | 'mark' | 'missed';
+
 export interface Hint {
   /** From 1, in the text that was given. */
   readonly column: number;
@@ -22,11 +25,14 @@ export interface Hint {
     | 'masterauth'
     | 'outputLimit'
     | 'outputBuffer'
-    | Unrun;
+    | Unrun
+    | WentWrong;
   /** The words or the character that it is about; of an invisible one, its number. */
   readonly what: string;
   /** How many other lines never ran for the same reason. */
   readonly more?: number;
+  /** How long a line waited for its note. */
+  readonly within?: string;
 }
 
 /** A word of the line, and its column. */
@@ -108,9 +114,17 @@ const numberOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 /** For a program's answer. The page has its own words. */
-export function describeHint({ why, what, more }: Hint): string {
+export function describeHint({ why, what, more, within }: Hint): string {
   const neverRan = `this line${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {
+    case 'command':
+      return `the command failed: ${what}`;
+    case 'operator':
+      return `the operator stopped: ${what}`;
+    case 'mark':
+      return `this mark already shows the action of line ${what}; let time pass between them, as with run for=500ms`;
+    case 'missed':
+      return `no ${what} within ${within}`;
     case 'behind':
       return `${neverRan}: line ${what} still held the terminal; end that first, as with interrupt, or give it time with run for=…`;
     case 'unclosed':

@@ -2,7 +2,7 @@
 // Source: the transcript format. Boundary: time passes only where a line says so, or while a command waits for its reply.
 import { create, seededShare } from '../../engine';
 import { refusalText } from '../../engine/actions/refusals';
-import type { Simulation } from '../../engine';
+import type { Config, Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
 import { withMastersIn } from './masterOf';
 import { printNote } from './notes';
@@ -11,6 +11,8 @@ import { printTime } from './quantities';
 import { followAction, followNote, neverRan, unrunLines } from './unrun';
 import type { Typing } from './unrun';
 import { watchSubscribers } from './outputLimits';
+import { checkAction, checkMark, checkNote, createWarnings } from './warnings';
+import type { Warnings } from './warnings';
 import { withSeed } from './world';
 
 const createPlain = ({ config, seed }: SeededWorld, listener: Listener): Simulation =>
@@ -43,7 +45,7 @@ export interface Finished {
   readonly acted: readonly number[];
   /** Notes for which a line waited in vain. */
   readonly missed: readonly Missed[];
-  /** What only a run shows: lines that never ran, and output that piled up. */
+  /** What only a run shows: lines that never ran or went wrong, `missed`, and output that piled up. By line. */
   readonly hints: readonly LineHint[];
 }
 
@@ -78,9 +80,27 @@ interface Running {
   awaited: { readonly type: string; came: boolean } | null;
   readonly missed: Missed[];
   readonly typing: Typing;
+  readonly warnings: Warnings;
   /** How many waits the seed has chosen so far. */
   ranges: number;
 }
+
+const createRunning = (simulation: Simulation): Running => ({
+  simulation,
+  show: new Set(),
+  pending: [],
+  timeline: [],
+  results: [],
+  commands: new Map(),
+  lastCommand: null,
+  lastDone: null,
+  waiting: null,
+  awaited: null,
+  missed: [],
+  typing: { terminals: new Map(), dropped: [] },
+  warnings: createWarnings(),
+  ranges: 0,
+});
 
 export function runTranscript(script: Script, options: RunOptions = {}): Finished | Mistake {
   const seed = options.seed ?? script.world.seed;
@@ -97,21 +117,7 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
       else early.push(note);
     },
   });
-  const running: Running = {
-    simulation,
-    show: new Set(),
-    pending: [],
-    timeline: [],
-    results: [],
-    commands: new Map(),
-    lastCommand: null,
-    lastDone: null,
-    waiting: null,
-    awaited: null,
-    missed: [],
-    typing: { terminals: new Map(), dropped: [] },
-    ranges: 0,
-  };
+  const running = createRunning(simulation);
   held.running = running;
   for (const note of early) hear(running, note);
 
@@ -125,6 +131,7 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
     if (mistake) return mistake;
     const late = options.settle ? advance(running, (simulation.now + options.settle(line)) as Instant) : null;
     if (late) return late;
+    checkMark(running.warnings, line, simulation.now);
     instants.push(simulation.now);
     acted.push(running.timeline.length);
     const isWorld = line.statement?.type === 'world' && options.seed !== undefined;
@@ -134,13 +141,25 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
     if (running.results.length > 0 && next && next.text.trim() !== '') printed.push('');
   }
   const triple = { ...world, timeline: running.timeline, end: simulation.now };
-  const [{ missed }, hints] = [running, [...unrunIn(running), ...piles.hints]];
+  const { missed } = running;
+  const hints = [...hintsOf(running), ...piles.hints].toSorted((a, b) => a.line - b.line);
   return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed, hints };
 }
 
-function unrunIn({ typing, pending, simulation }: Running): readonly LineHint[] {
+function hintsOf({ typing, pending, simulation, warnings, missed }: Running): readonly LineHint[] {
   const late = pending.map(({ line }) => line.number);
-  return [...unrunLines(typing), ...neverRan(late, 'late', printTime(simulation.now))];
+  return [
+    ...warnings.hints,
+    ...missed.map(({ line, note, within }): LineHint => ({
+      line,
+      column: 1,
+      why: 'missed',
+      what: note,
+      within: printTime(within),
+    })),
+    ...unrunLines(typing),
+    ...neverRan(late, 'late', printTime(simulation.now)),
+  ];
 }
 
 /** A reply may contain blank lines. The rules are then doubled, so that a blank line does not end the block. */
@@ -154,6 +173,7 @@ const isShown = (show: Show, type: string): boolean => show === 'all' || show.ha
 
 function hear(running: Running, note: Note): void {
   followNote(running.typing, note);
+  checkNote(running.warnings, note);
   if (running.awaited?.type === note.type) running.awaited.came = true;
   if (note.type === 'command') {
     running.commands.set(note.n, note.argv);
@@ -197,11 +217,15 @@ function carryOut(running: Running, line: Line, statement: Statement): Mistake |
   }
 }
 
-const isWaitedFor = (action: Action): boolean =>
+export const isWaitedFor = (action: Action): boolean =>
   action.type === 'operate' || (action.type === 'command' && action.wait !== false);
 
 /** An operator's command takes as long as its work does. */
 const OPERATOR_LIMIT_US = 3_600_000_000;
+
+/** How long a line waits for the reply to its command. */
+export const patienceFor = (action: Action, config: Config): number =>
+  action.type === 'operate' ? OPERATOR_LIMIT_US : config['client-timeout'];
 
 const wrong = (line: Line, message: string): Mistake => ({
   line: line.number,
@@ -226,6 +250,7 @@ function perform(running: Running, line: Line, written: Action): Mistake | null 
   const action = withMastersIn(simulation, withIds(simulation, written));
   if (typeof action === 'string') return wrong(line, action);
   followAction(running.typing, action, line.number);
+  checkAction(running.warnings, action, line.number, simulation.now);
   const refusal = simulation.act(action);
   if (refusal) return wrong(line, refusalText(refusal));
   timeline.push({ at: simulation.now, action });
@@ -263,8 +288,7 @@ function performPending(running: Running): Mistake | null {
 /** Sends a command and lets time pass until its reply has come, or until the client's timeout. */
 function ask(running: Running, line: Line, action: Action): Mistake | null {
   const { simulation } = running;
-  const limit = action.type === 'operate' ? OPERATOR_LIMIT_US : simulation.config['client-timeout'];
-  const deadline = (simulation.now + limit) as Instant;
+  const deadline = (simulation.now + patienceFor(action, simulation.config)) as Instant;
   const mistake = perform(running, line, action);
   if (mistake) return mistake;
   const waiting: Waiting = {

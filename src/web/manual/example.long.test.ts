@@ -32,12 +32,13 @@ function run(transcript: string, settings: Readonly<Record<string, string>> = {}
   });
   const [simulation] = made;
   if (isMistake(done) || !simulation) throw new Error(JSON.stringify(done));
-  expect(done.missed).toEqual([]);
+  // A test may add an action after the last mark.
+  expect(done.hints.filter(({ why }) => why !== 'mark')).toEqual([]);
   const survey = simulation.survey();
   const masters = survey.nodes.flatMap(({ name, role, process }) =>
     role === 'master' && process === 'up' ? name : [],
   );
-  return { ...totalsOf(simulation, survey), masters, text: done.text };
+  return { ...totalsOf(simulation, survey), masters, text: done.text, hints: done.hints };
 }
 
 /** What a server says at the end of a transcript. */
@@ -68,6 +69,10 @@ test('the numbers in the Markdown are those of the built pages, so it is also ri
     expect(written).toHaveLength(9);
     expect(all(files.get(path) ?? '', /(?<= total="\w+">)[^<]+/g)).toEqual(written);
   }
+});
+
+test.each(all(english, /(?<=```hashslot id=)\w+/g))('the figure %s gets no warning', (id) => {
+  expect(run(transcriptOf(id)).hints).toEqual([]);
 });
 
 test('both languages have the same figures and links', () => {
