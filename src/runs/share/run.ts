@@ -4,6 +4,7 @@ import { wrongDirective } from '../../engine';
 import { checkSeed, configAtStart, configFields, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
+import type { Mark } from '../transcript/marks';
 import { isMistake } from '../transcript/script';
 import type { Mistake } from '../transcript/script';
 import { printServer, readServer } from '../transcript/servers';
@@ -27,6 +28,10 @@ export interface SharedRun {
   /** The run's hash at that instant, or null. */
   readonly hash: string | null;
   readonly view: SharedView;
+  /** The author's marks, in the order of time. */
+  readonly marks?: readonly Mark[];
+  /** The instant (µs) at which the author's transcript ends. */
+  readonly end?: number;
   /** The world that is compared with it; both share one clock. */
   readonly beside?: SharedRun;
 }

@@ -33,6 +33,9 @@ export function parseMark(
   return { name: name.text, headline: headline.replaceAll(/\\(["\\])/g, '$1') };
 }
 
+export const printMark = ({ name, headline }: Mark): string =>
+  headline === null ? `mark ${name}` : `mark ${name} "${headline.replaceAll(/["\\]/g, '\\$&')}"`;
+
 function problemWith(name: string, before: readonly Line[]): string | null {
   if (parseTime(name) !== null) return `${name} is a time; a mark needs another name`;
   if (isNoteType(name)) return `${name} is a type of note; a mark needs another name`;

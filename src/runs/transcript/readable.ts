@@ -1,0 +1,118 @@
+// A run as a transcript that a person likes to edit: `run until=2s`, `kill n1`, `mark dead`. Running that gives the same run.
+// Boundary: copy.ts prints a run without computing it. Here it is computed, as far as the replies to its commands matter.
+import { create } from '../../engine';
+import type { Instant, NoteNumber } from '../../engine/record';
+import { printAction } from './actions';
+import { printMark } from './marks';
+import type { Mark } from './marks';
+import { parseTranscript } from './parse';
+import { printTime } from './quantities';
+import { isWaitedFor, patienceFor } from './run';
+import { isMistake } from './script';
+import type { SeededWorld, Triple } from './script';
+import { printTimed } from './timed';
+import { DEFAULT_SEED, printWorld } from './world';
+
+/** The transcript ends at `end`, or with the last action or mark if that is later. */
+export function readableTranscript(triple: Triple, marks: readonly Mark[] = []): string {
+  const { timeline, end } = triple;
+  const lines = [shortWorld(triple)];
+  const waitFor = createWaiting(triple);
+  const left = marks.toSorted((a, b) => a.at - b.at);
+  let now = 0;
+  function passTo(at: number): void {
+    if (at > now) lines.push(`run until=${printTime((now = at))}`);
+  }
+  function marksUpTo(at: number): void {
+    for (const mark of left.splice(0, left.findLastIndex((each) => each.at <= at) + 1)) {
+      passTo(mark.at);
+      lines.push(printMark(mark));
+    }
+  }
+  for (const [index, timed] of timeline.entries()) {
+    const { at, action } = timed;
+    marksUpTo(at - 1);
+    passTo(at);
+    const next = Math.min(
+      timeline[index + 1]?.at ?? Math.max(end, left.at(-1)?.at ?? 0),
+      left.find((mark) => mark.at > at)?.at ?? Infinity,
+    );
+    const goesOn = isWaitedFor(action) ? waitFor(index, next) : at;
+    if (goesOn !== null && goesOn > at) marksUpTo(at);
+    lines.push(goesOn === null ? `at ${printTimed(timed)}` : printAction(action));
+    now = goesOn ?? at;
+  }
+  marksUpTo(Infinity);
+  passTo(end);
+  return `${lines.join('\n')}\n`;
+}
+
+/** About half a second of work. Later commands get `at`, which is always right. */
+const MOST_EVENTS = 100_000;
+
+/** Returns a function that says when the line of an action stops waiting; null if that is after `next`. Ask it in order. */
+function createWaiting({ config, seed, timeline }: Triple): (index: number, next: number) => number | null {
+  let latest: NoteNumber | undefined;
+  const answered = new Set<NoteNumber | undefined>();
+  const known = new Set<NoteNumber>();
+  const simulation = create(config, seed, {
+    listener: {
+      note({ type, n, causes }) {
+        if (type === 'command') known.add((latest = n));
+        if (type === 'reply' || type === 'operatorDone' || type === 'gaveUp')
+          answered.add(causes.find((cause) => known.has(cause)));
+      },
+    },
+  });
+  let [acted, events] = [0, 0];
+  /** Whether it got there within the budget. */
+  function runTo(until: number, isOver = () => false): boolean {
+    for (; !isOver() && (simulation.nextAt() ?? Infinity) <= until; simulation.step())
+      if (++events > MOST_EVENTS) return false;
+    simulation.runUntil((isOver() ? simulation.now : until) as Instant);
+    return true;
+  }
+  return (index, next) => {
+    const asked = timeline[index];
+    if (!asked || next <= asked.at) return null;
+    for (const { at, action } of timeline.slice(acted, index + 1)) {
+      if (!runTo(at)) return null;
+      simulation.act(action);
+      acted++;
+    }
+    const command = latest;
+    const deadline = asked.at + patienceFor(asked.action, config);
+    if (!runTo(Math.min(next, deadline), () => answered.has(command))) return null;
+    return answered.has(command) || deadline <= next ? simulation.now : null;
+  };
+}
+
+/** What printWorld writes although it may be the default. */
+const optional: readonly RegExp[] = [
+  ...[
+    'masters',
+    'replicas',
+    'sentinels',
+    'quorum',
+    'cluster-node-timeout',
+    'down-after-milliseconds',
+    'failover-timeout',
+  ].map((name) => new RegExp(` ${name}=\\d+(?= )`)),
+  / epoch=\d+/g,
+  /(?<=^server \S+) \S+:\d+/gm,
+];
+
+/** Leaves out each kind of word without which the text gives the same world. */
+function shortWorld(world: SeededWorld): string {
+  const configIn = (text: string): string | null => {
+    const script = parseTranscript(text);
+    return isMistake(script) ? null : JSON.stringify(script.world.config);
+  };
+  const whole = printWorld(world);
+  const config = configIn(whole);
+  const short = optional.reduce((text, words) => {
+    const without = text.replace(words, '');
+    return without !== text && configIn(without) === config ? without : text;
+  }, whole);
+  return world.seed === DEFAULT_SEED ? short.replace(/ seed=\d+$/m, '') : short;
+}
