@@ -1,9 +1,18 @@
 // The parameters in docs/reference/element.md. Source: runs/share/query.ts. The compiler asks for each new one.
 import { MAX_PRELOAD, MAX_SEED } from '../../src/engine/config';
 import { versions } from '../../src/engine/versions';
+import { MOST_FOLLOWED } from '../../src/runs/share/followedKeys';
 import { languageCodes } from '../../src/runs/share/languages';
 import { firstPresets } from '../../src/runs/share/presets';
-import { MAX_SPEED, MIN_SPEED, controlSets, themes, views } from '../../src/runs/share/query';
+import {
+  MAX_SPEED,
+  MAX_WIDTH,
+  MIN_SPEED,
+  MIN_WIDTH,
+  controlSets,
+  themes,
+  views,
+} from '../../src/runs/share/query';
 import type { Query } from '../../src/runs/share/query';
 import { code, codes, entries, table } from './markdown';
 import type { Regions } from './markdown';
@@ -25,7 +34,8 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   theme: ['the colours', codes(themes)],
   lang: ['the language', codes(languageCodes)],
   view: ['what is shown; the last two only in a figure', codes(views)],
-  follow: ['shows its value at each server', 'a key'],
+  follow: ['shows its value at each server', `a key, or up to ${MOST_FOLLOWED} with spaces between them`],
+  from: ['where a sequence diagram begins; the default of `t`', 'a time, or a mark', 'figure'],
   until: ['where it ends', 'a time, a mark, a type of [note](notes.md), or `outcome`', 'figure'],
   loop: ['starts again after the end', FLAG, 'figure'],
   controls: ['the bar below it', codes(controlSets), 'figure'],
@@ -36,6 +46,7 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   only: ['the servers that it is about', 'names, such as `n1 n4`', 'figure'],
   headline: ['your own words', 'a text, or `none`', 'figure'],
   bare: ['[no box and no bar](../articles.md#show-less)', FLAG, 'figure'],
+  width: ['its greatest width, in px', `${MIN_WIDTH} to ${MAX_WIDTH}`, 'figure'],
   present: ['opens as a slide', FLAG, 'page'],
   lesson: ['opens a built-in lesson', 'its name, such as `lost`', 'page'],
   step: ["the lesson's step", 'its number or name', 'page'],

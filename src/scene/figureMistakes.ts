@@ -1,15 +1,15 @@
-// What is wrong in the `until`, `actions`, `selected` and `only` of a figure, with line and column within the value. Pure.
+// What is wrong in the `from`, `until`, `actions`, `selected` and `only` of a figure, with line and column within the value. Pure.
 // Boundary: the figure is shown all the same; the Markdown plugins fail the build.
 import type { Config } from '../engine/config';
 import { hasSeat, withoutConnection } from '../engine/names';
 import type { Action, NoteType } from '../engine/record';
 import { parseQuery } from '../runs/share/query';
-import { isMistake, isNoteType, parseActionLine, processesIn } from '../runs/transcript';
+import { isMistake, isNoteType, orMarks, parseActionLine, processesIn } from '../runs/transcript';
 import type { Mark, Mistake } from '../runs/transcript';
 import { isMasterOf } from '../runs/transcript/processes';
 import { weightOf } from '../worker/weights';
 
-export const checkedFields = ['until', 'actions', 'selected', 'only'] as const;
+export const checkedFields = ['from', 'until', 'actions', 'selected', 'only'] as const;
 
 export interface FigureMistake extends Mistake {
   readonly field: (typeof checkedFields)[number];
@@ -28,7 +28,7 @@ interface Found {
 }
 
 export function figureMistakes(values: URLSearchParams, world: FigureWorld): readonly FigureMistake[] {
-  const checks = { until: inUntil, actions: inActions, selected: inSelected, only: inOnly };
+  const checks = { from: inFrom, until: inUntil, actions: inActions, selected: inSelected, only: inOnly };
   return checkedFields.flatMap((field) => {
     const value = values.get(field);
     if (value === null) return [];
@@ -45,6 +45,11 @@ const queryWith = (field: string, value: string, marks?: readonly Mark[]) =>
 const whole = (value: string, message: string): Found[] => [
   { offset: Math.max(0, value.search(/\S/)), message },
 ];
+
+const inFrom = (value: string, { marks = [] }: FigureWorld): Found[] =>
+  queryWith('from', value, marks).from === null
+    ? whole(value, `expected 0s to 60m${orMarks(marks)}, not ${value.trim() || 'nothing'}`)
+    : [];
 
 function inUntil(value: string, { marks }: FigureWorld): Found[] {
   const { until, problems } = queryWith('until', value, marks);

@@ -3,6 +3,7 @@
 import type { Config } from '../engine/config';
 import type { Note } from '../engine/record';
 import type { DataWanted, Survey, Totals } from '../engine/survey/view';
+import { followedKeys, lastUsedKey } from '../runs/share/followedKeys';
 import { redoneOf, nextAt, notesSoFar, print } from '../runs/timeline';
 import type { Branches, Branching, Player } from '../runs/timeline';
 import { changesIn, nothingSent } from './changes';
@@ -49,7 +50,7 @@ export interface Framing {
   sentConfig: Config | null;
   sentBranches: BranchList | null;
   tree: Branches | null;
-  /** The followed key. */
+  /** The followed key, or a text that names several. */
   key: string | null;
   readonly asked: Asked;
   /** A person's last command, as it stood in the last frame. */
@@ -227,12 +228,22 @@ export function frame(
     ...countsOf(framing, player, survey),
     metrics: metricsOf(survey, processes.length),
     ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
-    ...(framing.key !== null && {
-      keyView: keyViewOf(framing.key, player.simulation, survey, framing.ownWrites, framing.lostWrites),
-    }),
+    ...followedIn(framing, player, survey),
     strip: changedStrip(framing, served?.acted ?? player.actions),
     ...changedBranches(framing, served ? null : player, branching),
   };
+}
+
+function followedIn(
+  { key: text, ownWrites, lostWrites }: Framing,
+  { simulation, actions }: Player,
+  survey: Survey,
+): Pick<Frame, 'keyView'> {
+  if (text === null) return {};
+  const keys = followedKeys(text, actions);
+  const key = lastUsedKey(keys, actions, simulation.now) ?? text;
+  const view = keyViewOf(key, simulation, survey, ownWrites, lostWrites);
+  return { keyView: key === text ? view : { ...view, among: { text, keys } } };
 }
 
 /** The story so far, told again from the log. */
@@ -277,13 +288,16 @@ const hasTurned = (before: Totals, now: Totals): boolean =>
 /** The data is not sent with each frame. The count of writes at risk waits for it, so that it agrees with the piles. */
 function countsOf(
   framing: Framing,
-  { simulation }: Player,
+  { simulation, actions }: Player,
   { nodes, totals }: Survey,
 ): Pick<Frame, 'data' | 'totals'> {
   const { piled, dataAge, asked, key } = framing;
   if (piled && dataAge < DATA_EVERY_MS && !hasTurned(piled, totals))
     return { totals: { ...totals, writesAtRisk: piled.writesAtRisk } };
-  const data = { ...simulation.data(nodes), ...readAsked(asked, simulation, nodes, key) };
+  const data = {
+    ...simulation.data(nodes),
+    ...readAsked(asked, simulation, nodes, followedKeys(key, actions)),
+  };
   framing.dataAge = 0;
   framing.piled = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
   return { data, totals: framing.piled };

@@ -71,7 +71,7 @@ export type ToWorker =
       readonly isTyped?: true;
       readonly lingers?: true;
     }
-  /** Frames carry this key, a byte string, from now on. Changes nothing in the run. */
+  /** Frames carry this key from now on: a byte string, which may name several. Changes nothing in the run. */
   | { readonly type: 'follow'; readonly run: RunNumber; readonly key: string | null }
   /** The data of frames includes this from now on. Changes nothing in the run. */
   | { readonly type: 'want'; readonly run: RunNumber; readonly wanted: DataWanted | null }

@@ -26,7 +26,7 @@ export function readAsked(
   asked: Asked,
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
-  followed: string | null,
+  followed: readonly string[],
 ): Pick<DataView, keyof DataWanted> {
   const { wanted, elapsedMs } = asked;
   const { tiles, placement, traffic } = wanted;

@@ -82,7 +82,7 @@ const figure: Table['figure'] = {
   inputs: {
     'a transcript': { argv: 'run.txt --out a.svg', ...still },
     'standard input': { argv: '- --out a.svg', ...still },
-    'a mark with a headline': { argv: 'marks.txt --out a.svg', ...still, warns: ['headline'] },
+    'a mark with a headline': { argv: 'marks.txt --out a.svg', ...still },
     'a lab': { argv: 'lab.txt --out a.svg', ...still, examples: { only: '--only 7000' } },
     'a saved run': { argv: 'saved.json --out a.svg', ...still },
     'a link': { argv: 'LINK --out a.svg', ...still, warns: ['encoding'] },
@@ -90,13 +90,12 @@ const figure: Table['figure'] = {
     'a moving figure': { argv: 'marks.txt --out a.svg --animate' },
     'a sequence diagram': {
       argv: 'run.txt --out a.svg --view sequence',
-      warns: ['only'],
       refuses: ['animate'],
       examples: untyped,
     },
     Mermaid: {
       argv: 'run.txt --out a.mmd',
-      warns: ['only', 'bare', 'width', 'theme'],
+      warns: ['bare', 'width', 'theme'],
       refuses: ['animate', 'view', 'site'],
       examples: untyped,
     },

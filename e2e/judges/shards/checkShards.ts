@@ -58,7 +58,7 @@ function createEye(simulation: Simulation, chance: Chance, reached: Map<string, 
     if (servers.length === 0) return {}; // an empty lab
     // Fast play keeps a choice of keys over several looks.
     const elapsedMs = oneOf(chance, [100, 100, undefined]);
-    const placement = read(simulation.state, { servers, followed: FOLLOWED, elapsedMs });
+    const placement = read(simulation.state, { servers, followed: [FOLLOWED], elapsedMs });
     const [memories, draw] = [memoriesOf(simulation), drawerOf(simulation, placement)];
     const scenes = (turn ? sizes : [oneOf(chance, sizes)]).map(draw);
     const cards = scenes.flatMap((scene) => scene.cards);

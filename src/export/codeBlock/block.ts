@@ -4,13 +4,13 @@ import { catalogue as ko } from '../../i18n/ko';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import { isLanguage, languageCodes } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
-import { OUTCOME, parseQuery } from '../../runs/share/query';
+import { NO_HEADLINE, OUTCOME, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { isMistake, marksOf, runTranscript } from '../../runs/transcript';
+import { headlineAt, isMistake, marksOf, runTranscript } from '../../runs/transcript';
 import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
-import { NARROW, figureOf, viewNames } from '../figure';
+import { NARROW, defaultView, figureOf, viewNames } from '../figure';
 import type { FigureRun } from '../figure';
 import { parseInfo } from './info';
 import type { PluginOptions } from './options';
@@ -85,8 +85,14 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
   if (done.at === null && !isUpToReaders)
     return inOption('until', `no ${query.until} comes in this transcript`);
   const run = { ...done, at: done.at ?? done.end };
-  const { svg, width, height, title, alt } = stillOf(run, query, query.bare ? WIDE : undefined);
-  const narrow = query.bare ? stillOf(run, query, NARROW) : null;
+  if (query.from !== null && query.from > run.at && !isUpToReaders)
+    return inOption('from', 'it is after the end of the figure');
+  const { svg, width, height, title, alt } = stillOf(
+    run,
+    query,
+    query.width ?? (query.bare ? WIDE : undefined),
+  );
+  const narrow = query.bare && width > NARROW ? stillOf(run, query, NARROW) : null;
   return {
     script: `${site['src']}hashslot.js`,
     player: { title, ...site, src: `${site['src']}embed.htm`, ...given, transcript },
@@ -102,19 +108,21 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
   };
 }
 
+/** It stands in for the live figure, where the headline of a mark comes first. */
 const stillOf = (
   run: Embedded['run'],
-  { lang, theme, view, follow, only, headline, bare }: Query,
+  { lang, theme, view, from, follow, only, headline, bare }: Query,
   width?: number,
 ) =>
   figureOf(run, {
     words: { en, ko }[lang ?? 'en'],
     theme: theme === 'projector' ? 'light' : (theme ?? 'auto'),
-    view: viewNames.find((name) => name === view) ?? 'ring',
+    view: viewNames.find((name) => name === view) ?? (view ? 'ring' : defaultView(run, follow)),
+    from: from ?? undefined,
     marks: run.marks,
     follow,
     only,
-    headline,
+    headline: headline === NO_HEADLINE ? headline : (headlineAt(run.marks, run.at) ?? headline),
     bare,
     width,
   });

@@ -1,5 +1,5 @@
 // The options in the info string of a code block: view=sequence loop actions="kill n1;restart n1". Pure.
-import { parseQuery } from '../../runs/share/query';
+import { MAX_WIDTH, MIN_WIDTH, parseQuery, parseWidth } from '../../runs/share/query';
 import type { Mistake } from '../../runs/transcript';
 import { checkedFields } from '../../scene/figureMistakes';
 
@@ -7,7 +7,7 @@ import { checkedFields } from '../../scene/figureMistakes';
 const flags: readonly string[] = ['loop', 'autoplay', 'field', 'traffic', 'bare'];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 const names: readonly string[] = [
-  ...'view until t speed seed controls actions selected follow only headline theme lang title loading id'.split(
+  ...'view until t from speed seed controls actions selected follow only headline width theme lang title loading id'.split(
     ' ',
   ),
   ...flags,
@@ -45,6 +45,7 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
 function allowedInstead(name: string, value: string): string | undefined {
   if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
   if (name === 'id') return /^[a-z][\w-]*$/i.test(value) ? undefined : 'a name such as failover';
+  if (name === 'width') return parseWidth(value) ? undefined : `${MIN_WIDTH} to ${MAX_WIDTH}`;
   if (name === 't' || checkedFields.some((field) => field === name)) return undefined;
   return parseQuery(new URLSearchParams({ [name]: value }).toString()).problems[0]?.allowed;
 }

@@ -19,10 +19,11 @@ export interface FigureOptions {
   readonly at?: number;
   /** Where a moving figure or a sequence diagram starts (µs); by default before the first action. */
   readonly from?: number;
-  /** The followed key, as bytes. */
+  /** The followed key, or several with spaces between them, as bytes. */
   readonly follow?: string | null;
   /** As the parameters of the same names. */
   readonly only?: readonly string[] | null;
+  /** In a still, it replaces the headlines of marks. In a moving figure, it is shown where they have none. */
   readonly headline?: string | null;
   readonly bare?: boolean | null;
   /** Of the run's transcript, for their headlines. */

@@ -5,7 +5,8 @@ import { stillSequence } from './sequence';
 import { figuresOf } from './stage';
 import { carryOut } from './work';
 import type { Work } from './work';
-import { stageViewIn, stageViewNames } from '../../runs/share/query';
+import { viewForKeys } from '../../runs/share/followedKeys';
+import { NO_HEADLINE, stageViewIn, stageViewNames } from '../../runs/share/query';
 import type { StageViewName } from '../../runs/share/query';
 import { stageViews } from '../../scene/views';
 
@@ -29,13 +30,30 @@ interface View {
   readonly moving?: (run: FigureRun, options: FigureOptions) => Work<MovingFigure | TooMuch>;
 }
 
+/** A still shows one instant, so a headline that is given for it replaces those of marks. */
+const withGivenHeadline =
+  (still: View['still']): View['still'] =>
+  (run, options) => {
+    const { headline, marks = [] } = options;
+    const isGiven = Boolean(headline) && headline !== NO_HEADLINE;
+    return still(
+      run,
+      isGiven ? { ...options, marks: marks.map((mark) => ({ ...mark, headline: null })) } : options,
+    );
+  };
+
+function stageFigures(name: StageViewName): Required<View> {
+  const { still, moving } = figuresOf(stageViews[name]);
+  return { still: withGivenHeadline(still), moving };
+}
+
 /** The ways to draw a run. A page carries out their work with `carryOutOn`. */
 export const views = {
-  ...(Object.fromEntries(stageViewNames.map((name) => [name, figuresOf(stageViews[name])])) as Record<
+  ...(Object.fromEntries(stageViewNames.map((name) => [name, stageFigures(name)])) as Record<
     StageViewName,
     Required<View>
   >),
-  sequence: { still: stillSequence },
+  sequence: { still: withGivenHeadline(stillSequence) },
 } as const satisfies Readonly<Record<string, View>>;
 
 export type ViewName = keyof typeof views;
@@ -44,12 +62,17 @@ export const viewNames = Object.keys(views) as ViewName[];
 /** A sequence diagram does not move. */
 export const movingView = (view?: ViewName) => views[stageViewIn(view)];
 
+/** The view of a figure that names none. */
+export const defaultView = (run: FigureRun, follow: string | null = null): StageViewName =>
+  viewForKeys(follow, run) ?? 'ring';
+
 /** The run, paused at an instant. */
 export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
-  carryOut<Figure>(views[options.view ?? 'ring'].still(run, options));
+  carryOut<Figure>(views[options.view ?? defaultView(run, options.follow)].still(run, options));
 
 /** The run from `from` to `at`, as an SVG that moves without scripts. */
 export const movingFigureOf = (
   run: FigureRun,
   options: FigureOptions & { readonly view?: ViewName },
-): MovingFigure | TooMuch => carryOut(movingView(options.view).moving(run, options));
+): MovingFigure | TooMuch =>
+  carryOut(movingView(options.view ?? defaultView(run, options.follow)).moving(run, options));

@@ -35,7 +35,7 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     elapsed: 0,
   };
   if (!trace) throw new Error('the run has sent no trace');
-  const sequence = sequenceOf(trace, chapters, words, options.from);
+  const sequence = sequenceOf(trace, chapters, words, options);
   const layout = layOut(
     sequence,
     { width, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },

@@ -67,10 +67,13 @@ export const commands = {
         value: 'NAME',
         help: 'ring, shards, flow, or sequence for a sequence diagram (that of a link, else ring)',
       },
-      follow: { value: 'KEY', help: 'shows the value of this key at each server' },
+      follow: {
+        value: 'KEYS',
+        help: 'shows the value of a key at each server, or the slots of several keys',
+      },
       only: {
         value: 'NAMES',
-        help: 'draws only these servers in Shards or Flow, such as n1,n4; the ring dims the others',
+        help: 'draws only these servers, such as n1,n4; the ring dims the others',
       },
       headline: { value: 'TEXT', help: 'your own headline, or none' },
       bare: { help: 'leaves out background and footer, and fits the height to the picture' },

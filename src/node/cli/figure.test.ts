@@ -94,7 +94,7 @@ test('a bare picture shows a mark with its headline, at the width of a phone', a
   expect(svg.match(/>n\d</g)).toEqual(['>n1<', '>n4<']);
   expect(stdout).toMatch(/ only="n1 n4" bare="yes" [^]* height="256"/);
   const ring = await draw(file, '--only', 'n1', '--headline', 'Mine');
-  expect(ring.svg).toMatch(/<title>Gone &amp; silent<\/title>.* opacity="0.25"/);
+  expect(ring.svg).toMatch(/<title>Mine<\/title>.* opacity="0.25"/);
 });
 
 test('a bare picture of Shards names the keys of the chosen servers, and its code names the view', async () => {

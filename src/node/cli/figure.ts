@@ -5,6 +5,7 @@ import { logTexts } from '../../audit/logs';
 import type { Story } from '../../audit/logs';
 import { pictureOf } from '../../audit/logs/picture';
 import {
+  defaultView,
   figureOf,
   figureThemes,
   isTooMuch,
@@ -18,10 +19,19 @@ import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
-import { MAX_START_US, NO_HEADLINE, parseKey, parseNames, stageViewIn } from '../../runs/share/query';
+import {
+  MAX_START_US,
+  MAX_WIDTH,
+  MIN_WIDTH,
+  NO_HEADLINE,
+  parseKey,
+  parseNames,
+  parseWidth,
+  stageViewIn,
+} from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
-import { markNamed, orMarks, parseInteger, parseTime, printTime } from '../../runs/transcript';
+import { markNamed, orMarks, parseTime, printTime } from '../../runs/transcript';
 import type { Mark } from '../../runs/transcript';
 import { headlineAt } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
@@ -61,7 +71,9 @@ export async function figure(args: Arguments): Promise<number> {
   mustBeWritable(out);
   const input = await inputOf(args);
   if ('outcomes' in input) return figureOfLogs(input, out, args);
-  const view = named ?? (isMermaid ? 'sequence' : stageViewIn(input.view ?? null));
+  const follow = parseKey(values.get('follow') ?? null) ?? input.follow;
+  const usual = input.view ? stageViewIn(input.view) : defaultView(input.run, follow);
+  const view = named ?? (isMermaid ? 'sequence' : usual);
   if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
   if (values.has('from') && !moves && view !== 'sequence')
     throw new UsageError('--from needs --animate or --view sequence');
@@ -76,7 +88,7 @@ export async function figure(args: Arguments): Promise<number> {
     view,
     at,
     from,
-    follow: parseKey(values.get('follow') ?? null) ?? input.follow,
+    follow,
     only: onlyIn(values, input),
     headline: values.get('headline')?.trim() || null,
     bare: flags.has('bare') || null,
@@ -92,15 +104,13 @@ export async function figure(args: Arguments): Promise<number> {
 }
 
 function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): void {
-  const { view, headline, at, from = at, marks = [] } = options;
-  if (view === 'sequence') warnIgnored(args, ['only'], 'a sequence diagram shows all servers that take part');
+  const { headline, at, from = at, marks = [] } = options;
   if (isMermaid) warnIgnored(args, ['bare', 'width', 'theme'], 'Mermaid chooses the look of its diagram');
-  const start = args.flags.has('animate') ? from : at;
-  const shown = [start, ...marks.map((mark) => mark.at).filter((time) => time > start && time <= at)];
+  const shown = [from, ...marks.map((mark) => mark.at).filter((time) => time > from && time <= at)];
   if (headline === NO_HEADLINE) {
     if (isMermaid) warnIgnored(args, ['headline'], 'Mermaid text always ends with the result');
-  } else if (shown.every((time) => headlineAt(marks, time)))
-    warnIgnored(args, ['headline'], 'a mark of the transcript has its own headline for this moment');
+  } else if (args.flags.has('animate') && shown.every((time) => headlineAt(marks, time)))
+    warnIgnored(args, ['headline'], 'in a moving figure, the headlines of marks come first');
 }
 
 async function inputOf({ files, values }: Arguments): Promise<FigureInput | Story> {
@@ -176,8 +186,8 @@ function onlyIn(values: Arguments['values'], { run }: FigureInput): readonly str
 
 function widthIn(value: string | undefined): number | undefined {
   if (value === undefined) return undefined;
-  const width = parseInteger(value) ?? 0;
-  if (width < 320 || width > 1600) throw new UsageError(`--width takes 320 to 1600, not ${value}`);
+  const width = parseWidth(value);
+  if (width === null) throw new UsageError(`--width takes ${MIN_WIDTH} to ${MAX_WIDTH}, not ${value}`);
   return width;
 }
 
@@ -194,7 +204,7 @@ function siteIn(value: string | undefined): string | null {
 /** The link, the Markdown and the element, with an empty line between them. */
 async function codeFor(
   { run, transcript }: FigureInput,
-  { words, theme, at, from, follow, view, only, headline, bare }: Chosen,
+  { words, theme, at, from, follow, view, only, headline, bare, width }: Chosen,
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({
@@ -206,7 +216,11 @@ async function codeFor(
   });
   if (link === null) warn(['this run is too large for a link']);
   const picture = { file, alt: made.alt, ...(bare && { height: made.height }) };
-  const shared = { lang: words.language, follow, view: view === 'ring' ? null : view };
+  const shared = {
+    lang: words.language,
+    follow,
+    view: view === 'ring' && defaultView(run, follow) === 'ring' ? null : view,
+  };
   const plays = from !== undefined && view !== 'sequence';
   const address =
     link && pageAddress({ page, link, query: { ...shared, ...(plays && { t: from, autoplay: true }) } });
@@ -214,12 +228,14 @@ async function codeFor(
     ...shared,
     theme: theme === 'auto' ? null : theme,
     t: from ?? startOf(run, at),
+    from: plays ? null : from,
     until: at,
     loop: plays || null,
     autoplay: true,
     only,
     headline,
     bare,
+    width,
   };
   const element =
     (transcript ?? link) && playerCode({ page, query, link, transcript, title: made.title, picture });

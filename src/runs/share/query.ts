@@ -36,6 +36,9 @@ export { OUTCOME };
 export const NO_HEADLINE = 'none';
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
+/** Of a figure, px. */
+export const MIN_WIDTH = 320;
+export const MAX_WIDTH = 1600;
 export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
 
 export interface Query {
@@ -54,8 +57,10 @@ export interface Query {
   readonly theme: Theme | null;
   readonly lang: Language | null;
   readonly autoplay: boolean | null;
-  /** The instant (µs) to show first. */
+  /** The instant (µs) to show first; by default `from`. */
   readonly t: number | null;
+  /** Where a figure's sequence diagram begins (µs). */
+  readonly from: number | null;
   /** The page opens as a slide. */
   readonly present: boolean | null;
   /** Play until that instant (µs), the first note of that type or the `OUTCOME`, and pause there. */
@@ -70,7 +75,7 @@ export interface Query {
   readonly actions: readonly string[] | null;
   /** A process that is selected from the start. */
   readonly selected: string | null;
-  /** The key to follow, as bytes. */
+  /** The key or keys to follow, as bytes. followedKeys.ts tells them apart. */
   readonly follow: string | null;
   /** A figure has the field for a key. */
   readonly field: boolean | null;
@@ -82,6 +87,8 @@ export interface Query {
   readonly headline: string | null;
   /** A figure has no box, no bar and no background. */
   readonly bare: boolean | null;
+  /** The greatest width of a figure, px. */
+  readonly width: number | null;
   /** The lesson to open, by its name, and one of its steps, from 1. */
   readonly lesson: string | null;
   readonly step: number | string | null;
@@ -150,6 +157,11 @@ const parseUntil = (value: string): number | string | null =>
   (value === OUTCOME ? value : null) ??
   [value, `+${value.trim()}`].find(isNoteType) ??
   null;
+
+export function parseWidth(value: string): number | null {
+  const width = parseInteger(value.trim().replace(/px$/, '')) ?? 0;
+  return width >= MIN_WIDTH && width <= MAX_WIDTH ? width : null;
+}
 
 const UNTIL = '0s to 60m, outcome, or a type of note such as promoted';
 
@@ -222,7 +234,10 @@ function parseCompared(value: string, others: readonly Comparable[]): Comparable
   return oneOf(others)(release && isSimulated(release) ? nearestVersion(release) : value);
 }
 
-/** `t` and `until` may name one of the `marks` of a transcript. */
+/**
+ * `t`, `from` and `until` may name one of the `marks` of a transcript.
+ * An invalid `from` or `width` is not reported: sites add `from=feed` to links, and `width="100%"` to elements.
+ */
 export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
   const input = new URLSearchParams(search);
   const problems: QueryProblem[] = [];
@@ -243,6 +258,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
   const marked = (field: string) => markNamed(marks, input.get(field)?.trim() ?? '')?.at;
   const scenario = read('scenario', oneOf(scenarioNames), scenarioNames.join(', '));
   const others = comparables.filter((one) => !isVersion(one) || runsOn(presetNamed(scenario ?? ''), one));
+  const from = marked('from') ?? parseStart(input.get('from')?.trim() ?? '');
   return {
     scenario,
     deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
@@ -254,7 +270,8 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     theme: read('theme', oneOf(themes), themes.join(', ')),
     lang: read('lang', parseLanguage, languageCodes.join(', ')),
     autoplay: read('autoplay', parseFlag, 'yes, no'),
-    t: marked('t') ?? read('t', parseStart, `0s to 60m${orMarks(marks)}`),
+    t: marked('t') ?? read('t', parseStart, `0s to 60m${orMarks(marks)}`) ?? from,
+    from,
     present: read('present', parseFlag, 'yes, no'),
     until: marked('until') ?? read('until', parseUntil, `${UNTIL}${orMarks(marks)}`, true),
     loop: read('loop', (value) => value === 'loop' || parseFlag(value), 'yes, no'),
@@ -269,6 +286,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     only: read('only', parseNames, 'names such as n1 n4', true),
     headline: input.get('headline')?.trim() || null,
     bare: read('bare', (value) => value === 'bare' || parseFlag(value), 'yes, no'),
+    width: parseWidth(input.get('width') ?? ''),
     step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
     moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
     problems,
@@ -297,6 +315,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (lang != null) params.set('lang', lang);
   if (autoplay != null) params.set('autoplay', autoplay ? 'yes' : 'no');
   if (t != null) params.set('t', printTime(t));
+  if (query.from != null) params.set('from', printTime(query.from));
   if (present != null) params.set('present', present ? 'yes' : 'no');
   if (until != null) params.set('until', typeof until === 'number' ? printTime(until) : until);
   if (loop != null) params.set('loop', loop ? 'yes' : 'no');
@@ -310,6 +329,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (query.only != null) params.set('only', query.only.join(' '));
   if (query.headline != null) params.set('headline', query.headline);
   if (query.bare != null) params.set('bare', query.bare ? 'yes' : 'no');
+  if (query.width != null) params.set('width', String(query.width));
   return params.toString().replaceAll('%2F', '/');
 }
 

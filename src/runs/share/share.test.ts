@@ -132,6 +132,8 @@ describe('the query', () => {
       only: null,
       headline: null,
       bare: null,
+      from: null,
+      width: null,
       lesson: null,
       preload: null,
       step: null,
@@ -226,15 +228,21 @@ describe('the query', () => {
       only: fc.option(fc.constant(['n2', 'n5'])),
       headline: fc.option(fc.constantFrom('none', 'A & <b> 끝')),
       bare: fc.option(fc.boolean()),
+      from: fc.option(fc.nat(60_000_000)),
+      width: fc.option(fc.integer({ min: 320, max: 1600 })),
     });
     fc.assert(
       fc.property(query, (given) => {
         const preset = presetNamed(given.scenario ?? '');
         // A version on which the scenario does not run gets a notice.
         fc.pre([given.version, given.compare].every((one) => !isVersion(one) || runsOn(preset, one)));
-        expect(parseQuery(printQuery(given))).toEqual({ ...given, problems: [] });
+        expect(parseQuery(printQuery(given))).toEqual({ ...given, t: given.t ?? given.from, problems: [] });
       }),
     );
+  });
+
+  test('does not complain of a `from` or `width` that a site has added', () => {
+    expect(parseQuery('from=feed&width=100%25')).toEqual(parseQuery(''));
   });
 });
 

@@ -110,6 +110,8 @@ export interface Chip {
 export interface StageKey {
   /** As bytes. */
   readonly name?: string;
+  /** If several keys are followed: all of them. */
+  readonly names?: readonly string[];
   /** The slot to mark on the ring. */
   readonly slot: number | null;
   readonly master: string | null;

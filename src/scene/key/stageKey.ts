@@ -27,4 +27,10 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
 }
 
 export const stageKeyOf = (view: KeyView | null, words: Catalogue): StageKey | null =>
-  view && { name: view.key, slot: view.slot, master: view.master, chips: chipsOf(view, words) };
+  view && {
+    name: view.key,
+    slot: view.slot,
+    master: view.master,
+    chips: chipsOf(view, words),
+    ...(view.among && { names: view.among.keys }),
+  };

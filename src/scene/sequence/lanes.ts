@@ -24,6 +24,14 @@ const isClient = ({ kind }: TracedProcess): boolean => !['node', 'server', 'sent
 const lanesIn = (row: Row): readonly string[] =>
   row.type === 'arrow' ? [row.from, row.to] : row.type === 'event' ? [row.lane] : [];
 
+/** The rows among these servers and the clients. */
+export function rowsAmong(rows: readonly Row[], only: readonly string[], { processes }: Trace): Row[] {
+  const shown = new Set([...only, ...processes.filter(isClient).map(({ name }) => name)]);
+  return rows
+    .filter((row) => lanesIn(row).every((name) => shown.has(name)))
+    .map((row) => ({ ...row, about: row.about?.filter((name) => shown.has(name)) }));
+}
+
 /** What any of many masters or sentinels does. */
 const routine: ReadonlySet<Note['type']> = new Set([
   'pfail',

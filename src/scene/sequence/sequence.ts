@@ -5,7 +5,7 @@ import { secondsAndTenths, stamp } from '../../i18n/format';
 import type { Trace, TraceWanted } from '../../worker/trace/types';
 import type { Chapter } from '../story/chapters';
 import { MOST_CHAPTERS, anchorsOf } from './anchors';
-import { lanesOf, onLanes } from './lanes';
+import { lanesOf, onLanes, rowsAmong } from './lanes';
 import type { Lane } from './lanes';
 import { rowsOf } from './rows';
 import type { Arrow, Band, Row } from './rows';
@@ -13,6 +13,14 @@ import type { Arrow, Band, Row } from './rows';
 export interface Sequence {
   readonly lanes: readonly Lane[];
   readonly rows: readonly Row[];
+}
+
+/** The part of the diagram that its author wants. */
+export interface Excerpt {
+  /** Earlier rows are left out, µs. */
+  readonly from?: number | null;
+  /** The servers and sentinels to show. Clients stay. */
+  readonly only?: readonly string[] | null;
 }
 
 const MOST_ROWS = 200;
@@ -70,23 +78,23 @@ function withWaits(rows: readonly Row[], trace: Trace, words: Catalogue): Row[] 
   return all;
 }
 
-/** Rows before `start` (µs) are left out. */
 export function sequenceOf(
   trace: Trace,
   chapters: readonly Chapter[],
   words: Catalogue,
-  start = 0,
+  { from: start, only }: Excerpt = {},
 ): Sequence {
   const { since } = wantedFor(chapters);
   const whole = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words);
-  const all = whole.filter(({ at }) => at >= Math.max(since, start));
+  const wanted = (only ? rowsAmong(whole, only, trace) : whole).filter(({ at }) => at >= (start ?? 0));
+  const all = wanted.filter(({ at }) => at >= since);
   const merged = onLanes(all, lanesOf(all, trace, words));
   const from = merged.at(-MOST_ROWS)?.order ?? 0;
   const kept = all.filter(({ order }) => order >= from);
   const lanes = lanesOf(kept, trace, words);
   const rows = withWaits(onLanes(kept, lanes), trace, words);
   const [first] = rows;
-  const isCut = first !== undefined && (since > 0 || kept.length < whole.length);
+  const isCut = first !== undefined && (since > (start ?? 0) || kept.length < wanted.length);
   const top: Band[] = isCut
     ? [{ type: 'wait', at: first.at, order: first.order - 0.25, text: words.sequence.earlier }]
     : [];

@@ -11,12 +11,17 @@ import { note } from './notes';
 import type { PinShape, ShardsRequest } from './shapes';
 import { segmentAt, shardAt, slotX } from './slots';
 
-/** What a person types, or else the keys of their last command and the followed key, or else a hot key. As bytes. */
+/** What a person types, or else the keys of their last command and the followed keys, or else a hot key. As bytes. */
 export function pinnedKeys({ input, layout, exchange }: ShardsRequest): readonly string[] {
   const { draftKeys = [], key, data } = input;
   const asked = exchange && !isTrafficName(exchange.client) ? (exchange.keys ?? []) : [];
-  const followed = key?.name === undefined || asked.length > 1 ? [] : [key.name];
-  const own = [...new Set(draftKeys.length > 0 ? draftKeys : [...asked, ...followed])];
+  const names = key?.names ?? (key?.name === undefined ? [] : [key.name]);
+  const followed = asked.length > 1 && asked.some((each) => !names.includes(each)) ? [] : names;
+  const own = [
+    ...new Set(
+      draftKeys.length > 0 ? draftKeys : key?.names ? [...followed, ...asked] : [...asked, ...followed],
+    ),
+  ];
   return own.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : own;
 }
 

@@ -2,6 +2,7 @@
 // has the focus.
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
+import { viewForKeys } from '../../runs/share/followedKeys';
 import { NO_HEADLINE, parseQuery, stageViewIn } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { checkedFields, selectedIn } from '../../scene/figureMistakes';
@@ -69,7 +70,11 @@ function Layout(props: Props) {
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
   const shown = query.controls ?? (query.bare ? 'none' : 'full');
-  const view = query.view ?? figureViewOf(query.scenario);
+  const ofKeys = useRunState(
+    ({ run, opened }) =>
+      run && viewForKeys(query.follow, { config: run.config, timeline: opened?.world.timeline ?? [] }),
+  );
+  const view = query.view ?? ofKeys ?? figureViewOf(query.scenario);
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
@@ -79,6 +84,7 @@ function Layout(props: Props) {
   return (
     <main
       className="embed"
+      style={{ maxWidth: query.width ?? undefined }}
       data-controls={shown}
       data-end={isEnd}
       data-headless={query.headline === NO_HEADLINE}
@@ -93,7 +99,7 @@ function Layout(props: Props) {
             <WrongAttributes search={search} />
           </>
         }
-        view={inPlaceOfRing[view]}
+        view={inPlaceOfRing(view, query)}
         picture={findsSlots ? 'shards' : stageViewIn(view)}
         acts={query.actions ?? (isWatched ? noActions : true)}
         field={findsSlots || (query.field ?? view === 'key')}

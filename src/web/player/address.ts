@@ -11,6 +11,7 @@ export const parameters = [
   'lang',
   'theme',
   't',
+  'from',
   'autoplay',
   'until',
   'loop',
@@ -24,6 +25,7 @@ export const parameters = [
   'only',
   'headline',
   'bare',
+  'width',
 ] as const;
 
 export interface Scene {
@@ -43,6 +45,12 @@ export function sceneOf(element: Element, given: string[][], transcript: string 
     query: `?${query.toString()}`,
     run: transcript ?? (element.getAttribute('run') ?? '').replace(/^.*#/s, ''),
   };
+}
+
+/** As `max-width`. Pages write other values for their own reasons, such as `100%`; those set no limit. */
+export function maxWidthOf(width: string | null): string {
+  const px = Number(width?.trim().replace(/px$/, ''));
+  return Number.isInteger(px) && px >= 320 && px <= 1600 ? `${px}px` : '';
 }
 
 /** The page for frames of the site at `place`, which is a folder or one of its pages. Null when it is no address. */

@@ -1,7 +1,7 @@
 // <hashslot-player>: a scene of Hashslot in a page, with the methods and events of a <video>. The picture inside is shown until
 // the scene is there, and on paper.
 // Boundary: the scene is a page of the site in a frame. They share one port, and neither can run code in the other.
-import { framePage, parameters, sceneOf } from './address';
+import { framePage, maxWidthOf, parameters, sceneOf } from './address';
 import type { Scene } from './address';
 import { coloursOf, heightOf, isBare } from './bare';
 import { Channel } from './channel';
@@ -239,6 +239,9 @@ export class HashslotPlayer extends HTMLElement {
     const scheme = schemeAt(this.#probe);
     this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
     this.#slot.style.height = this.hasAttribute('bare') ? `${heightOf(this)}px` : '';
+    const maxWidth = maxWidthOf(this.getAttribute('width'));
+    this.#slot.style.maxWidth = maxWidth;
+    this.#slot.classList.toggle('limited', maxWidth !== '');
     const colours = coloursOf(this, this.#probe);
     if (!this.#isWanted) return;
     if (this.#sleep.isAsleep) void this.#sleep.wake((kept) => this.#show(kept)).then(() => this.#reveal());
@@ -264,6 +267,7 @@ export class HashslotPlayer extends HTMLElement {
       } else this.#show(scene);
     }
     if (this.#frame) this.#frame.style.colorScheme = isBare(this) ? scheme : ''; // with another one, it is not transparent
+    if (this.#frame) this.#frame.style.maxWidth = maxWidth;
     this.#channel.hold(false);
   }
 

@@ -10,6 +10,8 @@ const own = `
 :host([hidden]) { display: none }
 iframe, button { position: absolute; inset: 0; border: 0 }
 iframe { width: 100%; height: 100% }
+slot.limited, slot.limited ~ iframe { display: block; margin-inline: auto }
+slot.limited.picture { height: 100% }
 slot.picture:not(.live) ~ iframe, p:not(:empty) ~ iframe { opacity: 0 }
 slot.live { visibility: hidden }
 button { margin: auto; width: 64px; height: 64px; border-radius: 50%; background: #1d2430; color: #fff; font-size: 24px; cursor: pointer }

@@ -58,7 +58,7 @@ export function readKey(key: string, onSent: (argv: readonly string[]) => void):
   }
   function readIfKnown(): void {
     const { followed, keyView } = useStore.getState();
-    if (followed !== key || keyView?.key === key) read();
+    if (followed !== key || (keyView?.among?.text ?? keyView?.key) === key) read();
   }
   sendRead = read;
   readIfKnown();

@@ -56,6 +56,8 @@ export interface WriteView {
 export interface KeyView {
   /** A byte string. */
   readonly key: string;
+  /** If several keys are followed: the text that names them, and all of them. `key` is the one that was used last. */
+  readonly among?: { readonly text: string; readonly keys: readonly string[] };
   /** Only a cluster has slots. */
   readonly slot: number | null;
   /** The part of the key that decides its slot, and the CRC16 of that. */

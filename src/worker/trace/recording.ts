@@ -24,8 +24,8 @@ export interface Noted extends Stamp {
 }
 
 export interface Recording {
-  /** The followed key, as bytes. */
-  readonly key: string | null;
+  /** The followed keys, as bytes. */
+  readonly keys: readonly string[];
   /** The notes that the page shows, by number, and those about the followed key. */
   readonly shown: Map<number, Noted>;
   readonly aboutKey: Noted[];
@@ -128,7 +128,7 @@ function keepIfPostponed({ postponed }: Recorder, sent: Sent | null): void {
 function link(recorder: Recorder, sent: Sent): void {
   const { message, from, to } = sent;
   const after = recorder.turn.via;
-  const { typed, writes, key, keyWrites } = recorder;
+  const { typed, writes, keys, keyWrites } = recorder;
   const kindOf = (process: number): string => recorder.simulation()?.state.processes[process]?.kind ?? '';
   if (message.kind === 'stream') return keepIfHeld(recorder, onCopy(writes, sent, message));
   if (message.kind === 'snapshot') recorder.snapshots.set(to, sent);
@@ -155,7 +155,7 @@ function link(recorder: Recorder, sent: Sent): void {
   if (message.aside.write === null) return;
   onWrite(writes, request, message.aside.write);
   keepIfHeld(recorder, request);
-  if (message.aside.write.key === key && kindOf(to) === 'workload') append(keyWrites, request);
+  if (keys.includes(message.aside.write.key) && kindOf(to) === 'workload') append(keyWrites, request);
 }
 
 function onArrival(recorder: Recorder, sent: Sent): void {
@@ -174,7 +174,7 @@ function requestOf({ simulation, writes, searches, snapshots, turn }: Recorder, 
 }
 
 function onNote(recorder: Recorder, note: Note): void {
-  const { turn, recent, shown, counts, key, aboutKey } = recorder;
+  const { turn, recent, shown, counts, keys, aboutKey } = recorder;
   const isInStory = isShown(note, counts);
   if (note.type === 'writeAcknowledged') return;
   if (note.type === 'cut') recorder.cut = note.n;
@@ -193,7 +193,7 @@ function onNote(recorder: Recorder, note: Note): void {
   if (turn.via) (turn.via.notes ??= []).push(note);
   keep(recent, noted, MOST.recent);
   if (isInStory) keep(shown, noted, MOST.shown);
-  if ('key' in note && note.key === key) append(aboutKey, noted);
+  if ('key' in note && keys.some((key) => key === note.key)) append(aboutKey, noted);
 }
 
 /** A delayed message is still under way. */
@@ -218,10 +218,10 @@ export interface Listening {
   lookAtAll(): void;
 }
 
-export function record(simulation: () => Simulation | null, key: string | null): Listening {
+export function record(simulation: () => Simulation | null, keys: readonly string[]): Listening {
   const idle: Turn = { process: null, via: null, batch: null };
   const recorder: Recorder = {
-    key,
+    keys,
     shown: new Map(),
     aboutKey: [],
     typed: [],

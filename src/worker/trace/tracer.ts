@@ -2,6 +2,7 @@
 // Boundary: the answer depends only on the question. An action in the recorded past starts the recording over.
 import { create } from '../../engine';
 import type { Instant, Simulation } from '../../engine';
+import { followedKeys } from '../../runs/share/followedKeys';
 import type { Triple } from '../../runs/transcript';
 import { record } from './recording';
 import type { Listening } from './recording';
@@ -14,9 +15,9 @@ interface Replay extends Listening {
   readonly done: string[];
 }
 
-function begin({ config, seed }: Triple, key: string | null, world: string): Replay {
+function begin({ config, seed }: Triple, keys: readonly string[], world: string): Replay {
   let simulation: Simulation | null = null;
-  const listening = record(() => simulation, key);
+  const listening = record(() => simulation, keys);
   simulation = create(config, seed, { listener: listening.listener });
   listening.lookAtAll();
   return { ...listening, simulation, world, done: [] };
@@ -48,8 +49,9 @@ export function createTracer(): (wanted: TraceWanted) => Trace {
     const { key, goesOn } = asked;
     timeline = goesOn ? timeline.concat(asked.triple.timeline) : asked.triple.timeline;
     const triple = { ...asked.triple, timeline };
-    const world = JSON.stringify([triple.config, triple.seed, key]);
-    if (replay?.world !== world || !fits(replay, triple, goesOn)) replay = begin(triple, key, world);
+    const keys = followedKeys(key, timeline);
+    const world = JSON.stringify([triple.config, triple.seed, keys]);
+    if (replay?.world !== world || !fits(replay, triple, goesOn)) replay = begin(triple, keys, world);
     for (const timed of triple.timeline.slice(replay.done.length)) {
       if (timed.at > triple.end) break;
       runUntil(replay, timed.at);

@@ -9,7 +9,7 @@ import type { Migrant } from './migrants';
 import { underWayIn } from './underWay';
 
 interface Reading extends PlacementWanted {
-  readonly followed?: string | null;
+  readonly followed?: readonly string[];
   /** Wall time since the last reading, while the run plays. Without it, the result depends only on the run. */
   readonly elapsedMs?: number;
 }
@@ -25,7 +25,7 @@ const isAmong = (some: readonly Migrant[], all: readonly Migrant[]): boolean =>
 export function createPlacementReader(): PlacementReader {
   let held: readonly Migrant[] = [];
   let ageMs = 0;
-  return (run, { servers, followed = null, elapsedMs = Infinity }) => {
+  return (run, { servers, followed = [], elapsedMs = Infinity }) => {
     const [trails, underWay] = [trailsOf(run), underWayIn(run)];
     const crossed = crossedIn(run, trails, underWay);
     const fresh = chooseMigrants(crossed, underWay);
@@ -34,7 +34,10 @@ export function createPlacementReader(): PlacementReader {
       if (!isAmong(fresh, held)) ageMs = 0;
       held = fresh;
     }
-    const migrants = [...held, ...crossed.filter(({ key }) => key === followed || trails.typed.has(key))];
+    const migrants = [
+      ...held,
+      ...crossed.filter(({ key }) => followed.includes(key) || trails.typed.has(key)),
+    ];
     const chosen = { followed, typed: [...trails.typed].toReversed(), migrants };
     return {
       servers: servers

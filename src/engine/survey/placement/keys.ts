@@ -11,7 +11,7 @@ import { FEW_KEYS, hasKey } from './sample';
 import type { UnderWay } from './underWay';
 
 export interface Chosen {
-  readonly followed: string | null;
+  readonly followed: readonly string[];
   /** The latest first. */
   readonly typed: readonly string[];
   readonly migrants: readonly Migrant[];
@@ -38,7 +38,7 @@ export function keysOn(
       placed.set(key, { key, slot: cluster && keySlot(key), ...state, ...(reason && { reason }) });
     }
   }
-  if (followed !== null) place([followed], 1, 'followed');
+  place(followed, followed.length, 'followed');
   place(typed, placed.size + MOST_TYPED, 'typed');
   place(
     migrants.map(({ key }) => key),

@@ -13,7 +13,7 @@ function world(config: Partial<Config>) {
     simulation.act({ type: 'command', id, argv: line.split(' ') });
     wait(5);
   }
-  const on = (name: string, followed?: string): readonly PlacedKey[] =>
+  const on = (name: string, ...followed: string[]): readonly PlacedKey[] =>
     createPlacementReader()(simulation.state, { servers: [name], followed }).servers[0]?.keys ?? [];
   const told = (name: string): string[] =>
     on(name).map(
@@ -24,7 +24,7 @@ function world(config: Partial<Config>) {
 
 test('[V6] a server names all of a few keys, and of many those that were typed or are followed', () => {
   const { simulation, wait, say, on } = world({ deployment: 'replication', keys: 23, preload: 23 });
-  const followed = on('n1')[0]?.key;
+  const followed = on('n1')[0]?.key ?? '';
   say('c1', 'SET a 1');
   expect(on('n2')).toHaveLength(24);
   simulation.act({ type: 'type', id: 't1', line: 'redis-cli -p 7000 SET b 1' });

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { linkName, messageName } from '../../../scene/diagram/picked';
 import { shardsOf } from '../../../scene/sequence/drawSequence';
 import type { Arrow } from '../../../scene/sequence/rows';
+import type { Excerpt } from '../../../scene/sequence/sequence';
 import { controls, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { setDrawer } from '../../store/drawer';
@@ -45,11 +46,11 @@ function showNode(name: string): void {
   setDrawer(true);
 }
 
-export function SequenceView({ looks }: { readonly looks: boolean }) {
+export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: boolean }) {
   const [words, stores] = [useWords(), useRunStores()];
   // Going back to a message would fold the diagram up. So it stays, until time moves again.
   const [picked, pick] = useState<Arrow | null>(null);
-  const sequence = useSequence(picked !== null);
+  const sequence = useSequence(picked !== null, excerpt);
   const hues = useRunState(({ nodes }) => JSON.stringify(shardsOf(nodes)));
   const shards = useMemo(() => new Map(JSON.parse(hues) as [string, number][]), [hues]);
   const chosenTheme = useRunState(({ settings }) => settings.theme);

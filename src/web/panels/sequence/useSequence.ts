@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import type { Instant } from '../../../engine/record';
 import { sequenceOf, wantedFor } from '../../../scene/sequence/sequence';
-import type { Sequence } from '../../../scene/sequence/sequence';
+import type { Excerpt, Sequence } from '../../../scene/sequence/sequence';
 import type { Chapter } from '../../../scene/story/chapters';
 import { buffered } from '../../../worker/remote';
 import { startEngine } from '../../../worker/start';
@@ -58,7 +58,7 @@ function connect(onAnswer: (answered: Answered | Error) => void) {
 }
 
 /** Null until the first answer. While `isHeld`, it stays as it is. */
-export function useSequence(isHeld: boolean): Sequence | null {
+export function useSequence(isHeld: boolean, { from, only }: Excerpt): Sequence | null {
   const [words, chapters] = [useWords(), useChapters()];
   const run = useRunState((state) => state.run);
   const timeline = useRunState(({ strip, opened }) => opened?.world.served?.actions ?? strip.actions);
@@ -78,6 +78,8 @@ export function useSequence(isHeld: boolean): Sequence | null {
   const number = run?.number;
   return useMemo(() => {
     if (answered instanceof Error) throw answered;
-    return answered && answered.run === number ? sequenceOf(answered.trace, answered.chapters, words) : null;
-  }, [answered, number, words]);
+    return answered && answered.run === number
+      ? sequenceOf(answered.trace, answered.chapters, words, { from, only })
+      : null;
+  }, [answered, number, words, from, only]);
 }

@@ -1,0 +1,39 @@
+// The keys that `follow` names: one key, or several with spaces between them, quoted as in redis-cli. Pure.
+import type { Config } from '../../engine/config';
+import type { Action, TimedAction } from '../../engine/record';
+import { splitArguments } from '../rediscli';
+
+export const MOST_FOLLOWED = 8;
+
+/** As an argument of a command, or in quotes within a script or a typed line. */
+const hasKey = (action: Action, key: string): boolean =>
+  ('argv' in action ? action.argv : 'line' in action ? [action.line] : []).some(
+    (word) => word === key || word.includes(`"${key}"`) || word.includes(`'${key}'`),
+  );
+
+/** All are bytes. A key may contain spaces, so the whole text is one key if the run uses such a key. */
+export function followedKeys(follow: string | null, timeline: readonly TimedAction[]): readonly string[] {
+  if (follow === null) return [];
+  const words = follow.includes(' ') ? (splitArguments(follow) ?? []) : [];
+  const isOne = words.length < 2 || timeline.some(({ action }) => hasKey(action, follow));
+  return isOne ? [follow] : [...new Set(words)].slice(0, MOST_FOLLOWED);
+}
+
+/** Of several keys, the one whose values are shown at the instant `now`. */
+export function lastUsedKey(
+  keys: readonly string[],
+  timeline: readonly TimedAction[],
+  now: number,
+): string | undefined {
+  if (keys.length < 2) return keys[0];
+  const usedBy = (action: Action) => keys.find((key) => hasKey(action, key));
+  const last = timeline.findLast(({ at, action }) => at <= now && usedBy(action) !== undefined);
+  return last ? usedBy(last.action) : keys[0];
+}
+
+/** Only Shards shows the slots of several keys, so it is their figure's default view. */
+export const viewForKeys = (
+  follow: string | null,
+  { config, timeline }: { readonly config: Config; readonly timeline: readonly TimedAction[] },
+): 'shards' | null =>
+  config.deployment === 'cluster' && followedKeys(follow, timeline).length > 1 ? 'shards' : null;
