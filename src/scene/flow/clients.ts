@@ -82,14 +82,18 @@ function steadyKind(
   { ring, cuts, deployment }: StageInput,
 ): RayKind {
   const isCut = cutTest(cuts);
-  const isBarred =
-    names.length > 0 && names.every((name) => isCut(name, node.name) || isCut(node.name, name));
-  if (node.process !== 'up' || isBarred) return 'lost';
+  const isBarred = (name: string): boolean => isCut(name, node.name) || isCut(node.name, name);
+  if (node.process !== 'up' || (names.length > 0 && names.every(isBarred))) return 'lost';
   if (isWritten(node)) return 'again';
   const blocker = ring.find(
     ({ owner, blocker: by }) => by && (owner === node.name || by.node === node.name),
   )?.blocker;
-  if (blocker || node.refusesWrites || (deployment === 'cluster' && node.clusterState === 'fail'))
+  const isElsewhere = blocker?.client && !names.includes(blocker.client) && isBarred(blocker.client);
+  if (
+    (blocker && !isElsewhere) ||
+    node.refusesWrites ||
+    (deployment === 'cluster' && node.clusterState === 'fail')
+  )
     return 'lost';
   return deployment === 'cluster' && names.some(isTrafficName) ? 'again' : 'request';
 }

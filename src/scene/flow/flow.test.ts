@@ -64,6 +64,12 @@ test('[W16] a partition is two islands, its tiles add up to the counter, and rea
   expect(split.checkpoint()).toEqual(before);
 });
 
+test('the clients beside a master reach it, although those beyond the cut do not', () => {
+  const both = ['sentinel replicas=1', set('a'), 'client c2 SET b 1', 'cut n1 c1 | n2 c2 s1 s2 s3'];
+  const { rays } = flowOf(after(...both, 'run for=5s'));
+  expect(rays.map(({ server, kind }) => `${server} ${kind}`)).toEqual(['n1 request']);
+});
+
 const large = after(
   'cluster masters=15 replicas=1 seed=7 rate=50',
   'run until=500ms',
