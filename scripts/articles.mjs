@@ -1,4 +1,4 @@
-// The lessons, the article and the manual as ordinary pages. Their figures run the engine, so write.mjs writes them in a process of its own.
+// The lessons, the article, the gallery and the manual as ordinary pages. Their figures run the engine, so write.mjs writes them in a process of its own.
 // With the site's address in the variable SITE, the pages have what search engines and previews need.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -21,7 +21,7 @@ export function siteAddress(given) {
 
 /**
  * A folder that has the pages under their paths in the site.
- * @param {'articles' | 'example' | 'manual'} name
+ * @param {'articles' | 'example' | 'gallery' | 'manual'} name
  * @param {string} [texts] the fingerprint of what they are made from, besides the sources
  */
 function writtenFolder(name, texts = '') {
@@ -39,6 +39,8 @@ export const exampleFolder = () =>
     'example',
     fingerprint(['public'], (path) => path.endsWith('.md')),
   );
+
+export const galleryFolder = () => writtenFolder('gallery');
 
 export function manualFolder() {
   const places = ['docs', 'e2e', ...readdirSync(root).filter((name) => name.endsWith('.md'))];

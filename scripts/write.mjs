@@ -1,4 +1,4 @@
-// `node scripts/write.mjs articles|example|manual FOLDER`: writes the lessons, the article or the manual into a folder. articles.mjs starts it.
+// `node scripts/write.mjs articles|example|gallery|manual FOLDER`: writes these pages into a folder. articles.mjs starts it.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -23,6 +23,12 @@ async function example() {
   return writeExample(repository().read, site);
 }
 
+async function gallery() {
+  /** @type {typeof import('../src/web/gallery/write.ts')} */
+  const { writeGallery } = await import(pathToFileURL(await bundled('src/web/gallery/write.ts')).href);
+  return writeGallery(site);
+}
+
 async function manual() {
   await viteBuild({ mode: 'manual', build: { outDir: join(folder, 'docs') } });
   /** @type {typeof import('../src/web/manual/write.ts')} */
@@ -32,11 +38,9 @@ async function manual() {
   return files;
 }
 
-for (const [path, text] of await (name === 'manual'
-  ? manual()
-  : name === 'example'
-    ? example()
-    : articles())) {
+const write = [articles, example, gallery, manual].find((writer) => writer.name === name);
+if (!write) throw new Error(`there are no pages named ${name}`);
+for (const [path, text] of await write()) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
   writeFileSync(join(folder, path), text);
 }

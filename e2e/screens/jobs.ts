@@ -3,8 +3,8 @@ import { languageCodes } from '../../src/runs/share/languages';
 import type { Language } from '../../src/runs/share/languages';
 import { devices } from './devices';
 import type { Device } from './devices';
+import type { Walk } from './walk';
 import { walks } from './walks';
-import type { Walk } from './walks';
 
 export interface Job {
   readonly walk: Walk;

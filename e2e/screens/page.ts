@@ -1,6 +1,7 @@
 // The page object: every selector and address of the page, and how a person works it. No other file here knows the layout.
 // Boundary: a function only presses or reads. walks.ts lets time pass, and says when to measure.
 import type { Puzzle } from '../../src/lessons/lesson';
+import { galleryFolder } from '../../src/web/gallery/addresses';
 import type { Landmarks } from './geometry';
 import type { Tab } from './tab';
 import { storedStep } from '../../src/lessons/places';
@@ -18,15 +19,17 @@ export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt butto
 export const TRAFFIC = '.traffic input';
 
 export const LESSON_LIST = '.lessons';
+export const GALLERY = '.gallery';
 
 export const landmarks: Landmarks = {
-  picture: '.hs-stage, .sequence',
+  picture: '.hs-stage, .sequence, .still',
   world: '.scene, .lesson-picture',
   control: 'button, a[href], input, select, textarea',
   needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}, ${TRAFFIC}`,
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
-  scrollsVertically: '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution)',
+  scrollsVertically:
+    '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution), html:has(.gallery)',
   ignored: '.skip',
 };
 
@@ -45,6 +48,11 @@ export const openBothMoves = (tab: Tab) =>
   open(tab, 'scenario=reshard&compare=atomic-migration&t=3.5s&autoplay=no');
 export const openShardsFigure = (tab: Tab) =>
   tab.open(`embed.html?scenario=reshard&view=shards&t=3.5s&autoplay=no&lang=${tab.language}`);
+
+export const openGallery = (tab: Tab) => tab.open(galleryFolder(tab.language));
+/** In the page itself, since the texts in an image cannot be measured. */
+export const showStill = (tab: Tab, svg: string) =>
+  tab.show(`<!doctype html><meta charset="utf-8"><div class="still">${svg}</div>`);
 
 export async function openLessonList(tab: Tab): Promise<void> {
   await open(tab, '');

@@ -35,8 +35,8 @@ export interface Finding {
 /** A scale factor is rarely exact. */
 const FONT_TOLERANCE_PX = 0.1;
 
-/** SVG has no text-overflow, so a picture shortens its labels itself. */
-const SHORTENED = /\S…$/;
+/** SVG has no text-overflow, so a picture shortens its labels itself. An ID is always given by its first eight digits. */
+const SHORTENED = /\S(?<! [\da-f]{8})…$/;
 
 const quoted = ({ name }: { readonly name: string }): string =>
   `"${name.length > 48 ? `${name.slice(0, 47)}…` : name}"`;

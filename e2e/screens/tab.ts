@@ -31,6 +31,13 @@ export const tabOf = (page: Page, device: Device, language: Language) => ({
     await page.goto(address);
     await page.evaluate((ms) => window.screens.settle().then(() => window.screens.pass(ms)), START_MS);
   },
+  /** Opens a page that is not part of the site. */
+  async show(html: string): Promise<void> {
+    await page.route('**/shown', (route) => route.fulfill({ contentType: 'text/html', body: html }), {
+      times: 1,
+    });
+    await page.goto('shown');
+  },
   /** Lets virtual time pass, but only until the condition holds. Returns whether it does. */
   pass: (ms: number, until?: Condition) =>
     page.evaluate((args) => window.screens.pass(...args), [ms, until] as const),

@@ -5,19 +5,12 @@ import { lessonGroups } from '../../src/lessons/order';
 import { answerOrder } from '../../src/lessons/shuffle';
 import { presetNamed, scenarioNames } from '../../src/runs/share/presets';
 import { isAboutLoad } from '../../src/runs/share/traffic';
+import { galleryWalks } from './gallery';
 import type { Condition } from './inPage/main';
 import * as page from './page';
 import type { Circumstances } from './rules';
 import type { Tab } from './tab';
-
-/** Judges the screen as it is now. */
-export type Look = (moment: string, circumstances?: Circumstances) => Promise<void>;
-
-export interface Walk {
-  readonly group: string;
-  readonly name: string;
-  readonly go: (tab: Tab, look: Look) => Promise<void>;
-}
+import type { Look, Walk } from './walk';
 
 // All times are virtual: what a person at the page would wait.
 const WHILE_MS = 700;
@@ -202,4 +195,5 @@ export const walks: readonly Walk[] = [
     go: (tab, look) => walkScenario(tab, look, name),
   })),
   ...Object.entries(views).map(([name, go]) => ({ group: 'views', name, go })),
+  ...galleryWalks,
 ];

@@ -1,12 +1,13 @@
-// Gives the dev server the articles in learn/ and example/, and the manual in docs/. They are written anew when a source has changed.
+// Gives the dev server the articles, the gallery and the manual. They are written anew when a source has changed.
 import sirv from 'sirv';
 import type { Plugin } from 'vite';
 import { MANUAL_META } from '../../src/runs/share/siteFiles.ts';
-import { articlesFolder, exampleFolder, manualFolder } from '../articles.mjs';
+import { articlesFolder, exampleFolder, galleryFolder, manualFolder } from '../articles.mjs';
 
 const folders = [
   ['/learn/', articlesFolder],
   ['/example/', exampleFolder],
+  ['/editor/gallery/', galleryFolder],
   ['/docs/', manualFolder],
 ] as const;
 

@@ -28,7 +28,11 @@ export interface Example {
   readonly transcript: string;
 }
 
-const files = import.meta.glob<string>('./*/*.md', { query: '?raw', import: 'default', eager: true });
+const files = import.meta.glob<string>(['./*/*.md', '!./*/README.md'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 const FILE = /^# (.+)\n\n(.+)\n\n```hashslot (.+)\n([^`]+)```\n$/;
 
 export function exampleOf(name: ExampleName, language: Language): Example {

@@ -1,17 +1,22 @@
 // Where the files of the repository are on the site. All paths begin at the root of the one or the other. Pure.
 import { isLanguage } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
+import { editorPath, galleryFolder } from '../gallery/addresses';
 
 export const CONTENTS = 'docs/README.md';
 export const SEARCH_INDEX = 'docs/search.json';
 
-/** The pages of the playground, and what Vite copies from public/. */
-const ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
+/** The pages of the playground and the editor, and what Vite copies from public/. */
+const ON_SITE = /^(?:public\/|(?=(?:index|embed|editor\/index)\.html$))/;
 
 /** In public/, the Markdown of its folder's page: see example.ts. */
 export const ARTICLE = 'article.md';
 
-export const isPage = (source: string): boolean => source.endsWith('.md') && !ON_SITE.test(source);
+/** A README stands for the gallery's page, and any other file for the editor with that figure. */
+const IN_GALLERY = /^src\/web\/gallery\/\w+\/([\w-]+)\.md$/;
+
+export const isPage = (source: string): boolean =>
+  source.endsWith('.md') && !ON_SITE.test(source) && !IN_GALLERY.test(source);
 
 /** Pictures, and files that lie among the pages, such as an example to download. */
 export const isCopied = (source: string): boolean =>
@@ -20,6 +25,9 @@ export const isCopied = (source: string): boolean =>
 /** Null for a file that is not published, such as a source file. */
 export function sitePath(source: string): string | null {
   if (ON_SITE.test(source)) return source.replace(ON_SITE, '').replace(ARTICLE, 'index.html');
+  const [, name] = IN_GALLERY.exec(source) ?? [];
+  if (name === 'README') return `${galleryFolder(languageOf(source))}index.html`;
+  if (name) return editorPath(name, languageOf(source));
   return isPage(source) || isCopied(source) ? manualPath(source) : null;
 }
 

@@ -18,6 +18,9 @@ const built = [
   'docs/manual.css',
   'example/index.html',
   'example/ko/index.html',
+  'editor/index.html',
+  'editor/gallery/index.html',
+  'editor/gallery/ko/index.html',
 ];
 const SITE = 'https://site.invalid/sub/';
 

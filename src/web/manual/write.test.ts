@@ -23,7 +23,8 @@ const { files, copies } = manualOf({
 A seed decides when a node gets its timeout in a cluster. <!-- unseen -->
 ## The \`redis.conf\` file
 [Options](reference/options.md#run), [rules](../src/SPEC.md), [the code](../src/a.ts), [\`src/b.ts\`](../src/b.ts),
-[an example](../public/example/article.md), [Redis](https://redis.io/), ![A ring](pictures/ring.svg)
+[an example](../public/example/article.md), [Redis](https://redis.io/), ![A ring](pictures/ring.svg),
+[the gallery](../src/web/gallery/en/README.md), [a figure](../src/web/gallery/ko/ask.md)
 
 <picture><source srcset="pictures/dark.svg" /><img src="pictures/ring.svg" alt="" /></picture>
 
@@ -60,6 +61,12 @@ test('a link leads to the published file, or shows the path of a file that is no
   );
   expect(page('first')).toContain('srcset="../docs/pictures/dark.svg"');
   expect([...copies.keys()]).toEqual(['docs/pictures/ring.svg', 'docs/pictures/dark.svg']);
+});
+
+test('the Markdown of the gallery stands for its page, and for the editor', () => {
+  expect(page('first')).toContain('<a href="../editor/gallery/index.html">the gallery</a>');
+  expect(page('first')).toContain('<a href="../editor/?example=ask&amp;lang=ko">a figure</a>');
+  expect([...files.keys()].filter((path) => path.includes('gallery'))).toEqual([]);
 });
 
 test('headings have the anchors of GitHub', () => {

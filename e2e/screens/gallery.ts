@@ -1,0 +1,42 @@
+// The walks of the gallery: its page, and the still of each figure at each mark and at its end.
+import { NARROW, figureOf, viewNames } from '../../src/export/figure';
+import { loadCatalogue } from '../../src/i18n';
+import { exampleNames, exampleOf } from '../../src/web/gallery/examples';
+import type { ExampleName } from '../../src/web/gallery/examples';
+import { embedExample } from '../../src/web/gallery/write';
+import * as page from './page';
+import type { Tab } from './tab';
+import type { Look, Walk } from './walk';
+
+async function walkFigure(tab: Tab, look: Look, name: ExampleName): Promise<void> {
+  const { run, query } = embedExample(exampleOf(name, tab.language), tab.language);
+  const options = {
+    words: await loadCatalogue(tab.language),
+    theme: 'auto',
+    view: viewNames.find((view) => view === query.view),
+    marks: run.marks,
+    width: tab.device.name === 'phone' ? NARROW : (query.width ?? undefined),
+  } as const;
+  for (const { name: moment, at } of [...run.marks, { name: 'end', at: run.at }]) {
+    await page.showStill(tab, figureOf(run, { ...options, at }).svg);
+    await look(moment);
+  }
+}
+
+async function walkPage(tab: Tab, look: Look): Promise<void> {
+  await page.openGallery(tab);
+  if (!(await tab.has(page.GALLERY))) throw new Error('the site has no gallery: npm run build');
+  await look('start', { isTextOnly: true });
+}
+
+/** Neither has a mode for presenting. */
+const walkOf = (name: string, go: Walk['go']): Walk => ({
+  group: 'gallery',
+  name,
+  go: async (tab, look) => (tab.device.name === 'present' ? undefined : go(tab, look)),
+});
+
+export const galleryWalks: readonly Walk[] = [
+  walkOf('page', walkPage),
+  ...exampleNames.map((name) => walkOf(name, (tab, look) => walkFigure(tab, look, name))),
+];

@@ -1,0 +1,34 @@
+// The gallery's pages lead to their stills, and to the editor.
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { exampleNames, exampleOf } from './examples';
+import { writeGallery } from './write';
+
+const files = writeGallery({ address: null, icon: '' });
+const SITE = 'https://site.invalid/sub/';
+
+test.for([
+  ['en', 'editor/gallery/', ''],
+  ['ko', 'editor/gallery/ko/', '&lang=ko'],
+] as const)('the page in %s shows each figure of its folder', ([language, folder, more]) => {
+  const addresses = (pattern: RegExp): string[] =>
+    (files.get(`${folder}index.html`)?.match(pattern) ?? []).map((address) =>
+      new URL(address.replaceAll('&amp;', '&'), SITE + folder).href.replace(SITE, ''),
+    );
+  expect(readdirSync(`src/web/gallery/${language}`).toSorted()).toEqual(
+    [...exampleNames, 'README'].map((name) => `${name}.md`).toSorted(),
+  );
+  expect(addresses(/(?<=<h2><a href=")[^"]+/g)).toEqual(
+    exampleNames.map((name) => `editor/?example=${name}${more}`),
+  );
+  const stills = exampleNames.map((name) => `editor/gallery/${language}/${name}.svg`);
+  expect(addresses(/(?<=<img src=")[^"]+/g)).toEqual(stills);
+  expect(addresses(/(?<="stylesheet" href=")[^"]+/g).map((path) => files.has(path))).toEqual([true]);
+  for (const [index, name] of exampleNames.entries()) {
+    const headline = exampleOf(name, language)
+      .transcript.match(/(?<=^mark \S+ ").*(?=")/gm)
+      ?.at(-1);
+    expect(files.get(stills[index] ?? '')).toContain(`>${headline}</title>`);
+    expect(files.get(stills[index] ?? '')).toContain('prefers-color-scheme');
+  }
+});

@@ -1,0 +1,85 @@
+// Writes the gallery: its page in each language, and the stills, which the editor shows too. The build calls it in Node.
+// Boundary: reads and writes no files; scripts/write.mjs does.
+import { createEmbedder } from '../../export/codeBlock/block';
+import type { Embedded } from '../../export/codeBlock/block';
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import { languageCodes, languages } from '../../runs/share/languages';
+import type { Language } from '../../runs/share/languages';
+import { describeMistake, isMistake } from '../../runs/transcript';
+import { toText } from '../../runs/transcript/bytes';
+import { describePage, pathTo } from '../articles/frame';
+import type { Site } from '../articles/frame';
+import prose from '../articles/prose.css?raw';
+import { GALLERY, editorPath, galleryFolder, stillPath } from './addresses';
+import { exampleNames, exampleOf } from './examples';
+import type { Example } from './examples';
+import style from './gallery.css?raw';
+
+const introductions = import.meta.glob<string>('./*/README.md', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** What the Markdown plugins make of an example's code block. */
+export function embedExample(example: Example, language: Language): Embedded {
+  const made = createEmbedder({ lang: language })(example);
+  if (isMistake(made)) throw new Error(`the example ${language}/${example.name}: ${describeMistake(made)}`);
+  return made;
+}
+
+export const stillOf = ({ image: { src = '' } }: Embedded): string =>
+  toText(atob(src.slice(src.indexOf(',') + 1))) ?? '';
+
+function itemOf({ name, title, summary }: Example, { image: { alt = '' } }: Embedded, language: Language) {
+  const to = (path: string): string => escapeHtml(pathTo(galleryFolder(language), path));
+  return `<li>
+        <h2><a href="${to(editorPath(name, language))}">${escapeHtml(title)}</a></h2>
+        <p class="quiet">${escapeHtml(summary)}</p>
+        <img src="${to(stillPath(name, language))}" alt="${escapeHtml(alt)}" loading="lazy" />
+      </li>`;
+}
+
+function pageOf(language: Language, items: readonly string[], site: Site): string {
+  const here = galleryFolder(language);
+  const root = pathTo(here, '');
+  const [title = '', description = ''] = introductions[`./${language}/README.md`]?.match(/[^#\s].*/g) ?? [];
+  const others = languageCodes
+    .filter((other) => other !== language)
+    .map(
+      (other) =>
+        `<a href="${root}${galleryFolder(other)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
+    );
+  return `<!doctype html>
+<html lang="${language}">
+  <head>
+    <meta charset="utf-8" />
+    ${describePage({ language, title, description, here, type: 'website' }, site).join('\n    ')}
+    <link rel="stylesheet" href="${root}${GALLERY}gallery.css" />
+  </head>
+  <body>
+    <header><a class="home" href="${root}">hash<b>slot</b></a><nav>${others.join(' ')}</nav></header>
+    <main>
+      <h1>${escapeHtml(title)}</h1>
+      <p class="lead">${escapeHtml(description)}</p>
+      <ul class="gallery">${items.join('')}</ul>
+    </main>
+  </body>
+</html>
+`;
+}
+
+/** Path in the site -> its text. */
+export function writeGallery(site: Site): ReadonlyMap<string, string> {
+  const files = new Map([[`${GALLERY}gallery.css`, prose + style]]);
+  for (const language of languageCodes) {
+    const items = exampleNames.map((name) => {
+      const example = exampleOf(name, language);
+      const made = embedExample(example, language);
+      files.set(stillPath(name, language), stillOf(made));
+      return itemOf(example, made, language);
+    });
+    files.set(`${galleryFolder(language)}index.html`, pageOf(language, items, site));
+  }
+  return files;
+}
