@@ -6,7 +6,7 @@ import { isLanguage, languageCodes } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
 import { NO_HEADLINE, OUTCOME, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { headlineAt, isMistake, marksOf, runTranscript } from '../../runs/transcript';
+import { describeHint, headlineAt, isMistake, marksOf, runTranscript } from '../../runs/transcript';
 import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
@@ -36,6 +36,8 @@ export interface Embedded {
   /** For the links that direct it. It ends where the still is drawn. */
   readonly run: FigureRun & { readonly marks: readonly Mark[] };
   readonly query: Query;
+  /** What is odd in its transcript, or has gone wrong in its run. */
+  readonly warnings: readonly Mistake[];
 }
 
 /** The width of a bare figure's still, px: that of an article's text. */
@@ -69,8 +71,9 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
   if (isMistake(options)) return options;
   const given = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
   const values = new URLSearchParams({ ...site, ...given });
-  const done = carryOut(transcript, values.toString());
-  if (isMistake(done)) return done;
+  const finished = carryOut(transcript, values.toString());
+  if (isMistake(finished)) return finished;
+  const { warnings, ...done } = finished;
   const query = parseQuery(values.toString(), done.marks);
   const inOption = (name: string, message: string, column = 1): Mistake => ({
     line: 0,
@@ -105,6 +108,7 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
     },
     run,
     query,
+    warnings,
   };
 }
 
@@ -131,7 +135,7 @@ const stillOf = (
 function carryOut(
   transcript: string,
   search: string,
-): (Triple & { at: number | null; marks: readonly Mark[] }) | Mistake {
+): (Triple & { at: number | null; marks: readonly Mark[]; warnings: readonly Mistake[] }) | Mistake {
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
   const given = parseQuery(search);
@@ -142,7 +146,10 @@ function carryOut(
     onNote: ({ type, at }) => void (type === given.until && instants.push(at)),
   });
   if (isMistake(done)) return done;
-  const run = { ...done.triple, marks: marksOf(script, done.instants) };
+  const warnings = [...script.hints, ...done.hints]
+    .map((hint) => ({ line: hint.line, column: hint.column, message: describeHint(hint) }))
+    .toSorted((a, b) => a.line - b.line);
+  const run = { ...done.triple, marks: marksOf(script, done.instants), warnings };
   const { until, t } = parseQuery(search, run.marks);
   if (typeof until === 'number') return { ...run, at: until };
   if (until === null || until === OUTCOME) return { ...run, at: run.end };

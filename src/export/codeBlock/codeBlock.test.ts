@@ -4,7 +4,7 @@ import MarkdownIt from 'markdown-it';
 import rehypeStringify from 'rehype-stringify';
 import { remark } from 'remark';
 import remarkRehype from 'remark-rehype';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { isMistake } from '../../runs/transcript';
 import { parseInfo } from './info';
 import { markdownItHashslot } from './markdownIt';
@@ -13,16 +13,16 @@ import { remarkHashslot } from './remark';
 
 const path = 'docs/a.md';
 const parsers = {
-  remark: (value: string, options: PluginOptions = {}) =>
+  remark: (value: string, options: PluginOptions = {}, file = path) =>
     String(
       remark()
         .use(remarkHashslot, options)
         .use(remarkRehype)
         .use(rehypeStringify)
-        .processSync({ path, value }),
+        .processSync({ path: file, value }),
     ),
-  'markdown-it': (value: string, options: PluginOptions = {}) =>
-    new MarkdownIt().use(markdownItHashslot, options).render(value, { path }),
+  'markdown-it': (value: string, options: PluginOptions = {}, file = path) =>
+    new MarkdownIt().use(markdownItHashslot, options).render(value, { path: file }),
 };
 
 const LOST =
@@ -30,7 +30,7 @@ const LOST =
 const page = (info: string, transcript = LOST): string =>
   `# A\n\n\`\`\`hashslot ${info}\n${transcript}\n\`\`\`\n`;
 
-describe.each(Object.entries(parsers))('%s', (_, render) => {
+describe.each(Object.entries(parsers))('%s', (parser, render) => {
   test('makes the element, with the outcome as its still, and leaves other blocks alone', () => {
     const info = 'view=sequence loop selected=n4 controls=play actions="kill n2;restart n1"';
     const html = render(`${page(info)}\n\`\`\`js\n1\n\`\`\``, { src: '/base/hashslot' });
@@ -68,6 +68,9 @@ describe.each(Object.entries(parsers))('%s', (_, render) => {
       '3:18: hashslot: view: expected ring, shards, flow, sequence, terminal, key, not rign',
     ],
     [page('t=dead'), '3:15: hashslot: t: expected 0s to 60m, not dead'],
+    [page('from=dead'), '3:18: hashslot: from: expected 0s to 60m, not dead'],
+    [page('from=9s'), '3:18: hashslot: from: it is after the end of the figure'],
+    [page('width=100%'), '3:19: hashslot: width: expected 320 to 1600, not 100%'],
     [page('only=n1,n9'), '3:21: hashslot: only: there is no n9'],
     [page('id=a', 'standalone').repeat(2), '8:13: hashslot: another figure has id=a'],
     [page('until=promted'), '3:19: hashslot: until: expected'],
@@ -84,7 +87,7 @@ describe.each(Object.entries(parsers))('%s', (_, render) => {
 
   test('draws a bare figure twice, at a mark, with the words of its author as text', () => {
     const html = render(directed('', 'view=flow bare only=n1 until=alone'));
-    const stills = [...html.matchAll(/base64,([^"]+)/g)].map(([, svg = '']) => atob(svg));
+    const stills = stillsIn(html);
     expect(stills.map((svg) => /width="(\d+)" height="(\d+)"/.exec(svg)?.slice(1))).toEqual([
       ['350', '166'],
       ['680', '166'],
@@ -93,6 +96,59 @@ describe.each(Object.entries(parsers))('%s', (_, render) => {
       expect([svg.includes('>&lt;b&gt; &amp; I</text>'), svg.includes('>n2<')]).toEqual([true, false]);
     expect(html).toMatch(/<picture><source media="[^"]+"[^>]* srcset="data:/);
   });
+
+  const stillsIn = (html: string): string[] =>
+    [...html.matchAll(/base64,([^"]+)/g)].map(([, svg = '']) => atob(svg));
+
+  test('draws the still at its width, from its mark, and with the headline of the live figure', () => {
+    const html = render(directed('', 'view=sequence width=480 from=gone headline=Given'));
+    expect(html).toContain('width="480" from="gone"');
+    expect(stillsIn(html)).toEqual([expect.stringMatching(/^<svg [^>]*width="480".*<title>Given</)]);
+    expect(stillsIn(html)[0]).not.toContain('SET a 1');
+    expect(render(directed('', 'until=alone headline=Given'))).not.toContain('title="Given"');
+    expect(stillsIn(render(directed('', 'bare width=320')))).toHaveLength(1);
+  });
+
+  test('draws several followed keys in Shards, unless the block names a view', () => {
+    const still = (info: string) => stillsIn(render(page(`follow="a b" ${info}`, 'cluster')));
+    expect(still('')).toEqual(still('view=shards'));
+    expect(still('')).not.toEqual(still('view=ring'));
+  });
+
+  /** Of a page that is rendered twice. */
+  function warningsOf(markdown: string): string[] {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    const file = `${parser}/${expect.getState().currentTestName}.md`;
+    expect(render(markdown, {}, file)).toBe(render(markdown, {}, file));
+    const printed = warn.mock.calls.map(([text]) => String(text).replace(`${file}:`, ''));
+    warn.mockRestore();
+    return printed;
+  }
+
+  test('warns once of each odd line and of what goes wrong in the run, and the build passes', () => {
+    const odd = [
+      'cluster masters=3 replicas=0',
+      'client c1 SETT a 1',
+      'client c1 RPUSH l a # one',
+      'add',
+      'operator reshard n1 --cluster-from all --cluster-to n4 --cluster-slots 1000 --cluster-yes',
+    ];
+    expect(warningsOf(page('', odd.join('\n')))).toEqual([
+      expect.stringMatching(/^5:\d+: hashslot: warning: .*SETT/),
+      expect.stringMatching(/^6:21: hashslot: warning: .*a comment needs a line/),
+      expect.stringMatching(/^8:\d+: hashslot: warning: the operator stopped/),
+    ]);
+    expect(warningsOf(page(''))).toEqual([]);
+  });
+
+  test.each(['#f "go gone"', '#f "Go gone"', '#f "go = gone"', 'f "go: gone"'])(
+    'warns of a link to %s',
+    (target) => {
+      expect(warningsOf(directed(`[x](${target}) [y](#f "Go to the figure") [z](#g "go gone")`))).toEqual([
+        expect.stringMatching(/^15:[89]: hashslot: warning: .* write \(#f "go: gone"\)$/),
+      ]);
+    },
+  );
 
   test('turns links into elements, with the final numbers, and boxes a figure with its steps', () => {
     const html = render(

@@ -104,6 +104,18 @@ export function direct(
     : { ...checked, attributes: { figure: id, [verb]: value } };
 }
 
+/** A warning for an ordinary link that was probably meant to direct a figure, or null. A title such as "Go to the figure" is none. */
+export function nearMissOf(
+  { href, title, text }: Link,
+  figures: ReadonlyMap<string, Embedded>,
+): string | null {
+  const [, word = '', value = ''] = /^\s*(\w+)[\s:=：]*(.*?)\s*$/s.exec(title) ?? [];
+  const [id, verb] = [href.replace(/^#/, ''), word.toLowerCase()];
+  const [figure, check] = [figures.get(id), checks.get(verb)];
+  if (!figure || !check || (word !== verb && (value === '' || check(value, figure, text).wrong))) return null;
+  return `this is an ordinary link; to direct the figure, write (#${id} "${verb}: ${value || '…'}")`;
+}
+
 /** A mistake in a link is at its title, which is in line `from` or below. */
 export function locateLink(message: string, { title }: Link, source: string, from: number): Mistake {
   const lines = linesOf(source);

@@ -1,11 +1,13 @@
 // The markdown-it plugin. VitePress compiles its HTML as a Vue template, which takes neither a <script> nor an unknown element as it is.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { isMistake } from '../../runs/transcript';
+import type { Mistake } from '../../runs/transcript';
 import { LANGUAGE, createEmbedder, describeIn, locate } from './block';
 import type { Embedded } from './block';
-import { LINK, STEPS, direct, locateLink, register } from './links';
+import { LINK, STEPS, direct, locateLink, nearMissOf, register } from './links';
 import type { Link } from './links';
 import type { PluginOptions } from './options';
+import { warnIn } from './warn';
 
 /** As much of markdown-it as is used, so that the package's types do not need it. */
 interface MarkdownIt {
@@ -64,10 +66,16 @@ interface Page {
   readonly isVue: boolean;
   /** `line` counts from 0, as in a token. */
   fail(message: string, link: Link, line: number): never;
+  warn(message: string, link: Link, line: number): void;
 }
 
 /** Turns the links of one paragraph into elements. Returns the ids of the figures that it is a step of. */
-function directIn(inlines: Token[], line: number, { figures, isVue, fail }: Page, state: State): string[] {
+function directIn(
+  inlines: Token[],
+  line: number,
+  { figures, isVue, fail, warn }: Page,
+  state: State,
+): string[] {
   const stepped: string[] = [];
   for (const [index, open] of inlines.entries()) {
     if (open.type !== 'link_open') continue;
@@ -79,6 +87,8 @@ function directIn(inlines: Token[], line: number, { figures, isVue, fail }: Page
       text: textIn(inlines.slice(index + 1, end)),
     };
     const made = direct(link, figures);
+    const nearMiss = made === null && nearMissOf(link, figures);
+    if (nearMiss) warn(nearMiss, link, line);
     if (made === null) continue;
     if (typeof made === 'string') return fail(made, link, line);
     const attrs = Object.entries({ ...(isVue && { 'v-pre': '' }), ...made.attributes });
@@ -145,8 +155,9 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
         locale,
       };
       const made = register(figures, embed(block));
-      if (isMistake(made))
-        throw new Error(describeIn(path, locate(made, block, source, lineOf(token.map?.[0] ?? 0))));
+      const located = (mistake: Mistake) => locate(mistake, block, source, lineOf(token.map?.[0] ?? 0));
+      if (isMistake(made)) throw new Error(describeIn(path, located(made)));
+      for (const warning of made.warnings) warnIn(path, located(warning));
       token.type = LANGUAGE;
       token.content = htmlOf(made, isVue);
       blocks.set(made.player['id'], token);
@@ -154,7 +165,9 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
     const fail: Page['fail'] = (message, link, line) => {
       throw new Error(describeIn(path, locateLink(message, link, source, lineOf(line))));
     };
-    if (figures.size > 0) directAll(state, { figures, isVue, fail }, blocks);
+    const warn: Page['warn'] = (message, link, line) =>
+      warnIn(path, locateLink(message, link, source, lineOf(line)));
+    if (figures.size > 0) directAll(state, { figures, isVue, fail, warn }, blocks);
   });
   Object.assign(md.renderer.rules, {
     [LANGUAGE]: (tokens: readonly Token[], index: number) => tokens[index]?.content ?? '',

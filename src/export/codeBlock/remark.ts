@@ -3,8 +3,9 @@ import { isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { LANGUAGE, createEmbedder, describeIn, locate } from './block';
 import type { Embedded } from './block';
-import { LINK, STEPS, direct, locateLink, register } from './links';
+import { LINK, STEPS, direct, locateLink, nearMissOf, register } from './links';
 import type { PluginOptions } from './options';
+import { warnIn } from './warn';
 
 /** As much of mdast and vfile as is used, so that the package's types need neither. */
 interface Tree {
@@ -82,9 +83,12 @@ function directAll(
     if (!target) continue;
     const link = { href: target.url ?? '', title: target.title ?? '', text: textIn(node) };
     const made = direct(link, figures);
+    const located = (message: string) =>
+      locateLink(message, link, file.toString(), target.position?.start.line ?? 1);
+    const nearMiss = made === null && nearMissOf(link, figures);
+    if (nearMiss) warnIn(file.path, located(nearMiss));
     if (made === null) continue;
-    if (typeof made === 'string')
-      return fail(file, locateLink(made, link, file.toString(), target.position?.start.line ?? 1));
+    if (typeof made === 'string') return fail(file, located(made));
     const children = made.text === undefined ? node.children : [{ type: 'text', value: made.text }];
     const data = { hName: LINK, hProperties: made.attributes };
     const directing = replace(siblings, node, { type: 'emphasis', children, position: node.position, data });
@@ -112,8 +116,10 @@ export function remarkHashslot(options?: PluginOptions | null): (tree: Tree, fil
       if (node.type !== 'code' || node.lang !== LANGUAGE) continue;
       const block = { info: node.meta ?? '', transcript: String(node.value) };
       const made = register(figures, embed(block));
-      if (isMistake(made))
-        return fail(file, locate(made, block, file.toString(), node.position?.start.line ?? 1));
+      const located = (mistake: Mistake) =>
+        locate(mistake, block, file.toString(), node.position?.start.line ?? 1);
+      if (isMistake(made)) return fail(file, located(made));
+      for (const warning of made.warnings) warnIn(file.path, located(warning));
       blocks.set(made.player['id'], [replace(siblings, node, figureFor(made, node)), siblings]);
     }
     if (figures.size === 0) return;

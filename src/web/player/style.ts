@@ -27,6 +27,17 @@ slot:not(.picture) ~ p { inset: 0 0 auto }
 }
 ${probeStyle}`;
 
+/**
+ * The height of what stays at the top of the window, in the default themes of Docusaurus 3 and VitePress 1.6.
+ * VitePress fixes its header from 960 px on, and has a second bar of 48 px below 1280 px.
+ */
+const headers = `
+.navbar--fixed-top:not([class*='navbarHidden']) ~ * { --hashslot-header: var(--ifm-navbar-height) }
+.VPContent { --hashslot-header: calc(var(--vp-layout-top-height, 0px) + var(--hashslot-nav, 0px) + var(--hashslot-local-nav, 0px)) }
+@media (min-width: 960px) { .VPNav ~ .VPContent { --hashslot-nav: var(--vp-nav-height) } }
+@media not all and (min-width: 960px) { .VPLocalNav ~ .VPContent { --hashslot-local-nav: 48px } }
+@media not all and (min-width: 1280px) { .VPLocalNav:not(.empty) ~ .VPContent { --hashslot-local-nav: 48px } }`;
+
 /** Markdown wraps a picture in a paragraph, where ::slotted() does not reach. Any rule of the page wins over these. */
 const picture = `
 :where(hashslot-player img, hashslot-player > svg) { display: block; width: 100%; height: 100%; max-height: 100%; object-fit: contain }
@@ -39,8 +50,9 @@ const picture = `
   .hashslot-steps.hashslot-steps > [aria-current] { border-left-color: currentcolor }
 }
 @media screen and (min-height: 480px) {
-  .hashslot-steps > :first-child { position: sticky; top: var(--hashslot-top, 0); z-index: 1; background: var(--hashslot-paper); box-shadow: 0 10px 8px var(--hashslot-paper) }
-}`;
+  .hashslot-steps > :first-child { position: sticky; top: var(--hashslot-top, var(--hashslot-header, 0)); z-index: 1; background: var(--hashslot-paper); box-shadow: 0 10px 8px var(--hashslot-paper) }
+}
+${headers}`;
 
 const link = `
 :host { --accent: color-mix(in srgb, currentcolor 25%, #2f6fe8) }
