@@ -50,6 +50,54 @@ async function next(page: Page, type: string, cause?: () => Promise<unknown>) {
   await listener.evaluate(({ heard }) => heard);
 }
 
+test.describe('on a wide page', () => {
+  test.use({ viewport: { width: 1100, height: 700 } });
+  const TWO =
+    'cluster masters=3 replicas=0\nclient c1 SET a 1\nmark set\nrun for=1s\nclient c1 GET b\nmark end';
+
+  test('a figure follows two keys, keeps to its width, and begins its sequence at a mark', async ({
+    page,
+    show,
+  }) => {
+    await show(
+      `<hashslot-player follow="a b" width="480" t="end" autoplay="no" transcript="${TWO}"></hashslot-player>`,
+    );
+    const frame = player(page).locator('iframe');
+    await expect(scene(page).locator('.hs-pin-head')).toHaveCount(2);
+    expect(await frame.boundingBox()).toMatchObject({ x: 310, width: 480 });
+    await set(page, { view: 'sequence', from: 'set', width: '100%' });
+    await expect(scene(page).locator('.sequence')).toContainText('GET b');
+    await expect(scene(page).locator('.sequence')).not.toContainText('SET a');
+    await expect(scene(page).locator('.notice')).toHaveCount(0);
+    expect((await frame.boundingBox())?.width).toBe(1084);
+  });
+
+  // The classes and variables are those of the themes.
+  for (const [name, header, content, top] of [
+    ['Docusaurus', '<nav class="navbar--fixed-top"></nav>', 'style="--ifm-navbar-height: 3.75rem"', 60],
+    [
+      'VitePress',
+      '<header class="VPNav"></header><div class="VPLocalNav"></div>',
+      'class="VPContent" style="--vp-nav-height: 64px"',
+      112,
+    ],
+    [
+      'a site that names its height',
+      '<nav class="navbar--fixed-top"></nav>',
+      'style="--ifm-navbar-height: 60px; --hashslot-top: 7px"',
+      7,
+    ],
+  ] as const)
+    test(`a figure with steps stays below the header of ${name}`, async ({ page, show }) => {
+      const figure = '<hashslot-player bare loading="click"></hashslot-player>';
+      await show(
+        `${header}<div ${content}><div class="hashslot-steps">${figure}<p style="height: 3000px"></p></div></div>`,
+      );
+      await page.evaluate(() => scrollTo(0, 900));
+      expect((await player(page).boundingBox())?.y).toBe(top);
+    });
+});
+
 test('a transcript waits to be seen, ends with its result on a phone, and stops again after Replay', async ({
   page,
   show,

@@ -34,7 +34,10 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   theme: ['the colours', codes(themes)],
   lang: ['the language', codes(languageCodes)],
   view: ['what is shown; the last two only in a figure', codes(views)],
-  follow: ['shows its value at each server', `a key, or up to ${MOST_FOLLOWED} with spaces between them`],
+  follow: [
+    'shows its value at each server',
+    `a key, or up to ${MOST_FOLLOWED} with spaces between them. Several choose Shards in a cluster. If the run uses the whole text as a key, it is one key.`,
+  ],
   from: ['where a sequence diagram begins; the default of `t`', 'a time, or a mark', 'figure'],
   until: ['where it ends', 'a time, a mark, a type of [note](notes.md), or `outcome`', 'figure'],
   loop: ['starts again after the end', FLAG, 'figure'],

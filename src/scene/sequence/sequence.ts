@@ -86,7 +86,9 @@ export function sequenceOf(
 ): Sequence {
   const { since } = wantedFor(chapters);
   const whole = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words);
-  const wanted = (only ? rowsAmong(whole, only, trace) : whole).filter(({ at }) => at >= (start ?? 0));
+  const among = only ? rowsAmong(whole, only, trace) : whole;
+  const wanted = among.filter(({ at }) => at >= (start ?? 0));
+  if (wanted.length === 0) return { lanes: lanesOf(among, trace, words), rows: [] }; // before `from`, lanes wait for their rows
   const all = wanted.filter(({ at }) => at >= since);
   const merged = onLanes(all, lanesOf(all, trace, words));
   const from = merged.at(-MOST_ROWS)?.order ?? 0;

@@ -2,10 +2,11 @@
 import { quotable } from '../../runs/rediscli/printable';
 import { toText } from '../../runs/transcript/bytes';
 import { pathThrough, rounded } from '../diagram/geometry';
-import type { Box } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { mend, rectOf, setAll, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
+import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';
 
 const moveTo = ({ left, right, top, bottom }: Box): string =>
@@ -53,6 +54,20 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   groups.call(settle, brush, ({ box }: KeyShape) => ({ transform: moveTo(box) }));
 }
 
+/** From a name to its slot. It starts away from the name's ends, so that the heads of neighbours stay apart. */
+function arrowFrom(box: Box, slot: Point, em: number) {
+  const inset = Math.min(2.5 * em, (box.right - box.left) / 2);
+  const x = Math.max(box.left + inset, Math.min(box.right - inset, slot.x));
+  const aside = Math.max(-0.3 * em, Math.min(0.3 * em, (x - slot.x) / 8));
+  return arrowAlong(
+    [
+      { x, y: box.bottom + 3 },
+      { x: slot.x + aside, y: slot.y },
+    ],
+    0.7 * em,
+  );
+}
+
 export function drawPins(
   layer: Layer,
   { pins, bar: pieces, layout: { bar } }: ShardsScene,
@@ -74,10 +89,17 @@ export function drawPins(
         .attr('class', `hs-pin ${hueClass(shard)}`)
         .attr('data-slot', slot);
       if (!bar) return;
-      const foot = box && {
-        x: Math.max(box.left + type.facts, Math.min(box.right - type.facts, x)),
-        y: box.bottom,
-      };
+      const arrow =
+        box && bar.top - box.bottom > 2 * type.facts && arrowFrom(box, { x, y: bar.top - 5 }, type.facts);
+      if (arrow) {
+        group.append('path').attr('d', arrow.path);
+        group.append('path').attr('class', 'hs-pin-head').attr('d', arrow.head);
+      }
+      const foot = box &&
+        !arrow && {
+          x: Math.max(box.left + type.facts, Math.min(box.right - type.facts, x)),
+          y: box.bottom,
+        };
       group
         .append('path')
         .attr(

@@ -41,6 +41,8 @@ export interface Room {
   readonly height: number;
   readonly cardWidth: number;
   readonly isSlotted: boolean;
+  /** Several keys are followed, so their arrows to the bar matter. */
+  readonly hasArrows: boolean;
   readonly hasZones: boolean;
   readonly isHeavy: boolean;
   /** Of each server. */
@@ -61,7 +63,7 @@ function headsFor({ cardWidth }: Room): Head[] {
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];
 }
 
-export const bands = { pins: 2.4, bar: 1.7, client: 5.6, funnel: 1 } as const;
+export const bands = { pins: 2.4, arrows: 1.9, bar: 1.7, client: 5.6, funnel: 1 } as const;
 const gapOf = ({ hasZones }: Room): number => (hasZones ? 2.1 : 1.35);
 /** The first zone's name may stand above it. */
 const titleOf = ({ hasZones }: Room): number => (hasZones ? 0.8 : 0);
@@ -109,7 +111,9 @@ function usualHeights(room: Room, rows: number): Heights {
   const fewest = room.hasZones ? rows : 1;
   // With many rows, a run is about its replicas, so their keys matter more than the client.
   const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
+  const withArrows = room.hasArrows ? [rows + 2, rows + 1] : [];
   const wishes = [
+    ...withArrows.map((lines) => ({ pins: bands.pins + bands.arrows, funnel: bands.client, lines })),
     ...withClient.map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
     ...[rows, fewest, 0].map((lines) => ({ pins: bands.pins, funnel: bands.funnel, lines })),
   ].flatMap((wish): Wish[] => [

@@ -67,7 +67,9 @@ function itemsOf(
   });
   const at = keys.findIndex(({ key }) => key === input.key?.name);
   const chip = input.key?.chips.find(({ node }) => node === name);
-  if (!chip || keys[at]?.state === 'gone' || (chip.isEmpty && !chip.differs)) return items;
+  // Among several followed keys, one value would seem to belong to all.
+  const isMuted = chip?.isEmpty || input.key?.names !== undefined;
+  if (!chip || keys[at]?.state === 'gone' || (isMuted && !chip.differs)) return items;
   // Only the first wording names the key.
   const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => chipWidth(each, request) <= widest);
   return text === undefined

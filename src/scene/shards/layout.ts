@@ -99,8 +99,17 @@ function plan(request: Arranging, stage: Box) {
     const x = across(stage, Math.max(1, columns.length), hasZones, em);
     const note = shown < wanted && !input.hasField ? LABEL_LINE : 0;
     const height = (stage.bottom - stage.top) / em - note;
-    const isSlotted = input.deployment === 'cluster';
-    return { x, hasZones, height, cardWidth: x.card / em, isSlotted, isHeavy: isHeavy(input), gauges };
+    const [isSlotted, hasArrows] = [input.deployment === 'cluster', (input.key?.names?.length ?? 0) > 1];
+    return {
+      x,
+      hasZones,
+      height,
+      cardWidth: x.card / em,
+      isSlotted,
+      hasArrows,
+      isHeavy: isHeavy(input),
+      gauges,
+    };
   };
   const grid = gridOf(columns, input, { zoned: mostRows(roomWith(true)), plain: mostRows(roomWith(false)) });
   const room = roomWith(grid.zones.length > 0);
@@ -226,6 +235,7 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     subject,
     selection,
     key?.master,
+    key?.names?.length,
     draftKeys,
     asked,
     only,

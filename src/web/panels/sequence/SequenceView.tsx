@@ -83,7 +83,9 @@ export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: 
   return (
     <div className="sequence" aria-busy={sequence === null}>
       <div ref={place} className="sequence-diagram" />
-      {!sequence?.rows.length && <p className="muted">{words.sequence[sequence ? 'empty' : 'computing']}</p>}
+      {!sequence?.rows.length && !sequence?.lanes.length && (
+        <p className="muted">{words.sequence[sequence ? 'empty' : 'computing']}</p>
+      )}
     </div>
   );
 }

@@ -45,6 +45,14 @@ describe('several followed keys', () => {
     expect(pinsIn(tags.still({ follow, at: tags.at('before') }))).toEqual(follow.split(' '));
   });
 
+  test('each have an arrow to their slot', () => {
+    const headsIn = ({ svg }: { svg: string }) => svg.match(/<path d="M[^"]*Z"/gi)?.length ?? 0;
+    const options = { view: 'shards', at: tags.at('before') } as const;
+    expect(
+      headsIn(tags.still({ ...options, follow })) - headsIn(tags.still({ ...options, follow: 'a' })),
+    ).toBe(2);
+  });
+
   test('give way to the keys of a refused command', () => {
     const apart = tags.still({ follow, at: tags.at('apart') });
     expect(pinsIn(apart).toSorted()).toEqual(['user1:cart', 'user1:name']);
@@ -95,6 +103,11 @@ describe('a sequence diagram', () => {
     const text = textOf({ from: ask.at('moved') });
     expect(arrowsIn(text)).toHaveLength(6);
     expect(text).not.toContain(en.sequence.earlier);
+  });
+
+  test('has lanes and no rows before `from`', () => {
+    const text = textOf({ from: ask.at('asked'), at: ask.at('moved') });
+    expect([arrowsIn(text), text.includes(' as n3')]).toEqual([null, true]);
   });
 
   test('has the servers of `only`, and the clients', () => {
