@@ -1,4 +1,5 @@
 // The run of a figure, from a transcript, a saved run or a link. Boundary: mistakes are thrown, warnings go to standard error.
+import { authoredOf } from '../../runs/share/authored';
 import type { View } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
@@ -8,7 +9,6 @@ import {
   describeHint,
   describeMistake,
   isMistake,
-  marksOf,
   parseTranscript,
   runTranscript,
 } from '../../runs/transcript';
@@ -34,7 +34,9 @@ export async function figureInputOf(file: string, encoding?: string, read?: Inpu
   const { saved, follow = null, view = null, ...input } = await runInputOf(file, encoding, read);
   if (!saved) return ofTranscript(input);
   checkSavedHash(input.name, saved);
-  return { run: saved, follow, view };
+  // As its transcript would, it shows the author's end.
+  const { at, end = at, marks } = saved;
+  return { run: end === at ? saved : { ...saved, at: end, hash: null }, marks, follow, view };
 }
 
 function ofTranscript({ name, text }: Input): FigureInput {
@@ -50,9 +52,10 @@ function ofTranscript({ name, text }: Input): FigureInput {
   warn(hints.map((hint) => `${name}: line ${hint.line}: ${describeHint(hint)}`));
   warnIfOther(name, hash, { hash: hashNamedIn(script) });
   const { end: at, ...world } = triple;
+  const authored = authoredOf(script, instants);
   return {
-    run: { ...world, at, hash, rules: RULES, view: readView(null) },
-    marks: marksOf(script, instants),
+    run: { ...world, at, hash, rules: RULES, view: readView(null), ...authored },
+    marks: authored.marks,
     transcript: script.lines.map((line) => line.text.trim()).filter((line) => /^[^#]/.test(line)),
   };
 }

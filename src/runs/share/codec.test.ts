@@ -5,6 +5,9 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import type { Instant } from '../../engine/record';
+import { marksOf, parseTranscript } from '../transcript';
+import type { Script } from '../transcript';
+import { printMark } from '../transcript/marks';
 import { base } from './base';
 import { printLink, readLink } from './codec';
 import { printFile, readFile } from './file';
@@ -79,7 +82,7 @@ describe('a link', () => {
         const whole = link.slice(0, at) + gap + link.slice(at) + more;
         expect(await readLink(isEscaped ? encodeURIComponent(whole) : whole)).toEqual(plain);
       }),
-      { numRuns: 500 },
+      { numRuns: 1000 },
     );
   });
 
@@ -200,7 +203,20 @@ describe('a link that is refused', () => {
   });
 
   test('is refused in words or is a run, whatever stands in it', () => {
-    const names = ['rules', 'config', 'seed', 'timeline', 'at', 'hash', 'view', '__proto__', 'constructor'];
+    const names = [
+      'rules',
+      'config',
+      'seed',
+      'timeline',
+      'at',
+      'hash',
+      'view',
+      'marks',
+      'end',
+      'isAuthored',
+      '__proto__',
+      'constructor',
+    ];
     const changed = fc.dictionary(fc.constantFrom(...names), fc.jsonValue(), { maxKeys: 3 });
     const config = fc.dictionary(
       fc.constantFrom(...Object.keys(base), 'parameters', '__proto__'),
@@ -213,11 +229,28 @@ describe('a link that is refused', () => {
         fc.constantFrom('1s kill n1', '2s client c1 "'),
       ),
     );
-    const given = fc.oneof(changed, fc.record({ config }), fc.record({ timeline: lines }));
+    const or = <T>(usual: fc.Arbitrary<T>) => fc.oneof({ weight: 4, arbitrary: usual }, fc.jsonValue());
+    const marks = fc.array(
+      fc.record({
+        name: or(fc.constantFrom('a', 'b', '죽음', 'promoted', '1s')),
+        at: or(fc.nat(3)),
+        headline: or(fc.string({ unit: fc.constantFrom('a', ' ', '"', '\\', '\n', '\u2028', '\0') })),
+      }),
+      { maxLength: 2 },
+    );
+    const given = fc.oneof(
+      changed,
+      fc.record({ marks }),
+      fc.record({ config }),
+      fc.record({ timeline: lines }),
+    );
     fc.assert(
       fc.property(given, (change) => {
         const result = readRun(JSON.parse(JSON.stringify({ ...printRun(plain), ...change })));
         expect('why' in result || result.timeline.length >= 0).toBe(true);
+        if ('why' in result || !result.marks) return;
+        const script = parseTranscript(['cluster', ...result.marks.map(printMark)].join('\n')) as Script;
+        expect(marksOf(script, [0, ...result.marks.map(({ at }) => at)])).toEqual(result.marks);
       }),
       { numRuns: 500, examples: [[{ config: { masters: { toString: null } } }]] },
     );

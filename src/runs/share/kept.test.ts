@@ -37,6 +37,9 @@ const run: KeptRun = {
   preset: 'three-masters',
   current: 3,
   given: 1,
+  marks: [{ name: 'dead', at: 1_000_001, headline: 'n1 is dead' }],
+  end: 3_000_000,
+  isAuthored: true,
   branches: [
     branch(1, { parent: null, own: [kill(1_000_001, 'n1'), kill(2_000_000, 'n2')] }),
     branch(2, { shared: 1, forkedAt: 1_500_000, own: [say(1_500_000)], name: '다른 길' }),

@@ -2,13 +2,15 @@
 // schema. Boundary: text in and out; the page stores it.
 import type { PrintedBranch } from '../timeline';
 import { printTimed } from '../transcript/timed';
+import { authoredIn } from './authored';
+import type { Authored } from './authored';
 import { presetNamed } from './presets';
 import { isRefusal, limits } from './refusal';
 import { printRun, readRun } from './run';
 import type { SharedRun } from './run';
 import { readView } from './sharedView';
 
-export interface KeptRun extends Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
+export interface KeptRun extends Authored, Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
   readonly preset: string | null;
   readonly current: number;
   /** How many of the first branch's actions came with the world. */
@@ -63,6 +65,7 @@ export function readKept(text: string): KeptRun | null {
       current,
       given: Math.min(most, count),
       branches,
+      ...authoredIn(run),
     };
     return beside ? { ...own, beside } : own;
   } catch {

@@ -35,8 +35,9 @@ const isOwn = (run: SharedRun): boolean =>
   run.config.servers.length > 0 &&
   !(isAnonymous(run.config) && (hasPrograms(run) || isOfScenario(run.config)));
 
+/** A world that is compared with an author's is made of it. */
 export const hasNames = (run: SharedRun): boolean =>
-  isOwn(run) || (run.beside !== undefined && hasNames(run.beside));
+  !run.isAuthored && (isOwn(run) || (run.beside !== undefined && hasNames(run.beside)));
 
 /** Any id in a command that is not among `ownIds` may be that of a real server. */
 export function nameless(run: SharedRun, ownIds: OwnIds = new Set()): SharedRun {
@@ -52,7 +53,7 @@ interface Hiding extends TypedHiding {
 }
 
 function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
-  const { rules, config, seed, timeline, at, view } = run;
+  const { rules, config, seed, timeline, at, end, view } = run;
   const names = new Set(config.servers.map(({ name }) => name));
   const hiding: Hiding = {
     ...typedHiding(config, aliases, ownIds),
@@ -69,6 +70,7 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
     seed,
     at,
     hash: null,
+    ...(end !== undefined && { end }), // marks are free text, so they go
     config: hideConfig(config, aliases),
     // What real servers said on the bus has their addresses in its bytes.
     timeline: timeline

@@ -15,6 +15,9 @@ export const limits = {
   transcriptBytes: 32 * 1024 * 1024,
   actions: 10_000,
   nodes: 1000,
+  marks: 200,
+  /** Characters of a mark's headline. */
+  headline: 300,
   /** Chats and mail programs begin to break longer links, so the page offers a file. */
   comfortable: 8000,
   /** A month: seven hours at the highest speed. */

@@ -4,11 +4,12 @@ import { wrongDirective } from '../../engine';
 import { checkSeed, configAtStart, configFields, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
-import type { Mark } from '../transcript/marks';
 import { isMistake } from '../transcript/script';
 import type { Mistake } from '../transcript/script';
 import { printServer, readServer } from '../transcript/servers';
 import { parseTimed, printTimed } from '../transcript/timed';
+import { printAuthored, readAuthored } from './authored';
+import type { Authored } from './authored';
 import { base } from './base';
 import { asConfiguredUnder, asTypedUnder } from './oldLines';
 import { isRefusal, limits } from './refusal';
@@ -16,7 +17,7 @@ import type { ShareRefusal } from './refusal';
 import { readView } from './sharedView';
 import type { SharedView } from './sharedView';
 
-export interface SharedRun {
+export interface SharedRun extends Authored {
   /** The engine's rules when it was shared: see rules.ts. */
   readonly rules: number;
   readonly config: Config;
@@ -28,10 +29,6 @@ export interface SharedRun {
   /** The run's hash at that instant, or null. */
   readonly hash: string | null;
   readonly view: SharedView;
-  /** The author's marks, in the order of time. */
-  readonly marks?: readonly Mark[];
-  /** The instant (µs) at which the author's transcript ends. */
-  readonly end?: number;
   /** The world that is compared with it; both share one clock. */
   readonly beside?: SharedRun;
 }
@@ -44,7 +41,8 @@ export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
   timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=
     bytes;
 
-export function printRun({ rules, config, seed, timeline, at, hash, view, beside }: SharedRun): Fields {
+export function printRun(run: SharedRun): Fields {
+  const { rules, config, seed, timeline, at, hash, view, beside } = run;
   const chosen = Object.entries(configAtStart(config)).filter(
     ([field, value]) => field !== 'servers' && value !== base[field],
   );
@@ -59,6 +57,7 @@ export function printRun({ rules, config, seed, timeline, at, hash, view, beside
     at,
     hash,
     view,
+    ...printAuthored(run),
     ...(beside && { beside: printRun(beside) }),
   };
 }
@@ -84,6 +83,8 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
     config.servers.map(({ name }) => name),
   );
   if (isRefusal(timeline)) return timeline;
+  const authored = readAuthored(input);
+  if ('allowed' in authored) return wrong({ ...authored, value: shown(authored.value) });
   const other = input['beside'];
   const beside =
     other === undefined ? null : readRun(isObject(other) ? { ...other, beside: undefined } : other);
@@ -99,6 +100,7 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
     at: at as number,
     hash: typeof hash === 'string' && /^[0-9a-f]{1,64}$/.test(hash) ? hash : null,
     view: readView(input['view']),
+    ...authored,
     ...(beside && { beside }),
   };
 }

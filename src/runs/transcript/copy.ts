@@ -1,17 +1,29 @@
 // A run as a transcript: its world, its timeline as `at` lines, and how far it went. Running that gives the same run.
 // Source: the transcript format. Boundary: commands do not wait for replies here; the timeline has the instant of each.
+import { printMark } from './marks';
+import type { Mark } from './marks';
 import { printTime } from './quantities';
 import type { Triple } from './script';
+import { shortWorld } from './shortWorld';
 import { printTimed } from './timed';
 import { printWorld } from './world';
 
-/** Line by line, since a served run may take seconds. */
-export function* linesOfRun({ config, seed, timeline, end }: Triple, comment?: string): Generator<string> {
-  for (const line of comment?.split('\n') ?? []) yield `# ${line}\n`;
-  yield `${printWorld({ config, seed })}\n`;
-  for (const timed of timeline) yield `at ${printTimed(timed)}\n`;
-  yield `run until=${printTime(timeline.reduce<number>((latest, { at }) => Math.max(latest, at), end))}\n`;
+interface Copied extends Triple {
+  readonly marks?: readonly Mark[];
+  /** Its servers are printed as an author writes them. */
+  readonly isAuthored?: boolean;
 }
 
-export const copyRun = (triple: Triple, comment?: string): string =>
-  [...linesOfRun(triple, comment)].join('');
+/** Line by line, since a served run may take seconds. */
+export function* linesOfRun(run: Copied, comment?: string): Generator<string> {
+  const { timeline, marks = [], isAuthored } = run;
+  const end = timeline.reduce<number>((latest, { at }) => Math.max(latest, at), run.end);
+  for (const line of comment?.split('\n') ?? []) yield `# ${line}\n`;
+  yield `${isAuthored ? shortWorld(run, true) : printWorld(run)}\n`;
+  for (const timed of timeline) yield `at ${printTimed(timed)}\n`;
+  const reached = marks.filter(({ at }) => at <= end);
+  for (const mark of reached) yield `run until=${printTime(mark.at)}\n${printMark(mark)}\n`;
+  if (reached.at(-1)?.at !== end) yield `run until=${printTime(end)}\n`;
+}
+
+export const copyRun = (run: Copied, comment?: string): string => [...linesOfRun(run, comment)].join('');

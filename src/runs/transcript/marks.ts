@@ -36,6 +36,8 @@ export function parseMark(
 export const printMark = ({ name, headline }: Mark): string =>
   headline === null ? `mark ${name}` : `mark ${name} "${headline.replaceAll(/["\\]/g, '\\$&')}"`;
 
+export const isMarkName = (name: string): boolean => problemWith(name, []) === null;
+
 function problemWith(name: string, before: readonly Line[]): string | null {
   if (parseTime(name) !== null) return `${name} is a time; a mark needs another name`;
   if (isNoteType(name)) return `${name} is a type of note; a mark needs another name`;

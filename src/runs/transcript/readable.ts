@@ -5,18 +5,19 @@ import type { Instant, NoteNumber } from '../../engine/record';
 import { printAction } from './actions';
 import { printMark } from './marks';
 import type { Mark } from './marks';
-import { parseTranscript } from './parse';
 import { printTime } from './quantities';
 import { isWaitedFor, patienceFor } from './run';
-import { isMistake } from './script';
-import type { SeededWorld, Triple } from './script';
+import type { Triple } from './script';
+import { shortWorld } from './shortWorld';
 import { printTimed } from './timed';
-import { DEFAULT_SEED, printWorld } from './world';
 
-/** The transcript ends at `end`, or with the last action or mark if that is later. */
-export function readableTranscript(triple: Triple, marks: readonly Mark[] = []): string {
+/** The transcript ends at `end`, or with the last action or mark if that is later. `isAuthored`: see shortWorld. */
+export function readableTranscript(
+  triple: Triple & { readonly isAuthored?: boolean },
+  marks: readonly Mark[] = [],
+): string {
   const { timeline, end } = triple;
-  const lines = [shortWorld(triple)];
+  const lines = [shortWorld(triple, triple.isAuthored)];
   const waitFor = createWaiting(triple);
   const left = marks.toSorted((a, b) => a.at - b.at);
   let now = 0;
@@ -85,34 +86,4 @@ function createWaiting({ config, seed, timeline }: Triple): (index: number, next
     if (!runTo(Math.min(next, deadline), () => answered.has(command))) return null;
     return answered.has(command) || deadline <= next ? simulation.now : null;
   };
-}
-
-/** What printWorld writes although it may be the default. */
-const optional: readonly RegExp[] = [
-  ...[
-    'masters',
-    'replicas',
-    'sentinels',
-    'quorum',
-    'cluster-node-timeout',
-    'down-after-milliseconds',
-    'failover-timeout',
-  ].map((name) => new RegExp(` ${name}=\\d+(?= )`)),
-  / epoch=\d+/g,
-  /(?<=^server \S+) \S+:\d+/gm,
-];
-
-/** Leaves out each kind of word without which the text gives the same world. */
-function shortWorld(world: SeededWorld): string {
-  const configIn = (text: string): string | null => {
-    const script = parseTranscript(text);
-    return isMistake(script) ? null : JSON.stringify(script.world.config);
-  };
-  const whole = printWorld(world);
-  const config = configIn(whole);
-  const short = optional.reduce((text, words) => {
-    const without = text.replace(words, '');
-    return without !== text && configIn(without) === config ? without : text;
-  }, whole);
-  return world.seed === DEFAULT_SEED ? short.replace(/ seed=\d+$/m, '') : short;
 }

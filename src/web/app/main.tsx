@@ -1,6 +1,7 @@
 // Composition root of the page: makes the parts, connects them and mounts them. Holds no logic of its own.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
+import { followMarks } from '../store/marks';
 import { startOffline } from '../store/offline';
 import { lessons } from '../ui/lessons';
 import { openFrom } from './open';
@@ -8,5 +9,6 @@ import { Page } from './Page';
 
 lessons.load = () => import('../panels/learn');
 startOffline();
+followMarks();
 const root = document.getElementById('root');
 void openFrom(location).then((opened) => root && createRoot(root).render(<Page {...opened} />));

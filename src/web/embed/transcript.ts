@@ -1,4 +1,5 @@
 // Opens the transcript that the element has put into the frame's address. Any other hash is a link.
+import { authoredOf } from '../../runs/share/authored';
 import { wrongLine } from '../../runs/share/refusal';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import type { Setting } from '../../runs/share/figureScript';
@@ -8,7 +9,7 @@ import { limits } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { isSameRun } from '../../runs/share/rules';
 import { hashNamedIn } from '../../runs/share/storedHash';
-import { describeHint, isMistake, isNotText, linesOf, marksOf, readText } from '../../runs/transcript';
+import { describeHint, isMistake, isNotText, linesOf, readText } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';
 import { carryOutScript } from '../../worker/background';
@@ -54,15 +55,14 @@ async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival
   for (const hint of [...script.hints, ...done.hints]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
   if (settings.length === 0 && !isSameRun(done.hash, hashNamedIn(script) ?? done.hash)) tellOfOtherHash();
   const { config, seed, timeline, end } = done.triple;
-  const marks = marksOf(script, done.instants);
-  const { t, until, speed, autoplay } = parseQuery(location.search, marks);
+  const authored = authoredOf(script, done.instants);
+  const { t, until, speed, autoplay } = parseQuery(location.search, authored.marks);
   const opening = {
     config: onPage(config),
     seed,
     timeline,
     from: t ?? leadIn(timeline),
-    end,
-    marks,
+    ...authored,
     isScheduled: true,
     preset: presetOf(config, timeline),
   } as const;

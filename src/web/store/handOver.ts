@@ -1,5 +1,6 @@
 // Takes the runs of the page across a reload that the page itself offers. They travel in the entry of the browser's history, which
 // works where storage is blocked or full. Boundary: app/resume.ts opens them.
+import { authoredIn } from '../../runs/share/authored';
 import { printKept, readKept } from '../../runs/share/kept';
 import type { KeptRun } from '../../runs/share/kept';
 import { RULES } from '../../runs/share/rules';
@@ -27,7 +28,18 @@ export function keptRunOf(
   if (!run || at === undefined || problem?.kind === 'panic' || opened?.world.served) return null;
   const { config, seed, preset } = run;
   const { current, given, all } = branches;
-  return { rules: RULES, config, seed, preset, at, hash, current, given, branches: all };
+  return {
+    rules: RULES,
+    config,
+    seed,
+    preset,
+    at,
+    hash,
+    current,
+    given,
+    branches: all,
+    ...authoredIn(opened?.world),
+  };
 }
 
 function textOf({ state, frames }: RunStores): string | null {

@@ -195,17 +195,17 @@ const anew = ({
     ? { ...opening, timeline: opening.timeline.filter((timed) => !repeated.includes(timed)) }
     : opening;
 
-/** The same world with another seed. */
+/** The same world with another seed. Marks are about the old one. */
 export function newSeed(): void {
   const seed = Math.floor(Math.random() * (MAX_SEED + 1));
-  restartAs(({ lesson: _, ...opening }) => ({ ...opening, seed }));
+  restartAs(({ lesson: _, marks: _marks, ...opening }) => ({ ...opening, seed }));
 }
 
 /** The same world and seed, with that version for every server and sentinel. A world that it is compared with stays. */
 export function openAs(version: Version): ConfigError | null {
   const present = opened();
   if (!present) return null;
-  const { lesson: _, ...opening } = present;
+  const { lesson: _, marks: _marks, ...opening } = present;
   endLesson();
   const world = openingOn(opening, version, clusterIn(front));
   const entry = yoursEntries.get(opening.timeline);

@@ -1,6 +1,6 @@
 // The connection to the engine: which runs are open, and how a message reaches one of them.
 import type { Action, TimedAction } from '../../engine/record';
-import type { Mark } from '../../runs/transcript';
+import type { Authored } from '../../runs/share/authored';
 import type { ToWorker } from '../../worker/protocol';
 import { pageClock } from '../../worker/pump';
 import type { Pump } from '../../worker/pump';
@@ -8,15 +8,12 @@ import { createSleeper } from '../../worker/sleep';
 import { createSeeking } from './seeking';
 
 /** What opens a run: configuration, seed and timeline, and the instant (µs) to show first. */
-export interface Opening {
+export interface Opening extends Authored {
   /** Anything: the engine checks it with its own table. */
   readonly config: unknown;
   readonly seed: number;
   readonly timeline: readonly TimedAction[];
   readonly from: number;
-  /** Where a transcript ends. The run has not been there yet when it is opened. */
-  readonly end?: number;
-  readonly marks?: readonly Mark[];
   /** The actions of `timeline` that a person did in the world beside it. When both start again, neither has them. */
   readonly repeated?: readonly TimedAction[];
   /** A person's commands do not drop its actions. */

@@ -36,8 +36,12 @@ export function dress({ theme, lang, present, lesson, follow, view }: Query): vo
 }
 
 /** What is wrong with the query, once its run is open. A link or a lesson keeps its own version. */
-export function problemsOf({ problems, version }: Query, hash: string): readonly QueryProblem[] {
+export function problemsOf({ problems: all, version }: Query, hash: string): readonly QueryProblem[] {
   const world = useStore.getState().opened?.world;
+  const problems = all.filter(
+    ({ field, value }) =>
+      !((field === 't' || field === 'until') && world?.marks?.some(({ name }) => name === value)),
+  );
   if (!version || !world || !(isLink(hash) || world.lesson) || versionOfWorld(world) === version)
     return problems;
   const others = problems.filter(({ field }) => field !== 'version');

@@ -1,6 +1,7 @@
 // The address of the page and the run that it shows, in step: another world is a new entry of the browser's history; another seed,
 // a comparison and the like change the present one; and Back and Forward open what the address says.
 import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
+import { authoredUpTo } from '../../../runs/share/authored';
 import { printLink } from '../../../runs/share/codec';
 import type { RunStart } from '../../../runs/share/compared';
 import { presetNamed } from '../../../runs/share/presets';
@@ -102,13 +103,14 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
   const second = other && runStartOf(other);
   const done = second ? ownActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
   const front = { ...first, timeline: [...first.timeline, ...done].toSorted((a, b) => a.at - b.at) };
-  const query = queryOf(front, second);
+  const authored = authoredUpTo(world, done[0]?.at ?? Infinity);
+  const query = authored.marks ? null : queryOf(front, second);
   if (query) return [printQuery(query), ''];
   const panels = Object.keys(settings.panels).filter((name) => withoutDetails(settings).panels[name]);
   const view = { playing, speed, director, selection: null, panels };
   const run = runOf(front, view);
   const beside = second && runOf(second, view);
-  const link = run && (await linkWithoutNames({ ...run, ...(beside && { beside }) }));
+  const link = run && (await linkWithoutNames({ ...run, ...authored, ...(beside && { beside }) }));
   return ['', link ? `#${link}` : ''];
 }
 

@@ -1,9 +1,10 @@
 // Opens what people bring: a link, a file, a transcript. A shared run goes to its instant, its hash is compared there, and then it
 // plays, if it was shared so. A transcript plays from its beginning, unless it is the copy of a served run.
 // Boundary: a refusal is a value, and changes nothing on the page.
+import { authoredIn, authoredOf } from '../../../runs/share/authored';
 import { readLink } from '../../../runs/share/codec';
 import { idleAction } from '../../../runs/share/idle';
-import { isLessonLink, parseKey } from '../../../runs/share/query';
+import { isLessonLink, parseKey, parseQuery } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
 import { isRefusal, limits, wrongLine } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
@@ -31,7 +32,7 @@ export async function arrive(text: string, query: Query): Promise<Arrival | Shar
   if (isLessonLink(text) && lessons.load) return arriveAtLesson(text, query, lessons.load);
   const shared = await readLink(text);
   if (isRefusal(shared)) return shared;
-  const run = asWanted(shared, query);
+  const run = asWanted(shared, shared.marks ? parseQuery(location.search, shared.marks) : query);
   return { start: startOf(run), follow: () => follow(run, 'link', shared) };
 }
 
@@ -158,7 +159,7 @@ async function openScript(name: string, script: Script): Promise<void> {
     seed,
     timeline,
     from: 0,
-    end,
+    ...(isCopy ? { end } : authoredOf(script, done.instants)),
     preset: presetOf(config, timeline),
   };
   const verdict = isSameRun(done.hash, hashNamedIn(script) ?? done.hash) ? 'same' : 'other';
@@ -175,12 +176,15 @@ function startOf(run: SharedRun) {
   return { opening: openingOf(run), beside: other, playing: false, speed, director };
 }
 
-const openingOf = ({ config, seed, timeline, at, view }: SharedRun): Opening => ({
+const openingOf = ({ config, seed, timeline, at, view, ...run }: SharedRun): Opening => ({
+  ...authoredIn(run),
   config,
   seed,
   timeline,
   // Older links do not name their set-up. What happens to listed servers before any time has passed is part of it.
-  ...setUpIn(view.setUp ?? (config.servers.length > 0 && timeline[0]?.at === 0 ? [0] : undefined)),
+  ...setUpIn(
+    view.setUp ?? (config.servers.length > 0 && !run.isAuthored && timeline[0]?.at === 0 ? [0] : undefined),
+  ),
   from: at,
   preset: presetOf(config, timeline),
 });

@@ -15,6 +15,7 @@ import { markdownCode, pageAddress } from '../../../runs/share/snippet';
 import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
+import { authoredNow } from '../../store/marks';
 import { figureViewOf, pageViewOf, shownView } from '../../store/views';
 import { yoursEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
@@ -32,6 +33,7 @@ import { versionsOfPreset } from '../../../runs/share/compared';
 export async function currentRun(): Promise<SharedRun | null> {
   // The engine's record of a served run ends with what was shown.
   const received = useStore.getState().opened?.world.served?.actions.slice();
+  const authored = authoredNow();
   const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
   if (!record) return null;
   const { speed, director, selection, settings } = useStore.getState();
@@ -51,6 +53,7 @@ export async function currentRun(): Promise<SharedRun | null> {
   });
   return {
     ...shared(record, front),
+    ...authored,
     ...(received && { timeline: received }),
     ...(other && { beside: shared(other, beside) }),
   };

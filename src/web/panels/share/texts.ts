@@ -8,12 +8,18 @@ import type { Replay } from '../../store/replay';
 
 type Asked = Pick<Replay, 'run' | 'look'>;
 
-/** Only up to its instant, since the command line would run through the actions that lie ahead. */
-const linesOf = ({ config, seed, timeline, at, hash, rules }: SharedRun): Iterable<string> =>
-  linesOfRun(
-    { config, seed, timeline: timeline.filter((action) => action.at <= at), end: at as never },
+/**
+ * Only up to its instant, since the command line would run through the actions that lie ahead. A run with marks that has not
+ * reached its end is copied whole, and so without a hash.
+ */
+function linesOf(run: SharedRun): Iterable<string> {
+  const { timeline, at, hash, rules, marks, end = at } = run;
+  if (marks && end > at) return linesOfRun({ ...run, end: end as never });
+  return linesOfRun(
+    { ...run, timeline: timeline.filter((action) => action.at <= at), end: at as never },
     `Hashslot, rules ${rules}: hash ${hash} at ${printTime(at)}`,
   );
+}
 
 export const transcriptOf = (run: SharedRun): string => [...linesOf(run)].join('');
 

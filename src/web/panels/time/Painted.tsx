@@ -4,6 +4,7 @@ import type { RefObject } from 'react';
 import { useLive, useStateOf, useStore } from '../../store';
 import type { Strip } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
+import { marksNow } from '../../store/marks';
 import { usePair } from './compared';
 import { MARK_RADIUS, hiddenOutages, marksIn, xOf } from './view';
 import type { View } from './view';
@@ -95,6 +96,15 @@ const Marks = memo(function Marks({ view, width }: Props) {
   );
 });
 
+/** A small flag above the band for each mark of an author. */
+const Flags = memo(function Flags({ view, width }: Props) {
+  return useStore(marksNow)
+    .filter(({ at }) => at >= view.from && at <= view.from + view.span)
+    .map(({ name, at }) => (
+      <path key={name} className="strip-flag" d={`M${xOf(view, at, width)} ${MIDDLE - 10}l-4 -6h8z`} />
+    ));
+});
+
 /** The mark of the note at which the person looks. */
 function Chosen({ view, width }: Props) {
   const at = useStateOf(useChosenRun(), ({ highlight }) => highlight?.at ?? -1);
@@ -126,6 +136,7 @@ export function Painted({ view, width, moving }: Props & { readonly moving: Movi
         <rect ref={ahead} className="strip-ahead" {...BAND} />
       </g>
       <Difference view={view} width={width} />
+      <Flags view={view} width={width} />
       <Marks view={view} width={width} />
       <Chosen view={view} width={width} />
       <g ref={head} className="strip-head">

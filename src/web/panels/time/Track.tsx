@@ -5,17 +5,19 @@ import type { KeyboardEvent, PointerEvent } from 'react';
 import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
+import { marksNow } from '../../store/marks';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import type { Speech } from './actionText';
 import { clockText } from '../../ui/clock';
-import { useDrag, useWheel } from './dragging';
+import { pointedAt, useDrag, useWheel } from './dragging';
 import { useTimeKeys } from './keys';
 import { endOfRun, standAt } from './moves';
 import { namesAt } from './named';
+import { stopAtMark } from './nearMarks';
 import { Painted } from './Painted';
 import type { Moving } from './Painted';
-import { instantAt, xOf } from './view';
+import { xOf } from './view';
 import { follow, reachOf, showWhole, useView, viewNow } from './window';
 
 /** The width of an element, as it changes. */
@@ -39,9 +41,9 @@ function keyTo(key: string, at: number, end: number, span: number): number | nul
     case 'ArrowUp':
       return at + span / 100;
     case 'PageDown':
-      return at - span / 10;
+      return stopAtMark(marksNow(), at, at - span / 10);
     case 'PageUp':
-      return at + span / 10;
+      return stopAtMark(marksNow(), at, at + span / 10);
     case 'Home':
       return 0;
     case 'End':
@@ -146,9 +148,10 @@ export function Track() {
       }),
     [element, texts, words, width, view, drag, moving, isServed],
   );
-  const point = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): void => {
+  const point = (event: PointerEvent<HTMLElement>): void => {
+    const { clientX, currentTarget } = event;
     const x = Math.min(width, Math.max(0, clientX - currentTarget.getBoundingClientRect().left));
-    const at = instantAt(view, x / Math.max(1, width));
+    const at = pointedAt(event);
     const names = namesAt({ words, texts }, view, at, width);
     setTip({ x, text: names === '' ? clockText(at) : `${clockText(at)} · ${names}` });
   };

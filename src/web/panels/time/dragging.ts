@@ -2,6 +2,8 @@
 import { useEffect, useRef } from 'react';
 import type { PointerEvent, RefObject } from 'react';
 import { controls, frames, useStore } from '../../store';
+import { marksNow } from '../../store/marks';
+import { markNear } from './nearMarks';
 import { instantAt } from './view';
 import { holdStill, pan, viewNow, zoom } from './window';
 
@@ -28,6 +30,12 @@ const shareOf = (element: Element, clientX: number): number => {
   const { left, width } = element.getBoundingClientRect();
   return (clientX - left) / Math.max(1, width);
 };
+
+/** The instant under the pointer, or that of a mark near it. */
+export function pointedAt({ currentTarget, clientX }: PointerEvent<HTMLElement>): number {
+  const at = instantAt(viewNow(), shareOf(currentTarget, clientX));
+  return markNear(marksNow(), viewNow(), at, currentTarget.clientWidth)?.at ?? at;
+}
 
 function spread(fingers: Drag['fingers']): number {
   const places = [...fingers.values()];
@@ -62,7 +70,7 @@ export function useDrag(show: (at: number) => void): {
     const { current } = drag;
     if (!current?.fingers.has(event.pointerId)) return;
     if (current.fingers.size > 1) return pinch(current, event);
-    moveTo(current, instantAt(viewNow(), shareOf(event.currentTarget, event.clientX)));
+    moveTo(current, pointedAt(event));
   };
   const onPointerUp = ({ pointerId }: PointerEvent<HTMLElement>): void => {
     const { current } = drag;

@@ -1,6 +1,7 @@
 // Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. The page offers it
 // again after a reload, or when another run has taken its place, until the next action. A new tab is offered the latest run of all tabs.
 // Boundary: a run is saved from a person's first action on; storage.ts knows where.
+import { authoredIn } from '../../../runs/share/authored';
 import { printKept, readKept } from '../../../runs/share/kept';
 import type { KeptRun } from '../../../runs/share/kept';
 import { presetNamed } from '../../../runs/share/presets';
@@ -155,7 +156,17 @@ export function keepRuns(): () => void {
   };
 }
 
-export const openingOf = ({ config, seed, at, preset, current, given, branches }: KeptRun): Opening => ({
+export const openingOf = ({
+  config,
+  seed,
+  at,
+  preset,
+  current,
+  given,
+  branches,
+  ...kept
+}: KeptRun): Opening => ({
+  ...authoredIn(kept),
   config,
   seed,
   timeline: branches[0]?.own.slice(0, given) ?? [],

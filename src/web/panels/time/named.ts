@@ -1,8 +1,10 @@
 // The nearest mark on the track in words, for the text above the pointer and for screen readers.
 import { chosenRun } from '../../store/chosenRun';
+import { marksNow } from '../../store/marks';
 import { useStepScene } from '../../store/stepScene';
 import { actionText, isGiven } from './actionText';
 import type { Speech } from './actionText';
+import { markNear } from './nearMarks';
 import { marksIn, xOf } from './view';
 import type { View } from './view';
 
@@ -21,6 +23,8 @@ export function namesAt({ words, texts }: Speech, view: View, at: number, width:
         return isGiven(branches, act) ? text : texts.you(text);
       });
     });
+  const marked = markNear(marksNow(), view, at, width);
+  if (marked) names.unshift(marked.headline ?? marked.name);
   if (strip.unserved.some(([from, to]) => from <= at && at <= to)) names.push(texts.unserved);
   return [...new Set(names)].filter((name) => name !== '').join(', ');
 }

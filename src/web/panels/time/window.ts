@@ -1,5 +1,6 @@
 // The part of the run that the track shows: chosen on the page, and forgotten when it closes.
 import { frames, useStore } from '../../store';
+import { marksNow } from '../../store/marks';
 import { createStore, useStore as useValue } from 'zustand';
 import { followed, panned, wholeOf, zoomed } from './view';
 import type { View } from './view';
@@ -10,10 +11,14 @@ const dragging = { still: false };
 export const useView = (): View => useValue(view);
 export const viewNow = view.getState;
 
-/** How far the run goes, also beyond what is computed: to the present of its servers, or to the instant that was shared. */
+/** How far the run goes, also beyond what is computed: to the present of its servers, to the instant that was shared, or to its last mark. */
 export function reachOf(end: number): number {
   const { opened, shared } = useStore.getState();
-  return Math.max(end, opened?.world.served?.now ?? (shared ? (opened?.world.from ?? 0) : 0));
+  return Math.max(
+    end,
+    marksNow().at(-1)?.at ?? 0,
+    opened?.world.served?.now ?? (shared ? (opened?.world.from ?? 0) : 0),
+  );
 }
 
 function timeNow(): { at: number; end: number } {

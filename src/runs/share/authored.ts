@@ -1,0 +1,105 @@
+// What a run keeps of its transcript: marks, the end, and that its names are the author's. Written as JSON, read by a schema.
+// Boundary: none of it is an action, so it changes no hash.
+import { isMarkName, marksOf } from '../transcript/marks';
+import type { Mark } from '../transcript/marks';
+import type { Script } from '../transcript/script';
+import { limits } from './refusal';
+
+export interface Authored {
+  /** The author's marks, in the order of time. */
+  readonly marks?: readonly Mark[];
+  /** The instant (µs) at which the author's transcript ends. */
+  readonly end?: number;
+  /** An author has made up the names of the servers. Without this they may be real, and are hidden by default. */
+  readonly isAuthored?: true;
+}
+
+/** Only these fields, and only those that say something. */
+export const authoredIn = ({ marks, end, isAuthored }: Authored = {}): Authored => ({
+  ...(marks && marks.length > 0 && { marks }),
+  ...(end ? { end } : {}),
+  ...(isAuthored && { isAuthored }),
+});
+
+/** Hashslot prints the servers of a pasted cluster with address and epoch. An author leaves those out. */
+const PRINTED_SERVER = /^\s*server\s+\S+\s+[^\s=]+\s(?:.*\s)?epoch=/;
+
+/** `instants` say when each line was carried out. */
+export function authoredOf(script: Script, instants: readonly number[]): Authored {
+  const isPrinted = script.lines.some(({ text }) => PRINTED_SERVER.test(text));
+  const isAuthored = script.world.config.servers.length > 0 && !isPrinted;
+  return authoredIn({
+    marks: marksOf(script, instants),
+    end: instants.at(-1),
+    ...(isAuthored && { isAuthored }),
+  });
+}
+
+/** What is still true of a run that leaves the author's at that instant. A mark there ends the last headline. */
+export function authoredUpTo(authored: Authored | undefined, parting: number): Authored {
+  if (parting === Infinity) return authoredIn(authored);
+  const marks = authored?.marks?.filter(({ at }) => at < parting) ?? [];
+  let name = 'changed';
+  for (let count = 2; marks.some((mark) => mark.name === name); count++) name = `changed-${count}`;
+  if (marks.at(-1)?.headline) marks.push({ name, at: parting, headline: null });
+  return authoredIn({ marks, isAuthored: authored?.isAuthored });
+}
+
+/** A transcript's line cannot hold these. */
+const BREAKS = /[\p{Cc}\u2028\u2029]/gu;
+
+const fitted = (headline: string): string | null => {
+  const line = headline
+    .replaceAll(BREAKS, ' ')
+    .slice(0, limits.headline)
+    .replace(/[\ud800-\udbff]$/, '');
+  return line.trim() === '' ? null : line;
+};
+
+/** A transcript has no limits, so this leaves out what readAuthored would refuse. */
+export function printAuthored(authored: Authored): Authored {
+  const { marks, end, isAuthored } = authored;
+  return authoredIn({
+    marks: marks
+      ?.filter(({ at }) => isInstant(at))
+      .slice(0, limits.marks)
+      .map(({ name, at, headline }) => ({ name, at, headline: headline && fitted(headline) })),
+    end: isInstant(end) ? end : undefined,
+    isAuthored,
+  });
+}
+
+const isInstant = (at: unknown): at is number =>
+  Number.isInteger(at) && (at as number) >= 0 && (at as number) <= limits.instantUs;
+
+export interface WrongField {
+  readonly field: string;
+  readonly value: unknown;
+  readonly allowed: string;
+}
+
+export function readAuthored(input: Readonly<Record<string, unknown>>): Authored | WrongField {
+  const { marks: given = [], end, isAuthored } = input;
+  if (end !== undefined && !isInstant(end))
+    return { field: 'end', value: end, allowed: `0 to ${limits.instantUs} us` };
+  if (!Array.isArray(given) || given.length > limits.marks)
+    return { field: 'marks', value: given, allowed: `a list of up to ${limits.marks} marks` };
+  const marks: Mark[] = [];
+  for (const each of given as readonly unknown[]) {
+    const mark = readMark(each, marks);
+    if (typeof mark === 'string') return { field: 'marks', value: each, allowed: mark };
+    marks.push(mark);
+  }
+  return authoredIn({ marks, end, ...(isAuthored === true && { isAuthored }) });
+}
+
+/** Returns the mark, or what was expected. */
+function readMark(input: unknown, before: readonly Mark[]): Mark | string {
+  const { name, at, headline = null } = (input ?? {}) as Readonly<Record<string, unknown>>;
+  if (typeof name !== 'string' || !isMarkName(name) || before.some((mark) => mark.name === name))
+    return 'a name of its own, as in a transcript';
+  if (!isInstant(at) || at < (before.at(-1)?.at ?? 0)) return 'a time in us, not before the mark ahead of it';
+  if (headline !== null && (typeof headline !== 'string' || fitted(headline) !== headline))
+    return `a headline of up to ${limits.headline} characters on one line`;
+  return { name, at, headline };
+}
