@@ -104,6 +104,26 @@ test('a bare picture of Shards names the keys of the chosen servers, and its cod
   expect(stdout).toMatch(/view=shards#[^]* view="shards" [^]* height="426"/);
 });
 
+test('a link and a saved run keep the marks, the end and the names of their transcript', async () => {
+  const file = fileWith(
+    `replication\nserver A\nrun for=1s\nmark calm "All is well"\nrun for=1s\nkill A\nmark dead "A is gone"`,
+  );
+  const { svg, stdout } = await draw(file, ...SITE);
+  const [link = ''] = stdout.split('\n');
+  const run = (await readLink(link.slice(link.indexOf('#') + 1))) as SharedRun;
+  expect([svg, run.isAuthored]).toEqual([expect.stringContaining('A is gone'), true]);
+  expect((await draw(link, '--at', 'calm')).svg).toContain('All is well');
+  expect((await draw(fileWith(printFile({ ...run, at: 0, hash: null })))).svg).toBe(svg);
+});
+
+test('a run that went wrong is drawn, with each warning once', async () => {
+  const { stderr } = await draw(fileWith('cluster\nclient c1 SETT a 1\nrun until=promoted within=1s'));
+  expect(stderr.match(/line .*/g)).toEqual([
+    "line 2: the command failed: ERR unknown command 'SETT'",
+    'line 3: no promoted within 1s',
+  ]);
+});
+
 test('a link is drawn in the view that it opens, and an address without a run is refused', async () => {
   const file = fileWith('cluster masters=3 replicas=0\nclient c1 SET cart book');
   const { svg, stdout } = await draw(file, '--view', 'shards', ...SITE);

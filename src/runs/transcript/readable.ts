@@ -35,11 +35,10 @@ export function readableTranscript(
     marksUpTo(at - 1);
     passTo(at);
     const next = Math.min(
-      timeline[index + 1]?.at ?? Math.max(end, left.at(-1)?.at ?? 0),
-      left.find((mark) => mark.at > at)?.at ?? Infinity,
+      timeline[index + 1]?.at ?? Infinity,
+      left[0]?.at ?? Math.max(end, timeline[index + 1]?.at ?? 0),
     );
     const goesOn = isWaitedFor(action) ? waitFor(index, next) : at;
-    if (goesOn !== null && goesOn > at) marksUpTo(at);
     lines.push(goesOn === null ? `at ${printTimed(timed)}` : printAction(action));
     now = goesOn ?? at;
   }

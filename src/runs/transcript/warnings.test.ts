@@ -23,6 +23,8 @@ test.each([
   ['operator reshard n1 --cluster-from all --cluster-to n2 --cluster-slots 1', /^2: .*proceed/],
   ['mark before\n# now\nkill n1\nkill n2', /^2: this mark already shows .* line 4; let time pass/],
   ['run for=1s\nmark before\nat 1s cut n1 | *', /^3: .* line 4;/],
+  ['client c1 SET a 1\nmark written\nclient c1 GET a', /^3: .* line 4;/],
+  ['mark before\nlink n1 n4 latency=1s', /^2: .* line 3;/],
   ['run until=promoted within=2s', /^2: no promoted within 2s$/],
 ])('%j', (lines, expected) => expect(warningsOf(lines)).toEqual([expect.stringMatching(expected)]));
 
@@ -36,7 +38,8 @@ test.each([
   'kill n1\nmark dead',
   'mark before\nrun for=1ms\nkill n1',
   'mark before\nat 1s kill n1\nrun for=2s',
-  'mark before\nclient c1 SET a 1\nkill n1',
+  'client c1 SET a 1\nmark written\nrun for=1ms\nclient c1 GET a',
+  'mark before\noperator check n1\nkill n1',
 ])('%j is as its author meant it', (lines) => expect(warningsOf(lines)).toEqual([]));
 
 test('warnings are in the order of their lines', () => {

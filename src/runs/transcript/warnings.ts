@@ -11,7 +11,7 @@ const WRONG_COMMAND =
 /** The lines in which redis-cli --cluster says why it stops. */
 const REASON = /^\*\*\*|\[ERR\]|failed(?!: \(null)|^Could not|^Invalid|^Unknown|^Unrecognized/;
 
-/** Actions that change the picture at their own instant. A command does not: it is still on its way. */
+/** Actions that change the picture at their own instant. A command is drawn, and has the headline, as soon as it is sent. */
 const visible: ReadonlySet<Action['type']> = new Set([
   'kill',
   'unplug',
@@ -22,6 +22,11 @@ const visible: ReadonlySet<Action['type']> = new Set([
   'heal',
   'add',
   'workload',
+  'link',
+  'cpu',
+  'disk',
+  'repoint',
+  'command',
 ] as const);
 
 interface Sent {

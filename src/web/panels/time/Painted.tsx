@@ -96,12 +96,12 @@ const Marks = memo(function Marks({ view, width }: Props) {
   );
 });
 
-/** A small flag above the band for each mark of an author. */
+/** A small flag below the band for each mark of an author. */
 const Flags = memo(function Flags({ view, width }: Props) {
   return useStore(marksNow)
     .filter(({ at }) => at >= view.from && at <= view.from + view.span)
     .map(({ name, at }) => (
-      <path key={name} className="strip-flag" d={`M${xOf(view, at, width)} ${MIDDLE - 10}l-4 -6h8z`} />
+      <path key={name} className="strip-flag" d={`M${xOf(view, at, width)} ${MIDDLE + 10}l-4 6h8z`} />
     ));
 });
 
