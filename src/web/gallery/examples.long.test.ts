@@ -75,7 +75,7 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
   'hash-slots': {
     'Three masters share 16,384 slots': { slots: thirds },
     'The hash of a key gives its slot': { keys: ['user:7', '', ''], places: ['2780 n1'] },
-    'So keys spread over the masters': { keys: ['user:7', 'name', 'city'] },
+    'Slots spread the keys over the masters': { keys: ['user:7', 'name', 'city'] },
   },
   'hash-tags': {
     'A key has a slot': { places: ['2780 n1'] },
@@ -95,8 +95,8 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
   },
   resharding: {
     'Three masters have all the slots': { slots: thirds },
-    'A new server is empty until it gets slots': { slots: [...thirds, 0], counts: [198, 203, 199, 0] },
-    'Each master hands over some of its slots': {
+    'n4 is new, and empty until it gets slots': { slots: [...thirds, 0], counts: [198, 203, 199, 0] },
+    'Each master hands some slots to n4': {
       slots: [4096, 4096, 4096, 4096],
       counts: [149, 152, 149, 150],
     },
@@ -116,8 +116,8 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
     },
   },
   replication: {
-    'The master says OK at once': { writesAcknowledged: 1, keys: ['a', '', ''] },
-    'Its replicas get each write later': { keys: ['a b c', 'a b', 'a'] },
+    'The master says OK without waiting': { writesAcknowledged: 1, keys: ['a', '', ''] },
+    'Replicas get each write a little later': { keys: ['a b c', 'a b', 'a'] },
   },
   'lost-write': {
     'The master copies each write': { keys: ['a b', 'a b'] },
