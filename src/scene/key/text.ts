@@ -13,10 +13,12 @@ export function cutTo(text: string, most: number): string {
 }
 
 /** In quotes only if it would not be read as one word. */
-export function keyText(key: string): string {
-  const text = cutTo(quotable(key), KEY_LETTERS);
+export function keyTextWithin(key: string, letters: number): string {
+  const text = cutTo(quotable(key), letters);
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
+
+export const keyText = (key: string): string => keyTextWithin(key, KEY_LETTERS);
 
 export const commandName = ([name = '']: readonly string[]): string =>
   keyText(name.replace(/[a-z]/g, (letter) => letter.toUpperCase()));

@@ -3,7 +3,7 @@ import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
 import { shortened } from '../diagram/type';
 import type { Letters } from '../diagram/type';
-import { keyText } from '../key/text';
+import { keyTextWithin } from '../key/text';
 import type { PlacedKey } from '../run';
 import { KEY_HEIGHT, KEY_LINE } from './heights';
 import { note } from './notes';
@@ -12,6 +12,9 @@ import { shardAt } from './slots';
 
 export const chipWidth = (text: string, { type, measure }: Letters): number =>
   measure(text, 'mono', type.facts) + type.facts * 0.7;
+
+/** Keys with a hash tag differ only at their ends, so a card shows more of a key than a sentence does. */
+const KEY_LETTERS = 40;
 
 interface Item {
   readonly text: string;
@@ -62,7 +65,7 @@ function itemsOf(
   const { input, type, measure } = request;
   const widest = room.right - room.left;
   const items = keys.map((key): Item => {
-    const text = shortened(keyText(key.key), widest - 2, 'mono', type.facts, measure);
+    const text = shortened(keyTextWithin(key.key, KEY_LETTERS), widest - 2, 'mono', type.facts, measure);
     return { key, text, width: Math.min(widest, chipWidth(text, request)), rank: rankOf(key, keys, pinned) };
   });
   const at = keys.findIndex(({ key }) => key === input.key?.name);
