@@ -76,11 +76,15 @@ const full = after(
 );
 
 test('a card shows as much of a long key as it has room for', () => {
-  const long = after(...THREE, `client c1 MSET {order:20240117}:payment a {order:20240117}:${'x'.repeat(99)} b`);
-  expect(drawn(long).scene.cards[1]?.keys.map(({ text }) => text).toSorted()).toEqual([
-    '{order:20240117}:payment',
-    expect.stringMatching(/^\{order:20240117\}:x{5,}…$/),
-  ]);
+  const long = after(
+    ...THREE,
+    `client c1 MSET {order:20240117}:payment a {order:20240117}:${'x'.repeat(99)} b`,
+  );
+  expect(
+    drawn(long)
+      .scene.cards[1]?.keys.map(({ text }) => text)
+      .toSorted(),
+  ).toEqual(['{order:20240117}:payment', expect.stringMatching(/^\{order:20240117\}:x{5,}…$/)]);
 });
 
 describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {

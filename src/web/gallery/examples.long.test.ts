@@ -170,7 +170,7 @@ describe.for(exampleNames)('%s', (name) => {
 
   test('plays within 30 s, and each headline can be read', () => {
     const figure = embedExample(english, 'en').run;
-    const span = { from: startOf(figure, figure.at), until: figure.at };
+    const span = { from: startOf(figure, figure.at), until: figure.at, marks: figure.marks };
     const beats = carryOut(beatsOf(watch(figure, null), span)) ?? [];
     const length = (some: readonly Beat[]): number => some.reduce((sum, { ms }) => sum + ms, 0);
     expect(length(beats)).toBeLessThan(30_000);

@@ -6,8 +6,8 @@ import { editorPath, galleryFolder } from '../gallery/addresses';
 export const CONTENTS = 'docs/README.md';
 export const SEARCH_INDEX = 'docs/search.json';
 
-/** The pages of the playground and the editor, and what Vite copies from public/. */
-const ON_SITE = /^(?:public\/|(?=(?:index|embed|editor\/index)\.html$))/;
+/** The pages of the playground, and what Vite copies from public/. */
+const ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
 
 /** In public/, the Markdown of its folder's page: see example.ts. */
 export const ARTICLE = 'article.md';
