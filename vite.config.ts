@@ -3,9 +3,10 @@
 // `offline`: the service worker for the site that is in dist/. `manual`: the script and the styles of the manual.
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import type { UserConfig } from 'vite';
+import type { Rolldown, UserConfig } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import { articles } from './scripts/vite/articles.ts';
+import { EDITOR_PAGE, editor, folderOf } from './scripts/vite/editor.ts';
 import { firstScreen } from './scripts/vite/firstScreen.ts';
 import { licences } from './scripts/vite/licences.ts';
 import { listModules } from './scripts/vite/modules.ts';
@@ -22,11 +23,13 @@ const checks = { bundlerTimings: false }; // a slow computer is no reason for a 
 /** What both pages begin with is one file. By default it would be forty. */
 const shared = { name: 'shared', tags: ['$initial' as const], minShareCount: 2 };
 
-const asset = `assets/[name]-[hash].${ASSET_MARK}`;
+const stem = `[name]-[hash].${ASSET_MARK}`;
+const script = ({ moduleIds }: Rolldown.PreRenderedChunk): string => `${folderOf(moduleIds)}/${stem}.js`;
 const names = {
-  entryFileNames: `${asset}.js`,
-  chunkFileNames: `${asset}.js`,
-  assetFileNames: `${asset}[extname]`,
+  entryFileNames: script,
+  chunkFileNames: script,
+  assetFileNames: ({ originalFileNames }: Rolldown.PreRenderedAsset) =>
+    `${folderOf(originalFileNames)}/${stem}[extname]`,
 };
 
 const site = (): UserConfig => ({
@@ -34,6 +37,7 @@ const site = (): UserConfig => ({
   appType: 'mpa', // a missing file is a 404, which removes a service worker that another server has left
   plugins: [
     react(),
+    editor(),
     notStarted(),
     firstScreen(),
     contentSecurityPolicy(sitePolicy),
@@ -47,7 +51,7 @@ const site = (): UserConfig => ({
     modulePreload: false, // WebKit remembers a preload that failed, even after a reload
     chunkSizeWarningLimit: Infinity, // e2e/browser/download.spec.ts guards what a first visit loads
     rolldownOptions: {
-      input: ['index.html', 'embed.html'],
+      input: { index: 'index.html', embed: 'embed.html', editor: EDITOR_PAGE },
       checks,
       output: { ...names, codeSplitting: { groups: [shared] } },
     },

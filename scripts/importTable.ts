@@ -57,6 +57,7 @@ const web = [
   'embed',
   'articles',
   'gallery',
+  'editor',
   'manual',
 ].map((name) => `web/${name}`);
 const node = ['node/bridge', 'node/cli', 'api'];
@@ -154,8 +155,8 @@ const folders: Readonly<Record<string, readonly string[]>> = {
 
 /** Package -> the folders that may import it. The engine is in none of these lists. */
 const packages: Readonly<Record<string, readonly string[]>> = {
-  react: ['web/ui', 'web/panels', 'web/app', 'web/embed'],
-  'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed'],
+  react: ['web/ui', 'web/panels', 'web/app', 'web/embed', 'web/editor'],
+  'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed', 'web/editor'],
   d3: ['scene', 'export', 'web/firstScreen', 'web/view'],
   zustand: ['web/store', 'web/panels'],
   'mdast-util-from-markdown': ['lessons'],
@@ -164,6 +165,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'github-slugger': ['web/manual'],
   'highlight.js': ['web/manual'],
   minisearch: ['web/manual'],
+  '@codemirror': ['web/editor'],
   gifenc: ['web/panels'],
   luaparse: ['engine/lua'],
   sirv: ['node/cli'],

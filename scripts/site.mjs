@@ -17,7 +17,7 @@ export async function viteBuild(config) {
   await build({ root, logLevel: 'warn', ...config });
 }
 
-/** The playground, the embedded page and the element. */
+/** The playground, the embedded page, the editor and the element. */
 export async function buildPages() {
   mkdirSync(dist, { recursive: true });
   for (const name of siteEntries()) rmSync(join(dist, name), { recursive: true });
@@ -45,14 +45,16 @@ export async function buildManual() {
   cpSync(folder, dist, { recursive: true });
 }
 
-/** Makes the page's menu link to the manual. A copy of the page without this tag has no such link. */
+/** Makes the playground and the editor link to the manual. A copy without this tag has no such link. */
 export function offerManual() {
   /** @typedef {typeof import('../src/runs/share/siteFiles.ts')} Names */
   /** @type {[Names['MANUAL_META'], Names['WHOLE_SITE']]} */
   const [name, mark] = ['hashslot-manual', 'data-whole-site'];
-  const [page, tag] = [join(dist, 'index.html'), `<meta name="${name}" content="./docs/" ${mark} />`];
-  const html = readFileSync(page, 'utf8');
-  if (!html.includes(tag)) writeFileSync(page, html.replace('</head>', `  ${tag}\n  </head>`));
+  for (const [path, manual] of Object.entries({ 'index.html': './docs/', 'editor/index.html': '../docs/' })) {
+    const [page, tag] = [join(dist, path), `<meta name="${name}" content="${manual}" ${mark} />`];
+    const html = readFileSync(page, 'utf8');
+    if (!html.includes(tag)) writeFileSync(page, html.replace('</head>', `  ${tag}\n  </head>`));
+  }
 }
 
 export async function buildSingleFiles() {

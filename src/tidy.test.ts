@@ -23,7 +23,7 @@ const read = (path: string): Source => ({ path, text: readFileSync(join(root, pa
 const sources = filesIn('src', /\.tsx?$/).map(read);
 const pure = sources.filter(({ path }) => pureFolders.test(path) && !tidy.isTest(path));
 const journeys = filesIn('e2e', /\.ts$/).map(read);
-const pages = ['index.html', 'embed.html'].flatMap((page) =>
+const pages = ['index.html', 'embed.html', 'src/web/editor/index.html'].flatMap((page) =>
   [...read(page).text.matchAll(/<script\b[^>]*\bsrc="\/([^"]+)"/g)].map(([, path = '']) => path),
 );
 

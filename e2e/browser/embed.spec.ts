@@ -66,23 +66,6 @@ test('values of its query are obeyed; unknown ones are ignored; bad ones fall ba
   await expect(page.getByText('colour')).toHaveCount(0);
 });
 
-test('the page hands out code that opens this very world', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openPage(page, '?scenario=partition&seed=5&autoplay=no');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.locator('summary', { hasText: 'On your page' }).click();
-  await expect(page.getByRole('textbox', { name: 'Embed code' })).toHaveValue(/iframe/);
-  await page.getByRole('button', { name: 'Copy embed code' }).click();
-  await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
-    'The embed code is on the clipboard.',
-  );
-  const text = await page.evaluate(() => navigator.clipboard.readText());
-  expect(text).toContain('<iframe');
-  expect(text).toMatch(/title="[^"]+"/);
-  expect(text).toContain('scenario=partition');
-  expect(text).toContain('seed=5');
-});
-
 test('a figure plays until its author’s moment, stands still there, and offers what its author allows', async ({
   page,
   site,

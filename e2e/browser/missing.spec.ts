@@ -1,6 +1,7 @@
 // Files that are loaded later and cannot be: without a network, or after a new deployment has replaced them. The page says so, goes
 // on, and loads them at the next click.
 import type { Locator, Page } from '@playwright/test';
+import { unfoldFigure, withoutEditor } from './figureMaker';
 import { expect, firstFrame, jumpTo, node, openPage, openTool, seriousViolations, test } from './fixtures';
 
 const missing = (page: Page) =>
@@ -67,13 +68,11 @@ test.describe('each file that is loaded later may be missing: the page says so, 
 
   test('the encoder of GIFs', async ({ page, complaints }) => {
     await openPage(page, world);
+    await withoutEditor(page);
     await button(page, 'Share').click();
-    await page.getByRole('radio', { name: 'Moving' }).check();
-    await page.getByRole('spinbutton', { name: 'End' }).fill('0.1');
-    await page.locator('summary', { hasText: 'Picture' }).click();
-    await expect(button(page, 'Save as GIF')).toBeVisible();
+    await unfoldFigure(page);
     await page.route('**/assets/gif-*', (route) => route.fulfill({ status: 404 }), { times: 1 });
-    await button(page, 'Save as GIF').click();
+    await button(page, 'GIF').click();
     await expect(page.getByRole('dialog').getByText(/could not be loaded/)).toBeVisible();
     await Promise.all([page.waitForEvent('download'), heading(page, 'Share this run').click()]);
     complaints.splice(0);

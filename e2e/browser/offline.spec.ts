@@ -78,6 +78,8 @@ test('after one visit, the page, its parts and the articles work without the ser
   expect(page.workers()).not.toEqual([]);
   await openPage(page, link);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await page.goto('editor/?example=failover');
+  await expect(page.locator('.figure-preview img')).toBeVisible();
   await page.goto('learn/ko/failover/');
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
   await page.locator('img').first().scrollIntoViewIfNeeded();

@@ -5,6 +5,7 @@ import { sampleNamed, secretsIn } from '../../src/audit/testdata/private';
 import { readLink } from '../../src/runs/share/codec';
 import { printFile } from '../../src/runs/share/file';
 import type { SharedRun } from '../../src/runs/share/run';
+import { codeOf, editorFromShare, shown } from './figureMaker';
 import { expect, node, openPage, test } from './fixtures';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -62,12 +63,9 @@ for (const [start, kind] of [
     await unfold(page, 'As text');
     for (const name of ['Save compose.yaml', 'Notes as text', 'Notes as JSON', 'Writes as CSV'])
       exports[name] = await saved(page, name);
-    await unfold(page, 'Picture');
-    exports['svg'] = wordsOf(await saved(page, 'Save as SVG'));
-    expect(await saved(page, 'Save as PNG')).toContain('PNG');
-    await unfold(page, 'On your page');
-    const code = await page.getByRole('dialog').locator('textarea').first().inputValue();
-    exports['embed'] = (await decoded(code)) + code.replace(/src="[^"]*"/, '');
+    const editor = await editorFromShare(page);
+    exports['svg'] = wordsOf(await saved(editor, 'SVG'));
+    exports['block'] = await codeOf(editor, 'Code block');
 
     for (const [form, text] of Object.entries(exports)) expect(secretsIn(text, sample), form).toEqual([]);
     for (const name of ['compose.yaml', 'Save compose.yaml']) expect(exports[name]).toContain('# Assumed, ');
@@ -86,8 +84,7 @@ test('with the box ticked, link and picture have the names', async ({ page }) =>
   await page.getByRole('dialog').getByLabel('Share the names').check();
   await expect(linkField(page)).toHaveValue(/#d1:/);
   expect(await decoded(await linkField(page).inputValue())).toContain(name);
-  await unfold(page, 'Picture');
-  expect(await saved(page, 'Save as SVG')).toContain(name);
+  expect(await shown(await editorFromShare(page))).toContain(name);
 });
 
 test('an export that fails says so, and can be tried again', async ({ page, complaints }) => {

@@ -149,10 +149,8 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   const dialog = page.getByRole('dialog');
   expect((await saved(page)).timeline.join()).toContain(`evalsha ${sha} 0`);
   await expect(dialog).not.toContainText(/the servers go on|names and addresses/);
-  await expect(dialog.locator('.share-figure img')).toBeVisible();
-  await dialog.getByText('On your page').click();
-  await expect(dialog.locator('textarea').first()).toBeVisible();
-  await expect(dialog.locator('iframe')).toHaveCount(0);
+  await dialog.getByText('Make a figure').click();
+  await expect(dialog.locator('.figure-preview img')).toBeVisible();
   await page.keyboard.press('Escape');
   await button(page, 'Menu').click();
   await page.getByLabel('Language').selectOption('ko');

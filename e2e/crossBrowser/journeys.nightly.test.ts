@@ -178,13 +178,29 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     expect(await report.text()).toContain('cache-2');
   });
 
-  test('saved pictures and the pictures of lessons have their colours', async () => {
-    await open(paused);
-    await sharedLink();
-    await page.click('summary', 'Picture');
-    await expectColours(await save('Save as SVG', 'image/svg'), shards.light);
-    await page.click('dialog label', 'dark');
-    await expectColours(await save('Save as PNG', 'image/png'), shards.dark);
+  test('the editor takes Korean text, and its pictures and those of lessons have their colours', async () => {
+    await page.goto(`${site.url}editor/?example=hash-tags`);
+    await page.evaluate(inPage.record);
+    await page.find('.figure-preview img');
+    const isStyled = await page.evaluate(() => {
+      const content = document
+        .querySelector('.text-field')
+        ?.shadowRoot?.querySelector<HTMLElement>('.cm-content');
+      content?.focus();
+      return content && getComputedStyle(content).whiteSpace !== 'normal';
+    });
+    expect(isStyled).toBe(true);
+    for (const key of [keys.enter, ...'mark z '.split('')]) await page.press(key);
+    await page.evaluate(() => document.execCommand('insertText', false, '"한글 제목"'));
+    await page.find('.figure-preview img[alt^="한글 제목"]');
+    await expectColours(await save('SVG', 'image/svg'), shards.light);
+    await page.evaluate(() => {
+      const theme = document.querySelector<HTMLSelectElement>('select[aria-label="Theme"]');
+      if (theme)
+        Object.assign(theme, { value: 'dark' }).dispatchEvent(new Event('change', { bubbles: true }));
+    });
+    await expectColours(await save('PNG', 'image/png'), shards.dark);
+    await save('GIF', 'image/gif');
     await expectColours('learn/slots/1.svg', shards.light);
     await expectColours('learn/slots/1.svg#dark', shards.dark);
   });

@@ -1,9 +1,11 @@
 // Puts the first screen into both pages, and makes a first visit ask for the worker and all scripts at once.
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { normalizePath } from 'vite';
 import type { Plugin } from 'vite';
 import type * as Writer from '../../src/web/firstScreen/write.ts';
 import { bundled } from '../run-ts.mjs';
+import { EDITOR_PAGE } from './editor.ts';
 
 export function firstScreen(): Plugin {
   let writer: Promise<typeof Writer>;
@@ -16,6 +18,7 @@ export function firstScreen(): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html, { filename, bundle = {}, chunk }) {
+        if (normalizePath(filename) === EDITOR_PAGE) return html;
         const { boot, fit, bootOptions, firstScreen: templates } = await writer;
         const worker = Object.keys(bundle).find((name) => name.startsWith('assets/worker-'));
         if (!worker) throw new Error('the build has no worker');

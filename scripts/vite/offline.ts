@@ -26,13 +26,12 @@ const filesIn = (folder: string): string[] =>
     .filter((path) => statSync(join(dist, path)).isFile())
     .toSorted();
 
-function addToPage(...tags: readonly string[]): void {
+function addTo(page: string, ...tags: readonly string[]): void {
   const lines = tags.map((tag) => `  <${tag} ${WHOLE_SITE} />\n  `).join('');
-  writeFileSync(
-    join(dist, 'index.html'),
-    read('index.html').toString().replace('</head>', `${lines}</head>`),
-  );
+  writeFileSync(join(dist, page), read(page).toString().replace('</head>', `${lines}</head>`));
 }
+
+const addToPage = (...tags: readonly string[]): void => addTo('index.html', ...tags);
 
 /** The icon of index.html, for home screens. It fills its square, and the ring is inside the part that masks keep. */
 function writeIcon(size: number): string {
@@ -58,10 +57,12 @@ function writeManifest(): void {
   writeFileSync(join(dist, MANIFEST), JSON.stringify({ ...app, ...colours, icons }));
 }
 
-/** The figure is known by the name of its script, and an article by its title. */
+/** The figure and the editor are known by the names of their scripts, and an article by its title. */
 function describe(path: string): Unhashed {
   if (!/\.html?$/.test(path)) return { path, sha256: hash(read(path)).digest('base64') };
-  const [text] = /assets\/embed-[^"]+\.js|[^<>]* · Hashslot(?=<\/title>)/.exec(read(path).toString()) ?? [];
+  const page = read(path).toString();
+  const [text] =
+    /(?:assets\/embed|\/editor)-[^"]+\.js/.exec(page) ?? /[^<>]* · Hashslot(?=<\/title>)/.exec(page) ?? [];
   if (!text) throw new Error(`${path} has nothing by which the service worker could know it`);
   return { path, text };
 }
@@ -77,10 +78,17 @@ function prepare(): Build {
   const assets = filesIn('assets');
   const parts = assets.filter((path) => /^assets\/(?!worker-|embed-).*\.js$/.test(path));
   addToPage(`meta name="${PARTS_META}" content="${parts.join(' ')}"`);
-  const others = [MANIFEST, 'embed.html', 'embed.htm', 'hashslot.js', ...filesIn('learn')];
+  const others = [
+    MANIFEST,
+    'embed.html',
+    'embed.htm',
+    'hashslot.js',
+    ...['learn', 'editor'].flatMap(filesIn),
+  ];
   const contents = ['index.html', ...assets, ...others].map((path) => path + hash(read(path)).digest('hex'));
   const version = hash(contents.join()).digest('hex').slice(0, 16);
   addToPage(`meta name="${VERSION_META}" content="${version}"`);
+  addTo('editor/index.html', `meta name="${VERSION_META}" content="${version}"`);
   return { version, assets, optional: others.map(describe) };
 }
 

@@ -19,20 +19,8 @@ export interface ShareTexts {
   };
   /** The page's address leads nowhere on a reader's computer. */
   readonly local: string;
-  /** The preview, and its choices. */
-  readonly figure: {
-    readonly preview: string;
-    readonly drawing: string;
-    readonly kind: string;
-    readonly still: string;
-    readonly moving: string;
-    readonly at: string;
-    readonly from: string;
-    readonly until: string;
-    readonly seconds: string;
-    readonly tooManyNodes: (most: number) => string;
-    readonly tooLong: string;
-  };
+  /** The way to the editor, and what one gets there. */
+  readonly figure: { readonly make: string; readonly hint: string };
   readonly link: {
     readonly heading: string;
     readonly field: string;
@@ -77,43 +65,6 @@ export interface ShareTexts {
     /** In compose.yaml, above the assumptions about a pasted deployment. */
     readonly assumed: string;
     readonly ledger: string;
-  };
-  readonly picture: {
-    readonly heading: string;
-    readonly background: string;
-    readonly light: string;
-    readonly dark: string;
-    readonly auto: string;
-    readonly svg: string;
-    readonly png: string;
-    readonly movingSvg: string;
-    readonly gif: string;
-    readonly making: string;
-    readonly cancel: string;
-    readonly mermaid: string;
-    readonly mermaidCopied: string;
-    readonly markdown: string;
-    readonly markdownCopied: string;
-    readonly hint: string;
-  };
-  readonly embed: {
-    readonly heading: string;
-    readonly copy: string;
-    readonly copied: string;
-    readonly code: string;
-    /** The element that a page can speak with. */
-    readonly element: string;
-    readonly copyElement: string;
-    readonly preview: string;
-    /** Which of the two to take, and where the picture comes from. */
-    readonly hint: string;
-    readonly singleHint: string;
-    readonly readers: string;
-    readonly may: { readonly anything: string; readonly nothing: string; readonly some: string };
-    readonly actions: string;
-    readonly leftOut: (line: string) => string;
-    readonly plays: string;
-    readonly loops: string;
   };
   /** The browser did not allow copying, so the text is in a field instead. */
   readonly copyThis: string;

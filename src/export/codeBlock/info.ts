@@ -6,7 +6,7 @@ import { checkedFields } from '../../scene/figureMistakes';
 /** They may stand without a value. */
 const flags: readonly string[] = ['loop', 'autoplay', 'field', 'traffic', 'bare'];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
-const names: readonly string[] = [
+export const optionNames: readonly string[] = [
   ...'view until t from speed seed controls actions selected follow only headline width theme lang title loading id'.split(
     ' ',
   ),
@@ -27,8 +27,8 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
   for (const { 0: whole, 1: name = whole, 2: double, 3: single, 4: bare, index } of info.matchAll(OPTION)) {
     const wrong = (message: string, column = index + 1): Mistake => ({ line: 0, column, message });
     const hint = options.size > 0 ? '. A value with spaces needs quotes' : '';
-    if (!names.includes(name))
-      return wrong(`there is no option ${name}; expected ${names.join(', ')}${hint}`);
+    if (!optionNames.includes(name))
+      return wrong(`there is no option ${name}; expected ${optionNames.join(', ')}${hint}`);
     if (options.has(name)) return wrong(`${name} is given twice`);
     const value = double ?? single ?? bare ?? (flags.includes(name) ? 'yes' : null);
     if (value === null) return wrong(`expected ${name}= and a value`);

@@ -1,7 +1,9 @@
 // Chooses the instants of a moving figure, and how long each is shown. The page's director plays the run; this keeps the frames in
-// which something has happened or a message travels, and a few of each wait. Boundary: instants only; ring.ts draws them.
+// which something has happened or a message travels, and a few of each wait. Boundary: instants only; stage.ts draws them.
 import { isWorkloadName } from '../../engine/names';
 import { leadIn } from '../../runs/share/figureScript';
+import { headlineAt } from '../../runs/transcript';
+import type { Mark } from '../../runs/transcript';
 import { flightStride, groupOf, kindsByNumber } from '../../scene/diagram/flights';
 import type { Frame } from '../../worker/protocol';
 import { movingLimits } from './figure';
@@ -23,6 +25,10 @@ const DOTS_MS = 100;
 /** The first picture can be read, and the outcome stays. */
 const FIRST_MS = 1200;
 const LAST_MS = 4000;
+/** What is left of a wait in which nothing happens. */
+const IDLE_MS = 1600;
+/** The time to read a mark's headline. */
+const readingMs = (headline: string): number => Math.min(LAST_MS, 1200 + TICK_MS * headline.length);
 
 /** Where a figure that ends at `end` starts by default. */
 export const startOf = ({ timeline, view }: FigureRun, end: number): number =>
@@ -48,20 +54,41 @@ const askedIn = ({ exchanges, keyView }: Frame): string =>
 const hasNews = ({ notes, nodes, ring, cuts }: Frame): boolean =>
   notes.length > 0 || nodes.length > 0 || ring !== null || cuts !== null;
 
+interface Span {
+  readonly from: number;
+  readonly until: number;
+  readonly hasDots?: boolean;
+  readonly marks?: readonly Mark[];
+}
+
+/** Gives each mark with a headline a frame of its own, which stands until that is read. */
+function withMarks(beats: readonly Beat[], { from, until, marks = [] }: Span): readonly Beat[] {
+  const durations = new Map(beats.map(({ at, ms }) => [at, ms]));
+  for (const { at, headline } of marks)
+    if (headline !== null && at >= from && at <= until)
+      durations.set(at, Math.max(durations.get(at) ?? 0, readingMs(headline)));
+  return [...durations].map(([at, ms]) => ({ at, ms })).toSorted((a, b) => a.at - b.at);
+}
+
 /** Null if it would last longer than the limit. */
-export function* beatsOf(
-  watcher: Watcher,
-  { from, until, hasDots = false }: { from: number; until: number; hasDots?: boolean },
-): Work<readonly Beat[] | null> {
+export function* beatsOf(watcher: Watcher, span: Span): Work<readonly Beat[] | null> {
+  const { from, until, hasDots = false, marks = [] } = span;
   let before = yield* watcher.play(from, until);
   let beat: Beat = { at: from, ms: hasDots ? 0 : FIRST_MS };
   const beats = [beat];
+  let idle = IDLE_MS;
   for (let wall = FIRST_MS + LAST_MS; before.playing; wall += TICK_MS) {
     if (wall >= movingLimits.seconds * 1000) return null;
     // Turning the director on again skips the slow opening of a page.
     const messages = wall === FIRST_MS + LAST_MS ? [{ type: 'director', on: true } as const] : [];
     const frame = yield { messages, elapsed: TICK_MS };
     const isMoving = isTravelling(frame) || isTravelling(before) || askedIn(frame) !== askedIn(before);
+    // The director holds the picture for the run's own headline, which an author's replaces.
+    const isRead = frame.holding !== 0 && headlineAt(marks, frame.at) === null;
+    const isActive = isMoving || hasDots || frame.notes.length > 0 || isRead;
+    idle = isActive ? 0 : idle + TICK_MS;
+    before = frame;
+    if (idle > IDLE_MS && frame.playing) continue;
     const isDue =
       isMoving ||
       hasNews(frame) ||
@@ -69,8 +96,8 @@ export function* beatsOf(
       (frame.holding === 0 && beat.ms >= (hasDots ? DOTS_MS : WAIT_MS));
     if (isDue && frame.at > beat.at) beats.push((beat = { at: frame.at, ms: 0 }));
     beat.ms += TICK_MS;
-    before = frame;
   }
   beat.ms += LAST_MS;
-  return beats;
+  const all = withMarks(beats, span);
+  return all.reduce((sum, { ms }) => sum + ms, 0) > movingLimits.seconds * 1000 ? null : all;
 }

@@ -102,7 +102,12 @@ function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Wor
   const end = yield* watcher.momentAt(until);
   const { shoot, sheet } = createStudio(options, watcher, stageHeight(run, end, options, view), view);
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
-  const beats = yield* beatsOf(watcher, { from, until, hasDots: view.traffic && end.data?.isHeavy });
+  const beats = yield* beatsOf(watcher, {
+    from,
+    until,
+    marks: options.marks,
+    hasDots: view.traffic && end.data?.isHeavy,
+  });
   if (!beats) return { exceeds: 'seconds' };
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)

@@ -59,7 +59,7 @@ export async function figure(args: Arguments): Promise<number> {
   const isMermaid = /\.mmd$/i.test(out);
   if (!isMermaid && !/\.svg$/i.test(out))
     throw new UsageError(
-      `--out takes a name that ends in .svg or .mmd, not ${out}; Share on the page saves PNG and GIF`,
+      `--out takes a name that ends in .svg or .mmd, not ${out}; the editor of hashslot open saves PNG and GIF`,
     );
   const moves = flags.has('animate');
   const named = choice(values, 'view', viewNames);

@@ -1,5 +1,6 @@
 // A run as the hash of an address: codec:length.payload. The payload is base64url of a CRC-32 and of JSON, deflated (d1)
-// or as it is (j1, where a browser cannot deflate). A lesson is packed in the same way (l1). Source: RFC 1951, RFC 4648 §5.
+// or as it is (j1, where a browser cannot deflate). A lesson (l1) and a figure's transcript (f1) are packed in the same way.
+// Source: RFC 1951, RFC 4648 §5.
 // Boundary: texts and bytes; what the JSON says is run.ts.
 import { crc32 } from './crc32';
 import { limits } from './refusal';
@@ -11,7 +12,7 @@ const CHECK_BYTES = 4;
 const LONGEST_PAYLOAD = 2 * limits.bytes; // no packing makes more of so many bytes
 const LONGEST_LENGTH = 6; // characters
 
-type Codec = 'd1' | 'j1' | 'l1';
+type Codec = 'd1' | 'j1' | 'l1' | 'f1';
 
 /** Null when the run is too large for a link. */
 export async function printLink(run: SharedRun): Promise<string | null> {
@@ -31,16 +32,25 @@ function printPayload(codec: Codec, data: Uint8Array): string {
   return `${codec}:${payload.length.toString(36)}.${payload}`;
 }
 
-/** A lesson as a link; null when it is too large, or when the browser cannot pack it. */
-export async function printLessonLink(lesson: string): Promise<string | null> {
-  const plain = new TextEncoder().encode(lesson);
+/** Null when the text is too large, or when the browser cannot pack it. */
+async function pack(codec: Codec, text: string): Promise<string | null> {
+  const plain = new TextEncoder().encode(text);
   if (plain.length > limits.bytes || typeof CompressionStream !== 'function') return null;
   const data = await through(new CompressionStream('deflate-raw'), plain, Infinity);
-  return data && printPayload('l1', data);
+  return data && printPayload(codec, data);
 }
+
+export const printLessonLink = (lesson: string): Promise<string | null> => pack('l1', lesson);
 
 export const readLessonLink = (text: string): Promise<{ readonly text: string } | ShareRefusal> =>
   unpack(text, ['l1']);
+
+export const printTranscriptLink = (transcript: string): Promise<string | null> => pack('f1', transcript);
+
+export const isTranscriptLink = (text: string): boolean => /^f1(?::|%(?:25)*3a)/i.test(text);
+
+export const readTranscriptLink = (text: string): Promise<{ readonly text: string } | ShareRefusal> =>
+  unpack(text, ['f1']);
 
 /** `text` is the hash without its #. */
 export async function readLink(text: string): Promise<SharedRun | ShareRefusal> {

@@ -16,6 +16,9 @@ export const SINGLE_FILE_META = 'hashslot-single-file';
 /** The `<meta>` element of index.html that has the address of the manual, if this copy of the site has one. */
 export const MANUAL_META = 'hashslot-manual';
 
+/** The `<meta>` element of index.html that has the address of the editor, if this copy of the site has one. */
+export const EDITOR_META = 'hashslot-editor';
+
 /** The `<meta>` element of index.html that lists the modules which the page may load later. */
 export const PARTS_META = 'hashslot-parts';
 

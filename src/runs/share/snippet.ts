@@ -7,7 +7,7 @@ import type { Query } from './query';
 export interface SnippetOptions {
   /** The address of the page in the browser. The embed is beside it. */
   readonly page: string;
-  readonly query: Partial<Omit<Query, 'problems'>>;
+  readonly query: Partial<Omit<Query, 'problems'>> | URLSearchParams;
   /** A run as codec.ts writes it, in place of a scenario. */
   readonly link?: string | null;
   /** The lines of a transcript, in place of both. Only the element takes them. */
@@ -27,9 +27,12 @@ interface Picture {
 
 const HEIGHT = 640;
 
+const searchOf = (query: SnippetOptions['query']): string =>
+  query instanceof URLSearchParams ? query.toString() : printQuery(query);
+
 export function frameAddress({ page, query, link = null }: SnippetOptions): string {
   const address = new URL('embed.html', page);
-  address.search = printQuery(query);
+  address.search = searchOf(query);
   return link === null ? address.href : `${address.href}#${link}`;
 }
 
@@ -46,7 +49,7 @@ export const frameCode = (options: SnippetOptions): string =>
 
 export function playerCode(options: SnippetOptions): string {
   const { page, query, link = null, transcript, title, picture } = options;
-  const values = Object.fromEntries(new URLSearchParams(printQuery(query)));
+  const values = Object.fromEntries(new URLSearchParams(searchOf(query)));
   const run = transcript ? { transcript: transcript.join('\n') } : { run: link };
   const attributes = written({ ...values, title, ...run });
   // MDX wants the slash at the end. VitePress takes a bare file name for a package. The width fits a page without styles.
@@ -73,7 +76,7 @@ export function pageAddress({
   link = null,
 }: Pick<SnippetOptions, 'page' | 'query' | 'link'>): string {
   const address = new URL(page);
-  address.search = printQuery(query);
+  address.search = searchOf(query);
   address.hash = link ?? '';
   return address.href;
 }

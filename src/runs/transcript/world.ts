@@ -120,6 +120,15 @@ function exampleOf(name: Field): string {
   return rule.kind === 'word' ? rule.words.join(' or ') : 'yes or no';
 }
 
+/** The default of a setting, as a line would have it. */
+export function printDefault(rule: (typeof configFields)[Field]): string {
+  const { preset } = rule;
+  if (typeof preset === 'object') return '';
+  if (typeof preset === 'boolean') return preset ? 'yes' : 'no';
+  if (rule.kind === 'fraction') return printPercent(Number(preset));
+  return rule.kind === 'integer' && rule.unit ? printTime(Number(preset)) : String(preset);
+}
+
 /** These are always printed, since they shape the world. The others are printed when they differ from the default. */
 const always: { readonly [D in Config['deployment']]: readonly string[] } = {
   cluster: ['masters', 'replicas', 'cluster-node-timeout'],

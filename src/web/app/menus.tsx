@@ -6,7 +6,7 @@ import { versionsOfPreset } from '../../runs/share/compared';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
-import { MANUAL_META } from '../../runs/share/siteFiles';
+import { EDITOR_META, MANUAL_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
 import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
@@ -177,6 +177,23 @@ function Manual() {
   );
 }
 
+function Editor() {
+  const { share, language } = useWords();
+  const address = metaContent(EDITOR_META);
+  if (!address) return null;
+  return (
+    <li>
+      <a
+        href={`${address}?lang=${language}`}
+        target="_blank"
+        onClick={(event) => closePopover(event.currentTarget)}
+      >
+        {share.figure.make} <span aria-hidden="true">↗</span>
+      </a>
+    </li>
+  );
+}
+
 const explanations = ['glossary', 'about', 'keys'] as const;
 
 export function PageMenu() {
@@ -212,6 +229,7 @@ export function CommonMenu({ children }: { readonly children?: ReactNode }) {
         {document.fullscreenEnabled && (
           <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
         )}
+        <Editor />
         <Manual />
         {explanations.map((name) => (
           <MenuItem key={name} onChoose={() => open(name)}>

@@ -1,6 +1,7 @@
-// Opens the transcript that the element has put into the frame's address. Any other hash is a link.
+// Opens the transcript that the element or the editor has put into the frame's address. Any other hash is a shared run.
+import { isTranscriptLink, readTranscriptLink } from '../../runs/share/codec';
+import { isRefusal, wrongLine } from '../../runs/share/refusal';
 import { authoredOf } from '../../runs/share/authored';
-import { wrongLine } from '../../runs/share/refusal';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import type { Setting } from '../../runs/share/figureScript';
 import { parseQuery } from '../../runs/share/query';
@@ -22,12 +23,24 @@ import { controls } from '../store';
 import { tellAuthor, tellOfOtherHash } from './author';
 import { awake, playWhenSeen } from './seen';
 
-export const hasTranscript = (): boolean => location.hash.startsWith(`#${TRANSCRIPT}`);
+export const hasTranscript = (): boolean =>
+  location.hash.startsWith(`#${TRANSCRIPT}`) || isTranscriptLink(location.hash.slice(1));
 
-export const arriveInFigure: Arrive = (hash, query) =>
-  hash.startsWith(TRANSCRIPT)
-    ? arriveAtTranscript(hash.slice(TRANSCRIPT.length), query)
-    : arrive(hash, query);
+export const arriveInFigure: Arrive = async (hash, query) => {
+  if (!hash.startsWith(TRANSCRIPT) && !isTranscriptLink(hash)) return arrive(hash, query);
+  const read = isTranscriptLink(hash)
+    ? await readTranscriptLink(hash)
+    : decoded(hash.slice(TRANSCRIPT.length));
+  return isRefusal(read) ? read : arriveAtTranscript(read.text, query);
+};
+
+function decoded(base64: string): { readonly text: string } | ShareRefusal {
+  const bytes = fromJson({ base64 });
+  if (bytes === null) return { why: 'damaged' };
+  if (bytes.length > limits.bytes) return { why: 'tooLarge', limit: limits.bytes };
+  const text = readText(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+  return isNotText(text) ? { why: 'notText', reason: text } : { text };
+}
 
 /** What the sliders in the text have chosen. */
 const settingsIn = (search: string): readonly Setting[] =>
@@ -37,12 +50,7 @@ const settingsIn = (search: string): readonly Setting[] =>
   });
 
 /** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
-async function arriveAtTranscript(base64: string, query: Query): Promise<Arrival | ShareRefusal> {
-  const bytes = fromJson({ base64 });
-  if (bytes === null) return { why: 'damaged' };
-  if (bytes.length > limits.bytes) return { why: 'tooLarge', limit: limits.bytes };
-  const text = readText(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
-  if (isNotText(text)) return { why: 'notText', reason: text };
+async function arriveAtTranscript(text: string, query: Query): Promise<Arrival | ShareRefusal> {
   // The whole line, so that the column can be marked in it.
   const refuse = (mistake: Mistake): ShareRefusal =>
     Object.assign(wrongLine('', mistake), { text: linesOf(text)[mistake.line - 1] ?? '' });

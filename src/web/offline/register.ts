@@ -1,5 +1,5 @@
 // The page's side of offline use: registers the service worker, looks for updates, and tells how it stands.
-// Boundary: only index.html of a whole site does this, as a tab of its own; it never reloads the page.
+// Boundary: only the playground and the editor of a whole site do this, as a tab of its own; it never reloads the page.
 import { SERVICE_WORKER, VERSION_META } from '../../runs/share/siteFiles';
 import { hold, isHosted, isSaved, uninstall } from './versions';
 
@@ -23,11 +23,11 @@ const CHECK_EVERY_MS = 3_600_000;
 export const metaContent = (name: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
 
-/** Downloads nothing before `started` has resolved. */
-export async function keepOffline(started: Promise<void>, tell: Copy['tell']): Promise<void> {
+/** Downloads nothing before `started` has resolved. `site` is the way from this page to the site's folder. */
+export async function keepOffline(started: Promise<void>, tell: Copy['tell'], site = '.'): Promise<void> {
   const version = metaContent(VERSION_META);
   if (!version || self !== top || !('serviceWorker' in navigator && 'locks' in navigator)) return;
-  const copy = { scope: new URL('.', location.href).href, version, tell };
+  const copy = { scope: new URL(site, location.href).href, version, tell };
   hold(copy.scope, version).catch(() => null);
   navigator.serviceWorker.addEventListener('controllerchange', () => void offerUpdate(copy));
   if (await isSaved(copy.scope, version)) tell({ status: 'ready' });

@@ -9,10 +9,12 @@ interface Props {
   readonly wide?: boolean;
   readonly className?: string;
   readonly title: string;
+  /** For a dialog that is not one of dialogs.tsx. */
+  readonly onClose?: () => void;
   readonly children: ReactNode;
 }
 
-export function DialogFrame({ title, wide = false, className = '', children }: Props) {
+export function DialogFrame({ title, wide = false, className = '', onClose, children }: Props) {
   const { labels } = useWords();
   const { close } = useDialogs();
   const frame = useRef<HTMLDialogElement>(null);
@@ -27,7 +29,7 @@ export function DialogFrame({ title, wide = false, className = '', children }: P
       ref={frame}
       className={`${wide ? 'dialog dialog-wide' : 'dialog'} ${className}`}
       aria-labelledby="dialog-title"
-      onClose={close}
+      onClose={onClose ?? close}
       onClick={(event) => event.target === frame.current && leave()}
     >
       <div className="dialog-content">

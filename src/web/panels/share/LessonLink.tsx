@@ -4,7 +4,7 @@ import { lessonAddress } from '../../../lessons/handedIn';
 import { limits } from '../../../runs/share/refusal';
 import { isLocal } from '../../../runs/share/snippet';
 import { useWords } from '../../ui/words';
-import type { Copying } from './copying';
+import type { Copying } from '../../ui/copying';
 
 export function LessonLink({ id, copying }: { readonly id: string; readonly copying: Copying }) {
   const { link, lesson, local } = useWords().share;

@@ -6,7 +6,7 @@ import type { SharedRun } from '../../../runs/share/run';
 import { isLocal } from '../../../runs/share/snippet';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import type { Copying } from './copying';
+import type { Copying } from '../../ui/copying';
 import { addressOf } from './sharing';
 
 interface Props {

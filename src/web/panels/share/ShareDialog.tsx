@@ -1,4 +1,4 @@
-// All ways to share the run as it was when the dialog opened: link, picture, embed code, file, text.
+// All ways to share the run as it was when the dialog opened: link, figure, file, text.
 import { useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
@@ -9,20 +9,16 @@ import { useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { Outcome, useCopying } from './copying';
-import type { Copying } from './copying';
+import { Outcome, useCopying } from '../../ui/copying';
+import type { Copying } from '../../ui/copying';
 import { LessonLink } from './LessonLink';
 import { LinkPart } from './LinkPart';
 import { openFile } from './opening';
 import type { Replay } from '../../store/replay';
 import { Choice, Part } from './controls';
-import { EmbedPart } from './EmbedPart';
-import { PicturePart } from './PicturePart';
-import { Preview } from './Preview';
+import { FigurePart } from './FigurePart';
 import { ServedPart } from './ServedPart';
 import { saveCompose, saveLedger, saveNotes, saveRun } from './sharing';
-import { firstChoices, useFigures } from './useFigures';
-import type { Choices } from './useFigures';
 import { transcriptOf } from './texts';
 import { useShared } from './useShared';
 import { VerdictLink } from './VerdictLink';
@@ -171,22 +167,17 @@ interface WaysProps extends PartProps {
 }
 
 function Ways({ isNamed, isJudged, isFileFirst, link, ...parts }: WaysProps) {
-  const { run, texts, copying } = parts;
-  const [choices, setChoices] = useState(() => firstChoices(run));
-  const choose = (change: Partial<Choices>): void => setChoices({ ...choices, ...change });
-  const figures = useFigures(run, choices, copying.attempt);
+  const { run, copying } = parts;
   return (
     <>
       {isFileFirst && <FilePart {...parts} isFirst />}
-      <Preview now={run.at} figures={figures} choices={choices} choose={choose} />
       {isJudged ? (
         <VerdictLink run={run} isNamed={isNamed} copying={copying} />
       ) : (
         <Links {...parts} {...link} />
       )}
-      <Outcome copying={copying} texts={texts} />
-      <PicturePart run={run} figures={figures} choices={choices} choose={choose} copying={copying} />
-      <EmbedPart run={run} still={figures.still} choices={choices} copying={copying} />
+      <Outcome copying={copying} />
+      <FigurePart run={run} isRecorded={isFileFirst} attempt={copying.attempt} />
       {!isFileFirst && <FilePart {...parts} />}
       <TextPart {...parts} isNamed={isNamed} />
     </>

@@ -6,7 +6,7 @@ import { DialogFrame } from '../../ui/DialogFrame';
 import { saveBlob } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
 import { useYours } from '../yourCluster/state';
-import { sourceOf } from './raster';
+import { sourceOf } from '../figure/raster';
 
 export function StoryShare() {
   const { share, language } = useWords();

@@ -6,7 +6,7 @@ import { startEngine } from '../../../worker/start';
 import { replayWithoutNames } from '../../store/replay';
 import { later, whenMissing } from '../../store';
 import { useWords } from '../../ui/words';
-import type { Copying } from './copying';
+import type { Copying } from '../../ui/copying';
 import { LinkPart } from './LinkPart';
 
 interface Props {

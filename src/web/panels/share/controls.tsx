@@ -26,18 +26,16 @@ export function Part({ heading, children, onOpen }: FoldProps) {
 
 interface ChoiceProps<T> {
   readonly legend: string;
-  /** The options explain themselves, so only a screen reader says the legend. */
-  readonly isPlain?: boolean;
   readonly options: readonly (readonly [value: T, label: string])[];
   readonly value: T;
   readonly onChange: (value: T) => void;
 }
 
-export function Choice<T>({ legend, isPlain = false, options, value, onChange }: ChoiceProps<T>) {
+export function Choice<T>({ legend, options, value, onChange }: ChoiceProps<T>) {
   const name = useId();
   return (
     <fieldset className="share-choice">
-      <legend className={isPlain ? 'unseen' : undefined}>{legend}</legend>
+      <legend>{legend}</legend>
       {options.map(([each, label]) => (
         <label key={label}>
           <input type="radio" name={name} checked={each === value} onChange={() => onChange(each)} />

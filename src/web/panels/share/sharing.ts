@@ -1,22 +1,18 @@
-// A run in all forms in which it can be shared: link, file, Markdown, embed code, notes, ledger.
+// A run in all forms in which it can be shared: link, file, notes, ledger.
 // Boundary: makes them from the run's answers; the dialog shows and copies them.
 import { composeOf } from '../../../export/compose';
-import type { Figure } from '../../../export/figure';
 import type { Catalogue } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
 import { FILE_ENDING, printFile } from '../../../runs/share/file';
-import { presetNamed } from '../../../runs/share/presets';
 import { limits } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
 import { mayFit } from '../../../runs/share/run';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
-import { markdownCode, pageAddress } from '../../../runs/share/snippet';
-import type { SnippetOptions } from '../../../runs/share/snippet';
 import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
 import { authoredNow } from '../../store/marks';
-import { figureViewOf, pageViewOf, shownView } from '../../store/views';
+import { pageViewOf, shownView } from '../../store/views';
 import { yoursEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
@@ -24,10 +20,7 @@ import { saveBlob, saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
 import { presetOf } from './config';
 import { ledgerOf, notesOf, transcriptInParts } from './texts';
-import { MAX_START_US, printKey, printQuery } from '../../../runs/share/query';
-import type { Choices } from './useFigures';
-import { DEFAULT_VERSION } from '../../../engine/versions';
-import { versionsOfPreset } from '../../../runs/share/compared';
+import { printKey, printQuery } from '../../../runs/share/query';
 
 /** The present run, the one that is compared with it, and how they are shown; null when there is none. */
 export async function currentRun(): Promise<SharedRun | null> {
@@ -60,10 +53,10 @@ export async function currentRun(): Promise<SharedRun | null> {
 }
 
 /** An address leaves the ring out where it is shown anyway. */
-const named = (view: Choices['view'], usual: Choices['view']) =>
-  view === 'ring' && view === usual ? null : view;
-const namedOnPage = (view: Choices['view'], { config, timeline }: SharedRun) =>
-  named(view, config.lab ? 'ring' : pageViewOf(presetOf(config, timeline), config.deployment));
+function namedOnPage(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
+  const usual = config.lab ? 'ring' : pageViewOf(presetOf(config, timeline), config.deployment);
+  return view === 'ring' && view === usual ? null : view;
+}
 
 /** Null when the run is too large for a link. */
 export async function addressOf(run: SharedRun): Promise<string | null> {
@@ -115,86 +108,3 @@ export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promis
 
 export const saveLedger = async (shared: Replay): Promise<void> =>
   saveFile(nameOf(shared.run, '-ledger.csv'), 'text/csv', await ledgerOf(shared));
-
-export const pictureName = (run: SharedRun, { view, moves, until }: Choices, ending: string): string =>
-  nameOf({ ...run, at: until }, `${moves ? '-moving' : view === 'ring' ? '' : `-${view}`}${ending}`);
-
-/** The picture, beside the text, as a link to the run. */
-export async function markdownOf(
-  run: SharedRun,
-  choices: Choices,
-  { alt, words }: { alt: string; words: Catalogue },
-): Promise<string> {
-  const { moves, from, until } = choices;
-  const link = await printLink(run);
-  const t = startAt(moves ? Math.min(from, until) : until);
-  const query = {
-    t,
-    view: namedOnPage(choices.view, run),
-    autoplay: moves,
-    lang: words.language,
-    follow: useStore.getState().followed,
-  };
-  const address = link && pageAddress({ page: location.href, query, link });
-  return markdownCode({ file: pictureName(run, choices, '.svg'), alt }, address);
-}
-
-/** Null for an instant that an address cannot name. The link's own counts then. */
-const startAt = (us: number): number | null => (us <= MAX_START_US ? us : null);
-
-/** How a live figure behaves. */
-export interface Readers {
-  readonly plays: boolean;
-  readonly loops: boolean;
-  /** The lines of a transcript that they may use; null: anything. */
-  readonly actions: readonly string[] | null;
-}
-
-interface Embedded {
-  readonly link: string;
-  readonly still: Figure;
-  readonly choices: Choices;
-  readonly readers: Readers;
-  readonly words: Catalogue;
-}
-
-/** If no person has done anything, the scenario by its name, else the whole run; either is as fast as on the page. */
-export function snippetOf(
-  run: SharedRun,
-  { link, still, choices, readers, words }: Embedded,
-): SnippetOptions {
-  const { run: info, settings, followed } = useStore.getState();
-  const preset = presetNamed(info?.preset ?? '');
-  const isUntouched = preset !== null && run.timeline.length === preset.timeline.length;
-  const { speed, director, selection } = run.view;
-  const { preload } = run.config;
-  const version = versionsOfPreset({ ...run, preset: preset?.name ?? null });
-  const { moves, from, until } = choices;
-  const shown = {
-    speed: director ? null : speed,
-    selected: selection !== null && /^[a-z]\d+$/.test(selection) ? selection : null,
-  };
-  return {
-    page: location.href,
-    query: {
-      ...(isUntouched && { scenario: preset.name, seed: run.seed, ...shown }),
-      ...(isUntouched && preload !== preset.config.preload && { preload }),
-      ...(isUntouched &&
-        !version.includes(preset.config.version ?? DEFAULT_VERSION) && {
-          version: version[0] ?? run.config.version,
-        }),
-      t: startAt(moves ? Math.min(from, until) : until),
-      until: moves ? startAt(until) : null,
-      view: named(choices.view, figureViewOf(isUntouched ? preset.name : null)),
-      autoplay: readers.plays,
-      loop: (moves && readers.loops) || null,
-      actions: readers.actions,
-      theme: settings.theme === 'auto' ? null : settings.theme,
-      lang: words.language,
-      follow: followed,
-    },
-    link: isUntouched ? null : link,
-    title: words.labels.frameTitle(preset ? words.labels.presets[preset.name] : still.title),
-    picture: { file: pictureName(run, { ...choices, moves: false }, '.svg'), alt: still.alt },
-  };
-}

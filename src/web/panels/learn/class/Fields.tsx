@@ -6,7 +6,7 @@ import type { NumberRange } from '../../../../lessons/roster';
 import { isMistake } from '../../../../runs/transcript';
 import { useWords } from '../../../ui/words';
 import { Part } from '../../share/controls';
-import { Outcome, useCopying } from '../../share/copying';
+import { Outcome, useCopying } from '../../../ui/copying';
 import { LessonLink } from '../../share/LessonLink';
 import type { Own } from './inputs';
 
@@ -81,7 +81,7 @@ export function OwnStatus({
   readonly own: Own;
   readonly students: number;
 }) {
-  const { classTexts, share } = useWords();
+  const { classTexts } = useWords();
   const { namesFound, ownFound, ownWrong } = classTexts.handed;
   const why = wrong && (isMistake(wrong) ? ownWrong(wrong.line, wrong.message) : share.why(wrong));
   const found = lessons.map(({ title }) => ownFound(plainText(title)));
@@ -93,7 +93,7 @@ export function OwnStatus({
 }
 
 export function GiveLesson({ own }: { readonly own: Own }) {
-  const { classTexts, share, language } = useWords();
+  const { classTexts, language } = useWords();
   const copying = useCopying();
   const id = useId();
   const [wanted, setWanted] = useState('');
@@ -115,7 +115,7 @@ export function GiveLesson({ own }: { readonly own: Own }) {
         </select>
       </div>
       <LessonLink id={chosen} copying={copying} />
-      <Outcome copying={copying} texts={share} />
+      <Outcome copying={copying} />
     </Part>
   );
 }

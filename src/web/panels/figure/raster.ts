@@ -13,22 +13,25 @@ export function penFor({ width, height }: Size): CanvasRenderingContext2D {
   return pen;
 }
 
-export async function paint(pen: CanvasRenderingContext2D, svg: string): Promise<void> {
+/** `paper` is the colour behind a transparent picture. */
+export async function paint(pen: CanvasRenderingContext2D, svg: string, paper: string): Promise<void> {
   const image = new Image();
   await new Promise((resolve, reject) => {
     image.addEventListener('load', resolve);
     image.addEventListener('error', () => reject(new Error('this browser cannot draw the picture')));
     image.src = sourceOf(svg);
   });
+  pen.fillStyle = paper;
+  pen.fillRect(0, 0, pen.canvas.width, pen.canvas.height);
   pen.drawImage(image, 0, 0, pen.canvas.width, pen.canvas.height);
 }
 
 /** So that the picture is sharp on paper and on dense screens. */
 const PNG_SCALE = 2;
 
-export async function pngOf({ svg, width, height }: Figure): Promise<Blob> {
+export async function pngOf({ svg, width, height }: Figure, paper: string): Promise<Blob> {
   const pen = penFor({ width: width * PNG_SCALE, height: height * PNG_SCALE });
-  await paint(pen, svg);
+  await paint(pen, svg, paper);
   const png = await new Promise<Blob | null>((resolve) => pen.canvas.toBlob(resolve, 'image/png'));
   if (!png) throw new Error('this browser cannot write a PNG');
   return png;

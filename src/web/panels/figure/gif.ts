@@ -32,7 +32,9 @@ async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Prom
   return palette.slice(0, UNCHANGED);
 }
 
-interface Progress {
+interface GifOptions {
+  /** The colour behind a transparent picture. */
+  readonly paper: string;
   readonly signal: AbortSignal;
   /** From 0 to 1. */
   readonly onProgress: (share: number) => void;
@@ -41,11 +43,11 @@ interface Progress {
 /** Null if it was cancelled. */
 export async function gifOf(
   { frames, width, height }: MovingFigure,
-  { signal, onProgress }: Progress,
+  { paper, signal, onProgress }: GifOptions,
 ): Promise<Blob | null> {
   const pen = penFor({ width, height });
   const pixelsOf: Pixels = async ({ svg }) => {
-    await paint(pen, svg());
+    await paint(pen, svg(), paper);
     return new Uint32Array(pen.getImageData(0, 0, width, height).data.buffer);
   };
   const palette = await paletteOf(frames, pixelsOf);

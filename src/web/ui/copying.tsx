@@ -1,9 +1,9 @@
 // Copies a text and shows the result: a word if it worked, or the selected text in a field if the browser refused.
 import { useCallback, useState } from 'react';
-import { copy } from '../../ui/clipboard';
-import { useAttempts } from '../../ui/Failed';
-import type { Attempts } from '../../ui/Failed';
-import type { ShareTexts } from '../../../i18n';
+import { copy } from './clipboard';
+import { useAttempts } from './Failed';
+import type { Attempts } from './Failed';
+import { useWords } from './words';
 
 export interface Copying extends Attempts {
   /** The result of the last copy. */
@@ -24,7 +24,8 @@ export function useCopying(): Copying {
   return { done, refused, copyText, say, ...useAttempts() };
 }
 
-export function Outcome({ copying, texts }: { readonly copying: Copying; readonly texts: ShareTexts }) {
+export function Outcome({ copying }: { readonly copying: Copying }) {
+  const texts = useWords().share;
   const { done, refused, failure } = copying;
   return (
     <div className="share-outcome">

@@ -1,0 +1,53 @@
+// The shape of a language's texts for the editor. They are not in the catalogue: only the editor's page needs them.
+import type { actionTable } from '../engine/actions/fields';
+import type { Config } from '../engine/config';
+
+/** Actions that a line writes with another word, or that only a recording has. */
+type Unwritten =
+  | 'command'
+  | 'operate'
+  | 'type'
+  | 'save'
+  | 'interrupt'
+  | 'hangup'
+  | 'tamper'
+  | `${string} ${string}`;
+
+/** The first word of a line. The compiler asks for a text for each new action. */
+export type Verb =
+  | Exclude<keyof typeof actionTable, Unwritten>
+  | ('client' | 'node' | 'operator' | 'terminal' | 'run' | 'mark' | 'at' | 'server');
+
+export type Setting = Exclude<keyof Config, 'deployment' | 'lab' | 'masterName' | 'parameters' | 'servers'>;
+
+export interface SyntaxTexts {
+  readonly worlds: Readonly<Record<Config['deployment'], string>>;
+  readonly verbs: Readonly<Record<Verb, string>>;
+  readonly settings: Readonly<Record<Setting, string>>;
+  /** `allowed` is in the engine's English. */
+  readonly setting: (meaning: string, allowed: string) => string;
+  readonly seed: string;
+  readonly directive: string;
+}
+
+export interface EditorTexts {
+  readonly title: string;
+  readonly examples: string;
+  readonly drafts: string;
+  readonly draftsHint: (most: number) => string;
+  readonly copyLink: string;
+  readonly linkCopied: string;
+  /** Before the reason why a link, a file or a pasted text is not opened. */
+  readonly refused: string;
+  readonly notKept: string;
+  readonly transcript: string;
+  readonly completions: string;
+  readonly starting: string;
+  readonly noFigure: string;
+  readonly mistakeIn: (line: number) => string;
+  readonly warning: string;
+  /** On a line that is empty so far. */
+  readonly nextLine: string;
+  readonly howTo: string;
+  readonly syntax: SyntaxTexts;
+}

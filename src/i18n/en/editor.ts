@@ -1,0 +1,60 @@
+// The editor, in English.
+import type { EditorTexts } from '../editor';
+import { settings } from './settings';
+
+const withoutMarkdown = (text: string): string => text.replaceAll(/\[(.*?)\]\(.*?\)|`/g, '$1');
+
+export const editor: EditorTexts = {
+  title: 'Make a figure',
+  examples: 'Examples',
+  drafts: 'Your drafts',
+  draftsHint: (most) => `This browser keeps the last ${most}.`,
+  copyLink: 'Copy link to this draft',
+  linkCopied: 'The link is on the clipboard. It opens this text in the editor.',
+  refused: 'That cannot be opened.',
+  notKept: 'This browser does not keep your text. Copy it before you leave the page.',
+  transcript: 'Transcript',
+  completions: 'Completions',
+  starting: 'Starting …',
+  noFigure: 'The figure appears when the text has no mistake.',
+  mistakeIn: (line) => `Line ${line}:`,
+  warning: 'Warning:',
+  nextLine: 'Begin a line with client, mark, run, kill or cut. Ctrl+Space lists all that fits.',
+  howTo: 'The figure shows the line with the cursor. Its headlines are the words in quotes after mark.',
+  syntax: {
+    worlds: {
+      cluster: 'A Redis Cluster. Its servers are n1, n2 and so on, masters first.',
+      replication: 'The master n1 and its replicas, without automatic failover.',
+      sentinel: 'The master n1 and its replicas, watched by the sentinels s1, s2 and so on.',
+      standalone: 'One server, n1.',
+    },
+    verbs: {
+      client: 'Sends a Redis command, follows redirects, and waits for the reply.',
+      mark: 'Names this instant. The words in quotes are the headline until the next mark.',
+      run: 'Lets time pass. until=promoted waits for a failover.',
+      kill: 'Ends a server, like SIGKILL. Its memory is lost, and its disk stays.',
+      restart: 'Starts a dead server again from its disk.',
+      cut: 'Blocks all messages between two groups. * is everybody else, and -> cuts one direction.',
+      heal: 'Removes all cuts.',
+      node: 'Sends a Redis command straight to one server.',
+      add: 'Starts an empty server that the others do not know yet.',
+      operator: 'Runs redis-cli --cluster. scale-out gives an added server its share of the slots.',
+      workload: 'Starts or changes the traffic, in requests a second.',
+      freeze: 'Suspends a server, like SIGSTOP. It keeps its connections, but does not answer.',
+      thaw: 'Resumes a frozen server.',
+      unplug: 'Cuts the power of a server. What it has not synced to disk is lost.',
+      link: 'Makes the link between two processes slow or lossy.',
+      cpu: 'Changes the time that a server needs for each command.',
+      disk: 'Keeps a server’s disk from syncing for a while.',
+      repoint: 'Gives all clients the address of another master, in plain replication.',
+      chaos: 'Causes so many random faults and repairs a minute.',
+      terminal: 'Types a line in a shell.',
+      at: 'Does something at that time. A later run line must get there.',
+      server: 'A server with a name of your own. A master has slots=, and a replica has master=.',
+    },
+    settings,
+    setting: (meaning, allowed) => `${withoutMarkdown(meaning)} (${allowed})`,
+    seed: 'decides all chance; the same seed gives the same run',
+    directive: 'a directive of redis.conf',
+  },
+};

@@ -1,0 +1,76 @@
+// The choices and exports of a figure, in English.
+import type { FigureTexts } from '../figure';
+import { count } from './format';
+
+export const figure: FigureTexts = {
+  name: 'Figure',
+  preview: 'Preview',
+  drawing: 'Drawing …',
+  tooManyNodes: (most) =>
+    `A moving picture has room for ${count(most, 'node', 'nodes')}. A live figure can play this run.`,
+  tooLong: 'This is too much for a moving picture. Under Span, choose a later start or an earlier end.',
+  choices: {
+    serversAndKeys: 'Servers and keys',
+    servers: 'Servers to show',
+    serversInRing: 'Servers to highlight',
+    keys: 'Keys to follow',
+    keysHint: 'Put spaces between them. Shards shows several, the other views one.',
+    words: 'Words',
+    headline: 'Headline',
+    headlineHint: 'If it is empty, the figure says what happens.',
+    markedHint: 'For a still. When the figure plays, it has the headlines of the mark lines.',
+    noHeadline: 'No headline',
+    bare: 'No clock and no background',
+    language: 'Labels in',
+    width: 'Width',
+    theme: 'Theme',
+    themes: { light: 'Light', dark: 'Dark', auto: 'Reader’s' },
+  },
+  time: {
+    play: 'Play',
+    pause: 'Pause',
+    marks: 'Marks',
+    instant: 'Time',
+    span: 'Span',
+    start: 'Start',
+    end: 'End',
+    spanHint: 'A GIF, an animated SVG and a live figure play this part.',
+    sequenceHint: 'The diagram leaves out what comes before the start.',
+    expected: (marks) =>
+      `Write a time such as 2.5s${marks.length > 0 ? `, or a mark such as ${marks[0]}` : ''}.`,
+  },
+  exports: {
+    pictures: 'Pictures',
+    copyPicture: 'Copy picture',
+    pictureCopied: 'The picture is on the clipboard.',
+    pictureRefused: 'This browser does not copy pictures. Save it as PNG.',
+    movingSvg: 'Animated SVG',
+    making: 'Making the GIF',
+    cancel: 'Cancel',
+    saved: (file) => `Saved as ${file}`,
+    mermaidCopied: 'The Mermaid text is on the clipboard.',
+    which:
+      'Blogs and slides: PNG or GIF. GitHub: SVG. VitePress and Docusaurus: code block. Your own HTML: element or frame.',
+  },
+  codes: {
+    name: 'Live figure',
+    names: { block: 'Code block', element: 'Element', frame: 'Frame', link: 'Link' },
+    copied: {
+      block: 'The code block is on the clipboard.',
+      element: 'The element is on the clipboard.',
+      frame: 'The frame is on the clipboard.',
+      link: 'The link is on the clipboard.',
+    },
+    hints: {
+      block: 'For Markdown sites that have Hashslot’s plugin. To change it later, paste it into the editor.',
+      element: 'For HTML pages that may load a script.',
+      frame: 'For pages that allow an iframe, but no script.',
+      link: 'It opens the live figure on a page of its own.',
+    },
+    copy: 'Copy',
+    tooLarge: 'This run is too large for this form. Save a picture instead.',
+    plays: 'Starts by itself',
+    loops: 'Repeats',
+    actions: 'Buttons for readers',
+  },
+};

@@ -1,0 +1,39 @@
+// Below the text: its mistake or its warnings, and what the cursor's line means.
+import type { Cursor, Problem } from './codeMirror';
+import { helpOn } from './completion';
+import { useEditorTexts } from './page';
+
+interface Props {
+  readonly cursor: Cursor | null;
+  readonly problems: readonly Problem[];
+  readonly onProblem: (problem: Problem) => void;
+}
+
+/** The others are underlined all the same. */
+const MOST_LISTED = 20;
+
+export function Help({ cursor, problems, onProblem }: Props) {
+  const texts = useEditorTexts();
+  const help = cursor && helpOn(cursor.text, cursor.column, cursor, texts.syntax);
+  return (
+    <div className="line-help">
+      <div className="problems" role="status">
+        {problems.slice(0, MOST_LISTED).map((problem) => (
+          <button
+            key={`${problem.line} ${problem.message}`}
+            type="button"
+            data-severity={problem.severity}
+            onClick={() => onProblem(problem)}
+          >
+            <b>{problem.severity === 'error' ? texts.mistakeIn(problem.line) : texts.warning}</b>{' '}
+            {problem.message}
+          </button>
+        ))}
+      </div>
+      <p>
+        {help && <code>{help.code}</code>} {help?.meaning ?? texts.nextLine}
+      </p>
+      <p className="muted">{texts.howTo}</p>
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+// One draft: its text on the left, and on the right the figure at the cursor's line.
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import type { Mark, Mistake } from '../../runs/transcript';
+import { FigureMaker } from '../panels/figure/FigureMaker';
+import { serversOf, withChange } from '../panels/figure/options';
+import { useAttempts } from '../ui/Failed';
+import { useWords } from '../ui/words';
+import type { Cursor, Problem } from './codeMirror';
+import { instantOfLine, lineOfMark } from './compile';
+import type { Compiled } from './compile';
+import type { KeptDraft } from './drafts';
+import { Help } from './Help';
+import { SITE, useEditorTexts } from './page';
+import { followRenames } from './renaming';
+import { useCompiled } from './useCompiled';
+import { useTextField } from './useTextField';
+
+interface Props {
+  readonly draft: KeptDraft;
+  readonly onDraft: (change: (draft: KeptDraft) => KeptDraft) => void;
+  /** Returns true if it opens the text as another draft. */
+  readonly onPaste: (text: string) => boolean;
+}
+
+function useProblems(good: Compiled | null, mistake: Mistake | null): readonly Problem[] {
+  const { hint: describe } = useWords().share.transcript;
+  return useMemo(
+    () =>
+      mistake
+        ? [{ ...mistake, severity: 'error' }]
+        : (good?.hints ?? []).map((hint) => ({ ...hint, severity: 'warning', message: describe(hint) })),
+    [mistake, good, describe],
+  );
+}
+
+/** The instant of the cursor's line, or one that was chosen since the cursor moved. */
+function useInstant(good: Compiled | null, text: string) {
+  const [{ cursor, sought }, setPlace] = useState<{ cursor: Cursor | null; sought: number | null }>({
+    cursor: null,
+    sought: null,
+  });
+  // The lines of a text that has not run have no instants, so the figure stays where it was.
+  const [last, setLast] = useState<number | null>(null);
+  const at = sought ?? (cursor && good?.transcript === text ? instantOfLine(good, cursor.line) : last);
+  if (at !== last) setLast(at);
+  return {
+    at,
+    cursor,
+    onCursor: (moved: Cursor) => setPlace({ cursor: moved, sought: null }),
+    setInstant: (instant: number) => setPlace({ cursor, sought: instant }),
+  };
+}
+
+export function Workspace({ draft, onDraft, onPaste }: Props) {
+  const texts = useEditorTexts();
+  const { attempt, failure } = useAttempts();
+  const { text, good, mistake } = useCompiled(draft, attempt, (before, after) =>
+    onDraft((old) => ({ ...old, options: followRenames(old.options, before.run, after.run) })),
+  );
+  const { at, cursor, onCursor, setInstant } = useInstant(good, draft.text);
+  const problems = useProblems(good, mistake);
+  const host = useRef<HTMLDivElement>(null);
+  const servers = () => (good ? serversOf(good.run) : []);
+  const onText = (typed: string) => onDraft((old) => ({ ...old, text: typed, example: undefined }));
+  const field = useTextField(host, { text: draft.text, texts, servers, onText, onPaste, onCursor }, problems);
+
+  // The cursor begins where the figure ends.
+  const begin = useEffectEvent(() => {
+    const { until } = draft.options;
+    const line = good && !cursor && (until === undefined ? Infinity : lineOfMark(good, until));
+    if (line) field.current?.goTo(line);
+  });
+  const hasRun = good !== null;
+  useEffect(() => void (hasRun && begin()), [hasRun]);
+
+  function seek(instant: number, mark?: Mark): void {
+    const line = good && !mistake && lineOfMark(good, mark?.name);
+    if (line) field.current?.goTo(line);
+    else setInstant(instant);
+  }
+  function showProblem({ line, column }: Problem): void {
+    field.current?.goTo(line, column);
+    field.current?.focus();
+  }
+
+  return (
+    <main className="workspace">
+      <div className="transcript">
+        <div ref={host} className="text-field" />
+        {failure}
+        <Help cursor={cursor} problems={problems} onProblem={showProblem} />
+      </div>
+      {!good && <p className="no-figure muted">{mistake ? texts.noFigure : texts.starting}</p>}
+      {good && (
+        <FigureMaker
+          source={good}
+          options={draft.options}
+          at={at}
+          isPending={text !== draft.text}
+          site={SITE}
+          onChange={(change) => onDraft((old) => ({ ...old, options: withChange(old.options, change) }))}
+          onSeek={seek}
+        />
+      )}
+    </main>
+  );
+}

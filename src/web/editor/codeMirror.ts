@@ -1,0 +1,179 @@
+// The text field: CodeMirror in a shadow root. There its styles are constructed sheets, which the Content-Security-Policy allows.
+// Boundary: completion.ts says what may be written; this shows it.
+import { acceptCompletion, autocompletion, startCompletion } from '@codemirror/autocomplete';
+import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { setDiagnostics } from '@codemirror/lint';
+import { EditorState } from '@codemirror/state';
+import type { Text } from '@codemirror/state';
+import {
+  Decoration,
+  EditorView,
+  MatchDecorator,
+  ViewPlugin,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+  placeholder,
+} from '@codemirror/view';
+import type { ViewUpdate } from '@codemirror/view';
+import type { EditorTexts } from '../../i18n/editor';
+import { isStatement } from '../../runs/transcript/parse';
+import { suggest } from './completion';
+import type { Suggestion } from './completion';
+import { theme } from './theme';
+
+export interface Cursor {
+  /** From 1. */
+  readonly line: number;
+  /** From 0. */
+  readonly column: number;
+  readonly text: string;
+  readonly isFirst: boolean;
+}
+
+export interface Problem {
+  readonly severity: 'error' | 'warning';
+  /** From 1. */
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+}
+
+export interface FieldOptions {
+  readonly text: string;
+  readonly texts: EditorTexts;
+  readonly servers: () => readonly string[];
+  readonly onText: (text: string) => void;
+  readonly onCursor: (cursor: Cursor) => void;
+  /** Returns true if it has taken the text, which then is not inserted. */
+  readonly onPaste: (text: string) => boolean;
+}
+
+export interface TextField {
+  underline(problems: readonly Problem[]): void;
+  /** Without a column: to the end of the line. */
+  goTo(line: number, column?: number): void;
+  focus(): void;
+  destroy(): void;
+}
+
+function cursorIn(doc: Text, position: number): Cursor {
+  const { number, from, text } = doc.lineAt(position);
+  let first = 1;
+  while (first < number && !isStatement(doc.line(first).text)) first++;
+  return { line: number, column: position - from, text, isFirst: first === number };
+}
+
+/** A comment, a text in quotes, or the first word. */
+const words = new MatchDecorator({
+  regexp: /(^\s*#.*)|("(?:\\.|[^"\\])*")|^\s*[\w$>-]+/g,
+  decoration: ([, comment, quoted]) =>
+    Decoration.mark({ class: comment ? 'comment' : quoted ? 'quoted' : 'verb' }),
+});
+
+const colours = ViewPlugin.define(
+  (view) => ({
+    marks: words.createDeco(view),
+    update(update: ViewUpdate) {
+      this.marks = words.updateDeco(update, this.marks);
+    },
+  }),
+  { decorations: ({ marks }) => marks },
+);
+
+const completionOf = ({ label, detail, meaning, goesOn }: Suggestion): Completion => ({
+  label,
+  detail,
+  info: meaning,
+  apply(view, _, from, to) {
+    const insert = goesOn ? `${label} ` : label;
+    view.dispatch({
+      changes: { from, to, insert },
+      selection: { anchor: from + insert.length },
+      userEvent: 'input.complete',
+    });
+    if (goesOn || label.endsWith('=')) startCompletion(view);
+  },
+});
+
+function complete(
+  { state, pos, explicit }: CompletionContext,
+  options: FieldOptions,
+): CompletionResult | null {
+  const { text, column, isFirst } = cursorIn(state.doc, pos);
+  const place = { isFirst, servers: options.servers() };
+  const { typed, suggestions } = suggest(text.slice(0, column), place, options.texts.syntax);
+  // Enter must begin a new line where this one may be complete.
+  const isComplete = typed === '' || suggestions.some(({ label }) => label === typed);
+  if (!explicit && (isComplete || /^\S/.test(text.slice(column)))) return null;
+  const update: CompletionResult['update'] = (_, __, ___, next) => complete(next, options); // at once, for a quick Enter
+  return { from: pos - typed.length, options: suggestions.map(completionOf), filter: false, update };
+}
+
+/** A mistake has the word at its column, and a warning its whole line. */
+function rangeOf(doc: Text, { severity, line, column }: Problem): { from: number; to: number } {
+  const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
+  const length = /^\S+/.exec(text.slice(column - 1))?.[0].length;
+  return severity === 'error' && length
+    ? { from: from + column - 1, to: from + column - 1 + length }
+    : { from, to };
+}
+
+/** Chrome would keep the look of a replaced selection in an inline style, which the policy refuses. So this replaces it. */
+function replaceSelection(view: EditorView, text: string): boolean {
+  if (view.state.selection.main.empty) return false;
+  view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+  return true;
+}
+
+const extensionsOf = (options: FieldOptions) => [
+  theme,
+  colours,
+  history(),
+  lineNumbers(),
+  highlightActiveLine(),
+  highlightActiveLineGutter(),
+  highlightSpecialChars(),
+  placeholder('cluster masters=3 replicas=1'),
+  EditorView.lineWrapping,
+  EditorView.contentAttributes.of({ 'aria-label': options.texts.transcript }),
+  EditorState.phrases.of({ Completions: options.texts.completions }),
+  autocompletion({ override: [(context) => complete(context, options)], icons: false, interactionDelay: 0 }),
+  keymap.of([{ key: 'Tab', run: acceptCompletion }, ...defaultKeymap, ...historyKeymap]),
+  EditorView.domEventHandlers({
+    beforeinput: ({ inputType, data }, view) =>
+      inputType === 'insertText' && data !== null && replaceSelection(view, data),
+    compositionstart: (_, view) => void replaceSelection(view, ''),
+    paste: ({ clipboardData }) => options.onPaste(clipboardData?.getData('text/plain') ?? ''),
+    drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length), // the page opens a file
+  }),
+  EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
+    if (docChanged) options.onText(state.doc.toString());
+    if (docChanged || selectionSet) options.onCursor(cursorIn(state.doc, state.selection.main.head));
+  }),
+];
+
+export function createTextField(host: HTMLElement, options: FieldOptions): TextField {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  const view = new EditorView({ root, parent: root, doc: options.text, extensions: extensionsOf(options) });
+  return {
+    underline(problems) {
+      const { state } = view;
+      view.dispatch(
+        setDiagnostics(
+          state,
+          problems.map((each) => ({ ...each, ...rangeOf(state.doc, each) })),
+        ),
+      );
+    },
+    goTo(line, column = Infinity) {
+      const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
+      view.dispatch({ selection: { anchor: Math.min(to, from + column - 1) }, scrollIntoView: true });
+    },
+    focus: () => view.focus(),
+    destroy: () => view.destroy(),
+  };
+}

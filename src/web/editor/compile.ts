@@ -1,0 +1,56 @@
+// From the editor's text to its run, under the limits of a figure's transcript. Boundary: the engine runs where the caller says.
+import { parseFigureScript } from '../../runs/share/figureScript';
+import type { Query } from '../../runs/share/query';
+import { limits } from '../../runs/share/refusal';
+import { RULES } from '../../runs/share/rules';
+import { readView } from '../../runs/share/sharedView';
+import { isMistake, marksOf } from '../../runs/transcript';
+import type { LineHint, Mistake, Script } from '../../runs/transcript';
+import { toBytes } from '../../runs/transcript/bytes';
+import type { CarriedOut } from '../../worker/protocol';
+import type { Remote } from '../../worker/remote';
+import type { Source } from '../panels/figure/options';
+
+export interface Compiled extends Source {
+  readonly transcript: string;
+  readonly script: Script;
+  /** When each line of the script had been carried out, µs. */
+  readonly instants: readonly number[];
+  readonly hints: readonly LineHint[];
+}
+
+export const runScript = (engine: Remote, script: Script): Promise<CarriedOut> =>
+  new Promise((resolve, reject) => {
+    engine.listen((message) => {
+      if (message.type === 'scripted') resolve(message.done);
+      if (message.type === 'panic') reject(new Error(message.error));
+    });
+    engine.send({ type: 'script', run: 0, script });
+  });
+
+export async function compile(
+  transcript: string,
+  query: Partial<Query>,
+  carryOut: (script: Script) => Promise<CarriedOut>,
+): Promise<Compiled | Mistake> {
+  if (toBytes(transcript).length > limits.bytes)
+    return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
+  const script = parseFigureScript(transcript, query);
+  if (isMistake(script)) return script;
+  const done = await carryOut(script);
+  if ('mistake' in done) return done.mistake;
+  const { triple, hash, instants } = done;
+  const { end: at, ...world } = triple;
+  const run = { ...world, at, hash, rules: RULES, view: readView(null), marks: marksOf(script, instants) };
+  return { run, transcript, script, instants, hints: [...script.hints, ...done.hints] };
+}
+
+/** The instant after a line (from 1), µs. An `at` line names its own. */
+export function instantOfLine({ script, instants, run }: Compiled, number: number): number {
+  const index = script.lines.findLastIndex((line) => line.number <= number);
+  const statement = script.lines[index]?.statement;
+  return statement?.type === 'actAt' ? Math.min(statement.at, run.at) : (instants[index] ?? 0);
+}
+
+export const lineOfMark = ({ script }: Compiled, name: string | undefined): number | undefined =>
+  script.lines.find(({ mark }) => mark !== undefined && mark.name === name)?.number;

@@ -1,0 +1,174 @@
+// What may be written at a place in a line, and what a word means. Source: the engine's tables of actions and settings.
+// Boundary: pure, and it knows nothing of CodeMirror.
+import { actionTable, written } from '../../engine/actions/fields';
+import type { ActionRow, Field } from '../../engine/actions/fields';
+import { allowed, configFields, fieldsIn } from '../../engine/config';
+import { directiveNames } from '../../engine/directives';
+import type { SyntaxTexts, Verb } from '../../i18n/editor';
+import { isField, printDefault } from '../../runs/transcript/world';
+
+export interface Suggestion {
+  readonly label: string;
+  /** An example, or the allowed values. */
+  readonly detail?: string;
+  readonly meaning?: string;
+  /** Something must follow it, after a blank. */
+  readonly goesOn?: boolean;
+}
+
+export interface Place {
+  /** No statement comes before this line, so it is that of the world. */
+  readonly isFirst: boolean;
+  readonly servers: readonly string[];
+}
+
+/** In the order in which a figure needs them. Each has an example that the parser reads. */
+export const verbs: Readonly<Record<Verb, { readonly example: string; readonly row?: ActionRow }>> = {
+  client: { example: 'client c1 SET name Ada' },
+  mark: { example: 'mark dead "n1 is dead"' },
+  run: { example: 'run for=2s' },
+  kill: { example: 'kill n1', row: actionTable.kill },
+  restart: { example: 'restart n1', row: actionTable.restart },
+  cut: { example: 'cut n1 | *', row: actionTable.cut },
+  heal: { example: 'heal', row: actionTable.heal },
+  node: { example: 'node n4 CLUSTER FAILOVER' },
+  add: { example: 'add', row: actionTable.add },
+  operator: { example: 'operator scale-out' },
+  workload: { example: 'workload rate=100', row: actionTable.workload },
+  freeze: { example: 'freeze n1', row: actionTable.freeze },
+  thaw: { example: 'thaw n1', row: actionTable.thaw },
+  unplug: { example: 'unplug n1', row: actionTable.unplug },
+  link: { example: 'link n1 n4 latency=50ms', row: actionTable.link },
+  cpu: { example: 'cpu n1 command-time=1ms', row: actionTable.cpu },
+  disk: { example: 'disk n1 stall=3s', row: actionTable.disk },
+  repoint: { example: 'repoint n2', row: actionTable.repoint },
+  chaos: { example: 'chaos rate=6', row: actionTable.chaos },
+  terminal: { example: 'terminal t1 redis-cli -p 7001' },
+  at: { example: 'at 3s kill n1' },
+  server: { example: 'server A slots=0-5460' },
+};
+
+const isVerb = (word: string): word is Verb => Object.hasOwn(verbs, word);
+const worlds = ['cluster', 'replication', 'sentinel', 'standalone'] as const;
+const words = (labels: string, goesOn = false): Suggestion[] =>
+  labels.split(' ').map((label) => ({ label, goesOn }));
+
+/** The usual ones. The parser knows them all. */
+export const notes = words('promoted fail pfail voted becameMaster');
+const commands = words('SET GET MSET MGET DEL INCR HSET LPUSH SADD WAIT CLUSTER REPLICAOF CONFIG', true);
+const programs = words('scale-out add-node del-node reshard rebalance check');
+
+type Rule = Parameters<typeof allowed>[0];
+
+const isNamed = (field: Field): field is Field & Rule =>
+  !field.bare && ['integer', 'number', 'fraction', 'word', 'words'].includes(field.kind);
+
+const valuesOf = (rule: Rule | undefined): Suggestion[] =>
+  rule && 'words' in rule ? words(rule.words.join(' ')) : rule?.kind === 'flag' ? words('yes no') : [];
+
+function settingsOf(deployment: string, texts: SyntaxTexts): Suggestion[] {
+  const settings = Object.entries(fieldsIn(deployment)).flatMap(([name, rule]) => {
+    if (!isField(name) || !(name in texts.settings)) return [];
+    const meaning = texts.settings[name as keyof typeof texts.settings];
+    return { label: `${name}=`, detail: printDefault(rule), meaning: texts.setting(meaning, allowed(rule)) };
+  });
+  return [...settings, { label: 'seed=', detail: '1', meaning: texts.seed }];
+}
+
+function inWorld([world]: readonly string[], name: string | null, texts: SyntaxTexts): Suggestion[] {
+  if (world === undefined) return worlds.map((label) => ({ label, meaning: texts.worlds[label] }));
+  if (name !== null) return isField(name) ? valuesOf(configFields[name]) : [];
+  const directives = directiveNames().filter((each) => !isField(each));
+  return [
+    ...settingsOf(world, texts),
+    ...directives.map((each) => ({ label: `${each}=`, meaning: texts.directive })),
+  ];
+}
+
+/** `given` are the words after the verb. */
+function inRow(
+  { takes }: ActionRow,
+  given: readonly string[],
+  name: string | null,
+  names: Suggestion[],
+): Suggestion[] {
+  const fields = Object.entries(takes);
+  const named = fields.flatMap(([key, field]) => (isNamed(field) ? [[written(key), field] as const] : []));
+  if (name !== null) return valuesOf(named.find(([key]) => key === name)?.[1]);
+  const needed = fields.filter(([, { kind }]) => kind === 'process').length;
+  if (given.length < needed || fields.some(([, { kind }]) => kind === 'side')) return names;
+  return named.map(([key, field]) => ({ label: `${key}=`, detail: allowed(field) }));
+}
+
+function inAction(
+  before: readonly string[],
+  name: string | null,
+  place: Place,
+  texts: SyntaxTexts,
+): Suggestion[] {
+  const [verb, ...given] = before;
+  if (verb === undefined)
+    return Object.entries(verbs).map(([label, { example }]) => ({
+      label,
+      detail: example.slice(label.length + 1),
+      meaning: texts.verbs[label as Verb],
+      goesOn: example !== label,
+    }));
+  const servers = place.servers.map((label) => ({ label, goesOn: verb === 'node' }));
+  switch (verb) {
+    case 'at':
+      return given.length > 0 ? inAction(given.slice(1), name, place, texts) : [];
+    case 'run':
+      return name === 'until' ? notes : name === null && given.length === 0 ? words('for= until=') : [];
+    case 'client':
+    case 'node':
+      return name === null
+        ? ([verb === 'node' ? servers : words('c1 c2', true), commands][given.length] ?? [])
+        : [];
+    case 'operator':
+      return given.length === 0 ? programs : [];
+    case 'server':
+      return name === 'master'
+        ? servers
+        : name === null && given.length > 0
+          ? words('slots= master= zone=')
+          : [];
+    default: {
+      const row = isVerb(verb) ? verbs[verb].row : undefined;
+      return row ? inRow(row, given, name, servers) : [];
+    }
+  }
+}
+
+/** `start` is the line up to the cursor. `typed` is the end of it that a suggestion replaces. */
+export function suggest(
+  start: string,
+  place: Place,
+  texts: SyntaxTexts,
+): { typed: string; suggestions: Suggestion[] } {
+  const before = start.trimStart().split(/\s+/);
+  const [, name = null, typed = ''] = /^(?:([\w-]+)=)?(.*)$/.exec(before.pop() ?? '') ?? [];
+  if (start.trimStart().startsWith('#')) return { typed, suggestions: [] };
+  const all = place.isFirst ? inWorld(before, name, texts) : inAction(before, name, place, texts);
+  const isGiven = ({ label }: Suggestion): boolean =>
+    label.endsWith('=') && before.some((word) => word.startsWith(label));
+  const fits = ({ label }: Suggestion): boolean => label.toLowerCase().startsWith(typed.toLowerCase());
+  return { typed, suggestions: all.filter((each) => fits(each) && !isGiven(each)) };
+}
+
+/** About the setting at the cursor, or else about the line. `column` counts from 0. */
+export function helpOn(
+  line: string,
+  column: number,
+  place: Pick<Place, 'isFirst'>,
+  texts: SyntaxTexts,
+): { code: string; meaning: string } | null {
+  const [verb = ''] = line.trim().split(/\s+/);
+  if (!place.isFirst) return isVerb(verb) ? { code: verbs[verb].example, meaning: texts.verbs[verb] } : null;
+  const start = line.slice(0, column).search(/\S*$/);
+  const word = line.slice(start);
+  const setting = settingsOf(verb, texts).find(({ label }) => word.startsWith(label));
+  if (setting) return { code: `${setting.label}${setting.detail}`, meaning: setting.meaning ?? '' };
+  const world = worlds.find((each) => each === verb);
+  return world ? { code: world, meaning: texts.worlds[world] } : null;
+}

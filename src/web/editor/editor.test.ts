@@ -1,0 +1,247 @@
+// The editor without a browser: what it suggests is valid, options follow the text, and every export opens again.
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { parseInfo } from '../../export/codeBlock/info';
+import { figureOf } from '../../export/figure';
+import { english } from '../../i18n';
+import { editor as en } from '../../i18n/en/editor';
+import { isRefusal } from '../../runs/share/refusal';
+import { printFile } from '../../runs/share/file';
+import {
+  describeMistake,
+  isMistake,
+  isNoteType,
+  parseTranscript,
+  runTranscript,
+} from '../../runs/transcript';
+import { exampleNames } from '../gallery/examples';
+import { codeBlock, codeOf, liveOptions } from '../panels/figure/codes';
+import { choicesOf } from '../panels/figure/options';
+import type { Options } from '../panels/figure/options';
+import { compile, instantOfLine } from './compile';
+import type { Compiled } from './compile';
+import { helpOn, notes, suggest, verbs } from './completion';
+import { draftOf, exampleDraft, isWhole } from './draft';
+import { followRenames } from './renaming';
+
+const tryCompile = (text: string) =>
+  compile(text, {}, async (script) => {
+    const done = runTranscript(script);
+    return isMistake(done) ? { mistake: done } : done;
+  });
+
+async function compiled(...lines: readonly string[]): Promise<Compiled> {
+  const result = await tryCompile(lines.join('\n'));
+  if (isMistake(result)) throw new Error(describeMistake(result));
+  return result;
+}
+
+describe('completion', () => {
+  const labelsAfter = (start: string, isFirst = false): string[] =>
+    suggest(start, { isFirst, servers: ['A', 'B'] }, en.syntax).suggestions.map(({ label }) => label);
+
+  test.each([
+    ['ki', ['kill']],
+    ['kill ', ['A', 'B']],
+    ['at 3s fr', ['freeze']],
+    ['link A B l', ['latency=', 'loss=']],
+    ['link A B latency=1ms l', ['loss=']],
+    ['workload distribution=z', ['zipf']],
+    ['run until=pr', ['promoted']],
+    ['client c1 ms', ['MSET']],
+    ['client c1 SET ', []],
+    ['# ki', []],
+  ])('after "%s"', (start, labels) => expect(labelsAfter(start)).toEqual(labels));
+
+  test('the first line has the worlds, their settings and the values of those', () => {
+    expect(labelsAfter('sen', true)).toEqual(['sentinel']);
+    expect(labelsAfter('cluster maxmemory-p', true)).toEqual(['maxmemory-policy=']);
+    expect(labelsAfter('cluster version=v', true)).toEqual(['valkey-9.1']);
+  });
+
+  test('each setting is accepted with the default that is shown', () => {
+    for (const world of ['cluster', 'sentinel', 'replication', 'standalone'])
+      for (const { label, detail } of suggest(`${world} `, { isFirst: true, servers: [] }, en.syntax)
+        .suggestions)
+        if (detail) expect(parseTranscript(`${world} ${label}${detail}`)).not.toHaveProperty('message');
+  });
+
+  test.each(Object.values(verbs))('the parser reads $example', ({ example }) => {
+    const lines = example.startsWith('server') ? [example, 'server B slots=5461-16383'] : [example];
+    expect(parseTranscript(['cluster', ...lines].join('\n'))).not.toHaveProperty('message');
+  });
+
+  test('the notes to wait for exist', () =>
+    expect(notes.filter(({ label }) => !isNoteType(label))).toEqual([]));
+
+  test('help is about the setting at the cursor, with its range and without Markdown', () => {
+    const { code, meaning } = helpOn('cluster formed=no zones=2', 10, { isFirst: true }, en.syntax) ?? {};
+    expect(code).toBe('formed=yes');
+    expect(meaning).toBe('with no, the nodes have not met and have no slots (yes or no)');
+  });
+});
+
+test('each line has the instant after it, and an `at` line its own', async () => {
+  const result = await compiled(
+    'cluster',
+    'run for=1s',
+    '',
+    'at 2s kill n1',
+    'run until=3s show=killed',
+    '----',
+    'old',
+    '',
+  );
+  expect([1, 2, 3, 4, 5, 7].map((line) => instantOfLine(result, line) / 1e6)).toEqual([0, 1, 1, 2, 3, 3]);
+});
+
+test('a text beyond the limits of a figure is refused before it runs', async () => {
+  expect(await tryCompile('cluster\nrun for=2h')).toMatchObject({
+    line: 2,
+    message: 'a figure lasts at most 60m',
+  });
+  expect(await tryCompile(`cluster\n# ${'가'.repeat(90_000)}`)).toHaveProperty(
+    'message',
+    expect.stringContaining('256 kB'),
+  );
+});
+
+describe('options follow the text', () => {
+  const after = async (options: Options, before: string, now: string) =>
+    followRenames(options, (await compiled(before)).run, (await compiled(now)).run);
+  const setting = (...keys: string[]) =>
+    ['cluster', ...keys.map((key) => `client c1 SET ${key} 1`)].join('\n');
+
+  test.each([
+    ['a renamed key', 'a', setting('a', 'b'), setting('ax', 'b'), 'ax'],
+    ['one of its two uses', 'a', setting('a', 'a', 'b'), setting('ax', 'a', 'b'), 'a ax'],
+    ['a deleted key', 'a b', setting('a', 'b'), setting('b'), 'b'],
+    ['a new key, if all were followed', 'a b', setting('a', 'b'), setting('a', 'b', 'c'), 'a b c'],
+    ['no new key otherwise', 'a', setting('a', 'b'), setting('a', 'b', 'c'), 'a'],
+    ['a key that no command names', 'key:7', setting('a'), setting('b'), 'key:7'],
+  ])('%s', async (_, follow, before, now, expected) => {
+    expect(await after({ follow }, before, now)).toEqual({ follow: expected });
+  });
+
+  test('a renamed server and a renamed mark', async () => {
+    const text = 'replication\nserver old\nserver B master=old\nmark old';
+    const options = await after({ only: 'old', until: 'old', t: '0s' }, text, text.replaceAll('old', 'new'));
+    expect(options).toEqual({ only: 'new', until: 'new', t: '0s' });
+  });
+});
+
+describe('what is exported opens again', () => {
+  const TEXT = [
+    'cluster replicas=0',
+    '',
+    '# <b>',
+    'client c1 SET 키 "<i>&amp;"',
+    'mark 끝 "</script> & \'so\'"',
+    'run for=1s',
+  ];
+  const SITE = 'https://example.org/hashslot/';
+
+  async function drawn(options: Options) {
+    const source = await compiled(...TEXT);
+    const choices = choicesOf(options, source.run, { language: 'en', theme: 'light' });
+    const figure = figureOf(source.run, { ...choices, words: english, marks: source.run.marks });
+    return { design: { ...source, options, choices }, at: source.run.at, figure };
+  }
+  const chosen = {
+    view: 'shards',
+    only: 'n1 n2',
+    headline: 'a "b" `c`',
+    t: '끝',
+    width: '560',
+    theme: 'dark',
+    lang: 'ko',
+  };
+
+  test.each(['block', 'frame', 'link'] as const)('the %s, with every choice', async (form) => {
+    const code = (await codeOf(form, await drawn(chosen), SITE)) ?? '';
+    expect(isWhole(code)).toBe(true);
+    expect(await draftOf(code)).toEqual({ text: TEXT.join('\n'), options: chosen });
+  });
+
+  test('the element has them as attributes, and no markup of the author', async () => {
+    const code = (await codeOf('element', await drawn(chosen), SITE)) ?? '';
+    expect(code).toContain(
+      'view="shards" only="n1 n2" headline="a &quot;b&quot; `c`" t="끝" width="560" theme="dark" lang="ko"',
+    );
+    expect(code.match(/<\/?[\w-]+/g)).toEqual([
+      '<script',
+      '</script',
+      '<hashslot-player',
+      '</hashslot-player',
+    ]);
+    expect(code).not.toMatch(/\n\s*\n/);
+  });
+
+  test('a name that the text no longer has is not exported', async () => {
+    const options = liveOptions(await drawn({ only: 'n9', t: 'gone', until: 'gone', speed: '2' }));
+    expect(options).toEqual({ view: 'ring', t: '0s', speed: '2', width: '760', theme: 'light', lang: 'en' });
+  });
+
+  test('a run file becomes a text with the same run and marks', async () => {
+    const { run } = await compiled(...TEXT);
+    const draft = await draftOf(printFile(run));
+    expect(isRefusal(draft) || (await compiled(draft.text)).run).toMatchObject({
+      hash: run.hash,
+      marks: run.marks,
+    });
+  });
+
+  test('any text survives a code block', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.stringMatching(/^[ a`~#"\n]{0,30}[a`~]$/),
+        fc.stringMatching(/^[ a`~"=\\]{0,9}a$/),
+        async (text, title) => {
+          expect(await draftOf(codeBlock(text, { title }))).toEqual({ text, options: { title } });
+        },
+      ),
+      { seed: 7, numRuns: 300 },
+    ));
+
+  test('any input is a draft or a refusal', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.array(
+          fc.constantFrom(
+            '```',
+            'hashslot',
+            ' ',
+            '\r\n',
+            'view=',
+            '"',
+            '#f1:',
+            'd1:',
+            '5.',
+            'abcde',
+            '{',
+            '\ufeff',
+            '<iframe src="',
+          ),
+        ),
+        async (parts) => {
+          const draft = await draftOf(parts.join(''));
+          expect(isRefusal(draft) ? english.share.why(draft) : draft.text).toBeTypeOf('string');
+        },
+      ),
+      { seed: 7, numRuns: 300 },
+    ));
+
+  test('a wrong option is refused with its line', async () => {
+    expect(await draftOf('Text\r\n\r\n```hashslot veiw=flow\r\ncluster\r\n```')).toMatchObject({
+      why: 'wrongLine',
+      line: 3,
+    });
+  });
+
+  test.each(exampleNames)('the options of the example %s', (name) => {
+    const { text, options } = exampleDraft(name, 'ko');
+    expect(
+      parseInfo(codeBlock(text, options).split('\n', 1).join().slice('```hashslot'.length)),
+    ).toHaveProperty('size', Object.keys(options).length);
+  });
+});

@@ -1,0 +1,23 @@
+// Composition root of the editor: a transcript, and its figure.
+import { createRoot } from 'react-dom/client';
+import { english, languageFor, loadCatalogue } from '../../i18n';
+import { parseQuery } from '../../runs/share/query';
+import { keepOffline } from '../offline/register';
+import { useStore } from '../store';
+import { arrive } from './arrival';
+import { EditorPage } from './EditorPage';
+
+async function mount(root: Element): Promise<void> {
+  const { theme, lang } = useStore.getState().settings;
+  document.documentElement.dataset['theme'] = theme;
+  const language = parseQuery(location.search).lang ?? languageFor(lang, navigator.languages);
+  useStore.setState(({ settings }) => ({ settings: { ...settings, lang: language } }));
+  const [words, first] = await Promise.all([loadCatalogue(language).catch(() => english), arrive(language)]);
+  createRoot(root).render(<EditorPage words={words} first={first} />);
+}
+
+export const start = (root: Element): Promise<void> => {
+  const mounted = mount(root);
+  keepOffline(mounted, () => undefined, '..').catch(() => null); // a browser may forbid all storage
+  return mounted;
+};

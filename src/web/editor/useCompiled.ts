@@ -1,0 +1,50 @@
+// Runs the text a moment after it has changed. The last good run stays while the text has a mistake.
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { parseQuery } from '../../runs/share/query';
+import { isMistake } from '../../runs/transcript';
+import type { Mistake } from '../../runs/transcript';
+import { abortable, useEngine } from '../panels/figure/useEngine';
+import type { Attempts } from '../ui/Failed';
+import { compile, runScript } from './compile';
+import type { Compiled } from './compile';
+import type { Draft } from './draft';
+
+/** Shorter than the time between two words, longer than that between two letters of a held key. */
+const PAUSE_MS = 60;
+
+interface Outcome {
+  /** The text that was last run. */
+  readonly text: string | null;
+  readonly good: Compiled | null;
+  readonly mistake: Mistake | null;
+}
+
+/** `onNext` hears of a good run that follows another. */
+export function useCompiled(
+  { text, options: { seed } }: Draft,
+  attempt: Attempts['attempt'],
+  onNext: (before: Compiled, after: Compiled) => void,
+): Outcome {
+  const engine = useEngine();
+  const [outcome, setOutcome] = useState<Outcome>({ text: null, good: null, mistake: null });
+  const last = useRef<Compiled | null>(null);
+  const take = useEffectEvent((result: Compiled | Mistake) => {
+    if (isMistake(result)) return setOutcome({ text, good: last.current, mistake: result });
+    if (last.current) onNext(last.current, result);
+    setOutcome({ text, good: (last.current = result), mistake: null });
+  });
+  useEffect(
+    () =>
+      abortable(attempt, async (signal) => {
+        await new Promise((resume) => setTimeout(resume, PAUSE_MS));
+        signal.throwIfAborted();
+        const query = parseQuery(new URLSearchParams(seed === undefined ? {} : { seed }).toString());
+        const result = await compile(text, query, (script) =>
+          engine.run((remote) => runScript(remote, script), signal),
+        );
+        if (!signal.aborted) take(result);
+      }),
+    [text, seed, engine, attempt],
+  );
+  return outcome;
+}

@@ -1,0 +1,29 @@
+// The text field as a part of a component. It keeps its own text, so another draft needs another component.
+import { useEffect, useEffectEvent, useRef } from 'react';
+import type { RefObject } from 'react';
+import { createTextField } from './codeMirror';
+import type { FieldOptions, Problem, TextField } from './codeMirror';
+
+export function useTextField(
+  host: RefObject<HTMLElement | null>,
+  options: FieldOptions,
+  problems: readonly Problem[],
+): RefObject<TextField | null> {
+  const field = useRef<TextField | null>(null);
+  const latest = useEffectEvent(() => options);
+  useEffect(() => {
+    const made =
+      host.current &&
+      createTextField(host.current, {
+        ...latest(),
+        servers: () => latest().servers(),
+        onText: (text) => latest().onText(text),
+        onCursor: (cursor) => latest().onCursor(cursor),
+        onPaste: (text) => latest().onPaste(text),
+      });
+    field.current = made;
+    return () => made?.destroy();
+  }, [host]);
+  useEffect(() => field.current?.underline(problems), [problems]);
+  return field;
+}

@@ -1,0 +1,132 @@
+// What the figure shows and how it looks: view, servers and keys, words, width and theme.
+import { useId } from 'react';
+import { figureThemes, viewNames } from '../../../export/figure';
+import { languageCodes, languages } from '../../../runs/share/languages';
+import { NO_HEADLINE } from '../../../runs/share/query';
+import { PopoverButton } from '../../ui/PopoverButton';
+import { useWords } from '../../ui/words';
+import type { Design } from './drawing';
+import { Check, Field, Select } from './fields';
+import { serversOf, widths } from './options';
+import type { Change } from './options';
+import { useFigureTexts } from './texts';
+
+export interface ChoiceProps {
+  readonly design: Design;
+  readonly onChange: (change: Change) => void;
+}
+
+function Views({ design, onChange }: ChoiceProps) {
+  const { views } = useWords().sequence;
+  const name = useId();
+  return (
+    <div className="figure-views" role="radiogroup" aria-label={views.name}>
+      {viewNames.map((view) => (
+        <label key={view}>
+          <input
+            type="radio"
+            name={name}
+            checked={view === design.choices.view}
+            onChange={() => onChange({ view })}
+          />
+          <span>{views[view]}</span>
+        </label>
+      ))}
+    </div>
+  );
+}
+
+function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
+  const texts = useFigureTexts().choices;
+  const all = serversOf(run);
+  const shown = choices.only ?? all;
+  function toggle(name: string, isOn: boolean): void {
+    const only = all.filter((each) => (each === name ? isOn : shown.includes(each)));
+    onChange({ only: only.length === all.length ? null : only.join(' ') });
+  }
+  return (
+    <PopoverButton label={texts.serversAndKeys} className="figure-menu">
+      {all.length > 1 && (
+        <fieldset className="figure-servers">
+          <legend>{choices.view === 'ring' ? texts.serversInRing : texts.servers}</legend>
+          {all.map((name) => (
+            <Check
+              key={name}
+              label={name}
+              isOn={shown.includes(name)}
+              isFixed={shown.length === 1 && shown[0] === name}
+              onChange={(isOn) => toggle(name, isOn)}
+            />
+          ))}
+        </fieldset>
+      )}
+      <Field
+        label={texts.keys}
+        hint={texts.keysHint}
+        value={options['follow'] ?? ''}
+        onChange={(follow) => onChange({ follow: follow || null })}
+      />
+    </PopoverButton>
+  );
+}
+
+function Words({ design: { run, options, choices }, onChange }: ChoiceProps) {
+  const texts = useFigureTexts().choices;
+  const isHidden = choices.headline === NO_HEADLINE;
+  const hasMarked = run.marks?.some(({ headline }) => headline !== null);
+  return (
+    <PopoverButton label={texts.words} className="figure-menu">
+      <Field
+        label={texts.headline}
+        hint={hasMarked ? texts.markedHint : texts.headlineHint}
+        value={options['headline'] ?? ''}
+        onChange={(headline) => onChange({ headline: headline || null })}
+      />
+      <Check
+        label={texts.noHeadline}
+        isOn={isHidden}
+        onChange={(isOn) => onChange({ headline: isOn ? NO_HEADLINE : null })}
+      />
+      <Check
+        label={texts.bare}
+        isOn={choices.bare}
+        onChange={(isOn) => onChange({ bare: isOn ? 'yes' : null })}
+      />
+      <label>
+        {texts.language}
+        <Select
+          options={languageCodes.map((code) => [code, languages[code].name])}
+          value={choices.language}
+          onChange={(lang) => onChange({ lang })}
+        />
+      </label>
+    </PopoverButton>
+  );
+}
+
+export function ChoiceBar(props: ChoiceProps) {
+  const texts = useFigureTexts().choices;
+  const { width, theme } = props.design.choices;
+  const allWidths = [...new Set([...widths, width])].toSorted((a, b) => a - b);
+  return (
+    <div className="figure-bar">
+      <Views {...props} />
+      <div className="figure-group">
+        <Servers {...props} />
+        <Words {...props} />
+        <Select
+          name={texts.width}
+          options={allWidths.map((each) => [String(each), `${each} px`])}
+          value={String(width)}
+          onChange={(value) => props.onChange({ width: value })}
+        />
+        <Select
+          name={texts.theme}
+          options={figureThemes.map((each) => [each, texts.themes[each]])}
+          value={theme}
+          onChange={(value) => props.onChange({ theme: value })}
+        />
+      </div>
+    </div>
+  );
+}

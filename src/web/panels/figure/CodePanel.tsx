@@ -1,0 +1,107 @@
+// The code of a live figure, with the choices that only a live figure has. It follows every change of the figure.
+import { useEffect, useState } from 'react';
+import { parseQuery } from '../../../runs/share/query';
+import { isLocal } from '../../../runs/share/snippet';
+import { figureMistakes } from '../../../scene/figureMistakes';
+import type { Copying } from '../../ui/copying';
+import { useWords } from '../../ui/words';
+import type { ChoiceProps } from './ChoiceBar';
+import { codeForms, codeOf } from './codes';
+import type { CodeForm } from './codes';
+import { Check, Field } from './fields';
+import { useFigureTexts } from './texts';
+import { abortable } from './useEngine';
+import type { Drawn } from './useStill';
+
+/** A page that is one file has no hashslot.js beside it. */
+const isSingleFile = document.querySelector('script[src]') === null;
+
+interface ButtonsProps {
+  readonly open: CodeForm | null;
+  readonly onPress: (form: CodeForm) => void;
+}
+
+export function CodeButtons({ open, onPress }: ButtonsProps) {
+  const texts = useFigureTexts().codes;
+  return (
+    <div className="figure-group" role="group" aria-label={texts.name}>
+      {codeForms
+        .filter((form) => form !== 'element' || !isSingleFile)
+        .map((form) => (
+          <button key={form} type="button" aria-expanded={form === open} onClick={() => onPress(form)}>
+            {texts.names[form]}
+          </button>
+        ))}
+    </div>
+  );
+}
+
+function LiveChoices({ design: { run, options }, onChange }: ChoiceProps) {
+  const texts = useFigureTexts().codes;
+  const values = new URLSearchParams(options);
+  const { autoplay, loop } = parseQuery(values.toString());
+  const world = { config: run.config, actions: run.timeline.map(({ action }) => action) };
+  const wrong = figureMistakes(values, world).find(({ field }) => field === 'actions');
+  return (
+    <div className="figure-group figure-live">
+      <Check
+        label={texts.plays}
+        isOn={autoplay !== false}
+        onChange={(isOn) => onChange({ autoplay: isOn ? null : 'no' })}
+      />
+      <Check
+        label={texts.loops}
+        isOn={loop === true}
+        onChange={(isOn) => onChange({ loop: isOn ? 'yes' : null })}
+      />
+      <Field
+        label={texts.actions}
+        value={options['actions'] ?? ''}
+        placeholder="kill n1; restart n1"
+        mistake={wrong?.message}
+        onChange={(actions) => onChange({ actions: actions || null })}
+      />
+    </div>
+  );
+}
+
+interface Props extends ChoiceProps {
+  readonly form: CodeForm;
+  readonly drawn: Drawn;
+  /** The address of the playground. */
+  readonly site: string;
+  readonly copying: Copying;
+}
+
+export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
+  const [texts, { share }] = [useFigureTexts().codes, useWords()];
+  const [code, setCode] = useState<string | null>('');
+  const { attempt } = copying;
+  useEffect(
+    () =>
+      abortable(attempt, async (signal) => {
+        const made = await codeOf(form, drawn, site);
+        if (!signal.aborted) setCode(made);
+      }),
+    [form, drawn, site, attempt],
+  );
+  if (code === null) return <p className="figure-code figure-mistake">{texts.tooLarge}</p>;
+  return (
+    <div className="figure-code">
+      <div className="figure-copy">
+        <textarea
+          readOnly
+          rows={3}
+          aria-label={texts.names[form]}
+          value={code}
+          onFocus={({ target }) => target.select()}
+        />
+        <button type="button" onClick={() => void copying.copyText(code, texts.copied[form])}>
+          {texts.copy}
+        </button>
+      </div>
+      <LiveChoices {...choice} />
+      <p className="muted">{form !== 'block' && isLocal(site) ? share.local : texts.hints[form]}</p>
+    </div>
+  );
+}

@@ -1,0 +1,127 @@
+// A figure with its choices and all ways to export it. The editor shows it beside the text, and Share where there is no editor.
+// Boundary: its owner keeps the options and the instant.
+import { useEffect, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { movingLimits } from '../../../export/figure';
+import type { Mark } from '../../../runs/transcript';
+import { useStore } from '../../store';
+import { Outcome, useCopying } from '../../ui/copying';
+import { useWords } from '../../ui/words';
+import { ChoiceBar } from './ChoiceBar';
+import { CodeButtons, CodePanel } from './CodePanel';
+import { codeOf } from './codes';
+import type { CodeForm } from './codes';
+import type { Design } from './drawing';
+import { choicesOf } from './options';
+import type { Change, Options, Source } from './options';
+import { PictureButtons } from './PictureButtons';
+import { paperOf } from './pictures';
+import { sourceOf } from './raster';
+import { useFigureTexts } from './texts';
+import { TimeBar } from './TimeBar';
+import { useFilm } from './useFilm';
+import type { Film } from './useFilm';
+import { useStill } from './useStill';
+import type { Drawn } from './useStill';
+
+interface Props {
+  readonly source: Source;
+  readonly options: Options;
+  /** The instant of the still, µs. Null: the end of the span. */
+  readonly at: number | null;
+  /** Another source is being computed. */
+  readonly isPending?: boolean;
+  /** The address of the playground. */
+  readonly site: string;
+  readonly onChange: (change: Change) => void;
+  readonly onSeek: (at: number, mark?: Mark) => void;
+}
+
+function useDesign(source: Source, options: Options): Design {
+  const { language } = useWords();
+  const own = useStore(({ settings }) => settings.theme);
+  const isDark = own === 'dark' || (own === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
+  return useMemo(() => {
+    const choices = choicesOf(options, source.run, { language, theme: isDark ? 'dark' : 'light' });
+    return { ...source, options, choices };
+  }, [source, options, language, isDark]);
+}
+
+interface PreviewProps {
+  readonly drawn: Drawn | null;
+  readonly film: Film;
+  readonly isBusy: boolean;
+}
+
+function Preview({ drawn, film: { frame, tooMuch }, isBusy }: PreviewProps) {
+  const texts = useFigureTexts();
+  const source = useMemo(() => drawn && sourceOf(frame?.svg() ?? drawn.figure.svg), [drawn, frame]);
+  return (
+    <div className="figure-preview" role="group" aria-label={texts.preview} aria-busy={isBusy}>
+      {drawn && source && (
+        <img src={source} alt={drawn.figure.alt} style={{ backgroundColor: paperOf(drawn.design.choices) }} />
+      )}
+      {isBusy && <p className="figure-busy">{texts.drawing}</p>}
+      {tooMuch && (
+        <p className="figure-refusal" role="alert">
+          {tooMuch.exceeds === 'nodes' ? texts.tooManyNodes(movingLimits.nodes) : texts.tooLong}
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function FigureMaker({ source, options, isPending = false, site, onChange, onSeek, ...props }: Props) {
+  const texts = useFigureTexts();
+  const copying = useCopying();
+  const design = useDesign(source, options);
+  const at = props.at ?? design.choices.until;
+  const { drawn, isCurrent, settled } = useStill(design, at, isPending, copying.attempt);
+  const film = useFilm(design, at);
+  const [form, setForm] = useState<CodeForm | null>(null);
+
+  const { say } = copying;
+  useEffect(() => () => say(null), [source, options, say]); // it was about the figure before
+
+  function seek(instant: number, mark?: Mark): void {
+    film.stop();
+    onSeek(instant, mark);
+  }
+  const pause = (): void => seek(film.frame?.at ?? at);
+  function still(): Promise<Drawn> {
+    if (film.isOn) flushSync(pause); // so that `settled` knows of it
+    return settled();
+  }
+  async function copy(chosen: CodeForm): Promise<void> {
+    setForm(chosen === form ? null : chosen);
+    copying.say(null);
+    const code = chosen === form ? null : await codeOf(chosen, await settled(), site);
+    if (code !== null) await copying.copyText(code, texts.codes.copied[chosen]);
+  }
+
+  const choice = { design, onChange };
+  return (
+    <section className="figure-maker" aria-label={texts.name}>
+      <ChoiceBar {...choice} />
+      <Preview drawn={drawn} film={film} isBusy={!isCurrent || (film.isOn && !film.frame)} />
+      <TimeBar
+        {...choice}
+        at={film.frame?.at ?? at}
+        isPlaying={film.isOn}
+        onPlay={() => (film.isOn ? pause() : copying.attempt(() => film.play(design)))}
+        onSeek={seek}
+      />
+      <div className="figure-bar figure-exports">
+        <PictureButtons design={design} still={still} settled={settled} film={film} copying={copying} />
+        <CodeButtons open={form} onPress={(each) => copying.attempt(() => copy(each))} />
+      </div>
+      {form && drawn && (
+        <CodePanel key={form} form={form} drawn={drawn} site={site} copying={copying} {...choice} />
+      )}
+      <div className="figure-foot">
+        <Outcome copying={copying} />
+        {!form && <p className="muted">{texts.exports.which}</p>}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,119 @@
+// The figure as a picture: the still that the preview shows, or the film that it plays.
+import { useEffect, useState } from 'react';
+import { later } from '../../store';
+import type { Copying } from '../../ui/copying';
+import { Missing } from '../../ui/Missing';
+import { saveBlob } from '../../ui/saveFile';
+import type { Design } from './drawing';
+import { copyPng, fileNameOf, paperOf, svgFile } from './pictures';
+import { pngOf } from './raster';
+import { useFigureTexts } from './texts';
+import type { Film } from './useFilm';
+import type { Drawn } from './useStill';
+
+interface Props {
+  readonly design: Design;
+  /** Pauses the film, and resolves with the still that the preview then shows. */
+  readonly still: () => Promise<Drawn>;
+  readonly settled: () => Promise<Drawn>;
+  readonly film: Film;
+  readonly copying: Copying;
+}
+
+/** One button starts and cancels, so that it keeps the focus. A change of the figure cancels too. */
+function Gif({ settled, film, design, copying: { attempt, say } }: Props) {
+  const texts = useFigureTexts().exports;
+  const [control, setControl] = useState<AbortController | null>(null);
+  const [share, onProgress] = useState<number>();
+  const [isMissing, setMissing] = useState(false);
+  const [wanted, setWanted] = useState<Design | null>(null);
+  const isOutdated = wanted !== null && wanted !== design;
+  useEffect(() => () => control?.abort(), [control]);
+  useEffect(() => void (isOutdated && control?.abort()), [isOutdated, control]);
+
+  async function save(signal: AbortSignal): Promise<void> {
+    const drawn = await settled();
+    setWanted(drawn.design);
+    const figure = await film.play(drawn.design);
+    if (!figure) return;
+    const missed = (): boolean => {
+      setMissing(true);
+      return !signal.aborted;
+    };
+    const { gifOf } = await later(() => import('./gif'), missed);
+    setMissing(false);
+    const gif = await gifOf(figure, { paper: paperOf(drawn.design.choices), signal, onProgress });
+    if (!gif) return;
+    saveBlob(fileNameOf(figure, '.gif'), gif);
+    say(texts.saved(fileNameOf(figure, '.gif')));
+  }
+
+  function start(): Promise<void> {
+    const own = new AbortController();
+    say(null);
+    setWanted(null);
+    onProgress(undefined);
+    setControl(own);
+    return save(own.signal).finally(() => setControl((present) => (present === own ? null : present)));
+  }
+
+  return (
+    <>
+      <button type="button" onClick={() => (control ? setControl(null) : attempt(start))}>
+        {control ? texts.cancel : 'GIF'}
+      </button>
+      {control &&
+        (isMissing ? <Missing piece="gif" /> : <progress value={share} aria-label={texts.making} />)}
+    </>
+  );
+}
+
+export function PictureButtons(props: Props) {
+  const { design, still, settled, film, copying } = props;
+  const { attempt, say } = copying;
+  const texts = useFigureTexts().exports;
+  const png = ({ figure, design: { choices } }: Drawn): Promise<Blob> => pngOf(figure, paperOf(choices));
+
+  function save(name: string, file: Blob): void {
+    saveBlob(name, file);
+    say(texts.saved(name));
+  }
+  const saveStill = (ending: '.png' | '.svg') => async () => {
+    const drawn = await still();
+    save(fileNameOf(drawn.figure, ending), ending === '.png' ? await png(drawn) : svgFile(drawn.figure));
+  };
+  async function saveMoving(): Promise<void> {
+    const figure = await film.play((await settled()).design);
+    if (figure) save(fileNameOf(figure, '-animated.svg'), svgFile(figure));
+  }
+  const copyPicture = async (): Promise<void> =>
+    say((await copyPng(still().then(png))) ? texts.pictureCopied : texts.pictureRefused);
+  const copyMermaid = async (): Promise<void> =>
+    copying.copyText((await still()).figure.mermaid ?? '', texts.mermaidCopied);
+
+  return (
+    <div className="figure-group" role="group" aria-label={texts.pictures}>
+      <button type="button" className="primary" onClick={() => attempt(copyPicture)}>
+        {texts.copyPicture}
+      </button>
+      <button type="button" onClick={() => attempt(saveStill('.png'))}>
+        PNG
+      </button>
+      <button type="button" onClick={() => attempt(saveStill('.svg'))}>
+        SVG
+      </button>
+      {design.choices.view === 'sequence' ? (
+        <button type="button" onClick={() => attempt(copyMermaid)}>
+          Mermaid
+        </button>
+      ) : (
+        <>
+          <Gif {...props} />
+          <button type="button" onClick={() => attempt(saveMoving)}>
+            {texts.movingSvg}
+          </button>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+// Which instant the preview shows, and the span that a moving figure plays.
+import { clock } from '../../../i18n';
+import { printTime } from '../../../runs/transcript';
+import type { Mark } from '../../../runs/transcript';
+import { PopoverButton } from '../../ui/PopoverButton';
+import type { ChoiceProps } from './ChoiceBar';
+import { Field } from './fields';
+import { instantOf, startOption } from './options';
+import { useFigureTexts } from './texts';
+
+/** The slider has so many steps, so that an arrow key gets somewhere. */
+const STEPS = 200;
+
+function Span({ design: { run, options, choices }, onChange }: ChoiceProps) {
+  const texts = useFigureTexts().time;
+  const names = (run.marks ?? []).map(({ name }) => name);
+  const { view, from, until } = choices;
+  const fields = [
+    { name: startOption(view), label: texts.start, instant: from },
+    { name: 'until', label: texts.end, instant: until },
+  ];
+  return (
+    <PopoverButton label={texts.span} className="figure-menu">
+      {fields.map(({ name, label, instant }) => (
+        <Field
+          key={name}
+          label={label}
+          value={options[name] ?? ''}
+          placeholder={printTime(instant)}
+          mistake={name in options && instantOf(options[name], run) === null ? texts.expected(names) : null}
+          onChange={(value) => onChange({ [name]: value.trim() || null })}
+        />
+      ))}
+      <p className="muted">{`${view === 'sequence' ? texts.sequenceHint : texts.spanHint} ${texts.expected(names)}`}</p>
+    </PopoverButton>
+  );
+}
+
+interface Props extends ChoiceProps {
+  /** µs. */
+  readonly at: number;
+  readonly isPlaying: boolean;
+  readonly onPlay: () => void;
+  readonly onSeek: (at: number, mark?: Mark) => void;
+}
+
+export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
+  const texts = useFigureTexts().time;
+  const { run, choices } = props.design;
+  const end = Math.max(run.at, choices.until, at);
+  const marks = run.marks ?? [];
+  const present = marks.findLast((mark) => mark.at <= at);
+  return (
+    <div className="figure-bar figure-time">
+      {choices.view !== 'sequence' && (
+        <button type="button" className="figure-play" onClick={onPlay}>
+          <svg viewBox="0 0 12 12" aria-hidden="true">
+            <path d={isPlaying ? 'M2 1h3v10H2zM7 1h3v10H7z' : 'M2 1l9 5-9 5z'} />
+          </svg>
+          {isPlaying ? texts.pause : texts.play}
+        </button>
+      )}
+      {marks.length > 0 && (
+        <div className="figure-marks" role="group" aria-label={texts.marks}>
+          {marks.map((mark) => (
+            <button
+              key={mark.name}
+              type="button"
+              aria-pressed={mark === present}
+              onClick={() => onSeek(mark.at, mark)}
+            >
+              {mark.name}
+            </button>
+          ))}
+        </div>
+      )}
+      <input
+        type="range"
+        max={STEPS}
+        value={end > 0 ? Math.round((STEPS * at) / end) : STEPS}
+        aria-label={texts.instant}
+        aria-valuetext={clock(at)}
+        onChange={({ target }) => onSeek(Math.round((target.valueAsNumber * end) / STEPS))}
+      />
+      <span className="muted figure-clock">{clock(at)}</span>
+      <Span {...props} />
+    </div>
+  );
+}

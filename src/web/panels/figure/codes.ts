@@ -1,0 +1,82 @@
+// A figure as text for another page: a code block, the element, a frame or a link. Boundary: makes text; the panel copies it.
+import { printLink, printTranscriptLink } from '../../../runs/share/codec';
+import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
+import { isMistake, markNamed, parseTranscript, printTime } from '../../../runs/transcript';
+import { instantOf, withChange } from './options';
+import type { Options } from './options';
+import type { Drawn } from './useStill';
+
+export const codeForms = ['block', 'element', 'frame', 'link'] as const;
+export type CodeForm = (typeof codeForms)[number];
+
+/** The options under which a live figure looks like the preview. Those that the preview has no use for stay as they are. */
+export function liveOptions({ design: { options, choices, run, transcript }, at }: Drawn): Options {
+  const { view, only, headline, width, theme, language, from, until } = choices;
+  const marks = run.marks ?? [];
+  /** By its mark, if the author has named it so. */
+  const written = (instant: number, given?: string): string =>
+    (markNamed(marks, given ?? '')?.at === instant && given) || printTime(instant);
+  const shown = written(at, marks.findLast((mark) => mark.at === at)?.name);
+  const hasEnd =
+    instantOf(options['until'], run) !== null || (transcript === null && run.timeline.length > 0);
+  const span =
+    view === 'sequence'
+      ? { from: from > 0 ? written(Math.min(from, at), options['from']) : null, t: shown, until: shown }
+      : {
+          from: null,
+          t: written(from, options['t']),
+          until: hasEnd ? written(until, options['until']) : null,
+        };
+  return withChange(
+    { view, ...options },
+    {
+      view,
+      only: only?.join(' ') ?? null,
+      follow: options['follow']?.trim() || null,
+      headline,
+      ...span,
+      width: String(width),
+      theme: theme === 'auto' ? null : theme,
+      lang: language,
+    },
+  );
+}
+
+/** An info string has no escapes, so a value with both kinds of quotes gets typographic apostrophes. */
+function quoted(value: string): string {
+  if (/^[^\s"']+$/.test(value)) return value;
+  if (!value.includes('"')) return `"${value}"`;
+  return `'${value.replaceAll("'", '’')}'`;
+}
+
+export function codeBlock(transcript: string, options: Options): string {
+  const info = Object.entries(options).map(([name, value]) => `${name}=${quoted(value)}`);
+  const sign = info.join('').includes('`') ? '~' : '`'; // Markdown allows no backtick after backticks
+  const fences = transcript.match(new RegExp(`^ *${sign}+`, 'gm')) ?? [];
+  const fence = sign.repeat(Math.max(3, ...fences.map(({ length }) => length + 1)));
+  return `${fence}${['hashslot', ...info].join(' ')}\n${transcript.trimEnd()}\n${fence}\n`;
+}
+
+/** Without comments, results and empty lines: an empty line would end the HTML in Markdown. */
+function statementsOf(transcript: string): readonly string[] {
+  const script = parseTranscript(transcript);
+  return isMistake(script)
+    ? []
+    : script.lines.map(({ text }) => text.trim()).filter((text) => /^[^#]/.test(text));
+}
+
+/** `site` is the address of the playground. Null if the run is too large for this form. */
+export async function codeOf(form: CodeForm, drawn: Drawn, site: string): Promise<string | null> {
+  const { run, transcript } = drawn.design;
+  const options = liveOptions(drawn);
+  if (form === 'block') return transcript && codeBlock(transcript, options);
+  const { title = drawn.figure.title, ...rest } = options;
+  const snippet = { page: site, title, query: new URLSearchParams(rest) };
+  if (form === 'element' && transcript)
+    return playerCode({ ...snippet, transcript: statementsOf(transcript) });
+  const link = await (transcript
+    ? printTranscriptLink(transcript)
+    : printLink({ ...run, beside: undefined }));
+  if (link === null) return null;
+  return { element: playerCode, frame: frameCode, link: frameAddress }[form]({ ...snippet, link });
+}

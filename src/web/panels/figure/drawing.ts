@@ -1,0 +1,52 @@
+// Draws the chosen figure, still or moving, with the code that the command line uses.
+import { carryOutOn, movingView, views } from '../../../export/figure';
+import type { Figure, FigureOptions, MovingFigure, TooMuch } from '../../../export/figure';
+import { loadCatalogue } from '../../../i18n';
+import { withProgramsOf } from '../../../i18n/programs';
+import type { EngineQueue } from './engineQueue';
+import type { Choices, Options, Source } from './options';
+
+/** All that decides a figure, apart from the instant of its still. */
+export interface Design extends Source {
+  readonly options: Options;
+  readonly choices: Choices;
+}
+
+async function optionsOf({ run, choices }: Design, at: number): Promise<FigureOptions> {
+  const { language, only, follow, headline, bare, width, theme, from } = choices;
+  const words = withProgramsOf(run.config.version, await loadCatalogue(language));
+  return {
+    words,
+    only,
+    follow,
+    headline,
+    bare,
+    width,
+    theme,
+    at,
+    from: Math.min(from, at),
+    marks: run.marks,
+  };
+}
+
+export async function drawStill(
+  design: Design,
+  at: number,
+  queue: EngineQueue,
+  signal: AbortSignal,
+): Promise<Figure> {
+  const work = views[design.choices.view].still(design.run, await optionsOf(design, at));
+  return queue.run((engine) => carryOutOn(engine, work, signal), signal);
+}
+
+export async function drawMoving(
+  design: Design,
+  queue: EngineQueue,
+  signal: AbortSignal,
+): Promise<MovingFigure | TooMuch> {
+  const work = movingView(design.choices.view).moving(
+    design.run,
+    await optionsOf(design, design.choices.until),
+  );
+  return queue.run((engine) => carryOutOn(engine, work, signal), signal);
+}

@@ -1,0 +1,77 @@
+// The small controls that the choices are made of.
+import { useId } from 'react';
+
+interface CheckProps {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly isFixed?: boolean;
+  readonly onChange: (isOn: boolean) => void;
+}
+
+export function Check({ label, isOn, isFixed = false, onChange }: CheckProps) {
+  return (
+    <label className="figure-check">
+      <input
+        type="checkbox"
+        checked={isOn}
+        disabled={isFixed}
+        onChange={({ target }) => onChange(target.checked)}
+      />
+      {label}
+    </label>
+  );
+}
+
+interface FieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly placeholder?: string;
+  readonly hint?: string;
+  /** What is wrong with the value. It takes the place of the hint. */
+  readonly mistake?: string | null;
+  readonly onChange: (value: string) => void;
+}
+
+export function Field({ label, value, placeholder, hint, mistake = null, onChange }: FieldProps) {
+  const id = useId();
+  return (
+    <div className="figure-field">
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        type="text"
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        value={value}
+        placeholder={placeholder}
+        aria-invalid={mistake !== null}
+        aria-describedby={`${id}-hint`}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      <p id={`${id}-hint`} className={mistake ? 'figure-mistake' : 'muted'}>
+        {mistake ?? hint}
+      </p>
+    </div>
+  );
+}
+
+interface SelectProps {
+  /** For screen readers, where it has no label. */
+  readonly name?: string;
+  readonly options: readonly (readonly [value: string, label: string])[];
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+export function Select({ name, options, value, onChange }: SelectProps) {
+  return (
+    <select aria-label={name} value={value} onChange={({ target }) => onChange(target.value)}>
+      {options.map(([each, label]) => (
+        <option key={each} value={each}>
+          {label}
+        </option>
+      ))}
+    </select>
+  );
+}

@@ -1,0 +1,97 @@
+// The choices for a figure. They are the options of a code block, as text, so every export can write them as they are. Pure.
+import type { Config } from '../../../engine/config';
+import { defaultView, figureThemes, startOf, viewNames } from '../../../export/figure';
+import type { FigureTheme, ViewName } from '../../../export/figure';
+import type { Language } from '../../../i18n';
+import { MAX_START_US, parseKey, parseQuery } from '../../../runs/share/query';
+import type { SharedRun } from '../../../runs/share/run';
+import { markNamed, parseTime } from '../../../runs/transcript';
+
+export type Options = Readonly<Record<string, string>>;
+
+/** `null` removes an option. */
+export type Change = Readonly<Record<string, string | null>>;
+
+export const withChange = (options: Options, change: Change): Options =>
+  Object.fromEntries(
+    Object.entries({ ...options, ...change }).filter((pair): pair is [string, string] => pair[1] !== null),
+  );
+
+/** What a figure is made from. */
+export interface Source {
+  /** It ends at `at`. */
+  readonly run: SharedRun;
+  /** Null if the run exceeds the limits of a figure's transcript. */
+  readonly transcript: string | null;
+}
+
+/** What counts where an option is not given. */
+export interface Defaults {
+  readonly language: Language;
+  readonly theme: FigureTheme;
+}
+
+/** The options, read against a run. */
+export interface Choices {
+  readonly view: ViewName;
+  readonly only: readonly string[] | null;
+  /** As bytes. */
+  readonly follow: string | null;
+  readonly headline: string | null;
+  readonly bare: boolean;
+  readonly width: number;
+  readonly theme: FigureTheme;
+  readonly language: Language;
+  /** The span, µs. */
+  readonly from: number;
+  readonly until: number;
+}
+
+export const widths = [360, 560, 760, 960, 1280] as const;
+const USUAL_WIDTH = 760;
+
+/** A sequence diagram begins at `from`. In the other views, `t` is where playing starts. */
+export const startOption = (view: ViewName): string => (view === 'sequence' ? 'from' : 't');
+
+/** The instant of a mark or a time, µs. Null if it is neither, or later than a figure may last. */
+export function instantOf(value: string | undefined, { marks = [], at }: SharedRun): number | null {
+  const instant = markNamed(marks, value ?? '')?.at ?? parseTime(value ?? '');
+  return instant !== null && instant <= Math.max(at, MAX_START_US) ? instant : null;
+}
+
+const numbered = (letter: string, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
+
+/** Servers and sentinels. In the lab they are not known before the run. */
+export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'timeline'>): readonly string[] {
+  const { masters, replicas, spares, sentinels, servers, deployment, lab }: Config = config;
+  if (lab) return [];
+  if (servers.length > 0) return servers.map(({ name }) => name);
+  const added = timeline.filter(({ action }) => action.type === 'add').length;
+  return [
+    ...numbered('n', masters * (1 + replicas) + spares + added),
+    ...numbered('s', deployment === 'sentinel' ? sentinels : 0),
+  ];
+}
+
+export function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choices {
+  const query = parseQuery(new URLSearchParams(options).toString());
+  const follow = parseKey(options['follow']?.trim() ?? null);
+  const usual = run.config.deployment === 'cluster' ? defaultView(run, follow) : 'flow';
+  const view = viewNames.find((name) => name === query.view) ?? usual;
+  const only = serversOf(run).filter((name) => query.only?.includes(name));
+  const until = instantOf(options['until'], run) ?? run.at;
+  const from = instantOf(options[startOption(view)], run) ?? (view === 'sequence' ? 0 : startOf(run, until));
+  return {
+    view,
+    only: only.length > 0 ? only : null,
+    follow,
+    headline: query.headline,
+    bare: query.bare === true,
+    width: query.width ?? USUAL_WIDTH,
+    theme: figureThemes.find((name) => name === query.theme) ?? defaults.theme,
+    language: query.lang ?? defaults.language,
+    from: Math.min(from, until),
+    until,
+  };
+}

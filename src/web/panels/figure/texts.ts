@@ -1,0 +1,7 @@
+// The texts of the figure's choices and exports. They load with the component, in both languages.
+import { figure as en } from '../../../i18n/en/figure';
+import type { FigureTexts } from '../../../i18n/figure';
+import { figure as ko } from '../../../i18n/ko/figure';
+import { useWords } from '../../ui/words';
+
+export const useFigureTexts = (): FigureTexts => ({ en, ko })[useWords().language];

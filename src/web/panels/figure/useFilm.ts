@@ -1,0 +1,81 @@
+// The moving figure of a design. It is drawn when it is first wanted, and played frame by frame, as its GIF will be.
+import { useEffect, useRef, useState } from 'react';
+import { isTooMuch } from '../../../export/figure';
+import type { FigureFrame, MovingFigure, TooMuch } from '../../../export/figure';
+import { drawMoving } from './drawing';
+import type { Design } from './drawing';
+import { useEngine } from './useEngine';
+
+export interface Film {
+  /** It plays, or is drawn in order to. */
+  readonly isOn: boolean;
+  /** Null unless it plays. */
+  readonly frame: FigureFrame | null;
+  readonly tooMuch: TooMuch | null;
+  /** Resolves with null if the design changes first, or is too much. */
+  play(design: Design): Promise<MovingFigure | null>;
+  stop(): void;
+}
+
+interface Making {
+  readonly design: Design;
+  readonly control: AbortController;
+  readonly figure: Promise<MovingFigure | TooMuch>;
+}
+
+interface Playing {
+  readonly design: Design;
+  /** Another instant ends it. */
+  readonly at: number;
+  readonly figure: MovingFigure | TooMuch | null;
+  readonly index: number;
+}
+
+/** `at` is the instant of the still, µs. */
+export function useFilm(design: Design, at: number): Film {
+  const engine = useEngine();
+  const making = useRef<Making | null>(null);
+  const instant = useRef(at);
+  const [state, setState] = useState<Playing | null>(null);
+  if (state && (state.design !== design || state.at !== at)) setState(null);
+  useEffect(() => void (instant.current = at), [at]);
+  useEffect(
+    () => () => {
+      making.current?.control.abort();
+      making.current = null;
+    },
+    [design],
+  );
+  const frames = state?.figure && !isTooMuch(state.figure) ? state.figure.frames : null;
+  const frame = (state && frames?.[state.index]) ?? null;
+  useEffect(() => {
+    if (!frame || !frames) return undefined;
+    const next = (): void => setState((old) => old && { ...old, index: (old.index + 1) % frames.length });
+    const timer = setTimeout(next, frame.ms);
+    return () => clearTimeout(timer);
+  }, [frame, frames]);
+
+  function make(wanted: Design): Making {
+    if (making.current?.design === wanted) return making.current;
+    const control = new AbortController();
+    return (making.current = { design: wanted, control, figure: drawMoving(wanted, engine, control.signal) });
+  }
+
+  async function play(wanted: Design): Promise<MovingFigure | null> {
+    setState({ design: wanted, at: instant.current, figure: null, index: 0 });
+    const { control, figure: drawing } = make(wanted);
+    try {
+      const figure = await drawing;
+      setState((old) => (old?.design === wanted ? { ...old, figure } : old));
+      return isTooMuch(figure) ? null : figure;
+    } catch (error) {
+      if (control.signal.aborted) return null;
+      making.current = null;
+      setState(null);
+      throw error;
+    }
+  }
+
+  const tooMuch = state?.figure && isTooMuch(state.figure) ? state.figure : null;
+  return { isOn: state !== null && !tooMuch, frame, tooMuch, play, stop: () => setState(null) };
+}

@@ -1,0 +1,85 @@
+// "Make a figure": opens the run in the editor. Without an editor, or beyond its limits, the choices and exports unfold here.
+import { useEffect, useMemo, useState } from 'react';
+import { printTranscriptLink } from '../../../runs/share/codec';
+import { MAX_START_US, printKey } from '../../../runs/share/query';
+import { limits } from '../../../runs/share/refusal';
+import { mayFit } from '../../../runs/share/run';
+import type { SharedRun } from '../../../runs/share/run';
+import { EDITOR_META } from '../../../runs/share/siteFiles';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { readableTranscript } from '../../../runs/transcript/readable';
+import { metaContent } from '../../offline/register';
+import { useStore } from '../../store';
+import { shownView } from '../../store/views';
+import type { Attempts } from '../../ui/Failed';
+import { part } from '../../ui/part';
+import { useWords } from '../../ui/words';
+import type { Options, Source } from '../figure/options';
+import { Part } from './controls';
+
+const FigureInShare = part(() => import('../figure/FigureInShare').then((parts) => parts.FigureInShare));
+
+/** The page's own choice about DEBUG would only clutter the first line, unless that command is used. */
+function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
+  const { 'enable-debug-command': _, ...parameters } = config.parameters;
+  return /debug/i.test(JSON.stringify(timeline)) ? config : { ...config, parameters };
+}
+
+/** A figure has one world, and lasts until now, or as long as the transcript that the run came from. */
+function sourceOf(shared: SharedRun): Source {
+  const at = Math.max(shared.at, shared.end ?? 0);
+  const timeline = shared.timeline.filter((action) => action.at <= at);
+  const marks = shared.marks?.filter((mark) => mark.at <= at);
+  const run = {
+    ...shared,
+    timeline,
+    marks,
+    at,
+    hash: at === shared.at ? shared.hash : null,
+    beside: undefined,
+  };
+  if (at > MAX_START_US || !mayFit(run, limits.bytes)) return { run, transcript: null };
+  const transcript = readableTranscript({ ...run, config: plainConfig(run), end: at as never }, marks);
+  return { run, transcript: toBytes(transcript).length <= limits.bytes ? transcript : null };
+}
+
+/** The figure begins as the page looks. */
+function firstOptions(): Options {
+  const state = useStore.getState();
+  return { view: shownView(state), ...(state.followed !== null && { follow: printKey(state.followed) }) };
+}
+
+interface Props {
+  readonly run: SharedRun;
+  /** The servers of such a run also serve the page, and may have ended. */
+  readonly isRecorded: boolean;
+  readonly attempt: Attempts['attempt'];
+}
+
+export function FigurePart({ run, isRecorded, attempt }: Props) {
+  const { share, language } = useWords();
+  const source = useMemo(() => sourceOf(run), [run]);
+  const [options] = useState(firstOptions);
+  const [link, setLink] = useState<string | null>();
+  const [isOpen, open] = useState(false);
+  const editor = isRecorded ? undefined : metaContent(EDITOR_META);
+  const transcript = editor ? source.transcript : null;
+  useEffect(() => {
+    if (transcript !== null) attempt(() => printTranscriptLink(transcript).then(setLink));
+  }, [transcript, attempt]);
+  if (transcript === null || link === null)
+    return (
+      <Part heading={share.figure.make} onOpen={open}>
+        {isOpen && <FigureInShare source={source} first={options} />}
+      </Part>
+    );
+  const query = new URLSearchParams({ ...options, lang: language });
+  return (
+    <section className="share-part share-editor">
+      <a href={link && `${editor}?${query}#${link}`} target="_blank">
+        {share.figure.make} <span aria-hidden="true">↗</span>
+      </a>
+      <p className="muted">{share.figure.hint}</p>
+    </section>
+  );
+}
