@@ -18,8 +18,6 @@ export interface FigureTexts {
     readonly words: string;
     readonly headline: string;
     readonly headlineHint: string;
-    /** The transcript has headlines of its own. */
-    readonly markedHint: string;
     readonly noHeadline: string;
     readonly bare: string;
     readonly language: string;

@@ -17,8 +17,8 @@ export const figure: FigureTexts = {
     keysHint: 'Put spaces between them. Shards shows several, the other views one.',
     words: 'Words',
     headline: 'Headline',
-    headlineHint: 'If it is empty, the figure says what happens.',
-    markedHint: 'For a still. When the figure plays, it has the headlines of the mark lines.',
+    headlineHint:
+      'One for the whole figure. If it is empty, each mark has its own, or the figure says what happens.',
     noHeadline: 'No headline',
     bare: 'No clock and no background',
     language: 'Labels in',

@@ -1,7 +1,6 @@
 // The editor without a browser: what it suggests is valid, options follow the text, and every export opens again.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseInfo } from '../../export/codeBlock/info';
 import { figureOf } from '../../export/figure';
 import { english } from '../../i18n';
 import { editor as en } from '../../i18n/en/editor';
@@ -16,7 +15,7 @@ import {
 } from '../../runs/transcript';
 import { exampleNames } from '../gallery/examples';
 import { codeBlock, codeOf, liveOptions } from '../panels/figure/codes';
-import { choicesOf } from '../panels/figure/options';
+import { designOf } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
 import { compile, instantOfLine } from './compile';
 import type { Compiled } from './compile';
@@ -142,10 +141,9 @@ describe('what is exported opens again', () => {
   const SITE = 'https://example.org/hashslot/';
 
   async function drawn(options: Options) {
-    const source = await compiled(...TEXT);
-    const choices = choicesOf(options, source.run, { language: 'en', theme: 'light' });
-    const figure = figureOf(source.run, { ...choices, words: english, marks: source.run.marks });
-    return { design: { ...source, options, choices }, at: source.run.at, figure };
+    const design = designOf(await compiled(...TEXT), options, { language: 'en', theme: 'light' });
+    const { run, choices } = design;
+    return { design, at: run.at, figure: figureOf(run, { ...choices, words: english, marks: run.marks }) };
   }
   const chosen = {
     view: 'shards',
@@ -160,7 +158,7 @@ describe('what is exported opens again', () => {
   test.each(['block', 'frame', 'link'] as const)('the %s, with every choice', async (form) => {
     const code = (await codeOf(form, await drawn(chosen), SITE)) ?? '';
     expect(isWhole(code)).toBe(true);
-    expect(await draftOf(code)).toEqual({ text: TEXT.join('\n'), options: chosen });
+    expect(await draftOf(code)).toEqual({ text: TEXT.with(4, 'mark 끝').join('\n'), options: chosen });
   });
 
   test('the element has them as attributes, and no markup of the author', async () => {
@@ -168,7 +166,8 @@ describe('what is exported opens again', () => {
     expect(code).toContain(
       'view="shards" only="n1 n2" headline="a &quot;b&quot; `c`" t="끝" width="560" theme="dark" lang="ko"',
     );
-    expect(code.match(/<\/?[\w-]+/g)).toEqual([
+    const marked = (await codeOf('element', await drawn({}), SITE)) ?? '';
+    expect(marked.match(/<\/?[\w-]+/g)).toEqual([
       '<script',
       '</script',
       '<hashslot-player',
@@ -238,10 +237,8 @@ describe('what is exported opens again', () => {
     });
   });
 
-  test.each(exampleNames)('the options of the example %s', (name) => {
-    const { text, options } = exampleDraft(name, 'ko');
-    expect(
-      parseInfo(codeBlock(text, options).split('\n', 1).join().slice('```hashslot'.length)),
-    ).toHaveProperty('size', Object.keys(options).length);
+  test.each(exampleNames)('the example %s', async (name) => {
+    const draft = exampleDraft(name, 'ko');
+    expect(await draftOf(codeBlock(draft.text, draft.options))).toEqual(draft);
   });
 });

@@ -5,10 +5,9 @@ import { languageCodes, languages } from '../../../runs/share/languages';
 import { NO_HEADLINE } from '../../../runs/share/query';
 import { PopoverButton } from '../../ui/PopoverButton';
 import { useWords } from '../../ui/words';
-import type { Design } from './drawing';
 import { Check, Field, Select } from './fields';
 import { serversOf, widths } from './options';
-import type { Change } from './options';
+import type { Change, Design } from './options';
 import { useFigureTexts } from './texts';
 
 export interface ChoiceProps {
@@ -70,15 +69,14 @@ function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
   );
 }
 
-function Words({ design: { run, options, choices }, onChange }: ChoiceProps) {
+function Words({ design: { options, choices }, onChange }: ChoiceProps) {
   const texts = useFigureTexts().choices;
   const isHidden = choices.headline === NO_HEADLINE;
-  const hasMarked = run.marks?.some(({ headline }) => headline !== null);
   return (
     <PopoverButton label={texts.words} className="figure-menu">
       <Field
         label={texts.headline}
-        hint={hasMarked ? texts.markedHint : texts.headlineHint}
+        hint={texts.headlineHint}
         value={options['headline'] ?? ''}
         onChange={(headline) => onChange({ headline: headline || null })}
       />

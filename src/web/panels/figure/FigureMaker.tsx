@@ -11,9 +11,8 @@ import { ChoiceBar } from './ChoiceBar';
 import { CodeButtons, CodePanel } from './CodePanel';
 import { codeOf } from './codes';
 import type { CodeForm } from './codes';
-import type { Design } from './drawing';
-import { choicesOf } from './options';
-import type { Change, Options, Source } from './options';
+import { designOf } from './options';
+import type { Change, Design, Options, Source } from './options';
 import { PictureButtons } from './PictureButtons';
 import { paperOf } from './pictures';
 import { sourceOf } from './raster';
@@ -41,10 +40,8 @@ function useDesign(source: Source, options: Options): Design {
   const { language } = useWords();
   const own = useStore(({ settings }) => settings.theme);
   const isDark = own === 'dark' || (own === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
-  return useMemo(() => {
-    const choices = choicesOf(options, source.run, { language, theme: isDark ? 'dark' : 'light' });
-    return { ...source, options, choices };
-  }, [source, options, language, isDark]);
+  const theme = isDark ? 'dark' : 'light';
+  return useMemo(() => designOf(source, options, { language, theme }), [source, options, language, theme]);
 }
 
 interface PreviewProps {

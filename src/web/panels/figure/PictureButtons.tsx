@@ -4,12 +4,12 @@ import { later } from '../../store';
 import type { Copying } from '../../ui/copying';
 import { Missing } from '../../ui/Missing';
 import { saveBlob } from '../../ui/saveFile';
-import type { Design } from './drawing';
 import { copyPng, fileNameOf, paperOf, svgFile } from './pictures';
 import { pngOf } from './raster';
 import { useFigureTexts } from './texts';
 import type { Film } from './useFilm';
 import type { Drawn } from './useStill';
+import type { Design } from './options';
 
 interface Props {
   readonly design: Design;

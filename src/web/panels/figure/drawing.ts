@@ -4,13 +4,7 @@ import type { Figure, FigureOptions, MovingFigure, TooMuch } from '../../../expo
 import { loadCatalogue } from '../../../i18n';
 import { withProgramsOf } from '../../../i18n/programs';
 import type { EngineQueue } from './engineQueue';
-import type { Choices, Options, Source } from './options';
-
-/** All that decides a figure, apart from the instant of its still. */
-export interface Design extends Source {
-  readonly options: Options;
-  readonly choices: Choices;
-}
+import type { Design } from './options';
 
 async function optionsOf({ run, choices }: Design, at: number): Promise<FigureOptions> {
   const { language, only, follow, headline, bare, width, theme, from } = choices;

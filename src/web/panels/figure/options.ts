@@ -3,7 +3,7 @@ import type { Config } from '../../../engine/config';
 import { defaultView, figureThemes, startOf, viewNames } from '../../../export/figure';
 import type { FigureTheme, ViewName } from '../../../export/figure';
 import type { Language } from '../../../i18n';
-import { MAX_START_US, parseKey, parseQuery } from '../../../runs/share/query';
+import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { markNamed, parseTime } from '../../../runs/transcript';
 
@@ -74,7 +74,7 @@ export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'time
   ];
 }
 
-export function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choices {
+function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choices {
   const query = parseQuery(new URLSearchParams(options).toString());
   const follow = parseKey(options['follow']?.trim() ?? null);
   const usual = run.config.deployment === 'cluster' ? defaultView(run, follow) : 'flow';
@@ -93,5 +93,24 @@ export function choicesOf(options: Options, run: SharedRun, defaults: Defaults):
     language: query.lang ?? defaults.language,
     from: Math.min(from, until),
     until,
+  };
+}
+
+/** All that decides a figure, apart from the instant of its still. */
+export interface Design extends Source {
+  readonly options: Options;
+  readonly choices: Choices;
+}
+
+/** A chosen headline is the only one in every form. A live figure would prefer those of marks, so the marks lose theirs. */
+export function designOf({ run, transcript }: Source, options: Options, defaults: Defaults): Design {
+  const choices = choicesOf(options, run, defaults);
+  if (choices.headline === null || choices.headline === NO_HEADLINE)
+    return { run, transcript, options, choices };
+  return {
+    run: { ...run, marks: run.marks?.map((mark) => ({ ...mark, headline: null })) },
+    transcript: transcript && transcript.replaceAll(/^([ \t]*mark[ \t]+\S+)[ \t]+".*$/gm, '$1'),
+    options,
+    choices,
   };
 }

@@ -3,8 +3,8 @@ import { useEffect, useRef, useState } from 'react';
 import { isTooMuch } from '../../../export/figure';
 import type { FigureFrame, MovingFigure, TooMuch } from '../../../export/figure';
 import { drawMoving } from './drawing';
-import type { Design } from './drawing';
 import { useEngine } from './useEngine';
+import type { Design } from './options';
 
 export interface Film {
   /** It plays, or is drawn in order to. */

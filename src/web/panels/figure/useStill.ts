@@ -3,8 +3,8 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Figure } from '../../../export/figure';
 import type { Attempts } from '../../ui/Failed';
 import { drawStill } from './drawing';
-import type { Design } from './drawing';
 import { abortable, useEngine } from './useEngine';
+import type { Design } from './options';
 
 export interface Drawn {
   readonly design: Design;
