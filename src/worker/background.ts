@@ -1,6 +1,7 @@
 // The page's side of jobs.ts. A job may take long, so it gets an engine of its own, and the run on the page goes on.
+import type { Authored } from '../runs/share/authored';
 import type { Course, Sample } from '../runs/study/series';
-import type { Script } from '../runs/transcript';
+import type { Script, Triple } from '../runs/transcript';
 import type { Job } from './jobs';
 import type { CarriedOut, FromWorker } from './protocol';
 import { startEngine } from './start';
@@ -22,6 +23,12 @@ export const carryOutScript = (script: Script, onProgress?: (percent: number) =>
     if (message.type === 'scripting') onProgress?.(message.percent);
     return message.type === 'scripted' && message.done;
   });
+
+export const editableTranscriptOf = (triple: Triple & Authored): Promise<string> =>
+  inBackground(
+    { type: 'print', run: 0, triple },
+    (message) => message.type === 'printed' && message.transcript,
+  );
 
 /** Computes the run again, since its samples are not kept. */
 export const samplesOf = (course: Course): Promise<readonly Sample[]> =>

@@ -3,18 +3,21 @@ import { sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import { describeMistake, isMistake, runTranscript } from '../runs/transcript';
 import type { Script } from '../runs/transcript';
+import { readableTranscript } from '../runs/transcript/readable';
 import { runnerOf } from '../runs/study/runner';
 import type { CarriedOut, FromWorker, ToWorker } from './protocol';
 
-export type Job = Extract<ToWorker, { type: 'script' | 'study' | 'chart' }>;
+export type Job = Extract<ToWorker, { type: 'script' | 'print' | 'study' | 'chart' }>;
 
 export const isJob = (message: ToWorker): message is Job =>
-  message.type === 'script' || message.type === 'study' || message.type === 'chart';
+  ['script', 'print', 'study', 'chart'].includes(message.type);
 
 export function runJob(job: Job, post?: (message: FromWorker) => void): FromWorker {
   const { run } = job;
   const tell = (percent: number): void => post?.({ type: 'scripting', run, percent });
   if (job.type === 'script') return { type: 'scripted', run, done: runScript(job.script, tell) };
+  if (job.type === 'print')
+    return { type: 'printed', run, transcript: readableTranscript(job.triple, job.triple.marks) };
   if (job.type === 'chart') return { type: 'charted', run, samples: sample(job.course) };
   return { type: 'studied', run, outcomes: runTrials(job.transcript, job.seeds) };
 }

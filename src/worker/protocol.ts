@@ -1,5 +1,6 @@
 // The messages between page and worker. Each carries its run's number. The page asks for time by ticks, one per animation frame
 // and never a second one before the first is answered, so frames never pile up when a page is slow or hidden.
+import type { Authored } from '../runs/share/authored';
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { Action, Instant, Note, NoteContent, TimedAction } from '../engine/record';
 import type { Config } from '../engine/config';
@@ -117,6 +118,8 @@ export type ToWorker =
   | { readonly type: 'hash'; readonly run: RunNumber }
   /** Carries out a transcript. It belongs to no run. */
   | { readonly type: 'script'; readonly run: RunNumber; readonly script: Script }
+  /** Writes a run as a transcript for editing. It belongs to no run. */
+  | { readonly type: 'print'; readonly run: RunNumber; readonly triple: Triple & Authored }
   /** Runs a transcript once for each seed. It belongs to no run. */
   | {
       readonly type: 'study';
@@ -168,6 +171,7 @@ export type FromWorker =
   /** So much of a transcript's lines is carried out. */
   | { readonly type: 'scripting'; readonly run: RunNumber; readonly percent: number }
   | { readonly type: 'scripted'; readonly run: RunNumber; readonly done: CarriedOut }
+  | { readonly type: 'printed'; readonly run: RunNumber; readonly transcript: string }
   | { readonly type: 'traced'; readonly run: RunNumber; readonly trace: Trace }
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
   | { readonly type: 'studied'; readonly run: RunNumber; readonly outcomes: readonly Outcome[] }

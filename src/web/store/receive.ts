@@ -44,6 +44,7 @@ export function receive(
     case 'hash':
     case 'scripting':
     case 'scripted':
+    case 'printed':
     case 'studied':
     case 'charted':
     case 'traced':

@@ -1,5 +1,5 @@
 // "Make a figure": opens the run in the editor. Without an editor, or beyond its limits, the choices and exports unfold here.
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { printTranscriptLink } from '../../../runs/share/codec';
 import { MAX_START_US, printKey } from '../../../runs/share/query';
 import { limits } from '../../../runs/share/refusal';
@@ -7,7 +7,7 @@ import { mayFit } from '../../../runs/share/run';
 import type { SharedRun } from '../../../runs/share/run';
 import { EDITOR_META } from '../../../runs/share/siteFiles';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { readableTranscript } from '../../../runs/transcript/readable';
+import { editableTranscriptOf } from '../../../worker/background';
 import { metaContent } from '../../offline/register';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';
@@ -26,7 +26,7 @@ function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
 }
 
 /** A figure has one world, and lasts until now, or as long as the transcript that the run came from. */
-function sourceOf(shared: SharedRun): Source {
+async function sourceOf(shared: SharedRun): Promise<Source> {
   const at = Math.max(shared.at, shared.end ?? 0);
   const timeline = shared.timeline.filter((action) => action.at <= at);
   const marks = shared.marks?.filter((mark) => mark.at <= at);
@@ -39,7 +39,7 @@ function sourceOf(shared: SharedRun): Source {
     beside: undefined,
   };
   if (at > MAX_START_US || !mayFit(run, limits.bytes)) return { run, transcript: null };
-  const transcript = readableTranscript({ ...run, config: plainConfig(run), end: at as never }, marks);
+  const transcript = await editableTranscriptOf({ ...run, config: plainConfig(run), end: at as never });
   return { run, transcript: toBytes(transcript).length <= limits.bytes ? transcript : null };
 }
 
@@ -58,25 +58,29 @@ interface Props {
 
 export function FigurePart({ run, isRecorded, attempt }: Props) {
   const { share, language } = useWords();
-  const source = useMemo(() => sourceOf(run), [run]);
   const [options] = useState(firstOptions);
-  const [link, setLink] = useState<string | null>();
+  /** `link` is null if the editor cannot take the run. */
+  const [made, setMade] = useState<{ readonly source: Source; readonly link: string | null } | null>(null);
   const [isOpen, open] = useState(false);
   const editor = isRecorded ? undefined : metaContent(EDITOR_META);
-  const transcript = editor ? source.transcript : null;
+  const isWanted = editor !== undefined || isOpen;
   useEffect(() => {
-    if (transcript !== null) attempt(() => printTranscriptLink(transcript).then(setLink));
-  }, [transcript, attempt]);
-  if (transcript === null || link === null)
+    if (!isWanted) return;
+    attempt(async () => {
+      const source = await sourceOf(run);
+      setMade({ source, link: source.transcript && (await printTranscriptLink(source.transcript)) });
+    });
+  }, [run, isWanted, attempt]);
+  if (!editor || made?.link === null)
     return (
       <Part heading={share.figure.make} onOpen={open}>
-        {isOpen && <FigureInShare source={source} first={options} />}
+        {isOpen && made && <FigureInShare source={made.source} first={options} />}
       </Part>
     );
   const query = new URLSearchParams({ ...options, lang: language });
   return (
     <section className="share-part share-editor">
-      <a href={link && `${editor}?${query}#${link}`} target="_blank">
+      <a href={made ? `${editor}?${query}#${made.link}` : undefined} target="_blank">
         {share.figure.make} <span aria-hidden="true">↗</span>
       </a>
       <p className="muted">{share.figure.hint}</p>

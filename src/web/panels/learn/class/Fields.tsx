@@ -81,7 +81,7 @@ export function OwnStatus({
   readonly own: Own;
   readonly students: number;
 }) {
-  const { classTexts } = useWords();
+  const { classTexts, share } = useWords();
   const { namesFound, ownFound, ownWrong } = classTexts.handed;
   const why = wrong && (isMistake(wrong) ? ownWrong(wrong.line, wrong.message) : share.why(wrong));
   const found = lessons.map(({ title }) => ownFound(plainText(title)));
