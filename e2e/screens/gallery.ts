@@ -1,4 +1,4 @@
-// The walks of the gallery: its page, and the still of each figure at each mark and at its end.
+// The walks of the gallery: its page, the editor, and the still of each figure at each mark and at its end.
 import { NARROW, figureOf, viewNames } from '../../src/export/figure';
 import { loadCatalogue } from '../../src/i18n';
 import { exampleNames, exampleOf } from '../../src/web/gallery/examples';
@@ -7,6 +7,9 @@ import { embedExample } from '../../src/web/gallery/write';
 import * as page from './page';
 import type { Tab } from './tab';
 import type { Look, Walk } from './walk';
+
+/** Virtual time. */
+const DRAWN_MS = 10_000;
 
 async function walkFigure(tab: Tab, look: Look, name: ExampleName): Promise<void> {
   const { run, query } = embedExample(exampleOf(name, tab.language), tab.language);
@@ -29,7 +32,18 @@ async function walkPage(tab: Tab, look: Look): Promise<void> {
   await look('start', { isTextOnly: true });
 }
 
-/** Neither has a mode for presenting. */
+/** The text field is in a shadow root, and the figure is an image. So this judges what is around them. */
+async function walkEditor(tab: Tab, look: Look): Promise<void> {
+  await page.openEditor(tab, 'failover');
+  if (!(await tab.pass(DRAWN_MS, { has: page.PREVIEW }))) throw new Error('the editor shows no figure');
+  await look('start');
+  await page.showCode(tab);
+  await look('code');
+  await page.showExamples(tab);
+  await look('examples', { isTextOnly: true });
+}
+
+/** None has a mode for presenting. */
 const walkOf = (name: string, go: Walk['go']): Walk => ({
   group: 'gallery',
   name,
@@ -38,5 +52,6 @@ const walkOf = (name: string, go: Walk['go']): Walk => ({
 
 export const galleryWalks: readonly Walk[] = [
   walkOf('page', walkPage),
+  walkOf('editor', walkEditor),
   ...exampleNames.map((name) => walkOf(name, (tab, look) => walkFigure(tab, look, name))),
 ];

@@ -1,7 +1,7 @@
 // The page object: every selector and address of the page, and how a person works it. No other file here knows the layout.
 // Boundary: a function only presses or reads. walks.ts lets time pass, and says when to measure.
 import type { Puzzle } from '../../src/lessons/lesson';
-import { galleryFolder } from '../../src/web/gallery/addresses';
+import { editorPath, galleryFolder } from '../../src/web/gallery/addresses';
 import type { Landmarks } from './geometry';
 import type { Tab } from './tab';
 import { storedStep } from '../../src/lessons/places';
@@ -20,16 +20,18 @@ export const TRAFFIC = '.traffic input';
 
 export const LESSON_LIST = '.lessons';
 export const GALLERY = '.gallery';
+/** The editor has drawn its figure. */
+export const PREVIEW = '.figure-preview[aria-busy="false"] img';
 
 export const landmarks: Landmarks = {
-  picture: '.hs-stage, .sequence, .still',
+  picture: '.hs-stage, .sequence, .still, .figure-preview',
   world: '.scene, .lesson-picture',
   control: 'button, a[href], input, select, textarea',
   needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}, ${TRAFFIC}`,
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically:
-    '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution), html:has(.gallery)',
+    '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
   ignored: '.skip',
 };
 
@@ -50,6 +52,9 @@ export const openShardsFigure = (tab: Tab) =>
   tab.open(`embed.html?scenario=reshard&view=shards&t=3.5s&autoplay=no&lang=${tab.language}`);
 
 export const openGallery = (tab: Tab) => tab.open(galleryFolder(tab.language));
+export const openEditor = (tab: Tab, example: string) => tab.open(editorPath(example, tab.language));
+export const showCode = (tab: Tab) => tab.press('.figure-exports [aria-expanded]');
+export const showExamples = (tab: Tab) => tab.press('.editor-head > button');
 /** In the page itself, since the texts in an image cannot be measured. */
 export const showStill = (tab: Tab, svg: string) =>
   tab.show(`<!doctype html><meta charset="utf-8"><div class="still">${svg}</div>`);

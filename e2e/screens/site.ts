@@ -34,12 +34,10 @@ async function bundleScript(): Promise<string> {
 export async function serveSite(folder: string): Promise<Site> {
   const script = await bundleScript();
   const modules = new Map(
-    readdirSync(join(folder, 'assets'))
-      .filter((name) => name.endsWith('.js'))
-      .map((name) => [
-        `/assets/${name}`,
-        withHeldImports(readFileSync(join(folder, 'assets', name), 'utf8')),
-      ]),
+    ['assets', 'editor']
+      .flatMap((part) => readdirSync(join(folder, part)).map((name) => `/${part}/${name}`))
+      .filter((path) => path.endsWith('.js'))
+      .map((path) => [path, withHeldImports(readFileSync(join(folder, path), 'utf8'))]),
   );
   const respond = respondFrom(folder, '/', { isKept: true });
   const server = createServer((request, response) => {
