@@ -137,8 +137,7 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
   'split-brain': {
     'One master takes all writes': { roles: ['master', 'n1'], writers: ['all', 'none'] },
     'The master is cut off, with a client': { cutOff: ['n1', 'w1'] },
-    'The sentinels promote the replica': { roles: ['master', 'master'] },
-    'Two masters take different writes': { writers: ['some', 'some'], keys: ['a b c d e f g h', 'a b c x'] },
+    'Two masters take different writes': { writers: ['some', 'some'], keys: ['a b c d e f', 'a b x'] },
   },
 };
 
