@@ -44,6 +44,7 @@ test('the figure follows the text and the cursor, outlasts a mistake, and surviv
   await expect(problems(page)).toHaveText('Line 11: expected a process such as red, not purple');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('purple');
   expect(await shown(page)).toBe(good);
+  await expect(page.getByText('Not up to date')).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
 
   await page.keyboard.press('Shift+Home');

@@ -45,9 +45,19 @@ export interface EditorTexts {
   readonly starting: string;
   readonly noFigure: string;
   readonly mistakeIn: (line: number) => string;
+  readonly outdated: (line: number) => string;
+  readonly mistakes: {
+    /** A line begins with an unknown word, which may be a typo for `nearest`. */
+    readonly verb: (word: string, nearest?: string) => string;
+    /** From the parser's English. */
+    readonly other: (message: string) => string;
+    readonly gap: (slots: number) => string;
+  };
   readonly warning: string;
   /** On a line that is empty so far. */
   readonly nextLine: string;
   readonly howTo: string;
+  /** In its place, while the text has no mark. */
+  readonly howToMark: string;
   readonly syntax: SyntaxTexts;
 }

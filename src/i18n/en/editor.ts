@@ -1,5 +1,6 @@
 // The editor, in English.
 import type { EditorTexts } from '../editor';
+import { count } from './format';
 import { settings } from './settings';
 
 const withoutMarkdown = (text: string): string => text.replaceAll(/\[(.*?)\]\(.*?\)|`/g, '$1');
@@ -18,9 +19,19 @@ export const editor: EditorTexts = {
   starting: 'Starting …',
   noFigure: 'The figure appears when the text has no mistake.',
   mistakeIn: (line) => `Line ${line}:`,
+  outdated: (line) => `Not up to date: line ${line} has a mistake.`,
+  mistakes: {
+    verb: (word, nearest) =>
+      `expected ${nearest ?? 'client, mark, run, kill or another action'}, not ${word}`,
+    other: (message) => message,
+    gap: (slots) =>
+      `${count(slots, 'slot has', 'slots have')} no master. Together, slots= must cover 0-16383.`,
+  },
   warning: 'Warning:',
   nextLine: 'Begin a line with client, mark, run, kill or cut. Ctrl+Space lists all that fits.',
   howTo: 'The figure shows the line with the cursor. Its headlines are the words in quotes after mark.',
+  howToMark:
+    'The figure shows the line with the cursor. For a headline of your own, add a line: mark a "Your words"',
   syntax: {
     worlds: {
       cluster: 'A Redis Cluster. Its servers are n1, n2 and so on, masters first.',
@@ -50,7 +61,8 @@ export const editor: EditorTexts = {
       chaos: 'Causes so many random faults and repairs a minute.',
       terminal: 'Types a line in a shell.',
       at: 'Does something at that time. A later run line must get there.',
-      server: 'A server with a name of your own. A master has slots=, and a replica has master=.',
+      server:
+        'A master has slots=, and a replica has master=. Change its name here, and the other lines follow.',
     },
     settings,
     setting: (meaning, allowed) => `${withoutMarkdown(meaning)} (${allowed})`,

@@ -1,6 +1,27 @@
 // The editor, in Korean.
 import type { EditorTexts } from '../editor';
+import { number } from './format';
 import { allowedInKorean } from './trouble';
+
+/** The usual messages of the parser. The others stay English. */
+const usual: readonly (readonly [RegExp, string])[] = [
+  [/^expected a headline in double quotes$/, '제목을 큰따옴표로 감싸세요.'],
+  [/^expected a name, as in: .*/, '마크 이름이 필요합니다. 예: mark dead "n1 종료"'],
+  [/^line (\d+) already has a mark (\S+)$/, '$1행에 같은 이름의 마크가 있습니다($2).'],
+  [/^(\S+) .*; a mark needs another name$/, '마크 이름으로 쓸 수 없는 단어입니다($1).'],
+  [/^expected a process such as (\w[\w.-]*).*, not (\S+)$/, '알 수 없는 이름입니다($2). 예: $1'],
+  [/^expected a process such as (\w[\w.-]*).*/, '이름이 필요합니다. 예: $1'],
+  [/^there is no (\S+)$/, '존재하지 않는 이름입니다($1).'],
+  [/^expected a command such as (.*)/, 'Redis 명령이 필요합니다. 예: $1'],
+  [/^expected for=2s, .*/, 'for=2s, until=6s, until=promoted 중 하나의 형식으로 적으세요.'],
+  [
+    /^(for|until): expected .*, not (\S+)$/,
+    '$1 값이 올바르지 않습니다($2). 2s, 500ms처럼 단위와 함께 적으세요.',
+  ],
+  [/^expected the end of the line, not (\S+)$/, '줄 끝에 불필요한 내용이 있습니다($1).'],
+  [/^expected (?:a|the) world.*: (.*)/, '첫 줄에는 구성을 적습니다. 예: $1'],
+  [/^servers: expected .* in the list, not \S+ master=(\S+)$/, '목록에 없는 마스터입니다($1).'],
+];
 
 export const editor: EditorTexts = {
   title: '그림 만들기',
@@ -16,10 +37,19 @@ export const editor: EditorTexts = {
   starting: '시작하는 중…',
   noFigure: '오류를 고치면 그림이 표시됩니다.',
   mistakeIn: (line) => `${line}행:`,
+  outdated: (line) => `${line}행에 오류가 있어 이전 그림을 표시하고 있습니다.`,
+  mistakes: {
+    verb: (word, nearest) =>
+      `알 수 없는 단어입니다(${word}). ${nearest ? `올바른 예: ${nearest}` : 'client, mark, run, kill 등으로 시작하세요.'}`,
+    other: (message) => usual.reduce((text, [english, korean]) => text.replace(english, korean), message),
+    gap: (slots) =>
+      `마스터가 없는 슬롯이 ${number(slots)}개 있습니다. slots= 값을 모두 합치면 0-16383이어야 합니다.`,
+  },
   warning: '경고:',
   nextLine:
     'client, mark, run, kill, cut 등으로 줄을 시작하세요. 첫 글자를 입력하면 자동 완성 목록이 열립니다.',
   howTo: '그림은 커서가 있는 줄의 시점입니다. 제목은 mark 줄의 따옴표 안에서 바꿉니다.',
+  howToMark: '그림은 커서가 있는 줄의 시점입니다. 제목을 붙이려면 mark a "제목" 줄을 추가하세요.',
   syntax: {
     worlds: {
       cluster: 'Redis Cluster입니다. 서버 이름은 마스터부터 n1, n2 순서입니다.',
@@ -49,7 +79,8 @@ export const editor: EditorTexts = {
       chaos: '무작위 장애와 복구를 일으킵니다. 단위는 분당 횟수입니다.',
       terminal: '셸에 한 줄을 입력합니다.',
       at: '지정한 시각에 실행합니다. 뒤에 그 시각까지 진행하는 run 줄이 있어야 합니다.',
-      server: '서버 이름을 직접 정합니다. 마스터에는 slots=, 레플리카에는 master= 값을 적습니다.',
+      server:
+        '마스터에는 slots=, 레플리카에는 master= 값을 적습니다. 여기서 이름을 바꾸면 다른 줄도 함께 바뀝니다.',
     },
     settings: {
       version: '버전을 따로 지정하지 않은 모든 서버와 센티널의 버전',

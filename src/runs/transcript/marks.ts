@@ -24,11 +24,13 @@ export function parseMark(
   [name, first]: readonly Token[],
   before: readonly Line[],
 ): Line['mark'] {
-  if (!name) throw new Wrong(text.length + 1, 'expected a name, as in: mark dead "n1 is dead"');
+  if (!name || /^["“]/.test(name.text))
+    throw new Wrong(name?.column ?? text.length + 1, 'expected a name, as in: mark dead "n1 is dead"');
   const problem = problemWith(name.text, before);
   if (problem) throw new Wrong(name.column, problem);
   if (!first) return { name: name.text, headline: null };
-  const [, headline] = /^"(.*\S.*)"$/.exec(text.slice(first.column - 1)) ?? [];
+  // Phones and word processors write curly quotes.
+  const [, headline] = /^["“”](.*\S.*)["“”]$/.exec(text.slice(first.column - 1)) ?? [];
   if (headline === undefined) throw new Wrong(first.column, 'expected a headline in double quotes');
   return { name: name.text, headline: headline.replaceAll(/\\(["\\])/g, '$1') };
 }

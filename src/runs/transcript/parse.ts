@@ -13,7 +13,7 @@ import type { Line, LineHint, Mistake, Script, Show, Statement, Token, SeededWor
 import { parseServer } from './servers';
 import { settingsOf } from './settings';
 import { missingPrompt } from './shellLines';
-import { isWorldWord, parseWorld } from './world';
+import { isWorldWord, parseWorld, WrongSetting } from './world';
 
 const RULE = '----';
 
@@ -51,6 +51,8 @@ export function parseTranscript(text: string): Script | Mistake {
       hints.push(...hintsAbout(read));
     } catch (wrong) {
       if (!(wrong instanceof Wrong)) throw wrong;
+      const place = wrong instanceof WrongSetting && placeInList(wrong, behind, texts);
+      if (place) return { ...place, message: wrong.message };
       const { column, message } = missingPrompt(lines, line.text) ?? wrong;
       return { line: wrong.line ?? line.number, column, message };
     }
@@ -87,6 +89,19 @@ function serversBehind(texts: readonly string[], start: number): readonly Listed
     }
   }
   return found;
+}
+
+/** A mistake in the list of servers is in the line of its server. Its value reads like `r1 master=m9`. */
+function placeInList({ error }: WrongSetting, listed: readonly Listed[], texts: readonly string[]) {
+  const [, owner, setting, value] = /^(a server|\S+) (\w+)=(.*)$/s.exec(error.value) ?? [];
+  const name = setting === 'name' ? value : owner;
+  const line = error.field === 'servers' && listed.findLast(({ server }) => server.name === name)?.number;
+  if (!line) return null;
+  const words = settingsOf(texts[line - 1] ?? '');
+  return {
+    line,
+    column: (words.find(({ text }) => text.startsWith(`${setting}=`)) ?? words[1])?.column ?? 1,
+  };
 }
 
 /** What these lines say is sent word by word. In a terminal the shell reads it first. */

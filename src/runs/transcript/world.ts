@@ -2,7 +2,7 @@
 // Source: the transcript format; names and ranges are those of engine/config.
 import { isParameter, wrongInWorld } from '../../engine';
 import { configFields, fieldsIn, isConfigError, MAX_SEED, notInLab, parseConfig } from '../../engine/config';
-import type { Config, ConfigField as Field } from '../../engine/config';
+import type { Config, ConfigError, ConfigField as Field } from '../../engine/config';
 import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EXAMPLE } from './quantities';
 import type { GivenServer } from '../../engine/servers';
 import { parseDirective, printDirective } from './directives';
@@ -53,17 +53,21 @@ export function parseWorld(tokens: readonly Token[], servers: readonly GivenServ
   return { config: checkWorld(input, (field) => columns.get(field) ?? first.column), seed };
 }
 
+export class WrongSetting extends Wrong {
+  readonly error: ConfigError;
+  constructor(column: number, error: ConfigError) {
+    super(column, `${error.field}: expected ${error.allowed}, not ${error.value}`);
+    this.error = error;
+  }
+}
+
 /** Fills in the defaults. Throws Wrong for the first invalid setting. */
 export function checkWorld(
   input: Readonly<Record<string, unknown>>,
   columnOf = (_field: string) => 1,
 ): Config {
   const config = parseConfig(input);
-  if (isConfigError(config))
-    throw new Wrong(
-      columnOf(config.field),
-      `${config.field}: expected ${config.allowed}, not ${config.value}`,
-    );
+  if (isConfigError(config)) throw new WrongSetting(columnOf(config.field), config);
   const wrong = wrongInWorld(config);
   if (wrong) throw new Wrong(columnOf(wrong.field), `${wrong.field}=${wrong.value}: ${wrong.allowed}`);
   return config;

@@ -23,6 +23,23 @@ import { useWords } from '../ui/words';
 import { typedNumber } from '../ui/typedNumber';
 import type { Language } from '../../i18n';
 
+function EditorLink() {
+  const { share, language } = useWords();
+  const address = metaContent(EDITOR_META);
+  if (!address) return null;
+  return (
+    <li>
+      <a
+        href={`${address}?lang=${language}`}
+        target="_blank"
+        onClick={(event) => closePopover(event.currentTarget)}
+      >
+        {share.figure.make} <small>{share.figure.hint}</small>
+      </a>
+    </li>
+  );
+}
+
 export function ToolsMenu() {
   const { labels, slotless } = useWords();
   const slotted = useStore(({ run }) => run?.config.deployment === 'cluster');
@@ -35,6 +52,7 @@ export function ToolsMenu() {
             {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
           </MenuItem>
         ))}
+      <EditorLink />
     </ul>
   );
 }
@@ -177,23 +195,6 @@ function Manual() {
   );
 }
 
-function Editor() {
-  const { share, language } = useWords();
-  const address = metaContent(EDITOR_META);
-  if (!address) return null;
-  return (
-    <li>
-      <a
-        href={`${address}?lang=${language}`}
-        target="_blank"
-        onClick={(event) => closePopover(event.currentTarget)}
-      >
-        {share.figure.make} <span aria-hidden="true">↗</span>
-      </a>
-    </li>
-  );
-}
-
 const explanations = ['glossary', 'about', 'keys'] as const;
 
 export function PageMenu() {
@@ -229,7 +230,6 @@ export function CommonMenu({ children }: { readonly children?: ReactNode }) {
         {document.fullscreenEnabled && (
           <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
         )}
-        <Editor />
         <Manual />
         {explanations.map((name) => (
           <MenuItem key={name} onChoose={() => open(name)}>

@@ -5,6 +5,7 @@ import { useEditorTexts } from './page';
 
 interface Props {
   readonly cursor: Cursor | null;
+  readonly hasMarks: boolean;
   readonly problems: readonly Problem[];
   readonly onProblem: (problem: Problem) => void;
 }
@@ -12,7 +13,7 @@ interface Props {
 /** The others are underlined all the same. */
 const MOST_LISTED = 20;
 
-export function Help({ cursor, problems, onProblem }: Props) {
+export function Help({ cursor, hasMarks, problems, onProblem }: Props) {
   const texts = useEditorTexts();
   const help = cursor && helpOn(cursor.text, cursor.column, cursor, texts.syntax);
   return (
@@ -33,7 +34,7 @@ export function Help({ cursor, problems, onProblem }: Props) {
       <p>
         {help && <code>{help.code}</code>} {help?.meaning ?? texts.nextLine}
       </p>
-      <p className="muted">{texts.howTo}</p>
+      <p className="muted">{hasMarks ? texts.howTo : texts.howToMark}</p>
     </div>
   );
 }

@@ -10,6 +10,7 @@ import { instantOfLine, lineOfMark } from './compile';
 import type { Compiled } from './compile';
 import type { KeptDraft } from './drafts';
 import { Help } from './Help';
+import { explain, slotsWithoutMaster } from './mistakes';
 import { SITE, useEditorTexts } from './page';
 import { followRenames } from './renaming';
 import { useCompiled } from './useCompiled';
@@ -23,14 +24,17 @@ interface Props {
 }
 
 function useProblems(good: Compiled | null, mistake: Mistake | null): readonly Problem[] {
-  const { hint: describe } = useWords().share.transcript;
-  return useMemo(
-    () =>
-      mistake
-        ? [{ ...mistake, severity: 'error' }]
-        : (good?.hints ?? []).map((hint) => ({ ...hint, severity: 'warning', message: describe(hint) })),
-    [mistake, good, describe],
-  );
+  const [texts, { hint: describe }] = [useEditorTexts(), useWords().share.transcript];
+  return useMemo(() => {
+    if (mistake) return [{ ...mistake, severity: 'error', message: explain(mistake.message, texts) }];
+    if (!good) return [];
+    const gap = slotsWithoutMaster(good.run);
+    const line = good.script.lines.find(({ statement }) => statement)?.number ?? 1;
+    return [
+      ...(gap > 0 ? [{ line, column: 1, message: texts.mistakes.gap(gap) }] : []),
+      ...good.hints.map((hint) => ({ ...hint, message: describe(hint) })),
+    ].map((warning) => ({ ...warning, severity: 'warning' }));
+  }, [mistake, good, describe, texts]);
 }
 
 /** The instant of the cursor's line, or one that was chosen since the cursor moved. */
@@ -88,7 +92,12 @@ export function Workspace({ draft, onDraft, onPaste }: Props) {
       <div className="transcript">
         <div ref={host} className="text-field" />
         {failure}
-        <Help cursor={cursor} problems={problems} onProblem={showProblem} />
+        <Help
+          hasMarks={/^\s*mark\s/m.test(draft.text)}
+          cursor={cursor}
+          problems={problems}
+          onProblem={showProblem}
+        />
       </div>
       {!good && <p className="no-figure muted">{mistake ? texts.noFigure : texts.starting}</p>}
       {good && (
@@ -97,6 +106,7 @@ export function Workspace({ draft, onDraft, onPaste }: Props) {
           options={draft.options}
           at={at}
           isPending={text !== draft.text}
+          outdated={mistake && texts.outdated(mistake.line)}
           site={SITE}
           onChange={(change) => onDraft((old) => ({ ...old, options: withChange(old.options, change) }))}
           onSeek={seek}

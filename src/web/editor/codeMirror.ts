@@ -23,6 +23,7 @@ import type { EditorTexts } from '../../i18n/editor';
 import { isStatement } from '../../runs/transcript/parse';
 import { suggest } from './completion';
 import type { Suggestion } from './completion';
+import { linkedNames } from './linkedNames';
 import { theme } from './theme';
 
 export interface Cursor {
@@ -132,6 +133,7 @@ function replaceSelection(view: EditorView, text: string): boolean {
 const extensionsOf = (options: FieldOptions) => [
   theme,
   colours,
+  linkedNames,
   history(),
   lineNumbers(),
   highlightActiveLine(),

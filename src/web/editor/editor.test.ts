@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { figureOf } from '../../export/figure';
 import { english } from '../../i18n';
 import { editor as en } from '../../i18n/en/editor';
+import { editor as ko } from '../../i18n/ko/editor';
 import { isRefusal } from '../../runs/share/refusal';
 import { printFile } from '../../runs/share/file';
 import {
@@ -21,6 +22,7 @@ import { compile, instantOfLine } from './compile';
 import type { Compiled } from './compile';
 import { helpOn, notes, suggest, verbs } from './completion';
 import { draftOf, exampleDraft, isWhole } from './draft';
+import { explain, slotsWithoutMaster } from './mistakes';
 import { followRenames } from './renaming';
 
 const tryCompile = (text: string) =>
@@ -103,6 +105,62 @@ test('a text beyond the limits of a figure is refused before it runs', async () 
     'message',
     expect.stringContaining('256 kB'),
   );
+});
+
+describe('a mistake', () => {
+  async function mistakeIn(text: string) {
+    const result = await tryCompile(text);
+    if (!isMistake(result)) throw new Error('it has none');
+    return result;
+  }
+
+  test.each([
+    ['server a slots=0-16383\nserver b master=x', 3, 10],
+    ['server a slots=0-9\n\nserver b slots=9-16383', 4, 10],
+    ['server a\nserver 서울', 3, 8],
+  ])('in the list of servers is at its place: %s', async (list, line, column) => {
+    expect(await mistakeIn(`cluster\n${list}`)).toMatchObject({ line, column });
+  });
+
+  test.each([
+    ['kil n1', 'expected kill, not kil'],
+    ['mrak a', 'expected mark, not mrak'],
+    ['SET a 1', 'expected client, mark, run, kill or another action, not SET'],
+    ['mark "Words"', 'expected a name, as in: mark dead "n1 is dead"'],
+  ])('in %s is told briefly', async (line, message) => {
+    expect(explain((await mistakeIn(`cluster\n${line}`)).message, en)).toBe(message);
+  });
+
+  test.each([
+    ...[
+      'kil',
+      'mark',
+      'mark a "b',
+      'mark a\nmark a',
+      'mark promoted',
+      'kill',
+      'kill x',
+      'kill n9',
+      'client c1',
+      'run',
+      'run for=2',
+      'kill n1 n2',
+      'server a master=b',
+    ].map((line) => `cluster\n${line}`),
+    'kill n1',
+    '',
+  ])('is Korean for %j', async (text) => {
+    expect(explain((await mistakeIn(text)).message, ko)).toMatch(/^(?!.*expected).*[가-힣]/);
+  });
+
+  test('curly quotes around a headline are none', async () => {
+    expect((await compiled('standalone', 'mark a “Words”')).run.marks).toMatchObject([{ headline: 'Words' }]);
+  });
+
+  test('slots that no listed master has are counted', async () => {
+    const { run } = await compiled('cluster', 'server a slots=0-9', 'server b slots=12-16383');
+    expect([slotsWithoutMaster(run), slotsWithoutMaster((await compiled('cluster')).run)]).toEqual([2, 0]);
+  });
 });
 
 describe('options follow the text', () => {

@@ -30,6 +30,8 @@ interface Props {
   readonly at: number | null;
   /** Another source is being computed. */
   readonly isPending?: boolean;
+  /** Why the source is not what its owner shows. */
+  readonly outdated?: string | null;
   /** The address of the playground. */
   readonly site: string;
   readonly onChange: (change: Change) => void;
@@ -48,9 +50,10 @@ interface PreviewProps {
   readonly drawn: Drawn | null;
   readonly film: Film;
   readonly isBusy: boolean;
+  readonly outdated: Props['outdated'];
 }
 
-function Preview({ drawn, film: { frame, tooMuch }, isBusy }: PreviewProps) {
+function Preview({ drawn, film: { frame, tooMuch }, isBusy, outdated }: PreviewProps) {
   const texts = useFigureTexts();
   const source = useMemo(() => drawn && sourceOf(frame?.svg() ?? drawn.figure.svg), [drawn, frame]);
   return (
@@ -58,6 +61,7 @@ function Preview({ drawn, film: { frame, tooMuch }, isBusy }: PreviewProps) {
       {drawn && source && (
         <img src={source} alt={drawn.figure.alt} style={{ backgroundColor: paperOf(drawn.design.choices) }} />
       )}
+      {outdated && <p className="figure-outdated">{outdated}</p>}
       {isBusy && <p className="figure-busy">{texts.drawing}</p>}
       {tooMuch && (
         <p className="figure-refusal" role="alert">
@@ -100,7 +104,12 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
   return (
     <section className="figure-maker" aria-label={texts.name}>
       <ChoiceBar {...choice} />
-      <Preview drawn={drawn} film={film} isBusy={!isCurrent || (film.isOn && !film.frame)} />
+      <Preview
+        outdated={props.outdated}
+        drawn={drawn}
+        film={film}
+        isBusy={!isCurrent || (film.isOn && !film.frame)}
+      />
       <TimeBar
         {...choice}
         at={film.frame?.at ?? at}

@@ -19,6 +19,9 @@ import { Part } from './controls';
 
 const FigureInShare = part(() => import('../figure/FigureInShare').then((parts) => parts.FigureInShare));
 
+/** A page begins so slowly that an untouched run has hardly any time. */
+const SHORTEST_US = 1_000_000;
+
 /** The page's own choice about DEBUG would only clutter the first line, unless that command is used. */
 function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
   const { 'enable-debug-command': _, ...parameters } = config.parameters;
@@ -27,7 +30,7 @@ function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
 
 /** A figure has one world, and lasts until now, or as long as the transcript that the run came from. */
 async function sourceOf(shared: SharedRun): Promise<Source> {
-  const at = Math.max(shared.at, shared.end ?? 0);
+  const at = Math.max(shared.at, shared.end ?? (shared.timeline.length === 0 ? SHORTEST_US : 0));
   const timeline = shared.timeline.filter((action) => action.at <= at);
   const marks = shared.marks?.filter((mark) => mark.at <= at);
   const run = {

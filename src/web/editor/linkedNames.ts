@@ -1,0 +1,80 @@
+// Typing in the name of a `server` line renames that server in the whole text.
+// Boundary: the other places are found when the typing begins, so a name that passes through another word on its way takes nothing of that.
+import { ChangeSet, EditorState, StateEffect, StateField } from '@codemirror/state';
+import type { ChangeDesc, Extension, Text, Transaction } from '@codemirror/state';
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+interface Linked {
+  readonly name: Range;
+  readonly others: readonly Range[];
+}
+
+const NAME = /^[\w.-]*$/;
+const DECLARATION = /^(\s*server\s+)([\w.-]+)/;
+
+/** Neither the first word of a line, nor a part of a key, nor the name of a mark or of a setting. */
+const usesOf = (name: string): RegExp =>
+  new RegExp(
+    `(^\\s*mark\\s+\\S+|^\\s*[^\\s]+)|(?<=[\\s="“<|])${name.replaceAll('.', '\\.')}(?![\\w:={}-]|\\.\\w)`,
+    'g',
+  );
+
+function linkedAt(doc: Text, position: number): Linked | null {
+  const line = doc.lineAt(position);
+  const [, before, word] = DECLARATION.exec(line.text) ?? [];
+  if (before === undefined || word === undefined) return null;
+  const name = { from: line.from + before.length, to: line.from + before.length + word.length };
+  const others: Range[] = [];
+  for (let number = 1; number <= doc.lines; number++) {
+    const { from, text } = doc.line(number);
+    if (number === line.number) continue;
+    if (DECLARATION.exec(text)?.[2] === word) return null; // a copied line gets a name of its own
+    const isCommand = /^\s*(?:at\s+\S+\s+)?client\s/.test(text); // its words are data
+    for (const { index, 1: skipped } of isCommand ? [] : text.matchAll(usesOf(word)))
+      if (skipped === undefined) others.push({ from: from + index, to: from + index + word.length });
+  }
+  return { name, others };
+}
+
+const mapped = ({ from, to }: Range, changes: ChangeDesc): Range => ({
+  from: changes.mapPos(from, -1),
+  to: changes.mapPos(to, 1),
+});
+
+const setLinked = StateEffect.define<Linked>();
+
+/** It lasts until a change that is not part of the renaming. */
+const linked = StateField.define<Linked | null>({
+  create: () => null,
+  update: (value, { effects, docChanged }) =>
+    effects.find((effect) => effect.is(setLinked))?.value ?? (docChanged ? null : value),
+});
+
+function mirror(transaction: Transaction) {
+  const { changes, startState, newDoc } = transaction;
+  const changed: Range[] = [];
+  changes.iterChangedRanges((from, to) => changed.push({ from, to }));
+  const [edit] = changed;
+  if (!edit || changed.length > 1 || !['input', 'delete'].some((event) => transaction.isUserEvent(event)))
+    return transaction;
+  const holds = (link: Linked | null): link is Linked =>
+    link !== null && edit.from >= link.name.from && edit.to <= link.name.to;
+  const link = [startState.field(linked), linkedAt(startState.doc, edit.from)].find(holds);
+  if (!link) return transaction;
+  const name = mapped(link.name, changes);
+  const insert = newDoc.sliceString(name.from, name.to);
+  if (!NAME.test(insert)) return transaction;
+  const others = link.others.map((range) => mapped(range, changes));
+  const mirrored = ChangeSet.of(
+    others.map((range) => ({ ...range, insert })),
+    newDoc.length,
+  );
+  const next = { name: mapped(name, mirrored), others: others.map((range) => mapped(range, mirrored)) };
+  return [transaction, { changes: mirrored, effects: setLinked.of(next), sequential: true }];
+}
+
+export const linkedNames: Extension = [linked, EditorState.transactionFilter.of(mirror)];
