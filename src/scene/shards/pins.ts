@@ -112,6 +112,31 @@ function wordsOf(
   return [];
 }
 
+/** Where names would crowd out the numbers of their slots, they stand further apart. Null if that is not needed, or not possible. */
+function withRoomForWords(
+  groups: readonly Group[],
+  sizes: readonly { middle: number; width: number }[],
+  line: Box,
+  request: ShardsRequest,
+): Span[] | null {
+  const { type, measure, input } = request;
+  const close = input.key?.names && spread(sizes, line, type.facts * 0.8);
+  if (!close || wordsOf(groups, close, line, request).length > 0) return null;
+  const before = groups.map(
+    ({ wordings }) => measure(wordings[3] ?? '', 'plain', type.facts) + type.facts * 0.5,
+  );
+  const wider = sizes.map(({ middle, width }, at) => ({
+    middle: middle - (before[at] ?? 0) / 2,
+    width: width + (before[at] ?? 0),
+  }));
+  return (
+    spread(wider, line, type.facts * 1.6)?.map(({ left, right }, at) => ({
+      left: left + (before[at] ?? 0),
+      right,
+    })) ?? null
+  );
+}
+
 /** A name stands above its slot, and its words take the room that is left. A key whose name has no room is only marked on the bar. */
 export function pinShapes(
   keys: readonly string[],
@@ -135,7 +160,7 @@ export function pinShapes(
       names.reduce((sum, parts) => sum + widthOf(parts) + gap, -gap),
     ),
   }));
-  const spans = line && spread(sizes, line, 2 * gap);
+  const spans = line && (withRoomForWords(groups, sizes, line, request) ?? spread(sizes, line, 2 * gap));
   if (!line || !spans) {
     const last = keys.at(-1);
     if (last === undefined) return { pins: groups.map(({ slot }) => markAt(slot)), texts: [] };

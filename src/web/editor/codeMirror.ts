@@ -173,7 +173,11 @@ export function createTextField(host: HTMLElement, options: FieldOptions): TextF
     },
     goTo(line, column = Infinity) {
       const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
-      view.dispatch({ selection: { anchor: Math.min(to, from + column - 1) }, scrollIntoView: true });
+      view.dispatch({ selection: { anchor: Math.min(to, from + column - 1) } });
+      // CodeMirror's own way would scroll the page, too.
+      const [{ top, bottom }, { scrollDOM }] = [view.lineBlockAt(from), view];
+      const lowest = bottom + 2 * view.documentPadding.top - scrollDOM.clientHeight;
+      scrollDOM.scrollTop = Math.min(top, Math.max(lowest, scrollDOM.scrollTop));
     },
     focus: () => view.focus(),
     destroy: () => view.destroy(),

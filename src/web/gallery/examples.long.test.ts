@@ -78,8 +78,8 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
     'Slots spread the keys over the masters': { keys: ['user:7', 'name', 'city'] },
   },
   'hash-tags': {
-    'A key has a slot': { places: ['2780 n1'] },
-    'Braces keep keys together': { counts: [3, 0, 0], places: ['2780 n1'] },
+    'A key has a slot': { places: ['5798 n2'] },
+    'Braces keep keys together': { counts: [2, 1, 0], places: ['2780 n1', '5798 n2'] },
   },
   moved: {
     'The wrong server names the right one': { redirects: ['n2 MOVED n3'], keys: ['', '', 'city'] },

@@ -4,6 +4,9 @@ import { FigureMaker } from './FigureMaker';
 import { withChange } from './options';
 import type { Change, Options, Source } from './options';
 
+/** The part has grown since it was unfolded. */
+const reveal = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' });
+
 export function FigureInShare({ source, first }: { readonly source: Source; readonly first: Options }) {
   const [options, setOptions] = useState(first);
   const [at, setAt] = useState<number | null>(null);
@@ -13,6 +16,8 @@ export function FigureInShare({ source, first }: { readonly source: Source; read
     if ('until' in changed) setAt(null);
   }
   return (
-    <FigureMaker source={source} options={options} at={at} site={site} onChange={change} onSeek={setAt} />
+    <div ref={reveal}>
+      <FigureMaker source={source} options={options} at={at} site={site} onChange={change} onSeek={setAt} />
+    </div>
   );
 }
