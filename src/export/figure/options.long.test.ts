@@ -53,6 +53,11 @@ describe('several followed keys', () => {
     ).toBe(2);
   });
 
+  test('keep the numbers of their slots where their names are close', () => {
+    const { svg } = figuresOf(THREE).still({ follow: 'cart:42:owner {cart:42}:items {cart:42}:total' });
+    expect(svg.match(/>slot \d+/g)).toEqual(['>slot 9931', '>slot 15749']);
+  });
+
   test('give way to the keys of a refused command', () => {
     const apart = tags.still({ follow, at: tags.at('apart') });
     expect(pinsIn(apart).toSorted()).toEqual(['user1:cart', 'user1:name']);
