@@ -14,6 +14,17 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     'escape',
     'ink',
   ],
+  'names that CodeMirror gives to something else': ['chunks', 'closedBy', 'intersection'],
+  'CodeMirror uses them only where they exist': [
+    'Intl.Segmenter',
+    'Segmenter',
+    'requestIdleCallback',
+    'cancelIdleCallback',
+    'editContext',
+    'getComposedRanges',
+    'scheduling',
+  ],
+  'without it, Copy picture says to save a PNG': ['ClipboardItem'],
   'a prop that React looks for': ['popover'],
   'old, but listed under a new interface': ['cssFloat'],
   'only for the view transitions of React, which are not used': [

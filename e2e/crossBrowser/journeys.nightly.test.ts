@@ -201,8 +201,8 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     });
     await expectColours(await save('PNG', 'image/png'), shards.dark);
     await save('GIF', 'image/gif');
-    await expectColours('learn/slots/1.svg', shards.light);
-    await expectColours('learn/slots/1.svg#dark', shards.dark);
+    await expectColours('../learn/slots/1.svg', shards.light);
+    await expectColours('../learn/slots/1.svg#dark', shards.dark);
   });
 
   test('the element plays a failover, and follows the colours of its page', async () => {
