@@ -33,6 +33,7 @@ export interface SyntaxTexts {
 export interface EditorTexts {
   readonly title: string;
   readonly examples: string;
+  readonly blank: string;
   readonly drafts: string;
   readonly draftsHint: (most: number) => string;
   readonly copyLink: string;
@@ -55,6 +56,7 @@ export interface EditorTexts {
   };
   readonly warning: string;
   /** On a line that is empty so far. */
+  readonly firstLine: string;
   readonly nextLine: string;
   readonly howTo: string;
   /** In its place, while the text has no mark. */

@@ -21,6 +21,8 @@ export interface ShareTexts {
   readonly local: string;
   /** The way to the editor, and what one gets there. */
   readonly figure: { readonly make: string; readonly hint: string };
+  /** The editor under Tools, where it opens without the run. */
+  readonly editor: { readonly name: string; readonly hint: string };
   readonly link: {
     readonly heading: string;
     readonly field: string;

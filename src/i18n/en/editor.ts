@@ -8,6 +8,7 @@ const withoutMarkdown = (text: string): string => text.replaceAll(/\[(.*?)\]\(.*
 export const editor: EditorTexts = {
   title: 'Make a figure',
   examples: 'Examples',
+  blank: 'New draft',
   drafts: 'Your drafts',
   draftsHint: (most) => `This browser keeps the last ${most}.`,
   copyLink: 'Copy link to this draft',
@@ -28,6 +29,7 @@ export const editor: EditorTexts = {
       `${count(slots, 'slot has', 'slots have')} no master. Together, slots= must cover 0-16383.`,
   },
   warning: 'Warning:',
+  firstLine: 'Begin with cluster, replication, sentinel or standalone.',
   nextLine: 'Begin a line with client, mark, run, kill or cut. Ctrl+Space lists all that fits.',
   howTo: 'The figure shows the line with the cursor. Its headlines are the words in quotes after mark.',
   howToMark:
@@ -40,7 +42,7 @@ export const editor: EditorTexts = {
       standalone: 'One server, n1.',
     },
     verbs: {
-      client: 'Sends a Redis command, follows redirects, and waits for the reply.',
+      client: 'Sends a Redis command, and follows redirects. Clients are c1, c2 and so on.',
       mark: 'Names this instant. The words in quotes are the headline until the next mark.',
       run: 'Lets time pass. until=promoted waits for a failover.',
       kill: 'Ends a server, like SIGKILL. Its memory is lost, and its disk stays.',

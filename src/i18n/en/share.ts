@@ -69,6 +69,7 @@ export const share: ShareTexts = {
   },
   local: 'This address only works on this computer. For others, use a published site.',
   figure: { make: 'Make a figure', hint: 'PNG, GIF, SVG or embed code, with your own headlines.' },
+  editor: { name: 'Figure editor', hint: 'Make a PNG or a GIF from an example' },
   link: {
     heading: 'Link',
     field: 'Link to this run',

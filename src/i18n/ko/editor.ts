@@ -26,6 +26,7 @@ const usual: readonly (readonly [RegExp, string])[] = [
 export const editor: EditorTexts = {
   title: '그림 만들기',
   examples: '예제',
+  blank: '새 초안',
   drafts: '내 초안',
   draftsHint: (most) => `최근 ${most}개가 이 브라우저에 저장됩니다.`,
   copyLink: '초안 링크 복사',
@@ -46,6 +47,7 @@ export const editor: EditorTexts = {
       `마스터가 없는 슬롯이 ${number(slots)}개 있습니다. slots= 값을 모두 합치면 0-16383이어야 합니다.`,
   },
   warning: '경고:',
+  firstLine: '첫 줄은 cluster, replication, sentinel, standalone 중 하나로 시작합니다.',
   nextLine:
     'client, mark, run, kill, cut 등으로 줄을 시작하세요. 첫 글자를 입력하면 자동 완성 목록이 열립니다.',
   howTo: '그림은 커서가 있는 줄의 시점입니다. 제목은 mark 줄의 따옴표 안에서 바꿉니다.',
@@ -58,7 +60,7 @@ export const editor: EditorTexts = {
       standalone: '단일 서버 n1입니다.',
     },
     verbs: {
-      client: 'Redis 명령을 보내고 응답을 기다립니다. 리다이렉트도 따라갑니다.',
+      client: 'Redis 명령을 보내고 리다이렉트를 따라갑니다. 클라이언트 이름은 c1, c2 순서입니다.',
       mark: '이 시점에 이름을 붙입니다. 따옴표 안의 문구가 다음 마크까지 제목으로 표시됩니다.',
       run: '시간을 진행합니다. until=promoted는 페일오버가 끝날 때까지 진행합니다.',
       kill: '서버를 강제 종료합니다(SIGKILL). 메모리의 데이터는 사라지고 디스크는 남습니다.',

@@ -64,6 +64,7 @@ export const share: ShareTexts = {
   },
   local: '이 주소는 이 컴퓨터에서만 열립니다. 다른 사람에게 보내려면 공개된 사이트에서 공유하세요.',
   figure: { make: '그림 만들기', hint: '제목을 직접 붙여 PNG, GIF, SVG나 삽입 코드로 내보냅니다.' },
+  editor: { name: '그림 편집기', hint: '예제로 PNG나 GIF 만들기' },
   link: {
     heading: '링크',
     field: '이 실행의 링크',

@@ -34,7 +34,7 @@ function EditorLink() {
         target="_blank"
         onClick={(event) => closePopover(event.currentTarget)}
       >
-        {share.figure.make} <small>{share.figure.hint}</small>
+        {share.editor.name} <small>{share.editor.hint}</small>
       </a>
     </li>
   );

@@ -77,7 +77,8 @@ async function draftOfFile(file: File): Promise<Draft | ShareRefusal> {
 function Editor({ first }: { readonly first: Arrival }) {
   const [texts, { language, share }] = [useEditorTexts(), useWords()];
   const copying = useCopying();
-  const [{ draft, refusal }, setOpened] = useState(first);
+  // Each opening gets a text field of its own.
+  const [{ draft, refusal, opening }, setOpened] = useState({ ...first, opening: first.draft.id });
   const [isChoosing, setChoosing] = useState(false);
   const [isKept, setKept] = useState(true);
   // oxlint-disable-next-line react/set-state-in-effect -- only storage knows whether it takes the draft
@@ -85,7 +86,7 @@ function Editor({ first }: { readonly first: Arrival }) {
 
   function open(other: KeptDraft): void {
     copying.say(null);
-    setOpened({ draft: other, refusal: null });
+    setOpened({ draft: other, refusal: null, opening: other.id });
   }
   const bring = (reading: Promise<Draft | ShareRefusal>): void =>
     copying.attempt(async () => {
@@ -107,13 +108,17 @@ function Editor({ first }: { readonly first: Arrival }) {
     const listening = new AbortController();
     addEventListener('dragover', drop, listening);
     addEventListener('drop', drop, listening);
-    addEventListener('hashchange', () => void arrive(language).then(setOpened), listening);
+    addEventListener(
+      'hashchange',
+      () => void arrive(language).then((arrival) => setOpened({ ...arrival, opening: arrival.draft.id })),
+      listening,
+    );
     return () => listening.abort();
   }, [language]);
 
   function change(changed: (old: KeptDraft) => KeptDraft): void {
     copying.say(null);
-    setOpened((old) => ({ draft: changed(old.draft), refusal: null }));
+    setOpened((old) => ({ ...old, draft: changed(old.draft), refusal: null }));
   }
   return (
     <div className="editor">
@@ -124,7 +129,7 @@ function Editor({ first }: { readonly first: Arrival }) {
         {!isKept && <p role="alert">{texts.notKept}</p>}
       </div>
       <ErrorBoundary>
-        <Workspace key={draft.id} draft={draft} onDraft={change} onPaste={paste} />
+        <Workspace key={opening} draft={draft} onDraft={change} onPaste={paste} />
       </ErrorBoundary>
       {isChoosing && <Examples onOpen={open} onClose={() => setChoosing(false)} />}
     </div>

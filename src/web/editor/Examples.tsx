@@ -4,9 +4,11 @@ import { exampleNames, exampleOf } from '../gallery/examples';
 import { DialogFrame } from '../ui/DialogFrame';
 import { useWords } from '../ui/words';
 import { openExample } from './arrival';
-import { MOST_DRAFTS, earlierDrafts } from './drafts';
+import { MOST_DRAFTS, earlierDrafts, identified } from './drafts';
 import type { KeptDraft } from './drafts';
 import { useEditorTexts } from './page';
+
+const BLANK = { text: 'cluster masters=3 replicas=1\n', options: {} };
 
 /** Its last headline, or else its first line. */
 const nameOf = ({ text, options }: KeptDraft): string =>
@@ -28,22 +30,23 @@ export function Examples({ onOpen, onClose }: Props) {
   };
   return (
     <DialogFrame title={texts.examples} wide onClose={onClose}>
-      {drafts.length > 0 && (
-        <section className="drafts">
-          <h3>
-            {texts.drafts} <span className="muted">{texts.draftsHint(MOST_DRAFTS)}</span>
-          </h3>
-          {drafts.map((draft) => (
-            <button
-              key={draft.id}
-              type="button"
-              onClick={({ currentTarget }) => choose(currentTarget, draft)}
-            >
-              {nameOf(draft)}
-            </button>
-          ))}
-        </section>
-      )}
+      <section className="drafts">
+        <h3>
+          {texts.drafts} <span className="muted">{texts.draftsHint(MOST_DRAFTS)}</span>
+        </h3>
+        <button
+          type="button"
+          className="primary"
+          onClick={({ currentTarget }) => choose(currentTarget, identified(BLANK))}
+        >
+          {texts.blank}
+        </button>
+        {drafts.map((draft) => (
+          <button key={draft.id} type="button" onClick={({ currentTarget }) => choose(currentTarget, draft)}>
+            {nameOf(draft)}
+          </button>
+        ))}
+      </section>
       <div className="examples">
         {exampleNames.map((name) => (
           <button

@@ -32,7 +32,8 @@ export function Help({ cursor, hasMarks, problems, onProblem }: Props) {
         ))}
       </div>
       <p>
-        {help && <code>{help.code}</code>} {help?.meaning ?? texts.nextLine}
+        {help && <code>{help.code}</code>}{' '}
+        {help?.meaning ?? (cursor?.isFirst ? texts.firstLine : texts.nextLine)}
       </p>
       <p className="muted">{hasMarks ? texts.howTo : texts.howToMark}</p>
     </div>

@@ -8,6 +8,7 @@ import { useWords } from '../ui/words';
 import type { Cursor, Problem } from './codeMirror';
 import { instantOfLine, lineOfMark } from './compile';
 import type { Compiled } from './compile';
+import { withText } from './drafts';
 import type { KeptDraft } from './drafts';
 import { Help } from './Help';
 import { explain, slotsWithoutMaster } from './mistakes';
@@ -65,7 +66,7 @@ export function Workspace({ draft, onDraft, onPaste }: Props) {
   const problems = useProblems(good, mistake);
   const host = useRef<HTMLDivElement>(null);
   const servers = () => (good ? serversOf(good.run) : []);
-  const onText = (typed: string) => onDraft((old) => ({ ...old, text: typed, example: undefined }));
+  const onText = (typed: string) => onDraft((old) => withText(old, typed));
   const field = useTextField(host, { text: draft.text, texts, servers, onText, onPaste, onCursor }, problems);
 
   // The cursor begins where the figure ends.

@@ -22,6 +22,13 @@ export const identified = (draft: Draft, example?: ExampleName): KeptDraft => ({
   example,
 });
 
+/** A text that has no line of the one before is another draft, so that one stays among the earlier drafts. */
+export function withText(draft: KeptDraft, text: string): KeptDraft {
+  const [before, now] = [draft.text, text].map((each) => new Set(each.match(/^.*\S.*$/gm)));
+  const isAnother = before && before.size > 2 && ![...before].some((line) => now?.has(line));
+  return isAnother ? identified({ ...draft, text }) : { ...draft, text, example: undefined };
+}
+
 function isKept(value: unknown): value is KeptDraft {
   const { id, text, options, example } = (value ?? {}) as Readonly<Record<string, unknown>>;
   return (

@@ -22,6 +22,7 @@ import { compile, instantOfLine } from './compile';
 import type { Compiled } from './compile';
 import { helpOn, notes, suggest, verbs } from './completion';
 import { draftOf, exampleDraft, isWhole } from './draft';
+import { identified, withText } from './drafts';
 import { explain, slotsWithoutMaster } from './mistakes';
 import { followRenames } from './renaming';
 
@@ -105,6 +106,12 @@ test('a text beyond the limits of a figure is refused before it runs', async () 
     'message',
     expect.stringContaining('256 kB'),
   );
+});
+
+test('a text that is written over is another draft, and an edited one the same', () => {
+  const draft = identified({ text: 'cluster\nkill n1\nrun for=1s', options: {} });
+  const isSame = (text: string): boolean => withText(draft, text).id === draft.id;
+  expect(['cluster\nkill n2', '', 's'].map(isSame)).toEqual([true, false, false]);
 });
 
 describe('a mistake', () => {
@@ -236,7 +243,7 @@ describe('what is exported opens again', () => {
 
   test('a name that the text no longer has is not exported', async () => {
     const options = liveOptions(await drawn({ only: 'n9', t: 'gone', until: 'gone', speed: '2' }));
-    expect(options).toEqual({ view: 'ring', t: '0s', speed: '2', width: '760', theme: 'light', lang: 'en' });
+    expect(options).toEqual({ view: 'ring', t: '끝', speed: '2', width: '760', theme: 'light', lang: 'en' });
   });
 
   test('a run file becomes a text with the same run and marks', async () => {

@@ -13,10 +13,12 @@ export type CodeForm = (typeof codeForms)[number];
 export function liveOptions({ design: { options, choices, run, transcript }, at }: Drawn): Options {
   const { view, only, headline, width, theme, language, from, until } = choices;
   const marks = run.marks ?? [];
-  /** By its mark, if the author has named it so. */
+  /** By the name of a mark if it has one, so that it stays right when the text is edited. */
   const written = (instant: number, given?: string): string =>
-    (markNamed(marks, given ?? '')?.at === instant && given) || printTime(instant);
-  const shown = written(at, marks.findLast((mark) => mark.at === at)?.name);
+    markNamed(marks, given ?? '')?.at === instant && given
+      ? given
+      : (marks.findLast((mark) => mark.at === instant)?.name ?? printTime(instant));
+  const shown = written(at);
   const hasEnd =
     instantOf(options['until'], run) !== null || (transcript === null && run.timeline.length > 0);
   const span =

@@ -74,6 +74,16 @@ export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'time
   ];
 }
 
+/** Commands that only set a figure up take no longer, µs. */
+const SET_UP_US = 100_000;
+
+/** With the author's first words, if only such commands come before them. */
+function usualStart(run: SharedRun, until: number): number {
+  const start = startOf(run, until);
+  const first = run.marks?.[0]?.at ?? Infinity;
+  return first > start && first - start <= SET_UP_US ? first : start;
+}
+
 function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choices {
   const query = parseQuery(new URLSearchParams(options).toString());
   const follow = parseKey(options['follow']?.trim() ?? null);
@@ -81,7 +91,8 @@ function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choice
   const view = viewNames.find((name) => name === query.view) ?? usual;
   const only = serversOf(run).filter((name) => query.only?.includes(name));
   const until = instantOf(options['until'], run) ?? run.at;
-  const from = instantOf(options[startOption(view)], run) ?? (view === 'sequence' ? 0 : startOf(run, until));
+  const from =
+    instantOf(options[startOption(view)], run) ?? (view === 'sequence' ? 0 : usualStart(run, until));
   return {
     view,
     only: only.length > 0 ? only : null,
