@@ -7,10 +7,12 @@ import { parseFigureScript } from '../../runs/share/figureScript';
 import { languageCodes } from '../../runs/share/languages';
 import { totalsOf } from '../../runs/share/totals';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
-import { articleSource, writeExample } from './example';
+import { exampleArticles, writeExample } from './example';
 
 const { read } = repository();
-const [english = '', korean = ''] = languageCodes.map((language) => read(articleSource(language)) ?? '');
+const [english = '', korean = ''] = languageCodes.map(
+  (language) => read(exampleArticles[1].source(language)) ?? '',
+);
 const all = (text: string, pattern: RegExp): string[] => text.match(pattern) ?? [];
 const FIGURE = /^```hashslot[^]*?^```/gm;
 

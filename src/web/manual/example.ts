@@ -1,4 +1,4 @@
-// Writes the article at example/ from its Markdown in public/example, with the plugin that any author has.
+// Writes the articles at example/ from their Markdown in public/example, with the plugin that any author has.
 // Boundary: reads and writes no files; scripts/write.mjs does.
 import MarkdownIt from 'markdown-it';
 import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
@@ -13,24 +13,41 @@ import { POLICY } from './page';
 import { ARTICLE } from './paths';
 import { texts } from './texts';
 
-const folderOf = (language: Language): string => `example/${language === 'en' ? '' : `${language}/`}`;
+export interface ExampleArticle {
+  readonly name: 'lost-write' | 'cluster';
+  /** In the site, with a slash at its end. */
+  readonly folder: (language: Language) => string;
+  /** Its Markdown, in the repository. */
+  readonly source: (language: Language) => string;
+}
 
-export const articleSource = (language: Language): string => `public/${folderOf(language)}${ARTICLE}`;
+function articleAt(name: ExampleArticle['name'], subfolder: string): ExampleArticle {
+  const folder = (language: Language) => `example/${language === 'en' ? '' : `${language}/`}${subfolder}`;
+  return { name, folder, source: (language) => `public/${folder(language)}${ARTICLE}` };
+}
 
-function examplePage(language: Language, markdown: string, site: Site): string {
-  const here = folderOf(language);
+/** In the order of reading. */
+export const exampleArticles = [articleAt('cluster', 'cluster/'), articleAt('lost-write', '')] as const;
+
+function examplePage(article: ExampleArticle, language: Language, markdown: string, site: Site): string {
+  const here = article.folder(language);
   const root = pathTo(here, '');
   const md = new MarkdownIt().use(markdownItHashslot, { src: SITE, lang: language });
-  const env = { path: articleSource(language) };
+  const env = { path: article.source(language) };
   const tokens = md.parse(markdown, env);
   const [title = '', description = ''] = tokens.filter(({ type }) => type === 'inline').map(textOf);
   const others = languageCodes
     .filter((other) => other !== language)
     .map(
       (other) =>
-        `<a href="${root}${folderOf(other)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
+        `<a href="${root}${article.folder(other)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
     );
   const { articleSource: source, playground } = texts[language];
+  // In the repository, one article links to the Markdown of another.
+  const body = md.renderer
+    .render(tokens, md.options, env)
+    .replaceAll(` src="${SITE}`, ` src="${root}`)
+    .replaceAll(`/${ARTICLE}">`, '/">');
   return `<!doctype html>
 <html lang="${language}">
   <head>
@@ -43,7 +60,7 @@ function examplePage(language: Language, markdown: string, site: Site): string {
   <body>
     <header><a class="home" href="${root}">hash<b>slot</b></a><nav>${others.join(' ')}</nav></header>
     <main>
-${md.renderer.render(tokens, md.options, env).replaceAll(` src="${SITE}`, ` src="${root}`)}
+${body}
     </main>
     <footer><a href="${root}">${playground}</a> <a href="${ARTICLE}">${source}</a></footer>
   </body>
@@ -58,11 +75,10 @@ export const writeExample = (
 ): ReadonlyMap<string, string> =>
   new Map([
     ['example/example.css', prose + style],
-    ...languageCodes.map(
-      (language) =>
-        [
-          `${folderOf(language)}index.html`,
-          examplePage(language, read(articleSource(language)) ?? '', site),
-        ] as const,
+    ...exampleArticles.flatMap((article) =>
+      languageCodes.map((language) => {
+        const page = examplePage(article, language, read(article.source(language)) ?? '', site);
+        return [`${article.folder(language)}index.html`, page] as const;
+      }),
     ),
   ]);
