@@ -162,7 +162,7 @@ describe.for(exampleNames)('%s', (name) => {
 
   test('is short, lets time pass after each mark, and has no warning', () => {
     expect(lines.length).toBeLessThanOrEqual(16);
-    expect(english.info).toMatch(/^view=\w+(?: width=\d+)?$/); // other options would name what a writer renames
+    expect(english.info).toMatch(/^view=\w+(?: width=\d+| follow=".*")?$/);
     expect(marks.filter(({ index }) => !lines[index + 1]?.startsWith('run '))).toEqual([]);
     expect([english, korean].flatMap(({ transcript }) => run(transcript).hints)).toEqual([]);
   });
