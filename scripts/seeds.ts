@@ -11,3 +11,7 @@ export function sweep(atNight: number, beforeMerge = 2): number[] {
   const [first, length] = isNight ? [SEED * 1000, atNight] : [1, beforeMerge];
   return Array.from({ length }, (_, index) => first + index);
 }
+
+/** All cases at night, and every so many before a merge: for one check that is repeated on many inputs. */
+export const thinned = <T>(cases: readonly T[], every: number): readonly T[] =>
+  isNight ? cases : cases.filter((_, index) => index % every === 0);

@@ -1,6 +1,7 @@
 // A run of a pasted deployment blames no setting that the text does not have. Addresses are text: nothing connects to them.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { thinned } from '../../../scripts/seeds';
 import { auditOf, crashOf, modelOf, presentOf } from '../../../src/audit/verdict';
 import type { Model, Scenario } from '../../../src/audit/verdict';
 import { readTopology } from '../../../src/audit/read';
@@ -97,22 +98,25 @@ const blamed = [
   ['replica-priority', '0', /replica-priority (?:is |of \S+ from )?0/],
 ] as const;
 
-test.each([...damaged, ...samples])('%s: only settings of the text are named', (_, text, expected) => {
-  const model = modelIn(text);
-  const printed = [model.topology, ...model.topology.servers].flatMap(({ settings }) =>
-    Object.entries(settings),
-  );
-  const assumed = model.assumptions.map(({ key, value }) => [key, value]);
-  const { compose } = composeOf(model.config);
-  for (const [, name = '', value] of compose.matchAll(
-    /"--((?:cluster-)?replica-(?!valid)[\w-]+|m[ai][xn][\w-]+)", "(.*?)"/g,
-  ))
-    expect([...printed, ...assumed]).toContainEqual([name, value]);
-  const said = sentencesOf(scenarioOf(model));
-  expect(said).toMatch(expected);
-  for (const [name, value, sentence] of blamed)
-    if (sentence.test(said)) expect(printed).toContainEqual([name, value]);
-});
+test.each([...damaged, ...thinned(samples, 3)])(
+  '%s: only settings of the text are named',
+  (_, text, expected) => {
+    const model = modelIn(text);
+    const printed = [model.topology, ...model.topology.servers].flatMap(({ settings }) =>
+      Object.entries(settings),
+    );
+    const assumed = model.assumptions.map(({ key, value }) => [key, value]);
+    const { compose } = composeOf(model.config);
+    for (const [, name = '', value] of compose.matchAll(
+      /"--((?:cluster-)?replica-(?!valid)[\w-]+|m[ai][xn][\w-]+)", "(.*?)"/g,
+    ))
+      expect([...printed, ...assumed]).toContainEqual([name, value]);
+    const said = sentencesOf(scenarioOf(model));
+    expect(said).toMatch(expected);
+    for (const [name, value, sentence] of blamed)
+      if (sentence.test(said)) expect(printed).toContainEqual([name, value]);
+  },
+);
 
 test.each([...damaged, ...samples])(
   '%s: each action before the loss has a comment, and is nobody’s',

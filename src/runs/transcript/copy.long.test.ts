@@ -1,9 +1,10 @@
 // A run that is copied as a transcript is the same run again.
 import { expect, test } from 'vitest';
+import { thinned } from '../../../scripts/seeds';
 import { copyRun } from '.';
 import { run, stories } from './testdata/transcripts';
 
-test.each(stories)('%s', (_, { text }) => {
+test.each(thinned(stories, 4))('%s', (_, { text }) => {
   const first = run(text);
   expect(run(copyRun(first.triple))).toMatchObject({ triple: first.triple, hash: first.hash });
 });
