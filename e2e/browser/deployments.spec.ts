@@ -170,8 +170,13 @@ test('a world of one’s own: impossible values are refused beside their fields'
   await form.getByRole('button', { name: 'Start' }).click();
   await expect(form.getByRole('alert')).toContainText('Redis Cluster requires at least 3 master nodes');
   await form.getByLabel('Masters').fill('4');
+  await expect(form.locator('input:not([type=radio]):visible')).toHaveCount(4);
+  await form.getByText('More settings').click();
   await form.getByLabel('Which keys').selectOption({ label: 'one hot key takes half' });
-  await form.getByLabel('Sent twice, %').fill('2.5');
+  await form.getByLabel('Sent twice, %').fill('250');
+  await form.getByText('More settings').click();
+  await form.getByRole('button', { name: 'Start' }).click();
+  await form.getByLabel('Sent twice, %').fill('2.5'); // its refusal has unfolded it
   await form.getByRole('button', { name: 'Start' }).click();
   await expect(page.locator('[data-node]')).toHaveCount(8);
   await page.locator('header > .world-door').click();

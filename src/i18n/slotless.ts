@@ -47,6 +47,7 @@ export interface SlotlessLabels {
   };
   readonly presets: string;
   readonly topics: Readonly<Record<'load' | 'slots', string>>;
+  readonly moreSettings: string;
   readonly morePresets: string;
   readonly fewerPresets: string;
   /** What each tool is for. */

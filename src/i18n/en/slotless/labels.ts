@@ -37,6 +37,7 @@ export const labels: SlotlessLabels = {
   },
   presets: 'Scenarios',
   topics: { load: 'Load and memory', slots: 'Keys and slots' },
+  moreSettings: 'More settings',
   morePresets: 'More scenarios',
   fewerPresets: 'Fewer scenarios',
   tools: {

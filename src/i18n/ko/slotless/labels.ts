@@ -35,6 +35,7 @@ export const labels: SlotlessLabels = {
   },
   presets: '시나리오',
   topics: { load: '부하와 메모리', slots: '키와 슬롯' },
+  moreSettings: '설정 더 보기',
   morePresets: '시나리오 더 보기',
   fewerPresets: '시나리오 접기',
   tools: {

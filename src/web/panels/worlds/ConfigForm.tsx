@@ -24,32 +24,34 @@ type NumberField = Exclude<FormField, 'persistence' | 'distribution'> & (keyof C
 
 const always: readonly NumberField[] = [
   'rate',
+  'maxmemory',
+  'command-time',
+  'latency',
   'keys',
   'preload',
   'reads',
-  'latency',
   'loss',
   'duplicate',
-  'command-time',
   'connections',
-  'maxmemory',
 ];
 /** Shares in the engine, per cent in the form. */
 const shares: ReadonlySet<string> = new Set(['reads', 'loss', 'duplicate'] satisfies NumberField[]);
+/** The first ones are in sight, and the others folded. */
 const fieldsOf: Readonly<Record<Deployment, readonly NumberField[]>> = {
   standalone: always,
-  replication: ['replicas', 'zones', ...always],
+  replication: ['replicas', ...always, 'zones'],
   sentinel: [
     'replicas',
     'sentinels',
     'quorum',
     'down-after-milliseconds',
     'failover-timeout',
-    'zones',
     ...always,
+    'zones',
   ],
-  cluster: ['masters', 'replicas', 'cluster-node-timeout', 'zones', ...always],
+  cluster: ['masters', 'replicas', 'cluster-node-timeout', ...always, 'zones'],
 };
+const IN_SIGHT = 4;
 /** The first values of a deployment that is not the present one. */
 const usual: Readonly<Record<Deployment, Partial<Config>>> = {
   standalone: { masters: 1, replicas: 0 },
@@ -138,6 +140,16 @@ export function ConfigDialog() {
   const { deployment, choose, refused, clear, base, submit } = useForm();
   const fields = fieldsOf[deployment];
   const elsewhere = refused && !(fields as readonly string[]).includes(refused.field);
+  const isRefusedInFold = fields.slice(IN_SIGHT).some((field) => field === refused?.field);
+  const fieldOf = (field: NumberField) => (
+    <Field
+      key={`${deployment} ${field}`}
+      name={field}
+      label={slotless.labels.fields[field]}
+      value={inForm(field, base)}
+      refused={refused?.field === field ? refused.text : null}
+    />
+  );
   return (
     <DialogFrame title={slotless.labels.own}>
       <form className="config config-wide" onSubmit={submit} noValidate>
@@ -157,25 +169,18 @@ export function ConfigDialog() {
           choices={disks.map((disk) => [disk, slotless.labels.persistence[disk]])}
           chosen={diskOf(base.parameters ?? {})}
         />
-        {fields.map((field) => (
-          <Field
-            key={`${deployment} ${field}`}
-            name={field}
-            label={slotless.labels.fields[field]}
-            value={inForm(field, base)}
-            refused={refused?.field === field ? refused.text : null}
-          />
-        ))}
-        <label>
-          {slotless.labels.fields.distribution}
-          <select name="distribution" defaultValue={base.distribution}>
-            {distributions.map((each) => (
-              <option key={each} value={each}>
-                {slotless.labels.distributions[each]}
-              </option>
-            ))}
-          </select>
-        </label>
+        {fields.slice(0, IN_SIGHT).map(fieldOf)}
+        {/* A refusal must be seen, so it unfolds its field. */}
+        <details
+          className="config-more"
+          ref={(fold) => void (isRefusedInFold && fold?.setAttribute('open', ''))}
+        >
+          <summary>{slotless.labels.moreSettings}</summary>
+          <div className="config config-wide">
+            {fields.slice(IN_SIGHT).map(fieldOf)}
+            <Distribution chosen={base.distribution} />
+          </div>
+        </details>
         {elsewhere && (
           <p className="refused" role="alert">
             {refused.text}
@@ -186,6 +191,22 @@ export function ConfigDialog() {
         </button>
       </form>
     </DialogFrame>
+  );
+}
+
+function Distribution({ chosen }: { readonly chosen: Config['distribution'] | undefined }) {
+  const { labels } = useWords().slotless;
+  return (
+    <label>
+      {labels.fields.distribution}
+      <select name="distribution" defaultValue={chosen}>
+        {distributions.map((each) => (
+          <option key={each} value={each}>
+            {labels.distributions[each]}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 
