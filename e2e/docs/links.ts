@@ -67,7 +67,8 @@ function exists(path: string, paths: readonly string[]): boolean {
 const figuresIn = (markdown: string): string[] => markdown.match(/(?<=^```hashslot .*\bid=)[\w-]+/gm) ?? [];
 
 function checkLink(page: string, url: string, project: Project): string[] {
-  if (/^[a-z]+:/.test(url)) return [];
+  // With a query, index.html is the playground of the published site. manual.test.ts checks the query.
+  if (/^[a-z]+:|^(?:\.\.\/)+index\.html\?/.test(url)) return [];
   const [file, anchor] = decodeURI(url).split('#');
   const target = file ? posix.join(posix.dirname(page), file).replace(/\/$/, '') : page;
   if (!project.paths.includes(target)) return [`${target} does not exist`];

@@ -61,7 +61,7 @@ test('every command line names a command and its options', () => {
 test('every action for curl, and every query of the page, is valid', () => {
   const text = manualPages.map(read).join('\n');
   const actions = text.match(/(?<= -d ').*?(?=')/g) ?? [];
-  const queries = text.match(/(?<=`|\.html)\?\w+=[^`"\s]+/g) ?? [];
+  const queries = text.match(/(?<=`|\.html)\?\w+=[^`"\s)]+/g) ?? [];
   expect(Math.min(actions.length, queries.length)).toBeGreaterThan(0);
   expect(actions.map((json) => readAction(JSON.parse(json))).filter(isWrongAction)).toEqual([]);
   expect(queries.flatMap((query) => parseQuery(query).problems)).toEqual([]);

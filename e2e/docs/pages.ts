@@ -3,6 +3,7 @@ import { reading } from '../../src/i18n/en/reading';
 import { actions } from './actions';
 import { audit } from './audit';
 import { commandLine } from './commandLine';
+import { course } from './course';
 import { directives } from './directives';
 import { facts } from './facts';
 import { javascript } from './javascript';
@@ -21,7 +22,9 @@ const differences = reading.fidelity.differ.each.map(({ why }) => `- ${why}`);
 
 export const pages: Readonly<Record<string, Regions>> = {
   'docs/guide.md': { keys: table(['key', 'what it does'], keys) },
-  'docs/simulated.md': { timing, differences: differences.join('\n') },
+  'docs/simulated.md': { timing },
+  'docs/class.md': { course },
+  'docs/reference/differences.md': { differences: differences.join('\n') },
   'docs/versions.md': { failovers },
   'docs/reference/actions.md': actions,
   'docs/reference/audit.md': audit,

@@ -9,7 +9,7 @@ const awaited: readonly string[] = [];
 /** Why replies differ and stay so. Each has a text in every language of the page, which the compiler asks for. */
 export type Reason = 'writableReplica' | 'publishedToOneself' | 'farInstants' | 'replayedStream';
 
-/** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/simulated.md. */
+/** Why replies differ only on Redis 8.8 or Valkey 9.1, in the words of docs/reference/differences.md. */
 export const newerReasons = {
   dataCommand:
     'Data commands answer as on 7.0: how a double is printed, which cursors and types SCAN takes, the frequency of a key after RENAME or MOVE.',

@@ -39,7 +39,7 @@ import { compareOn } from './versions/scope';
 import type { Story } from './replies';
 
 const folder = join(process.cwd(), 'e2e/redis/recordings');
-const page = join(process.cwd(), 'docs/simulated.md');
+const pages = ['docs/simulated.md', 'docs/reference/differences.md'].map((page) => join(process.cwd(), page));
 const timingFile = join(process.cwd(), 'e2e/redis/timing/recorded.json');
 const BRIDGES_AT_ONCE = 4; // they compute on the one thread that there is
 const AT_ONCE = 10; // real runs mostly wait
@@ -86,9 +86,7 @@ async function main(options: Options): Promise<number> {
   if (flags.has('--record') && isDefault) writeSummary(version);
   const isStale = program === null && names.length === 0 && !hasSummary(results, version);
   if (isStale)
-    console.log(
-      'summary.json and docs/simulated.md have other figures: npm run oracle -- --figures writes them',
-    );
+    console.log('summary.json and the manual have other figures: npm run oracle -- --figures writes them');
   return report(results, options, isStale ? 1 : 0);
 }
 
@@ -204,7 +202,7 @@ function judgeRecorded(scenario: Scenario): Result {
 function filesWithSummary(results: readonly Result[], version: Version): ReadonlyMap<string, string> {
   const hidden = [...masks, ...unordered].map(({ why }) => why);
   const file = join(folder, 'summary.json');
-  const [summary, text] = [readFileSync(file, 'utf8'), readFileSync(page, 'utf8')];
+  const summary = readFileSync(file, 'utf8');
   const isDefault = version === DEFAULT_VERSION;
   return new Map([
     [
@@ -213,7 +211,13 @@ function filesWithSummary(results: readonly Result[], version: Version): Readonl
         ? summaryOf(results, differences, hidden, summary)
         : withNewerSummary(summary, version, results),
     ],
-    [page, isDefault ? withSummary(text, results) : withNewerFigures(text, version, results)],
+    ...pages.map((page) => {
+      const text = readFileSync(page, 'utf8');
+      return [
+        page,
+        isDefault ? withSummary(text, results) : withNewerFigures(text, version, results),
+      ] as const;
+    }),
   ]);
 }
 

@@ -23,7 +23,7 @@ const oracle: Command = {
     live: { help: 'fails if there is no redis-server 7.0' },
     record: { help: "writes the server's replies into the recordings, and the totals into summary.json" },
     figures: {
-      help: 'writes only the totals of each version, and what is left out, into summary.json and docs/simulated.md; needs no server',
+      help: 'writes only the totals of each version, and what is left out, into summary.json and the manual; needs no server',
     },
     bridge: { help: 'asks simulated servers over TCP, and compares with the recordings' },
     quiet: { help: 'prints only the totals and what failed' },

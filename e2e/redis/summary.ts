@@ -1,4 +1,4 @@
-// The figures of the last run that was recorded, as the fidelity page (summary.json) and docs/simulated.md show them: generated.
+// The figures of the last run that was recorded, as the fidelity page (summary.json) and the manual show them: generated.
 // Boundary: what differs and why is known.ts; the reasons in words are the page's.
 import { traitsOf, versionName } from '../../src/engine';
 import type { Version } from '../../src/engine';
