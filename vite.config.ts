@@ -1,6 +1,6 @@
 // What Vite builds for browsers. Without a mode: the site, plain files that work under any sub-path. `player`: hashslot.js, the script
 // of <hashslot-player>. `single`: one self-contained page, which also runs from a disk and in a sandboxed frame.
-// `offline`: the service worker for the site that is in dist/. `manual`: the script and the styles of the manual.
+// `offline`: the service worker for the site that is in dist/. `site`, `manual`: the script and the styles of the header, and of the manual.
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { Rolldown, UserConfig } from 'vite';
@@ -93,19 +93,19 @@ const serviceWorker = (): UserConfig => ({
   },
 });
 
-/** write.mjs names the folder. */
-const manual = (): UserConfig => ({
+/** The script and the styles of written pages. write.mjs names the folder. */
+const written = (name: 'site' | 'manual') => (): UserConfig => ({
   publicDir: false,
   build: {
     target,
     emptyOutDir: false,
     license: { fileName: 'NOTICE' },
     lib: {
-      entry: 'src/web/manual/browser/main.ts',
+      entry: `src/web/${name}/browser/main.ts`,
       formats: ['iife'],
-      name: 'hashslot',
-      fileName: () => 'manual.js',
-      cssFileName: 'manual',
+      name: `hashslot_${name}`,
+      fileName: () => `${name}.js`,
+      cssFileName: name,
     },
     rolldownOptions: { checks },
   },
@@ -120,6 +120,12 @@ const single = (): UserConfig => ({
   build: { target, outDir: 'dist/single', emptyOutDir: false, rolldownOptions: { checks } },
 });
 
-const modes: Readonly<Record<string, () => UserConfig>> = { player, single, manual, offline: serviceWorker };
+const modes: Readonly<Record<string, () => UserConfig>> = {
+  player,
+  single,
+  site: written('site'),
+  manual: written('manual'),
+  offline: serviceWorker,
+};
 
 export default defineConfig(({ mode }) => (modes[mode] ?? site)());

@@ -21,7 +21,7 @@ export function siteAddress(given) {
 
 /**
  * A folder that has the pages under their paths in the site.
- * @param {'articles' | 'example' | 'gallery' | 'manual'} name
+ * @param {'articles' | 'example' | 'gallery' | 'site' | 'manual'} name
  * @param {string} [texts] the fingerprint of what they are made from, besides the sources
  */
 function writtenFolder(name, texts = '') {
@@ -34,11 +34,12 @@ function writtenFolder(name, texts = '') {
 
 export const articlesFolder = () => writtenFolder('articles');
 
-export const exampleFolder = () =>
-  writtenFolder(
-    'example',
-    fingerprint(['public'], (path) => path.endsWith('.md')),
-  );
+const articleTexts = () => fingerprint(['public'], (path) => path.endsWith('.md'));
+
+export const exampleFolder = () => writtenFolder('example', articleTexts());
+
+/** The header's script, the search and the glossary. */
+export const siteFolder = () => writtenFolder('site', articleTexts());
 
 export const galleryFolder = () => writtenFolder('gallery');
 

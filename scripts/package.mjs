@@ -1,7 +1,7 @@
 // Builds the site, and then dist/package: a copy of the site, the programs for Node, and their types.
 // Boundary: package.json says what a package contains, and pack.mjs makes one.
 import { execFileSync } from 'node:child_process';
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { root } from './install.mjs';
@@ -23,6 +23,7 @@ export async function buildPackage() {
   rmSync(folder, { recursive: true, force: true });
   for (const name of siteEntries())
     await cp(join(dist, name), join(folder, 'site', name), { recursive: true });
+  removeLinksToManual(join(folder, 'site'));
   await cp(join(dist, 'hashslot.js'), join(folder, 'player.cjs'));
   await buildTypes();
   await buildPrograms('cjs', libraries);
@@ -30,6 +31,20 @@ export async function buildPackage() {
   for (const { name } of plugins)
     writeFileSync(join(folder, `${name}.cjs`), `module.exports = require('./${name}.mjs').default;\n`);
   await buildPrograms('mjs', { ...libraries, ...pluginEntries, cli: 'src/node/cli/main.ts' }); // last: cli.mjs shows that the build is complete
+}
+
+/**
+ * The package has the manual only as Markdown.
+ * @param {string} site
+ */
+function removeLinksToManual(site) {
+  /** @type {typeof import('../src/runs/share/siteFiles.ts').MANUAL_LINK} */
+  const mark = 'data-manual';
+  const pages = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.html'),
+  );
+  for (const page of pages.map((name) => join(site, name)))
+    writeFileSync(page, readFileSync(page, 'utf8').replace(new RegExp(`^.* ${mark}>.*\n`, 'm'), ''));
 }
 
 /**

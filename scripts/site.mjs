@@ -1,7 +1,7 @@
 // Builds what browsers load: the site in dist/, and the two self-contained pages in dist/single/. vite.config.ts says how.
 import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { articlesFolder, exampleFolder, galleryFolder, manualFolder } from './articles.mjs';
+import { articlesFolder, exampleFolder, galleryFolder, manualFolder, siteFolder } from './articles.mjs';
 import { root } from './install.mjs';
 
 export const dist = join(root, 'dist');
@@ -28,12 +28,15 @@ export async function buildPages() {
 }
 
 export async function buildArticles() {
-  for (const written of [articlesFolder, exampleFolder, galleryFolder])
+  for (const written of [articlesFolder, exampleFolder, galleryFolder, siteFolder])
     cpSync(await written(), dist, { recursive: true });
 }
 
 export async function buildSite() {
-  await Promise.all([buildPages().then(galleryFolder), articlesFolder().then(exampleFolder)]);
+  await Promise.all([
+    buildPages().then(galleryFolder).then(siteFolder),
+    articlesFolder().then(exampleFolder),
+  ]);
   await buildArticles();
   await viteBuild({ mode: 'offline' }); // last: it lists the other files
 }

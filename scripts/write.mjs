@@ -1,4 +1,4 @@
-// `node scripts/write.mjs articles|example|gallery|manual FOLDER`: writes these pages into a folder. articles.mjs starts it.
+// `node scripts/write.mjs articles|example|gallery|site|manual FOLDER`: writes these pages into a folder. articles.mjs starts it.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,36 +9,43 @@ import { viteBuild } from './site.mjs';
 
 const [name = '', folder = ''] = process.argv.slice(2);
 const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
-const site = { address: siteAddress(process.env.SITE), icon };
+const published = { address: siteAddress(process.env.SITE), icon };
 
 async function articles() {
   /** @type {typeof import('../src/web/articles/write.ts')} */
   const { writeArticles } = await import(pathToFileURL(await bundled('src/web/articles/write.ts')).href);
-  return writeArticles(site);
+  return writeArticles(published);
 }
 
 async function example() {
   /** @type {typeof import('../src/web/manual/example.ts')} */
   const { writeExample } = await import(pathToFileURL(await bundled('src/web/manual/example.ts')).href);
-  return writeExample(repository().read, site);
+  return writeExample(repository().read, published);
 }
 
 async function gallery() {
   /** @type {typeof import('../src/web/gallery/write.ts')} */
   const { writeGallery } = await import(pathToFileURL(await bundled('src/web/gallery/write.ts')).href);
-  return writeGallery(site);
+  return writeGallery(published);
+}
+
+async function site() {
+  await viteBuild({ mode: 'site', build: { outDir: join(folder, 'site') } });
+  /** @type {typeof import('../src/web/manual/writeSite.ts')} */
+  const { writeSite } = await import(pathToFileURL(await bundled('src/web/manual/writeSite.ts')).href);
+  return writeSite(repository().read, published);
 }
 
 async function manual() {
   await viteBuild({ mode: 'manual', build: { outDir: join(folder, 'docs') } });
   /** @type {typeof import('../src/web/manual/write.ts')} */
   const { writeManual } = await import(pathToFileURL(await bundled('src/web/manual/write.ts')).href);
-  const { files, copies } = writeManual(repository(), site);
+  const { files, copies } = writeManual(repository(), published);
   for (const [path, source] of copies) cpSync(join(root, source), join(folder, path));
   return files;
 }
 
-const write = [articles, example, gallery, manual].find((writer) => writer.name === name);
+const write = [articles, example, gallery, site, manual].find((writer) => writer.name === name);
 if (!write) throw new Error(`there are no pages named ${name}`);
 for (const [path, text] of await write()) {
   mkdirSync(dirname(join(folder, path)), { recursive: true });

@@ -28,3 +28,22 @@ test('a picture comes to life, and axe finds nothing serious', async ({ page }) 
   await player.getByRole('button').click();
   await expect(player.frameLocator('iframe').locator('[data-node="n1"]')).toBeVisible();
 });
+
+test('one header leads through the site, and one search finds all of it, in the reader’s language', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('learn/ko/');
+  for (const section of ['읽을거리', '그림', '매뉴얼', '용어집']) {
+    await page.getByRole('banner').getByRole('link', { name: section, exact: true }).click();
+    await expect(page.getByRole('banner').locator('[aria-current]')).toHaveText(section);
+    await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  }
+  await page.getByRole('button', { name: '검색' }).click();
+  await page.keyboard.insertText('핫 키');
+  await expect(page.getByRole('option', { name: /^시나리오/ }).first()).toBeVisible();
+  expect(await seriousViolations(page)).toEqual([]);
+  await page.getByRole('option', { name: /^레슨/ }).first().click();
+  await expect(page).toHaveURL(/learn\/ko\/|lesson=.*lang=ko/);
+});

@@ -2,12 +2,14 @@
 import sirv from 'sirv';
 import type { Plugin } from 'vite';
 import { MANUAL_META } from '../../src/runs/share/siteFiles.ts';
-import { articlesFolder, exampleFolder, galleryFolder, manualFolder } from '../articles.mjs';
+import { articlesFolder, exampleFolder, galleryFolder, manualFolder, siteFolder } from '../articles.mjs';
 
 const folders = [
   ['/learn/', articlesFolder],
   ['/example/', exampleFolder],
   ['/editor/gallery/', galleryFolder],
+  ['/site/', siteFolder],
+  ['/glossary/', siteFolder],
   ['/docs/', manualFolder],
 ] as const;
 

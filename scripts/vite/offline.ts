@@ -83,7 +83,7 @@ function prepare(): Build {
     'embed.html',
     'embed.htm',
     'hashslot.js',
-    ...['learn', 'editor'].flatMap(filesIn),
+    ...['learn', 'editor', 'site', 'glossary'].flatMap(filesIn),
   ];
   const contents = ['index.html', ...assets, ...others].map((path) => path + hash(read(path)).digest('hex'));
   const version = hash(contents.join()).digest('hex').slice(0, 16);

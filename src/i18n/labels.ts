@@ -15,6 +15,11 @@ export interface Labels {
     readonly language: string;
     readonly fullScreen: string;
     readonly manual: string;
+    readonly articles: string;
+    readonly gallery: string;
+    readonly search: string;
+    /** Leads from the dialog to the glossary's page. */
+    readonly wholeGlossary: string;
     readonly present: string;
     readonly presentBar: Readonly<Record<'scenarios' | 'lessons' | 'key' | 'skip', string>>;
     readonly endPresent: string;

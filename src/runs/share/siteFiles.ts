@@ -24,3 +24,6 @@ export const PARTS_META = 'hashslot-parts';
 
 /** An attribute of the tags in index.html that are true only where the whole site is published. Each has a line of its own. */
 export const WHOLE_SITE = 'data-whole-site';
+
+/** An attribute of the header's link to the manual. It has a line of its own, which a copy without the manual leaves out. */
+export const MANUAL_LINK = 'data-manual';

@@ -7,6 +7,7 @@ import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import { EDITOR_META, MANUAL_META } from '../../runs/share/siteFiles';
+import { sectionsIn } from '../../runs/share/sitePaths';
 import { metaContent } from '../offline/register';
 import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
@@ -180,18 +181,28 @@ function Seed() {
   );
 }
 
-/** Only where the manual can be reached: some copies of the site have none, and the service worker does not save it. */
-function Manual() {
-  const { labels } = useWords();
+/** The written pages. Some copies of the site have none, or no manual, and the service worker saves neither manual nor articles. */
+function SiteLinks() {
+  const { labels, language } = useWords();
   const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
-  const address = metaContent(MANUAL_META);
-  if (!address || (isSaved && !isOnline)) return null;
-  return (
-    <li>
-      <a href={address} target="_blank" onClick={(event) => closePopover(event.currentTarget)}>
-        {labels.page.manual} <span aria-hidden="true">↗</span>
-      </a>
-    </li>
+  const [isReachable, manual] = [isOnline || !isSaved, metaContent(MANUAL_META)];
+  const { articles, figures, learn } = sectionsIn(language);
+  const isWhole = metaContent(EDITOR_META) !== undefined;
+  const links = [
+    [labels.page.articles, isWhole && isReachable && articles],
+    [labels.page.gallery, isWhole && figures],
+    [labels.page.manual, isReachable && manual],
+    [labels.page.search, isWhole && `${learn}#search`],
+  ] as const;
+  return links.map(
+    ([label, address]) =>
+      address && (
+        <li key={label}>
+          <a href={address} target="_blank" onClick={(event) => closePopover(event.currentTarget)}>
+            {label} <span aria-hidden="true">↗</span>
+          </a>
+        </li>
+      ),
   );
 }
 
@@ -230,7 +241,7 @@ export function CommonMenu({ children }: { readonly children?: ReactNode }) {
         {document.fullscreenEnabled && (
           <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
         )}
-        <Manual />
+        <SiteLinks />
         {explanations.map((name) => (
           <MenuItem key={name} onChoose={() => open(name)}>
             {labels.page[name]}

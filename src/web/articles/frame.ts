@@ -1,7 +1,9 @@
-// What every written page has: the head with its addresses, and the line at the top. Boundary: relative addresses, since the site may
+// What every written page has: the head with its addresses, and the site's header. Boundary: relative addresses, since the site may
 // lie under any path. Search engines and previews need absolute ones, which exist only if the site's address is known.
 import { languageCodes, languages } from '../../runs/share/languages';
 import type { ArticleTexts, Language } from '../../i18n';
+import { pathTo } from '../../runs/share/sitePaths';
+import { siteFiles, siteHeader } from '../site/header';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 
 export interface Site {
@@ -25,8 +27,7 @@ export interface Framed {
 export const folderOf = (language: Language, name: string | null): string =>
   `learn/${language === 'en' ? '' : `${language}/`}${name === null ? '' : `${name}/`}`;
 
-/** From one folder or file of the site to another. */
-export const pathTo = (from: string, to: string): string => '../'.repeat(from.split('/').length - 1) + to;
+export { pathTo };
 
 interface Described extends Pick<Framed, 'language' | 'title' | 'description'> {
   /** Its address, from the root of the site. */
@@ -77,6 +78,7 @@ function headOf(page: Framed, site: Site): string {
     '<meta charset="utf-8" />',
     ...describePage({ ...page, here, type: name === null ? 'website' : 'article' }, site),
     ...others,
+    siteFiles(here),
     `<link rel="stylesheet" href="${pathTo(here, 'learn/learn.css')}" />`,
     ...(name === null ? [] : [`<script async src="${pathTo(here, 'hashslot.js')}"></script>`]),
   ].join('\n    ');
@@ -85,21 +87,14 @@ function headOf(page: Framed, site: Site): string {
 export function framed(page: Framed, site: Site): string {
   const { language, name, main } = page;
   const here = folderOf(language, name);
-  const others = languageCodes
-    .filter((other) => other !== language)
-    .map(
-      (other) =>
-        `<a href="${pathTo(here, folderOf(other, name))}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
-    );
-  const all =
-    name === null ? [] : [`<a href="${pathTo(here, folderOf(language, null))}">${page.texts.lessons}</a>`];
+  const translation = (other: Language): string => folderOf(other, name);
   return `<!doctype html>
 <html lang="${language}">
   <head>
     ${headOf(page, site)}
   </head>
   <body>
-    <header><a class="home" href="${pathTo(here, '')}">hash<b>slot</b></a><nav>${[...all, ...others].join(' ')}</nav></header>
+    ${siteHeader({ here, language, section: 'learn', translation })}
     <main>
 ${main}
     </main>

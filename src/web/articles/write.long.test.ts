@@ -3,6 +3,8 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readLink } from '../../runs/share/codec';
+import { languageCodes } from '../../runs/share/languages';
+import { SITE_SCRIPT, SITE_STYLES, sectionsIn } from '../../runs/share/sitePaths';
 import { writeArticles } from './write';
 
 const root = join(import.meta.dirname, '../../..');
@@ -18,12 +20,17 @@ const sources = { en: lessonsIn('en'), ko: lessonsIn('ko') };
 const files = await writeArticles({ address: null, icon: '' });
 const pages = [...files].filter(([path]) => path.endsWith('.html'));
 /** The build makes them from other sources. */
-const built = ['index.html', 'hashslot.js'];
+const built = [
+  ...['index.html', 'hashslot.js', SITE_SCRIPT, SITE_STYLES],
+  ...languageCodes.flatMap((code) =>
+    Object.values(sectionsIn(code)).map((path) => path.replace(/\/$/, '/index.html')),
+  ),
+];
 
 const exists = (path: string): boolean =>
   files.has(path) || built.includes(path) || existsSync(join(root, 'public', path));
 
-test('each lesson but the tour and the puzzles is a page in each language, and named in the table of contents', () => {
+test('each lesson but the tour and the puzzles is a page in each language, and the table of contents leads to all', () => {
   for (const [language, folder] of [
     ['en', 'learn/'],
     ['ko', 'learn/ko/'],
@@ -31,7 +38,7 @@ test('each lesson but the tour and the puzzles is a page in each language, and n
     for (const name of sources[language].keys()) {
       const isPage = !/^(?:tour|puzzle-)/.test(name);
       expect(files.has(`${folder}${name}/index.html`)).toBe(isPage);
-      expect(files.get(`${folder}index.html`)?.includes(`href="${name}/"`)).toBe(isPage);
+      expect(files.get(`${folder}index.html`)).toContain(isPage ? `href="${name}/"` : `?lesson=${name}`);
     }
 });
 

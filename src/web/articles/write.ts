@@ -4,7 +4,6 @@ import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
-import { grouped } from '../../lessons/order';
 import type { Move } from '../../lessons/solution';
 import { moveText } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
@@ -13,7 +12,7 @@ import { RULES } from '../../runs/share/rules';
 import { printTime } from '../../runs/transcript';
 import { articlePage } from './article';
 import type { Article, Figure, SolutionStep } from './article';
-import { contentsPage } from './contents';
+import { contentsPage, isWritten } from './contents';
 import { folderOf } from './frame';
 import type { Site } from './frame';
 import style from './learn.css?raw';
@@ -28,11 +27,8 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
     const all = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
-    // The tour and the puzzles are for pressing, not for reading.
-    const entries = grouped(all).flatMap((each) =>
-      ['start', 'puzzles'].includes(each.group) ? [] : each.entries,
-    );
-    files.set(`${folderOf(language, null)}index.html`, contentsPage(words, entries, site));
+    const entries = all.filter(({ name }) => isWritten(name));
+    files.set(`${folderOf(language, null)}index.html`, contentsPage(words, all, site));
     for (const [i, { name, lesson }] of entries.entries()) {
       // What happens is the same in every language.
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);

@@ -1,10 +1,10 @@
 // Where the gallery is, from the root of the site. Pure.
 import type { Language } from '../../runs/share/languages';
+import { inLanguage } from '../../runs/share/sitePaths';
 
 export const GALLERY = 'editor/gallery/';
 
-export const galleryFolder = (language: Language): string =>
-  language === 'en' ? GALLERY : `${GALLERY}${language}/`;
+export const galleryFolder = (language: Language): string => inLanguage(GALLERY, language);
 
 export const stillPath = (name: string, language: Language): string => `${GALLERY}${language}/${name}.svg`;
 

@@ -3,13 +3,14 @@
 import { createEmbedder } from '../../export/codeBlock/block';
 import type { Embedded } from '../../export/codeBlock/block';
 import { escapeHtml } from '../../runs/share/escapeHtml';
-import { languageCodes, languages } from '../../runs/share/languages';
+import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { describeMistake, isMistake } from '../../runs/transcript';
 import { toText } from '../../runs/transcript/bytes';
 import { describePage, pathTo } from '../articles/frame';
 import type { Site } from '../articles/frame';
 import prose from '../articles/prose.css?raw';
+import { siteFiles, siteHeader } from '../site/header';
 import { GALLERY, editorPath, galleryFolder, stillPath } from './addresses';
 import { exampleNames, exampleOf } from './examples';
 import type { Example } from './examples';
@@ -44,21 +45,16 @@ function pageOf(language: Language, items: readonly string[], site: Site): strin
   const here = galleryFolder(language);
   const root = pathTo(here, '');
   const [title = '', description = ''] = introductions[`./${language}/README.md`]?.match(/[^#\s].*/g) ?? [];
-  const others = languageCodes
-    .filter((other) => other !== language)
-    .map(
-      (other) =>
-        `<a href="${root}${galleryFolder(other)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
-    );
   return `<!doctype html>
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
     ${describePage({ language, title, description, here, type: 'website' }, site).join('\n    ')}
+    ${siteFiles(here)}
     <link rel="stylesheet" href="${root}${GALLERY}gallery.css" />
   </head>
   <body>
-    <header><a class="home" href="${root}">hash<b>slot</b></a><nav>${others.join(' ')}</nav></header>
+    ${siteHeader({ here, language, section: 'figures' })}
     <main>
       <h1>${escapeHtml(title)}</h1>
       <p class="lead">${escapeHtml(description)}</p>

@@ -1,15 +1,16 @@
 // Writes the articles at example/ from their Markdown in public/example, with the plugin that any author has.
 // Boundary: reads and writes no files; scripts/write.mjs does.
+import { slug } from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
-import { languageCodes, languages } from '../../runs/share/languages';
+import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { describePage, pathTo } from '../articles/frame';
 import type { Site } from '../articles/frame';
 import prose from '../articles/prose.css?raw';
+import { POLICY, siteFiles, siteHeader } from '../site/header';
 import style from './example.css?raw';
 import { SITE, textOf } from './markdown';
-import { POLICY } from './page';
 import { ARTICLE } from './paths';
 import { texts } from './texts';
 
@@ -36,12 +37,9 @@ function examplePage(article: ExampleArticle, language: Language, markdown: stri
   const env = { path: article.source(language) };
   const tokens = md.parse(markdown, env);
   const [title = '', description = ''] = tokens.filter(({ type }) => type === 'inline').map(textOf);
-  const others = languageCodes
-    .filter((other) => other !== language)
-    .map(
-      (other) =>
-        `<a href="${root}${article.folder(other)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`,
-    );
+  for (const [index, token] of tokens.entries())
+    if (token.type === 'heading_open' && token.tag === 'h2')
+      token.attrSet('id', slug(textOf(tokens[index + 1])));
   const { articleSource: source, playground } = texts[language];
   // In the repository, one article links to the Markdown of another.
   const body = md.renderer
@@ -54,11 +52,12 @@ function examplePage(article: ExampleArticle, language: Language, markdown: stri
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
     ${describePage({ language, title, description, here, type: 'article' }, site).join('\n    ')}
+    ${siteFiles(here)}
     <link rel="stylesheet" href="${root}example/example.css" />
     <script src="${root}hashslot.js"></script>
   </head>
   <body>
-    <header><a class="home" href="${root}">hash<b>slot</b></a><nav>${others.join(' ')}</nav></header>
+    ${siteHeader({ here, language, section: 'articles', translation: article.folder })}
     <main>
 ${body}
     </main>

@@ -2,8 +2,8 @@
 import type { Token } from 'markdown-it';
 import { textOf } from './markdown';
 import type { Rendered } from './markdown';
-import { isPage, manualPath } from './paths';
-import type { Passage } from './search';
+import { isPage, languageOf, manualPath } from './paths';
+import type { Passage } from '../site/search';
 
 export interface Heading {
   readonly tag: string;
@@ -80,6 +80,6 @@ export function passagesOf(rendered: Rendered): Passage[] {
       .filter(Boolean)
       .join(isRow ? ' · ' : ' ')
       .replaceAll(/\s+/g, ' ');
-    return { href: `${path}#${id}`, page, heading, name, text };
+    return { href: `${path}#${id}`, kind: 'manual', language: languageOf(source), page, heading, name, text };
   });
 }

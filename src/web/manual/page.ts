@@ -1,7 +1,10 @@
 // A whole page of the manual around its text. Boundary: browser/ adds what needs a script. The ids here have a capital letter,
 // which no heading's anchor has.
 import { escapeHtml } from '../../runs/share/escapeHtml';
-import { describePage, pathTo } from '../articles/frame';
+import type { Language } from '../../runs/share/languages';
+import { describePage } from '../articles/frame';
+import { inLanguage as folderIn, pathTo } from '../../runs/share/sitePaths';
+import { POLICY, iconButton, siteFiles, siteHeader } from '../site/header';
 import type { Site } from '../articles/frame';
 import type { Rendered } from './markdown';
 import { headingsOf, summaryOf, titleOf } from './outline';
@@ -9,25 +12,6 @@ import type { Entry, Group } from './outline';
 import { CONTENTS, languageOf, manualPath } from './paths';
 import { texts } from './texts';
 import type { Texts } from './texts';
-
-export const POLICY = [
-  ...['default-src', 'base-uri', 'form-action'].map((name) => `${name} 'none'`),
-  ...['script-src', 'style-src', 'connect-src', 'frame-src'].map((name) => `${name} 'self'`),
-  "img-src 'self' data:",
-].join('; ');
-
-const icons = {
-  menu: 'M3 5h14M3 10h14M3 15h14',
-  search: 'M14 8.5a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0M12.5 12.5 17 17',
-  dark: 'M17 11.5A7 7 0 1 1 8.5 3a5.6 5.6 0 0 0 8.5 8.5z',
-  close: 'm5 5 10 10M15 5 5 15',
-};
-
-const icon = (name: keyof typeof icons): string =>
-  `<svg viewBox="0 0 20 20" aria-hidden="true"><path d="${icons[name]}" /></svg>`;
-
-const iconButton = (name: keyof typeof icons, words: Texts): string =>
-  `<button type="button" class="icon ${name}" aria-label="${words[name]}" title="${words[name]}">${icon(name)}</button>`;
 
 const hrefOf = (from: string, to: string): string => encodeURI(pathTo(manualPath(from), manualPath(to)));
 
@@ -68,12 +52,6 @@ function neighbours(here: string, groups: readonly Group[], words: Texts): strin
   return place < 0 ? '' : `<nav class="neighbours" aria-label="${words.neighbours}">${links}</nav>`;
 }
 
-const searchDialog = (words: Texts): string => `<dialog class="finder" aria-label="${words.search}">
-      <div>${icon('search')}<input role="combobox" aria-label="${words.search}" placeholder="${words.search}" aria-controls="Results" aria-expanded="false" aria-autocomplete="list" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />${iconButton('close', words)}</div>
-      <div id="Results" role="listbox" aria-label="${words.search}" hidden></div>
-      <p role="status">${words.searchHint}</p>
-    </dialog>`;
-
 export function manualPage(page: Rendered, groups: readonly Group[], site: Site): string {
   const { source, html } = page;
   const [here, language] = [manualPath(source), languageOf(source)];
@@ -85,25 +63,25 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
     type: 'article',
   } as const;
   const { beside, above } = outline(page, words);
+  const before = `<a class="skip" href="#Text">${words.skip}</a>${iconButton('menu', words.menu)}`;
+  const translation = (other: Language): string | undefined => {
+    const wanted = source.replace(/^docs\/(?:\w\w\/)?/, folderIn('docs/', other));
+    return groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
+      ? manualPath(wanted)
+      : undefined;
+  };
   return `<!doctype html>
-<html lang="${language}" data-root="${root}">
+<html lang="${language}">
   <head>
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
     ${describePage({ ...described, here: here.replace(/\/index\.html$/, '/') }, site).join('\n    ')}
+    ${siteFiles(here)}
     <link rel="stylesheet" href="${root}docs/manual.css" />
     <script src="${root}docs/manual.js"></script>
   </head>
   <body>
-    <header>
-      <a class="skip" href="#Text">${words.skip}</a>
-      ${iconButton('menu', words)}
-      <a class="home" href="${root}">hash<b>slot</b></a>
-      <a class="manual" href="${hrefOf(source, CONTENTS)}">${words.manual}</a>
-      <button type="button" class="search" aria-label="${words.search}" aria-keyshortcuts="/ Control+K Meta+K">${icon('search')}<span>${words.search}</span><kbd>/</kbd></button>
-      ${iconButton('dark', words)}
-      <a class="playground" href="${root}">${words.playground}</a>
-    </header>
+    ${siteHeader({ here, language, section: 'manual', translation, before, after: iconButton('dark', words.dark) })}
     <div class="columns">
       ${navigation(source, groups, words)}
       <main id="Text">
@@ -112,8 +90,7 @@ ${html.replace('</h1>', () => `</h1>${above}`)}
       </main>
       ${beside}
     </div>
-    <dialog class="drawer" aria-label="${words.menu}"><div><a href="${hrefOf(source, CONTENTS)}">${words.contents}</a>${iconButton('close', words)}</div></dialog>
-    ${searchDialog(words)}
+    <dialog class="drawer" aria-label="${words.menu}"><div><a href="${hrefOf(source, CONTENTS)}">${words.contents}</a>${iconButton('close', words.close)}</div></dialog>
   </body>
 </html>
 `;

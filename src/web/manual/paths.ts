@@ -4,7 +4,6 @@ import type { Language } from '../../runs/share/languages';
 import { editorPath, galleryFolder } from '../gallery/addresses';
 
 export const CONTENTS = 'docs/README.md';
-export const SEARCH_INDEX = 'docs/search.json';
 
 /** The pages of the playground, and what Vite copies from public/. */
 const ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;

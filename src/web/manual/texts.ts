@@ -18,10 +18,6 @@ const en = {
   copied: 'Copied',
   selected: 'Selected for copying',
   close: 'Close',
-  search: 'Search',
-  searchHint: 'Search for a topic, a command, an option or a setting.',
-  searchFailed: 'The search could not be loaded. Type again to retry.',
-  results: (n: number): string => (n === 1 ? '1 result' : `${n || 'No'} results`),
 };
 
 export type Texts = typeof en;
@@ -43,10 +39,6 @@ const ko: Texts = {
   copied: '복사됨',
   selected: '선택됨. 직접 복사하세요',
   close: '닫기',
-  search: '검색',
-  searchHint: '주제, 명령어, 옵션, 설정을 검색하세요.',
-  searchFailed: '검색을 불러오지 못했습니다. 다시 입력하면 재시도합니다.',
-  results: (n) => (n === 0 ? '검색 결과 없음' : `검색 결과 ${n}개`),
 };
 
 export const texts: Readonly<Record<Language, Texts>> = { en, ko };

@@ -1,26 +1,42 @@
-// The real manual: every link, picture and search result leads to a file of the site, and to an anchor in it.
+// The real manual and glossary: every link, picture and search result leads to a file of the site, and the search finds what is meant.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { repository } from '../../../scripts/articles.mjs';
 import { root } from '../../../scripts/install.mjs';
-import type { Passage } from './search';
+import { lessonNames } from '../../lessons/order';
+import { languageCodes } from '../../runs/share/languages';
+import type { Language } from '../../runs/share/languages';
+import { MANUAL_INDEX, SITE_SCRIPT, SITE_STYLES, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
+import { isWritten } from '../articles/contents';
+import { folderOf } from '../articles/frame';
+import { createSearch } from '../site/search';
+import type { Passage } from '../site/search';
+import { exampleArticles } from './example';
 import { writeManual } from './write';
+import { writeSite } from './writeSite';
 
-const { files, copies } = writeManual(repository(), { address: null, icon: '' });
+const site = { address: null, icon: '' };
+const { copies, ...manual } = writeManual(repository(), site);
+const files = new Map([...manual.files, ...(await writeSite(repository().read, site))]);
+
+const foldersIn = (language: Language): string[] => [
+  sectionsIn(language).figures,
+  ...[null, ...lessonNames.filter(isWritten)].map((name) => folderOf(language, name)),
+  ...exampleArticles.map(({ folder }) => folder(language)),
+];
 /** The build makes them from other sources. */
 const built = [
-  'index.html',
-  'embed.html',
-  'embed.htm',
-  'hashslot.js',
-  'docs/manual.js',
-  'docs/manual.css',
-  'example/index.html',
-  'example/ko/index.html',
-  'editor/index.html',
-  'editor/gallery/index.html',
-  'editor/gallery/ko/index.html',
+  ...['', 'editor/', ...languageCodes.flatMap(foldersIn)].map((folder) => `${folder}index.html`),
+  ...[
+    'embed.html',
+    'embed.htm',
+    'hashslot.js',
+    'docs/manual.js',
+    'docs/manual.css',
+    SITE_SCRIPT,
+    SITE_STYLES,
+  ],
 ];
 const SITE = 'https://site.invalid/sub/';
 
@@ -41,8 +57,40 @@ test.for([...files.keys()].filter((path) => path.endsWith('.html')))('%s has no 
   expect(addresses.filter((address) => isDead(path, address))).toEqual([]);
 });
 
-test('each passage of the search can be opened', () => {
-  const passages = JSON.parse(files.get('docs/search.json') ?? '') as Passage[];
-  expect(passages.length).toBeGreaterThan(0);
-  expect(passages.filter(({ href }) => isDead('', href))).toEqual([]);
+const passagesIn = (language: Language): Passage[] =>
+  [searchIndex(language), MANUAL_INDEX].flatMap((path) => JSON.parse(files.get(path) ?? '') as Passage[]);
+
+test.for(languageCodes)('each passage of the search in %s can be opened', (language) => {
+  expect(new Set(passagesIn(language).map(({ kind }) => kind)).size).toBe(6);
+  expect(passagesIn(language).filter(({ href }) => isDead('', href))).toEqual([]);
+});
+
+describe('the search', () => {
+  const search = { en: createSearch(passagesIn('en'), 'en'), ko: createSearch(passagesIn('ko'), 'ko') };
+
+  test.for([
+    ['en', 'hash slot', 'editor/?example=hash-slots'],
+    ['en', 'lost writes', 'learn/lost/'],
+    ['en', 'homework', 'docs/class.html#in-a-class'],
+    ['en', 'licence', 'docs/limits.html#licence'],
+    ['en', 'license', 'docs/limits.html#licence'],
+    ['en', 'privacy', 'docs/limits.html#privacy'],
+    ['en', 'PFAIL', 'glossary/#pfail'],
+    ['en', 'why redis needs a cluster', 'example/cluster/'],
+    ['en', 'tour', '?lesson=tour'],
+    ['en', 'cluster-node-timeout', 'docs/reference/settings.html#row:cluster-node-timeout'],
+    ['ko', '해시 슬롯', 'editor/?example=hash-slots&lang=ko'],
+    ['ko', 'MOVED', 'glossary/ko/#moved'],
+  ] as const)('in %s, "%s" leads to %s', ([language, query, href]) => {
+    expect(search[language](query)[0]?.href).toBe(href);
+  });
+
+  test.for(['jedis', 'kubernetes hamster', 'pizza'])('has nothing far-fetched for %s', (query) => {
+    expect(search.en(query)).toEqual([]);
+  });
+
+  test('a phrase is not answered with its words here and there', () => {
+    const texts = search.en('hash slot').map(({ title, excerpt }) => [...title, ...excerpt].join(''));
+    expect(texts.filter((text) => /hash tables/i.test(text))).toEqual([]);
+  });
 });

@@ -1,7 +1,7 @@
 // A small repository as a manual: its pages, links, navigation, code, figures and search.
 import { describe, expect, test } from 'vitest';
-import { createSearch } from './search';
-import type { Marked, Passage } from './search';
+import { createSearch } from '../site/search';
+import type { Marked, Passage } from '../site/search';
 import { render } from './markdown';
 import { writeManual } from './write';
 
@@ -118,7 +118,7 @@ test('a mistake in a figure names its place', () => {
 });
 
 describe('the search', () => {
-  const search = createSearch(JSON.parse(files.get('docs/search.json') ?? '') as Passage[]);
+  const search = createSearch(JSON.parse(files.get('docs/search.json') ?? '') as Passage[], 'en');
   const shown = (pieces: Marked = []) => pieces.map((piece, at) => (at % 2 ? `[${piece}]` : piece)).join('');
 
   test.each([
@@ -135,7 +135,7 @@ describe('the search', () => {
     expect(search(query)[0]?.href).toBe(`docs/${href}`);
   });
 
-  test.each(['', '(*', 'unseen'])('finds nothing for %j', (query) => {
+  test.each(['', '(*', 'unseen', 'fartition', 'partition of unicorns'])('finds nothing for %j', (query) => {
     expect(search(query)).toEqual([]);
   });
 

@@ -1,11 +1,12 @@
 // Writes the manual: each Markdown file in docs/ as a page, with all that it links to, and the passages for the search.
 // Boundary: reads and writes no files; scripts/write.mjs does.
 import type { Site } from '../articles/frame';
+import { MANUAL_INDEX } from '../../runs/share/sitePaths';
 import { render } from './markdown';
 import type { Rendered } from './markdown';
 import { groupsOf, passagesOf } from './outline';
 import { manualPage } from './page';
-import { CONTENTS, SEARCH_INDEX, isCopied, isPage, manualPath } from './paths';
+import { CONTENTS, isCopied, isPage, manualPath } from './paths';
 
 export interface Repository {
   /** The Markdown files in docs/. */
@@ -38,6 +39,6 @@ export function writeManual({ pages, read }: Repository, site: Site): Manual {
   const files = new Map(rendered.map((page) => [manualPath(page.source), manualPage(page, groups, site)]));
   // The specifications are longer than the manual, and would fill the results.
   const searched = rendered.filter(({ source }) => source !== CONTENTS && !/^(?:src|e2e)\//.test(source));
-  files.set(SEARCH_INDEX, JSON.stringify(searched.flatMap(passagesOf)));
+  files.set(MANUAL_INDEX, JSON.stringify(searched.flatMap(passagesOf)));
   return { files, copies };
 }

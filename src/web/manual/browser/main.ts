@@ -1,20 +1,19 @@
 // The script of the manual, built as docs/manual.js. It runs in the head, so that the first paint has the right theme.
 // The style sheet comes before it, so that what it measures is laid out.
 import { copy } from '../../ui/clipboard';
-import { create, dialogAt, one, words } from './dom';
-import { startFinder } from './finder';
+import { create, dialogAt, language, one } from '../../site/browser/dom';
+import { texts } from '../texts';
 import { followTheme, startThemeButton } from './theme';
 import '../../articles/prose.css';
 import './layout.css';
 import './text.css';
-import './dialogs.css';
 
+const words = texts[language];
 const COPIED_MS = 2000;
 
 followTheme();
 document.addEventListener('DOMContentLoaded', () => {
   startThemeButton();
-  startFinder();
   startNavigation();
   followScroll();
   document.querySelectorAll('.code').forEach(addCopyButton);

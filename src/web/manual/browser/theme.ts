@@ -1,6 +1,6 @@
 // Light or dark, by the playground's setting.
 import { loadSettings, saveSettings } from '../../store/settings';
-import { one } from './dom';
+import { one } from '../../site/browser/dom';
 
 const { dataset } = document.documentElement;
 const system = matchMedia('(prefers-color-scheme: dark)');

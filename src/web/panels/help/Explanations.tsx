@@ -1,16 +1,26 @@
 // The dialogs that explain: the glossary, the list of keys, what is simulated.
 import { termIds } from '../../../i18n';
 import type { Reading } from '../../../i18n';
+import { EDITOR_META } from '../../../runs/share/siteFiles';
+import { sectionsIn } from '../../../runs/share/sitePaths';
+import { metaContent } from '../../offline/register';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { Meaning } from '../../ui/Meaning';
 import { useWords } from '../../ui/words';
 
 export function GlossaryDialog() {
-  const { labels, stage } = useWords();
+  const { labels, stage, language } = useWords();
   const { legend } = stage.data;
   const glossary = useWords().reading.glossary;
   return (
     <DialogFrame title={labels.page.glossary}>
+      {metaContent(EDITOR_META) && (
+        <p>
+          <a href={sectionsIn(language).glossary} target="_blank">
+            {labels.page.wholeGlossary} <span aria-hidden="true">↗</span>
+          </a>
+        </p>
+      )}
       <dl className="glossary">
         {termIds.map((id) => (
           <div key={id}>

@@ -1,26 +1,42 @@
 // The search dialog: a combobox with a list of results. It loads the passages when it is first opened.
 import { loadSettings } from '../../store/settings';
-import { SEARCH_INDEX } from '../paths';
+import { MANUAL_LINK } from '../../../runs/share/siteFiles';
+import { MANUAL_INDEX, searchIndex } from '../../../runs/share/sitePaths';
 import { createSearch } from '../search';
 import type { Marked, Passage, Result } from '../search';
-import { create, dialogAt, one, words } from './dom';
+import { siteTexts } from '../texts';
+import { create, dialogAt, language, one } from './dom';
 
-const root = document.documentElement.dataset['root'] ?? '';
+const words = siteTexts[language];
+const fromRoot = (path: string): string => (one('header.site').dataset['root'] ?? '') + path;
 
-let loading: Promise<ReturnType<typeof createSearch> | null> | null = null;
+const passagesAt = async (path: string): Promise<Passage[]> =>
+  (await fetch(fromRoot(path))).json() as Promise<Passage[]>;
+
+/** The manual is not saved for offline use, so the search goes on without it. */
+async function loadAll(): Promise<ReturnType<typeof createSearch>> {
+  const manual = document.querySelector(`[${MANUAL_LINK}]`) ? passagesAt(MANUAL_INDEX).catch(() => []) : [];
+  return createSearch([...(await passagesAt(searchIndex(language))), ...(await manual)], language);
+}
+
+let loading: ReturnType<typeof loadAll> | null = null;
 
 /** Null if it fails. The next call tries again. */
-const load = () =>
-  (loading ??= fetch(root + SEARCH_INDEX)
-    .then(async (response) => createSearch((await response.json()) as Passage[]))
-    .catch(() => (loading = null)));
+const load = () => (loading ??= loadAll()).catch(() => (loading = null));
 
 const marked = (pieces: Marked) => pieces.map((piece, index) => (index % 2 ? create('mark', piece) : piece));
 
-function optionOf({ href, title, excerpt }: Result, index: number): HTMLElement {
-  const option = create('a', create('b', ...marked(title)), ' ', create('span', ...marked(excerpt)));
+function optionOf({ href, kind, title, excerpt }: Result, index: number): HTMLElement {
+  const option = create(
+    'a',
+    create('small', words.kinds[kind]),
+    ' ',
+    create('b', ...marked(title)),
+    ' ',
+    create('span', ...marked(excerpt)),
+  );
   option.setAttribute('role', 'option');
-  return Object.assign(option, { href: root + href, id: `Result${index}`, tabIndex: -1 });
+  return Object.assign(option, { href: fromRoot(href), id: `Result${index}`, tabIndex: -1 });
 }
 
 export function startFinder(): void {
@@ -63,8 +79,10 @@ export function startFinder(): void {
     else return;
     event.preventDefault();
   };
+  if (location.hash === '#search') open();
   addEventListener('keydown', (event) => {
-    const isSlash = event.key === '/' && !dialog.open && loadSettings().shortcuts !== false;
+    const isTyping = dialog.open || event.target instanceof HTMLInputElement;
+    const isSlash = event.key === '/' && !isTyping && loadSettings().shortcuts !== false;
     if (event.ctrlKey || event.metaKey ? event.code !== 'KeyK' || event.shiftKey : !isSlash) return;
     event.preventDefault();
     open();

@@ -1,11 +1,10 @@
-// What the parts of the manual's script share: the page's texts, and its elements and dialogs.
+// What the scripts of the written pages share: the page's language, and its elements and dialogs.
 import { isLanguage } from '../../../runs/share/languages';
-import { texts } from '../texts';
 
 const { lang } = document.documentElement;
-export const words = texts[isLanguage(lang) ? lang : 'en'];
+export const language = isLanguage(lang) ? lang : 'en';
 
-/** An element that page.ts writes into every page. */
+/** An element that every page has. */
 export const one = <T extends HTMLElement>(selector: string): T => document.querySelector(selector) as T;
 
 export function create<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children: (Node | string)[]) {

@@ -1,0 +1,115 @@
+// The glossary as a page. Each word links to what shows it. Pure.
+import { deployments, termIds } from '../../i18n';
+import type { Catalogue, PresetName, TermId } from '../../i18n';
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import { describePage } from '../articles/frame';
+import type { Site } from '../articles/frame';
+import type { ExampleName } from '../gallery/examples';
+import { pathTo, sectionsIn } from '../../runs/share/sitePaths';
+import { POLICY, siteFiles, siteHeader } from '../site/header';
+import { siteTexts } from '../site/texts';
+import { figureEntry, lessonEntry, scenarioEntry } from './entries';
+import type { Entry } from './entries';
+
+type Shown =
+  | readonly ['lesson', string]
+  | readonly ['figure', ExampleName]
+  | readonly ['scenario', PresetName];
+
+const shownBy: Readonly<Record<TermId, Shown>> = {
+  master: ['figure', 'replication'],
+  replica: ['lesson', 'replica'],
+  replication: ['figure', 'replication'],
+  cluster: ['lesson', 'tour'],
+  shard: ['lesson', 'slots'],
+  slot: ['figure', 'hash-slots'],
+  clusterBus: ['lesson', 'gossip'],
+  gossip: ['lesson', 'gossip'],
+  nodeTimeout: ['lesson', 'failover'],
+  pfail: ['lesson', 'failover'],
+  fail: ['lesson', 'failover'],
+  quorum: ['lesson', 'majority'],
+  failover: ['figure', 'failover'],
+  election: ['lesson', 'failover'],
+  rank: ['scenario', 'six-masters-two-replicas'],
+  vote: ['figure', 'failover'],
+  promotion: ['figure', 'failover'],
+  epoch: ['lesson', 'gossip'],
+  configEpoch: ['lesson', 'gossip'],
+  update: ['lesson', 'gossip'],
+  offset: ['lesson', 'catching-up'],
+  lag: ['figure', 'replication'],
+  replid: ['figure', 'resync'],
+  fullResync: ['lesson', 'catching-up'],
+  acknowledged: ['figure', 'lost-write'],
+  moved: ['figure', 'moved'],
+  atomicMigration: ['scenario', 'atomic-migration'],
+  slotTable: ['lesson', 'moved'],
+  clusterdown: ['lesson', 'night'],
+  fullCoverage: ['scenario', 'smallest'],
+  minority: ['lesson', 'partition'],
+  nodesConf: ['scenario', 'lab'],
+  standalone: ['lesson', 'alone'],
+  replicaof: ['lesson', 'replica'],
+  stale: ['scenario', 'stale-reads'],
+  minReplicas: ['lesson', 'lost'],
+  wait: ['lesson', 'lost'],
+  rdb: ['lesson', 'alone'],
+  aof: ['lesson', 'alone'],
+  sentinel: ['figure', 'sentinel'],
+  sdown: ['lesson', 'sentinels'],
+  odown: ['lesson', 'sentinels'],
+  sentinelQuorum: ['lesson', 'sentinels'],
+  leader: ['lesson', 'sentinels'],
+  tilt: ['scenario', 'sentinel'],
+  splitBrain: ['figure', 'split-brain'],
+  maxmemory: ['lesson', 'scaling'],
+  zone: ['scenario', 'zones'],
+  director: ['scenario', 'three-masters'],
+};
+
+function entryOf([kind, name]: Shown, words: Catalogue): Entry {
+  if (kind === 'figure') return figureEntry(name, words);
+  return kind === 'lesson' ? lessonEntry(name, words) : scenarioEntry(name, words);
+}
+
+export function glossaryPage(words: Catalogue, site: Site): string {
+  const { language, reading, slotless } = words;
+  const [here, texts] = [sectionsIn(language).glossary, siteTexts[language]];
+  const item = (id: TermId): string => {
+    const entry = reading.glossary[id];
+    const { href, kind, title } = entryOf(shownBy[id], words);
+    const notes = deployments.flatMap((name) =>
+      entry[name]
+        ? `<dd class="quiet"><b>${slotless.labels.deployments[name].name}:</b> ${escapeHtml(entry[name])}</dd>`
+        : [],
+    );
+    const link = `<dd><a href="${escapeHtml(pathTo(here, href))}">${texts.kinds[kind]} › ${escapeHtml(title)}</a></dd>`;
+    return `<div id="${id}"><dt>${escapeHtml(entry.word)}</dt><dd>${escapeHtml(entry.meaning)}</dd>${notes.join('')}${link}</div>`;
+  };
+  const sorted = termIds.toSorted((a, b) =>
+    reading.glossary[a].word.localeCompare(reading.glossary[b].word, language),
+  );
+  const [title, description] = [texts.sections.glossary, texts.aboutGlossary];
+  return `<!doctype html>
+<html lang="${language}">
+  <head>
+    <meta charset="utf-8" />
+    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+    ${describePage({ language, title, description, here, type: 'website' }, site).join('\n    ')}
+    ${siteFiles(here)}
+    <link rel="stylesheet" href="${pathTo(here, 'glossary/glossary.css')}" />
+  </head>
+  <body>
+    ${siteHeader({ here, language, section: 'glossary' })}
+    <main>
+      <h1>${title}</h1>
+      <p>${description}</p>
+      <dl>
+${sorted.map(item).join('\n')}
+      </dl>
+    </main>
+  </body>
+</html>
+`;
+}

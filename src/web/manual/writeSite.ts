@@ -1,0 +1,93 @@
+// Writes what ties the site together: the glossary, and the passages for the search of everything but the manual.
+// Boundary: reads and writes no files; scripts/write.mjs does.
+import { slug } from 'github-slugger';
+import { loadCatalogue, termIds } from '../../i18n';
+import type { Catalogue } from '../../i18n';
+import { builtInLessons } from '../../lessons/known';
+import { plainText } from '../../lessons/markdown';
+import { languageCodes } from '../../runs/share/languages';
+import type { Language } from '../../runs/share/languages';
+import { scenarioNames } from '../../runs/share/presets';
+import type { Site } from '../articles/frame';
+import prose from '../articles/prose.css?raw';
+import { exampleNames } from '../gallery/examples';
+import { searchIndex, sectionsIn } from '../../runs/share/sitePaths';
+import type { Passage } from '../site/search';
+import { figureEntry, lessonEntry, scenarioEntry } from './entries';
+import type { Entry } from './entries';
+import { exampleArticles } from './example';
+import { glossaryPage } from './glossary';
+import style from './glossary.css?raw';
+
+type Read = (path: string) => string | null;
+
+const passageOf = ({ href, kind, title, summary }: Entry, language: Language, heading = ''): Passage => ({
+  href,
+  kind,
+  language,
+  page: title,
+  heading,
+  name: heading || title,
+  text: summary,
+});
+
+/** Without what is said after an answer: a result must not give a puzzle or a case away. */
+const ofLessons = (words: Catalogue): Passage[] =>
+  [...builtInLessons(words.language)].flatMap(([name, { parts }]) => {
+    const entry = lessonEntry(name, words);
+    const ofParts = parts.map(({ title, steps }) => {
+      const summary = steps.flatMap(({ text }) => text.map((each) => plainText(each))).join(' ');
+      return passageOf({ ...entry, summary }, words.language, plainText(title ?? ''));
+    });
+    return [passageOf(entry, words.language), ...ofParts];
+  });
+
+function ofArticle(markdown: string, folder: string, language: Language): Passage[] {
+  const sections = markdown
+    .replaceAll(/^```[^]*?^```|\]\(.*?"\)|\]\(\S*?\)|[[`*|]|^-{3}.*/gm, '')
+    .split(/^#+ /m)
+    .slice(1);
+  const [title = ''] = sections[0]?.match(/.*/) ?? [];
+  return sections.map((section, index) => {
+    const [heading = '', ...lines] = section.split(/\r?\n/);
+    const summary = lines.join(' ').replaceAll(/\s+/g, ' ').trim();
+    const href = index === 0 ? folder : `${folder}#${slug(heading)}`;
+    return passageOf({ kind: 'article', href, title, summary }, language, index === 0 ? '' : heading);
+  });
+}
+
+function passagesIn(words: Catalogue, read: Read): Passage[] {
+  const { language } = words;
+  const terms = termIds.map((id): Entry => {
+    const { word, meaning } = words.reading.glossary[id];
+    return {
+      kind: 'glossary',
+      href: `${sectionsIn(language).glossary}#${id}`,
+      title: word,
+      summary: meaning,
+    };
+  });
+  const entries = [
+    ...exampleNames.map((name) => figureEntry(name, words)),
+    ...scenarioNames.map((name) => scenarioEntry(name, words)),
+    ...terms,
+  ];
+  return [
+    ...ofLessons(words),
+    ...exampleArticles.flatMap(({ source, folder }) =>
+      ofArticle(read(source(language)) ?? '', folder(language), language),
+    ),
+    ...entries.map((entry) => passageOf(entry, language)),
+  ];
+}
+
+/** Path in the site -> its text. `read` takes a path in the repository. */
+export async function writeSite(read: Read, site: Site): Promise<ReadonlyMap<string, string>> {
+  const files = new Map([['glossary/glossary.css', prose + style]]);
+  for (const language of languageCodes) {
+    const words = await loadCatalogue(language);
+    files.set(`${sectionsIn(language).glossary}index.html`, glossaryPage(words, site));
+    files.set(searchIndex(language), JSON.stringify(passagesIn(words, read)));
+  }
+  return files;
+}

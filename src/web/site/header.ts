@@ -1,0 +1,81 @@
+// The header and the search dialog of every written page: lessons, articles, gallery, glossary and manual. Pure.
+// Boundary: browser/ makes the search work. The ids here have a capital letter, which no heading's anchor has.
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import { languageCodes, languages } from '../../runs/share/languages';
+import type { Language } from '../../runs/share/languages';
+import { MANUAL_LINK } from '../../runs/share/siteFiles';
+import { SITE_SCRIPT, SITE_STYLES, pathTo, playgroundPath, sectionsIn } from '../../runs/share/sitePaths';
+import type { Section } from '../../runs/share/sitePaths';
+import { siteTexts } from './texts';
+
+export const POLICY = [
+  ...['default-src', 'base-uri', 'form-action'].map((name) => `${name} 'none'`),
+  ...['script-src', 'style-src', 'connect-src', 'frame-src'].map((name) => `${name} 'self'`),
+  "img-src 'self' data:",
+].join('; ');
+
+const icons = {
+  menu: 'M3 5h14M3 10h14M3 15h14',
+  search: 'M14 8.5a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0M12.5 12.5 17 17',
+  dark: 'M17 11.5A7 7 0 1 1 8.5 3a5.6 5.6 0 0 0 8.5 8.5z',
+  close: 'm5 5 10 10M15 5 5 15',
+};
+
+const icon = (name: keyof typeof icons): string =>
+  `<svg class="sign" viewBox="0 0 20 20" aria-hidden="true"><path d="${icons[name]}" /></svg>`;
+
+export const iconButton = (name: keyof typeof icons, label: string): string =>
+  `<button type="button" class="icon ${name}" aria-label="${label}" title="${label}">${icon(name)}</button>`;
+
+/** For the head of the page at `here`. The script is small, and runs first, so that no button appears late. */
+export const siteFiles = (here: string): string =>
+  `<link rel="stylesheet" href="${pathTo(here, SITE_STYLES)}" />\n    <script src="${pathTo(here, SITE_SCRIPT)}"></script>`;
+
+export interface Header {
+  /** The page's address, from the root of the site. */
+  readonly here: string;
+  readonly language: Language;
+  readonly section: Section;
+  /** The same page in another language; by default, the first page of its section. */
+  readonly translation?: (language: Language) => string | undefined;
+  /** Controls of the page's own, at both ends. */
+  readonly before?: string;
+  readonly after?: string;
+}
+
+export function siteHeader({
+  here,
+  language,
+  section,
+  translation,
+  before = '',
+  after = '',
+}: Header): string {
+  const words = siteTexts[language];
+  const to = (path: string): string => escapeHtml(pathTo(here, path));
+  const home = to(playgroundPath(language));
+  const links = Object.entries(sectionsIn(language)).map(([name, path]) => {
+    const marks = `${name === section ? ' aria-current="true"' : ''}${name === 'manual' ? ` ${MANUAL_LINK}` : ''}`;
+    return `<a href="${to(path)}"${marks}>${words.sections[name as Section]}</a>`;
+  });
+  const others = languageCodes
+    .filter((other) => other !== language)
+    .map((other) => {
+      const path = translation?.(other) ?? sectionsIn(other)[section];
+      return `<a class="language" href="${to(path)}" hreflang="${other}" lang="${other}">${languages[other].name}</a>`;
+    });
+  return `<header class="site" data-root="${to('')}">
+      ${before}<a class="home" href="${home}">hash<b>slot</b></a>
+      <nav aria-label="${words.navigation}">
+        ${links.join('\n        ')}
+      </nav>
+      <button type="button" class="search" aria-label="${words.search}" aria-keyshortcuts="/ Control+K Meta+K">${icon('search')}<span>${words.search}</span><kbd>/</kbd></button>
+      ${after}${others.join('')}
+      <a class="playground" href="${home}">${words.playground}</a>
+    </header>
+    <dialog class="finder" aria-label="${words.search}">
+      <div>${icon('search')}<input role="combobox" aria-label="${words.search}" placeholder="${words.search}" aria-controls="Results" aria-expanded="false" aria-autocomplete="list" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />${iconButton('close', words.close)}</div>
+      <div id="Results" role="listbox" aria-label="${words.search}" hidden></div>
+      <p role="status">${words.searchHint}</p>
+    </dialog>`;
+}
