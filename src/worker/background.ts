@@ -4,10 +4,12 @@ import type { Course, Sample } from '../runs/study/series';
 import type { Script, Triple } from '../runs/transcript';
 import type { Job } from './jobs';
 import type { CarriedOut, FromWorker } from './protocol';
+import type { Remote } from './remote';
 import { startEngine } from './start';
 
-async function inBackground<T>(job: Job, resultOf: (message: FromWorker) => T | false): Promise<T> {
-  const engine = await startEngine();
+type ResultOf<T> = (message: FromWorker) => T | false;
+
+function ask<T>(engine: Remote, job: Job, resultOf: ResultOf<T>): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     engine.listen((message) => {
       const result = resultOf(message);
@@ -15,8 +17,17 @@ async function inBackground<T>(job: Job, resultOf: (message: FromWorker) => T | 
       else if (message.type === 'panic') reject(new Error(message.error));
     });
     engine.send(job);
-  }).finally(() => engine.close());
+  });
 }
+
+async function inBackground<T>(job: Job, resultOf: ResultOf<T>): Promise<T> {
+  const engine = await startEngine();
+  return ask(engine, job, resultOf).finally(() => engine.close());
+}
+
+/** For a caller that keeps its engine. */
+export const carryOutOn = (engine: Remote, script: Script): Promise<CarriedOut> =>
+  ask(engine, { type: 'script', run: 0, script }, (message) => message.type === 'scripted' && message.done);
 
 export const carryOutScript = (script: Script, onProgress?: (percent: number) => void): Promise<CarriedOut> =>
   inBackground({ type: 'script', run: 0, script }, (message) => {

@@ -57,7 +57,9 @@ async function arriveAtTranscript(text: string, query: Query): Promise<Arrival |
   const settings = settingsIn(location.search);
   const script = parseFigureScript(text, query, settings);
   if (isMistake(script)) return refuse(script);
-  const done = await carryOutScript(script).catch(() => null);
+  const carrying =
+    settings.length === 0 ? carryOutScript(script) : import('./rerun').then(({ rerun }) => rerun(script));
+  const done = await carrying.catch(() => null);
   if (!done) return { why: 'unreadable' };
   if ('mistake' in done) return refuse(done.mistake);
   for (const hint of [...script.hints, ...done.hints]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
