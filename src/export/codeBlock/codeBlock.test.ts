@@ -164,6 +164,11 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
     expect(html).toContain('<a href="#f" title="A title">c</a>');
   });
 
+  test('a number can be that of a mark', () => {
+    const html = render(directed('[9](#f "total: writesLost at alone") [9](#f "total: writesLost at gone")'));
+    expect(html).toMatch(/total="writesLost at alone">0<.*total="writesLost at gone">1</);
+  });
+
   test.each([
     ['#g "go: gone"', 'there is no figure with id=g'],
     ['#f "goto: gone"', 'expected go, step, act, point, total, set, not goto'],
@@ -171,6 +176,7 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
     ['#f "act: heal; kill n9"', 'act: there is no n9'],
     ['#f "point: n9"', 'point: there is no n9'],
     ['#f "total: lost"', 'total: expected writesAcknowledged'],
+    ['#f "total: writesLost at gnoe"', 'total: there is no mark gnoe'],
     ['#f "set: latency 2ms soon"', 'set: the figure does not start with latency=2ms'],
     ['#f "set: latency soon 2ms"', 'set: latency: expected'],
     ['#f "set: latency 1ms 3ms"', "set: the link's text must be one of the values"],

@@ -6,6 +6,7 @@ import { parseQuery } from '../../runs/share/query';
 import { printTotals, totalsOf } from '../../runs/share/totals';
 import { isMistake, linesOf } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
+import { markNamed } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
 import type { Attributes, Embedded } from './block';
 
@@ -41,9 +42,11 @@ const checkMoment: Check = (value, { run }) => {
   return problem ? { wrong: `expected ${problem.allowed}, not ${value}` } : {};
 };
 
-const finals = new WeakMap<Embedded, ReadonlyMap<string, string>>();
+type Printed = ReadonlyMap<string, string>;
+/** By figure and instant. */
+const known = new WeakMap<Embedded, Map<number, Printed>>();
 
-function finalTotals({ config, seed, timeline, at: end }: Embedded['run']): ReadonlyMap<string, string> {
+function totalsAt({ config, seed, timeline }: Embedded['run'], end: number): Printed {
   const simulation = create(config, seed);
   for (const { at, action } of timeline.filter((timed) => timed.at <= end)) {
     simulation.runUntil(at);
@@ -54,10 +57,15 @@ function finalTotals({ config, seed, timeline, at: end }: Embedded['run']): Read
 }
 
 const checkTotal: Check = (value, figure) => {
-  const totals = finals.get(figure) ?? finalTotals(figure.run);
-  finals.set(figure, totals);
-  const text = totals.get(value);
-  return text === undefined ? { wrong: `expected ${[...totals.keys()].join(', ')}, not ${value}` } : { text };
+  const [name = '', mark] = value.split(/\s+at\s+/);
+  const { marks, at: end } = figure.run;
+  const at = mark === undefined ? end : markNamed(marks, mark)?.at;
+  if (at === undefined) return { wrong: `there is no mark ${mark}` };
+  const byInstant = known.get(figure) ?? new Map<number, Printed>();
+  const totals = byInstant.get(at) ?? totalsAt(figure.run, at);
+  known.set(figure, byInstant.set(at, totals));
+  const text = totals.get(name);
+  return text === undefined ? { wrong: `expected ${[...totals.keys()].join(', ')}, not ${name}` } : { text };
 };
 
 /** The slider starts at the link's text, so that has to be what the figure starts with. */

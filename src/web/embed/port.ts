@@ -9,6 +9,7 @@ import { controls, frames, useLive, useStore } from '../store';
 import type { State } from '../store';
 import { useDirection } from '../store/direction';
 import { ending } from '../store/ending';
+import { marksNow } from '../store/marks';
 import { act, command } from './command';
 import { cues } from './cues';
 import { replay } from './ending';
@@ -187,14 +188,24 @@ function postTime(post: Post): void {
   soon();
 }
 
+/** `asked` is the instant at which the totals were asked for. */
+function standsAtMarks(asked: number | undefined): Record<string, boolean> {
+  const latest = frames.current();
+  const here = marksNow().filter(({ at }) => at === asked && at === latest?.at && !latest.playing);
+  const all = controls.opened()?.marks ?? [];
+  return Object.fromEntries(all.map(({ name }) => [name, here.some((mark) => mark.name === name)]));
+}
+
 async function sayState(post: Post): Promise<void> {
   const isStill = () => controls.hasArrived() && !controls.isSeeking() && !useStore.getState().isJumping;
-  const totals = frames.current() && isStill() ? await controls.totals() : null;
+  const asked = frames.current()?.at;
+  const totals = asked !== undefined && isStill() ? await controls.totals() : null;
   if (!totals || !isStill()) return;
   const state = {
     totals: inSeconds(totals),
     numbers: printTotals(totals),
     headline: useDirection.getState().shown,
+    marks: standsAtMarks(asked),
   };
   post({ type: 'state', json: JSON.stringify(state) });
 }

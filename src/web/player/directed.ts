@@ -8,6 +8,8 @@ export interface FigureState {
   /** The totals as they stand in a sentence. */
   readonly numbers: Readonly<Record<string, string | undefined>>;
   readonly headline: string;
+  /** For each mark, whether the figure stands still there, in the author's run. */
+  readonly marks: Readonly<Record<string, boolean | undefined>>;
 }
 
 export interface Directed {

@@ -64,15 +64,19 @@ function point(parts: Parts): Node[] {
   ];
 }
 
+/** A number that belongs to a mark keeps its text, except while the figure stands at that mark. */
 function total({ link, value, slot, signal, complain }: Parts): Node[] {
+  const [name = '', mark] = value.trim().split(/\s+at\s+/);
   const number = document.createElement('b');
   const follow = (): void => {
-    const numbers = figureOf(link)?.state()?.numbers;
-    if (!numbers) return;
+    const { numbers, marks } = figureOf(link)?.state() ?? {};
+    if (!numbers || !marks) return;
+    const text = Object.hasOwn(numbers, name) ? (numbers[name] ?? '') : '';
+    if (text === '') complain(`expected ${Object.keys(numbers).join(', ')}, not ${name}`);
+    if (mark !== undefined && !Object.hasOwn(marks, mark)) return complain(`there is no mark ${mark}`);
+    if (mark !== undefined && !marks[mark]) return;
     link.removeAttribute('aria-busy');
-    const text = Object.hasOwn(numbers, value) ? (numbers[value] ?? '') : '';
     if (number.textContent !== text) number.textContent = text;
-    if (text === '') complain(`expected ${Object.keys(numbers).join(', ')}, not ${value}`);
   };
   link.getRootNode().addEventListener('statechange', follow, { capture: true, signal });
   follow();
