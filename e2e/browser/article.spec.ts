@@ -1,4 +1,4 @@
-// The article at example/: bare figures, the links in its text, and figures that sleep.
+// The articles at example/: bare figures, the links in their text, and figures that sleep.
 import type { Page } from '@playwright/test';
 import { expect, moving, node, seriousViolations, test } from './fixtures';
 
@@ -7,7 +7,7 @@ type Player = HTMLElementTagNameMap['hashslot-player'];
 const figure = (page: Page, id: string) => page.locator(`hashslot-player#${id}`);
 const scene = (page: Page, id: string) => page.frameLocator(`#${id} iframe`);
 const link = (page: Page, id: string, does: string) => page.locator(`hashslot-link[figure="${id}"][${does}]`);
-const number = (page: Page, id: string, total: string) => link(page, id, `total="${total}"`).locator('b');
+const number = (page: Page, id: string, total: string) => link(page, id, `total^="${total}"`).locator('b');
 const stateOf = (page: Page, id: string) =>
   figure(page, id).evaluate(({ currentTime, paused, totals, currentHeadline }: Player) => ({
     currentTime,
@@ -29,7 +29,7 @@ test.describe('in motion', () => {
     const before = await figure(page, 'failover').boundingBox();
     await see(page, 'failover');
     expect((await figure(page, 'failover').boundingBox())?.height).toBe(before?.height);
-    await expect(scene(page, 'failover').locator('[data-node]')).toHaveCount(2);
+    await expect(scene(page, 'failover').locator('[data-node]')).toHaveCount(5);
     await link(page, 'failover', 'go="dead"').click();
     await expect
       .poll(() => stateOf(page, 'failover'))
@@ -38,9 +38,9 @@ test.describe('in motion', () => {
         paused: true,
         currentHeadline: 'n1 is dead, and the sentinels wait',
       });
-    await expect(number(page, 'failover', 'longestPause')).toHaveText('0.0');
+    await expect(number(page, 'failover', 'longestPause')).toBeEmpty(); // it belongs to the next mark
     await link(page, 'failover', 'go="replaced"').getByRole('button').press('Enter');
-    const final = (await link(page, 'failover', 'total="longestPause"').textContent()) ?? '';
+    const final = (await link(page, 'failover', 'total^="longestPause"').textContent()) ?? '';
     await expect(number(page, 'failover', 'longestPause')).toHaveText(final);
     await expect(node(scene(page, 'failover'), 'n2')).toHaveAttribute('data-role', 'master');
     await link(page, 'copy', 'point="n2"').hover();
@@ -48,12 +48,50 @@ test.describe('in motion', () => {
   });
 });
 
+test('the first figure waits, and a number at a mark is not that of another moment', async ({ page }) => {
+  await see(page, 'memory');
+  await expect.poll(() => stateOf(page, 'memory')).toMatchObject({ currentTime: 0, paused: true });
+  const lost = link(page, 'memory', 'total');
+  await lost.evaluate((element) => (element.textContent = 'some'));
+  await link(page, 'memory', 'go="snapshot"').click();
+  await expect
+    .poll(() => stateOf(page, 'memory'))
+    .toMatchObject({ currentTime: 2, totals: { writesLost: 0 } });
+  await expect(lost.locator('b')).toBeEmpty();
+  await link(page, 'memory', 'go="dead"').click();
+  await expect(lost.locator('b')).toHaveText('3');
+  await link(page, 'memory', 'go="snapshot"').click();
+  await expect.poll(() => stateOf(page, 'memory')).toMatchObject({ totals: { writesLost: 0 } });
+  await expect(lost.locator('b')).toHaveText('3');
+  await lost.evaluate((element) => element.setAttribute('total', 'writesLost at daed'));
+  await expect(lost.locator('small')).toHaveText('(there is no mark daed)');
+});
+
+test('a reader of the article on clusters drags the traffic, and types a key', async ({ page }) => {
+  await page.getByRole('main').getByRole('link', { name: 'Why Redis needs a cluster' }).click();
+  await see(page, 'busy');
+  await scene(page, 'busy').getByRole('slider', { name: 'Traffic' }).fill('150');
+  await expect.poll(async () => (await stateOf(page, 'busy')).totals?.requestsWaiting).toBeGreaterThan(20);
+  await see(page, 'slots');
+  await scene(page, 'slots').locator('input').fill('user:3');
+  await expect(scene(page, 'slots').getByText('slot 2648').first()).toBeVisible();
+});
+
 test('a slider runs the figure again, and paper keeps the written numbers', async ({ page }) => {
   await see(page, 'disk');
+  // Their workers must not be counted below.
+  await page
+    .locator('hashslot-player:not(#disk)')
+    .evaluateAll((others) => others.forEach((one) => one.remove()));
   const written = (await link(page, 'disk', 'total').textContent()) ?? '';
   await expect(number(page, 'disk', 'writesLost')).toHaveText(written);
   await page.getByRole('slider', { name: 'appendfsync' }).press('Home');
   await expect(number(page, 'disk', 'writesLost')).toHaveText('0');
+  const workers: unknown[] = [];
+  page.on('worker', (worker) => workers.push(worker));
+  await page.getByRole('slider', { name: 'appendfsync' }).press('ArrowRight');
+  await expect(number(page, 'disk', 'writesLost')).toHaveText(written);
+  expect(workers).toHaveLength(0);
   expect(await seriousViolations(page)).toEqual([]);
   await page.emulateMedia({ media: 'print' });
   await expect(number(page, 'disk', 'writesLost')).toBeHidden();

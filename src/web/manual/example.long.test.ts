@@ -1,51 +1,10 @@
-// The article at example/ says what its figures do. Each claim is checked in the figure's own transcript.
+// The articles at example/ agree with their pages and with each other, and that on lost writes says what its figures do.
 import { describe, expect, test } from 'vitest';
-import { repository } from '../../../scripts/articles.mjs';
-import { create } from '../../engine';
-import type { Simulation } from '../../engine';
-import { parseFigureScript } from '../../runs/share/figureScript';
 import { languageCodes } from '../../runs/share/languages';
-import { totalsOf } from '../../runs/share/totals';
-import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
 import { exampleArticles, writeExample } from './example';
+import { FIGURE, all, figuresOf, read, reply, run } from './testdata/figures';
 
-const { read } = repository();
-const [english = '', korean = ''] = languageCodes.map(
-  (language) => read(exampleArticles[1].source(language)) ?? '',
-);
-const all = (text: string, pattern: RegExp): string[] => text.match(pattern) ?? [];
-const FIGURE = /^```hashslot[^]*?^```/gm;
-
-const transcriptOf = (id: string): string =>
-  all(english, FIGURE)
-    .find((block) => block.includes(` id=${id} `))
-    ?.split('\n')
-    .slice(1, -1)
-    .join('\n') ?? '';
-
-const upTo = (id: string, mark: string): string => transcriptOf(id).split(`\nmark ${mark}`)[0] ?? '';
-
-function run(transcript: string, settings: Readonly<Record<string, string>> = {}) {
-  const script = parseFigureScript(transcript, {}, Object.entries(settings));
-  if (isMistake(script)) throw new Error(describeMistake(script));
-  const made: Simulation[] = [];
-  const done = runTranscript(script, {
-    create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
-  });
-  const [simulation] = made;
-  if (isMistake(done) || !simulation) throw new Error(JSON.stringify(done));
-  // A test may add an action after the last mark.
-  expect(done.hints.filter(({ why }) => why !== 'mark')).toEqual([]);
-  const survey = simulation.survey();
-  const masters = survey.nodes.flatMap(({ name, role, process }) =>
-    role === 'master' && process === 'up' ? name : [],
-  );
-  return { ...totalsOf(simulation, survey), masters, text: done.text, hints: done.hints };
-}
-
-/** What a server says at the end of a transcript. */
-const reply = (transcript: string, line: string): string =>
-  run(`${transcript}\n${line} show=reply`).text.split(' reply\n').at(-1)?.trim() ?? '';
+const { english, transcriptOf, upTo } = figuresOf(exampleArticles[1]);
 
 const keysOf = (transcript: string, server: string): string =>
   all(reply(transcript, `node ${server} KEYS ?`), /(?<=")\w(?=")/g)
@@ -61,31 +20,36 @@ function slide(id: string, more = '') {
 
 const isRising = (numbers: readonly number[]): boolean => numbers.every((n, i) => n > (numbers[i - 1] ?? -1));
 
-test('the numbers in the Markdown are those of the built pages, so it is also right on GitHub', () => {
-  const files = writeExample(read, { address: null, icon: '' });
-  for (const [markdown, path] of [
-    [english, 'example/index.html'],
-    [korean, 'example/ko/index.html'],
-  ] as const) {
-    const written = all(markdown, /(?<=\[)[\d.,]+(?=\]\(#\w+ "total:)/g);
-    expect(written).toHaveLength(9);
-    expect(all(files.get(path) ?? '', /(?<= total="\w+">)[^<]+/g)).toEqual(written);
-  }
+describe.each(exampleArticles)('$name', (article) => {
+  const markdowns = languageCodes.map((language) => read(article.source(language)) ?? '');
+  const figures = figuresOf(article);
+
+  test.each(languageCodes)('in %s has the numbers of its page, so it is also right on GitHub', (language) => {
+    const [source, folder] = [article.source(language), article.folder(language)];
+    const files = writeExample((path) => (path === source ? read(path) : ''), { address: null, icon: '' });
+    const page = files.get(`${folder}index.html`) ?? '';
+    const written = all(read(source) ?? '', /(?<=\[)[\d.,]+(?=\]\(#\w+ "total:)/g);
+    expect(written.length).toBeGreaterThan(2);
+    expect(all(page, /(?<= total="[\w ]+">)[^<]+/g)).toEqual(written);
+    const [last = ''] = all(page.split('</main>')[0] ?? '', /(?<=<a href=")[^"]+/g).slice(-1);
+    const other = exampleArticles.find((each) => each !== article);
+    expect(new URL(last, `file:///${folder}`).pathname).toBe(`/${other?.folder(language)}`);
+  });
+
+  test.each(all(figures.english, /(?<=```hashslot id=)\w+/g))('the figure %s gets no warning', (id) => {
+    expect(run(figures.transcriptOf(id)).hints).toEqual([]);
+  });
+
+  test('both languages have the same figures and links', () => {
+    const [first, ...others] = markdowns.map((markdown) => [
+      all(markdown, FIGURE).map((block) => block.replaceAll(/^(mark \S+) ".*"$/gm, '$1')),
+      all(markdown, /\(#\w+ ".*?"\)/g),
+    ]);
+    for (const other of others) expect(other).toEqual(first);
+  });
 });
 
-test.each(all(english, /(?<=```hashslot id=)\w+/g))('the figure %s gets no warning', (id) => {
-  expect(run(transcriptOf(id)).hints).toEqual([]);
-});
-
-test('both languages have the same figures and links', () => {
-  const directing = (markdown: string) => [
-    all(markdown, FIGURE).map((block) => block.replaceAll(/^(mark \S+) ".*"$/gm, '$1')),
-    all(markdown, /\(#\w+ ".*?"\)/g),
-  ];
-  expect(directing(korean)).toEqual(directing(english));
-});
-
-describe('the article is right that', () => {
+describe('the article on lost writes is right that', () => {
   test('a killed server has only its snapshot', () => {
     expect(keysOf(upTo('memory', 'written'), 'n1')).toBe('abcdef');
     expect(keysOf(`${transcriptOf('memory')}\nrestart n1\nrun for=1s`, 'n1')).toBe('abc');
