@@ -28,15 +28,13 @@ const foldersIn = (language: Language): string[] => [
 /** The build makes them from other sources. */
 const built = [
   ...['', 'editor/', ...languageCodes.flatMap(foldersIn)].map((folder) => `${folder}index.html`),
-  ...[
-    'embed.html',
-    'embed.htm',
-    'hashslot.js',
-    'docs/manual.js',
-    'docs/manual.css',
-    SITE_SCRIPT,
-    SITE_STYLES,
-  ],
+  'embed.html',
+  'embed.htm',
+  'hashslot.js',
+  'docs/manual.js',
+  'docs/manual.css',
+  SITE_SCRIPT,
+  SITE_STYLES,
 ];
 const SITE = 'https://site.invalid/sub/';
 
