@@ -48,6 +48,7 @@ export const termIds = [
   'tilt',
   'splitBrain',
   'maxmemory',
+  'hotKey',
   'zone',
   'director',
 ] as const;

@@ -314,6 +314,11 @@ export const glossary: Glossary = {
     meaning:
       'How much memory a server may use. With noeviction, the default, a full server refuses writes with OOM and still answers reads. Giving one server more memory is called scaling up. The largest machine is its limit.',
   },
+  hotKey: {
+    word: 'hot key',
+    meaning:
+      'A key that gets a large share of all requests. A key lives on one master, so more masters cannot share its load.',
+  },
   zone: {
     word: 'zone',
     meaning:

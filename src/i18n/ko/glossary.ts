@@ -317,6 +317,11 @@ export const glossary: Glossary = {
     meaning:
       '서버가 사용할 수 있는 메모리 한도입니다. 기본값인 noeviction에서는 한도에 이르면 쓰기를 OOM 오류로 거부하고 읽기는 계속 처리합니다. 한 서버의 메모리를 늘리는 방식이 스케일 업이며, 더 큰 장비가 없으면 한계에 이릅니다.',
   },
+  hotKey: {
+    word: '핫 키(hot key)',
+    meaning:
+      '요청이 유난히 많이 몰리는 키입니다. 키 하나는 마스터 1대가 맡으므로 마스터를 늘려도 그 부하는 나뉘지 않습니다.',
+  },
   zone: {
     word: '존(zone)',
     meaning:

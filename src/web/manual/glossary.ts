@@ -64,6 +64,7 @@ const shownBy: Readonly<Record<TermId, Shown>> = {
   tilt: ['scenario', 'sentinel'],
   splitBrain: ['figure', 'split-brain'],
   maxmemory: ['lesson', 'scaling'],
+  hotKey: ['figure', 'hot-key'],
   zone: ['scenario', 'zones'],
   director: ['scenario', 'three-masters'],
 };

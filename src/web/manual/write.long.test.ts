@@ -78,6 +78,7 @@ describe('the search', () => {
     ['en', 'tour', '?lesson=tour'],
     ['en', 'cluster-node-timeout', 'docs/reference/settings.html#row:cluster-node-timeout'],
     ['ko', '해시 슬롯', 'editor/?example=hash-slots&lang=ko'],
+    ['ko', '클러스터가 왜 필요한가요', 'example/ko/cluster/'],
     ['ko', 'MOVED', 'glossary/ko/#moved'],
   ] as const)('in %s, "%s" leads to %s', ([language, query, href]) => {
     expect(search[language](query)[0]?.href).toBe(href);

@@ -128,6 +128,7 @@ describe('the search', () => {
     ['node-timeout', 'reference/options.html#row:cluster-node-timeout'],
     ['SILENT', 'reference/options.html#row:cluster-node-timeout'],
     ['partiton', 'first.html#again'],
+    ['silnet', 'reference/options.html#row:cluster-node-timeout'],
     ['why is there a partition?', 'first.html#again'],
     ['레플리카', 'ko/first.html#첫-페일오버'],
     ['마스터가', 'ko/first.html#첫-페일오버'],

@@ -35,7 +35,8 @@ const [BEFORE_MATCH, EXCERPT] = [40, 160];
 const WORD = /[가-힣]+|(?:--)?[a-z\d]+(?:[-_.][a-z\d]+)*/g;
 
 /** What makes a question of a few keywords. */
-const FILLER = /(?<!\S)(?:an?|the|i|my|it|is|are|do|does|can|how|what|why|where|there|to|of|in)(?!\S)/gi;
+const FILLER =
+  /(?<!\S)(?:an?|the|i|my|it|is|are|do|does|can|how|what|why|where|when|happens|there|to|of|in|or|and|vs)(?!\S)/gi;
 
 /** The usual particles at the end of a Korean word. */
 const PARTICLE = /(?<=[가-힣]{2})(?:에서|으로|이란|[이가은는을를의에와과로란])(?![가-힣])/g;
@@ -55,18 +56,38 @@ const partTerms = (text: string): string[] => wholeTerms(text).flatMap(partsOf);
 /** Without the s of a plural. An option keeps it. */
 const singular = (term: string): string => term.replace(/(?<=^\w.*\w[^s])s$/, '');
 
-/** From strict to lenient. The first one that finds anything counts. A typo has one wrong letter, and not the first. */
+const lettersOf = (term: string): string => Array.from(term).toSorted().join('');
+
+/** One wrong letter but not the first, or two in each other's place. A long word may have two wrong ones. */
+const isTypo = (typed: string, term: string, distance: number): boolean =>
+  typed[0] === term[0] && (distance < 2 || typed.length > 7 || lettersOf(typed) === lettersOf(term));
+
+const withTypos = (distance: number): SearchOptions => ({
+  tokenize: wholeTerms,
+  fuzzy: (term) => term.length > 4 && distance,
+  filter: ({ terms, queryTerms }) =>
+    terms.every((term) =>
+      queryTerms.some((typed) => term.startsWith(typed) || isTypo(typed, term, distance)),
+    ),
+});
+
+/** From strict to lenient. The first one that finds anything counts. */
 const attempts: readonly SearchOptions[] = [
   { tokenize: wholeTerms },
   { tokenize: partTerms },
   { tokenize: (text) => wholeTerms(text.replaceAll(PARTICLE, '')) },
-  {
-    tokenize: wholeTerms,
-    fuzzy: (term) => (term.length > 7 ? 2 : Number(term.length > 4)),
-    filter: ({ terms, queryTerms }) =>
-      terms.every((term) => queryTerms.some((typed) => typed[0] === term[0])),
-  },
+  withTypos(1),
+  withTypos(2),
 ];
+
+/** For a question: a title that has most of its words. */
+const inTitles = (query: string): SearchOptions => ({
+  tokenize: wholeTerms,
+  fields: ['name'],
+  combineWith: 'OR',
+  prefix: false,
+  filter: ({ queryTerms }) => queryTerms.length > Math.max(1, new Set(wholeTerms(query)).size / 2),
+});
 
 /** What teaches a subject comes before what only lists it. */
 const kinds: readonly Passage['kind'][] = ['lesson', 'figure', 'glossary', 'article', 'scenario', 'manual'];
@@ -129,7 +150,7 @@ export function createSearch(passages: readonly Passage[], language: Language): 
   index.addAll(passages.map((passage, id) => ({ ...passage, id })));
 
   function find(query: string): readonly SearchResult[] {
-    for (const options of attempts) {
+    for (const options of [...attempts, inTitles(query)]) {
       const found = index.search(query, options);
       if (found.length > 0) return found;
     }

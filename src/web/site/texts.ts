@@ -32,7 +32,7 @@ export type SiteTexts = typeof en;
 
 const ko: SiteTexts = {
   navigation: '사이트',
-  sections: { learn: '학습', articles: '읽을거리', figures: '그림', glossary: '용어집', manual: '매뉴얼' },
+  sections: { learn: '배우기', articles: '읽을거리', figures: '그림', glossary: '용어집', manual: '매뉴얼' },
   playground: '플레이그라운드',
   close: '닫기',
   search: '검색',
