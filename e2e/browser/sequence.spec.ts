@@ -4,6 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../../scripts/install.mjs';
+import { editorFromShare, preview } from './figureMaker';
 import { expect, jumpTo, openPage, seriousViolations, test } from './fixtures';
 
 test('a failover unfolds as a sequence diagram, and an arrow opens its message', async ({ page }) => {
@@ -25,7 +26,9 @@ test('a failover unfolds as a sequence diagram, and an arrow opens its message',
   expect(await seriousViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect(page.getByRole('img', { name: /^Sequence diagram\. n4 is the new master/ })).toBeVisible();
+  const editor = await editorFromShare(page);
+  await expect(preview(editor)).toHaveAttribute('alt', /^Sequence diagram\. n4 is the new master/);
+  await editor.close();
   await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/view=sequence/);
   await page.keyboard.press('Escape');
 
