@@ -165,7 +165,12 @@ async function openScript(name: string, script: Script): Promise<void> {
   const verdict = isSameRun(done.hash, hashNamedIn(script) ?? done.hash) ? 'same' : 'other';
   if (isCopy) return openCopy({ ...opening, from: end }, verdict);
   controls.openAt({ playing: true, speed: 1, director: true }, opening);
-  const hints = [...done.hints, ...script.hints.filter(({ why }) => why !== 'outputLimit')]; // that has its own notice
+  const odd = script.hints.filter(({ why }) => why !== 'outputLimit'); // that has its own notice
+  // What is odd in a line is the reason why its command failed.
+  const hints = [
+    ...done.hints.filter(({ line, why }) => why !== 'command' || !odd.some((hint) => hint.line === line)),
+    ...odd,
+  ];
   if (hints.length > 0 || verdict === 'other')
     useStore.setState({ shared: { ...computing, verdict, hints } });
 }
