@@ -21,7 +21,10 @@ const files = await writeArticles({ address: null, icon: '' });
 const pages = [...files].filter(([path]) => path.endsWith('.html'));
 /** The build makes them from other sources. */
 const built = [
-  ...['index.html', 'hashslot.js', SITE_SCRIPT, SITE_STYLES],
+  'index.html',
+  'hashslot.js',
+  SITE_SCRIPT,
+  SITE_STYLES,
   ...languageCodes.flatMap((code) =>
     Object.values(sectionsIn(code)).map((path) => path.replace(/\/$/, '/index.html')),
   ),
