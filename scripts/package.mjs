@@ -72,6 +72,10 @@ const buildPrograms = (extension, input) =>
           entryFileNames: `[name].${extension}`,
           chunkFileNames: `[name]-[hash].${extension}`,
           topLevelVar,
+          // CommonJS is a second copy of the engine. Its functions keep their names, for stack traces.
+          ...(extension === 'cjs' && {
+            minify: { compress: false, mangle: { toplevel: false }, codegen: { removeWhitespace: true } },
+          }),
           comments: { jsdoc: false }, // the declarations have them
         },
       },
