@@ -17,6 +17,7 @@ async function walkFigure(tab: Tab, look: Look, name: ExampleName): Promise<void
     words: await loadCatalogue(tab.language),
     theme: 'auto',
     view: viewNames.find((view) => view === query.view),
+    follow: query.follow,
     marks: run.marks,
     width: tab.device.name === 'phone' ? NARROW : (query.width ?? undefined),
   } as const;
