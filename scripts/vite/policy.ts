@@ -22,7 +22,7 @@ export const sitePolicy = (html: string): string[] => [
   "worker-src 'self'",
   "manifest-src 'self'",
   "connect-src 'self'",
-  "frame-src 'self'", // the preview of a figure
+  "frame-src 'self'",
 ];
 
 /** A self-contained page has no other files: its scripts and styles are named by their hashes. */
