@@ -5,7 +5,7 @@ import { editorPath, galleryFolder } from '../../src/web/gallery/addresses';
 import type { Landmarks } from './geometry';
 import type { Tab } from './tab';
 import { storedStep } from '../../src/lessons/places';
-import { versionsOf } from '../../src/lessons/known';
+import { versionsOf } from '../../src/lessons/versions';
 
 const STEP_BUTTON = '[data-press]';
 

@@ -26,6 +26,10 @@ export type LessonGroup = (typeof lessonGroups)[number]['group'];
 
 export const lessonNames: readonly string[] = lessonGroups.flatMap(({ names }) => names);
 
+export const puzzleNames: readonly string[] = lessonGroups.flatMap(({ group, names }) =>
+  group === 'puzzles' ? names : [],
+);
+
 /** The groups that have any of these entries. */
 export const grouped = <T extends { readonly name: string }>(entries: readonly T[]) =>
   lessonGroups

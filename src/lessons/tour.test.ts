@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { languageCodes } from '../runs/share/languages';
 import { parseQuery } from '../runs/share/query';
-import { builtInLessons, versionsOf } from './known';
+import { builtInLessons } from './known';
+import { versionsOf } from './versions';
 import { plainText } from './markdown';
 import { parseLesson } from './parse';
 import { stepsIn } from './rubric';

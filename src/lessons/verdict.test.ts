@@ -1,7 +1,7 @@
 // Marks for puzzles, whose seed is fixed. src/node/cli/check.test.ts marks the work of a whole class.
 import { expect, test } from 'vitest';
 import { createOnPage } from '../worker/onPage';
-import { versionsOf } from './known';
+import { versionsOf } from './versions';
 import { linksIn } from './pasted';
 import { engineOver } from './replay';
 import threeStudents from './testdata/puzzle-three-students.txt?raw';

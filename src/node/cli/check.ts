@@ -15,7 +15,8 @@ import {
 import type { Table } from '../../export/classTable';
 import { classTexts as texts } from '../../i18n/en/class';
 import { readClassFile, readStudents } from '../../lessons/classList';
-import { builtInLessons, versionsOf } from '../../lessons/known';
+import { builtInLessons } from '../../lessons/known';
+import { versionsOf } from '../../lessons/versions';
 import type { Lesson } from '../../lessons/lesson';
 import { ownLessonsIn } from '../../lessons/ownLessons';
 import { readList } from '../../lessons/pasted';

@@ -2,10 +2,8 @@
 // Boundary: presses.ts decides which buttons there are.
 import { useEffect, useRef } from 'react';
 import { useStore as useValue } from 'zustand';
-import { builtInLessons } from '../../../lessons/known';
 import { plainText } from '../../../lessons/markdown';
-import { lessonNames } from '../../../lessons/order';
-import { puzzleOf } from '../../../lessons/puzzle';
+import { lessonNames, puzzleNames } from '../../../lessons/order';
 import { actionsOf } from '../../../lessons/solution';
 import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
@@ -28,12 +26,8 @@ const lessonAfter = (id: string): string | undefined =>
 type Buttons = Readonly<Record<Press, readonly [label: string, act: () => unknown]>>;
 
 function useButtons({ located, place, state }: StepProps): Buttons {
-  const { learn, tour, classTexts, language } = useWords();
+  const { learn, tour, classTexts } = useWords();
   const [dialogs, acted] = [useDialogs(), useStore(hasActed)];
-  const isPuzzle = (name = ''): boolean => {
-    const lesson = builtInLessons(language).get(name);
-    return lesson !== undefined && puzzleOf(lesson) !== null;
-  };
   const open = (name: string | undefined) => name && goTo(firstOf(name, place.seed));
   const finishing = (act: () => unknown) => (): void => {
     if (!located.step.challenge) done(place); // a task is done when it is solved
@@ -57,11 +51,14 @@ function useButtons({ located, place, state }: StepProps): Buttons {
     yourTurn: [learn.puzzle.yourTurn, restart],
     tryFewer: [learn.puzzle.tryFewer, restart],
     next: [learn.next, finishing(() => goTo({ ...place, step: place.step + 1 }))],
-    nextLesson: [isPuzzle(next) ? learn.puzzle.next : learn.nextLesson, finishing(() => open(next))],
+    nextLesson: [
+      next && puzzleNames.includes(next) ? learn.puzzle.next : learn.nextLesson,
+      finishing(() => open(next)),
+    ],
     handIn: [classTexts.handIn.open, finishing(() => dialogs.open('handIn'))],
     playground: [tour.playground, finishing(leave)],
     lessons: [learn.lessons, finishing(() => controls.show('learn'))],
-    puzzles: [learn.groups.puzzles, finishing(() => open(lessonNames.find((name) => isPuzzle(name))))],
+    puzzles: [learn.groups.puzzles, finishing(() => open(puzzleNames[0]))],
   };
 }
 

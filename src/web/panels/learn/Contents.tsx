@@ -1,7 +1,8 @@
 // The list of lessons as a page: the next one first, then all in their groups, with their minutes and how far one has got.
 import { useEffect } from 'react';
 import type { MouseEvent, ReactNode } from 'react';
-import { builtInLessons, versionsOf } from '../../../lessons/known';
+import { builtInLessons } from '../../../lessons/known';
+import { versionsOf } from '../../../lessons/versions';
 import type { Lesson } from '../../../lessons/lesson';
 import { plainText } from '../../../lessons/markdown';
 import { grouped } from '../../../lessons/order';

@@ -1,6 +1,8 @@
 // The lessons that the page has, and those from a link or a file. Boundary: reads them; opens no run.
 import type { Language } from '../../../i18n';
-import { builtInLessons, versionsOf } from '../../../lessons/known';
+import { lessonNames } from '../../../lessons/order';
+import { tourIn } from '../../../lessons/tour';
+import { versionsOf } from '../../../lessons/versions';
 import type { Lesson, Part, Step } from '../../../lessons/lesson';
 import { parseLesson } from '../../../lessons/parse';
 import { lessonFor } from '../../../lessons/rotate';
@@ -8,12 +10,13 @@ import { rubricOf } from '../../../lessons/rubric';
 import type { Rubric } from '../../../lessons/rubric';
 import { actionsOf } from '../../../lessons/solution';
 import { readLessonLink } from '../../../runs/share/codec';
-import { isLessonLink } from '../../../runs/share/query';
+import { TOUR, isLessonLink } from '../../../runs/share/query';
 import { wrongLine } from '../../../runs/share/refusal';
 import { isRefusal } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
+import { later, whenMissing } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { StepState } from './stepState';
 
@@ -32,7 +35,12 @@ export async function findLesson(
 }
 
 async function writtenLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
-  if (!isLessonLink(id)) return builtInLessons(language).get(id) ?? null;
+  if (id === TOUR) return tourIn(language);
+  if (lessonNames.includes(id)) {
+    const { builtInLesson } = await later(() => import('../../../lessons/known'), whenMissing('lessons'));
+    return builtInLesson(language, id);
+  }
+  if (!isLessonLink(id)) return null;
   const known = ownLessons.get(id);
   if (known) return known;
   const text = await readLessonLink(id);

@@ -1,7 +1,7 @@
 // What a student does in a lesson: goes to a step, has the scene answer, tries something else, comes back. Each of them is a jump to
 // an instant of the same run. Boundary: playing.ts knows the instants.
 import { languageFor } from '../../../i18n';
-import { versionsOf } from '../../../lessons/known';
+import { versionsOf } from '../../../lessons/versions';
 import { storedStep } from '../../../lessons/places';
 import { isLessonLink, parseQuery } from '../../../runs/share/query';
 import { isRefusal } from '../../../runs/share/refusal';

@@ -1,6 +1,6 @@
 // How far a student got in each lesson, kept in the browser. Storage that is full or forbidden keeps nothing and throws nothing.
 import { createStore, useStore } from 'zustand';
-import { versionsOf } from '../../../lessons/known';
+import { versionsOf } from '../../../lessons/versions';
 import { doneUpTo } from '../../../lessons/places';
 import type { Done } from '../../../lessons/places';
 

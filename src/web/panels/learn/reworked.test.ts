@@ -1,20 +1,26 @@
 // The lesson "lost" is replaced by a version with other parts, answers and another goal. What was stored before must survive.
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test, vi } from 'vitest';
+import type { Lesson } from '../../../lessons/lesson';
+import { parseLesson } from '../../../lessons/parse';
 import { linksIn } from '../../../lessons/pasted';
 import { doneUpTo, findStep, nearestStep, stepsDone, storedStep } from '../../../lessons/places';
 import { engineOver } from '../../../lessons/replay';
+import { rubricOf } from '../../../lessons/rubric';
+import reworked from '../../../lessons/testdata/reworked.txt?raw';
 import { judge } from '../../../lessons/verdict';
+import recorded from '../../../lessons/versions.jsonl?raw';
 import { createOnPage } from '../../../worker/onPage';
 
 // Test files share their modules, so these are loaded afresh and then forgotten.
 vi.resetModules();
-vi.doMock('../../../lessons/en/lost.md?raw', () => import('../../../lessons/testdata/reworked.txt?raw'));
-const { versionsOf } = await import('../../../lessons/known');
+const added = JSON.stringify({ lesson: 'lost', ...rubricOf(parseLesson(reworked) as Lesson) });
+vi.doMock('../../../lessons/versions.jsonl?raw', () => ({ default: `${recorded}${added}\n` }));
+const { versionsOf } = await import('../../../lessons/versions');
 const { readProgress } = await import('./progress');
 const { readPredictions, updateStepState } = await import('./stepState');
 afterAll(() => {
-  vi.doUnmock('../../../lessons/en/lost.md?raw');
+  vi.doUnmock('../../../lessons/versions.jsonl?raw');
   vi.resetModules();
 });
 

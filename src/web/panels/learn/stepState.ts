@@ -1,7 +1,7 @@
 // What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
 // keeps the chosen answers. Boundary: what is handed in outlives the visit, and goes to work.ts from here.
 import { createStore, useStore } from 'zustand';
-import { versionsOf } from '../../../lessons/known';
+import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
 import { noteAnswer, noteSolutionSeen, studentNow, work } from './work';

@@ -1,7 +1,7 @@
 // What a student hands in, kept in the browser for all its tabs: first answers, solutions that were looked at, runs that reached
 // their goal. Source: docs/class.md. Boundary: storage that is full or forbidden keeps it until the page is left, and throws nothing.
 import { createStore } from 'zustand';
-import { versionsOf } from '../../../lessons/known';
+import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, storedAnswer, storedStep } from '../../../lessons/places';
 import type { Stored } from '../../../lessons/places';
 import { stepsIn } from '../../../lessons/rubric';

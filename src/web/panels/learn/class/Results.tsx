@@ -11,7 +11,8 @@ import {
   titleOf,
 } from '../../../../export/classTable';
 import type { Cells, Column, Table } from '../../../../export/classTable';
-import { builtInLessons, versionsOf } from '../../../../lessons/known';
+import { builtInLessons } from '../../../../lessons/known';
+import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
 import type { PastedList } from '../../../../lessons/pasted';
 import type { Roster } from '../../../../lessons/roster';

@@ -1,6 +1,6 @@
 // Replays what a class has handed in, in a worker of its own, so that the run on the page goes on.
 import { useEffect, useState } from 'react';
-import { versionsOf } from '../../../../lessons/known';
+import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
 import type { Pasted } from '../../../../lessons/pasted';
 import { engineOver } from '../../../../lessons/replay';

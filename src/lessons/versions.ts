@@ -1,0 +1,12 @@
+// Every version of the built-in lessons, without their words. versions.test.ts checks that the last one is today's.
+import type { Rubric } from './rubric';
+import recorded from './versions.jsonl?raw';
+
+export const recordedVersions = recorded
+  .split(/\r?\n/)
+  .filter((line) => line !== '')
+  .map((line) => JSON.parse(line) as Rubric & { readonly lesson: string });
+
+/** Oldest first. None for a name that no built-in lesson has. */
+export const versionsOf = (name: string): readonly Rubric[] =>
+  recordedVersions.filter(({ lesson }) => lesson === name);
