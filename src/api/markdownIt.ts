@@ -1,3 +1,9 @@
 // `hashslot/markdown-it`: for VitePress and markdown-it itself.
+import { markdownItHashslot } from '../export/codeBlock/markdownIt';
+import { pictureCache } from './pictureCache';
+
+const plugin: typeof markdownItHashslot = (md, options) =>
+  markdownItHashslot(md, { ...options, cache: pictureCache(import.meta.url) });
+
 // oxlint-disable-next-line import/no-default-export -- plugins are default exports by convention
-export { markdownItHashslot as default } from '../export/codeBlock/markdownIt';
+export default plugin;

@@ -1,5 +1,9 @@
-// What is said when Hashslot cannot start. The pages and the element contain these texts in every language.
+// What is said before Hashslot has started, or when it cannot. The pages and the element contain these texts in every language.
 export interface StartTexts {
+  /** The buttons on a figure's picture. */
+  readonly poster: Readonly<Record<'start' | 'stop' | 'resume', string>>;
+  /** A person has pressed something, and the engine is on its way. */
+  readonly loading: string;
   readonly tooOld: (least: Readonly<Record<'safari' | 'firefox' | 'chrome', number>>) => string;
   /** A script did not arrive, or broke. */
   readonly failed: string;

@@ -1,19 +1,17 @@
 // A ```hashslot block as the element with its still, for any Markdown parser. Boundary: the plugins find the blocks and write the HTML.
-import { catalogue as en } from '../../i18n/en';
-import { catalogue as ko } from '../../i18n/ko';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import { isLanguage, languageCodes } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
-import { NO_HEADLINE, OUTCOME, parseQuery } from '../../runs/share/query';
+import { OUTCOME, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { describeHint, headlineAt, isMistake, marksOf, runTranscript } from '../../runs/transcript';
+import { describeHint, isMistake, marksOf, runTranscript } from '../../runs/transcript';
 import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
-import { NARROW, defaultView, figureOf, viewNames } from '../figure';
-import type { FigureRun } from '../figure';
-import { parseInfo } from './info';
-import type { PluginOptions } from './options';
+import { isOn, parseInfo } from './info';
+import type { PictureCache, PluginOptions } from './options';
+import { movingSourcesOf, stillsOf } from './pictures';
+import type { Attributes, MarkedRun } from './pictures';
 
 export const LANGUAGE = 'hashslot';
 
@@ -25,51 +23,55 @@ export interface Block {
   readonly locale?: string | undefined;
 }
 
-export type Attributes = Readonly<Record<string, string>>;
-
 export interface Embedded {
   readonly script: string;
   readonly player: Attributes;
   readonly image: Attributes;
-  /** Of a bare figure: the `<source>` with its still for phones. */
-  readonly narrow: Attributes | null;
+  /** The `<source>` elements before it: a still for phones, and moving pictures. */
+  readonly sources: readonly Attributes[];
   /** For the links that direct it. It ends where the still is drawn. */
-  readonly run: FigureRun & { readonly marks: readonly Mark[] };
+  readonly run: MarkedRun;
   readonly query: Query;
   /** What is odd in its transcript, or has gone wrong in its run. */
   readonly warnings: readonly Mistake[];
+  /** The figure with `animate` carried out. That is slow, and has to wait until its links are known. */
+  animated(hasSteps: boolean): Embedded;
 }
-
-/** The width of a bare figure's still, px: that of an article's text. */
-const WIDE = 680;
-
-const addressOf = (svg: string): string => `data:image/svg+xml;base64,${btoa(toBytes(svg))}`;
 
 /** Checks the plugin's options at once. The result draws each block once, although sites render a page several times. */
 export function createEmbedder({
   src = '/hashslot/',
   lang,
+  animate = false,
+  cache = (_, draw) => draw(),
 }: PluginOptions): (block: Block) => Embedded | Mistake {
   if (typeof src !== 'string' || !/^(?:\/|https?:\/\/)/.test(src))
     throw new TypeError(`hashslot: src: expected an address such as /hashslot/, not ${src}`);
   if (lang !== undefined && !isLanguage(lang))
     throw new TypeError(`hashslot: lang: expected ${languageCodes.join(' or ')}, not ${lang}`);
+  if (typeof animate !== 'boolean')
+    throw new TypeError(`hashslot: animate: expected true or false, not ${String(animate)}`);
   const site = { src: src.replace(/\/?$/, '/'), ...(lang && { lang }) };
   const known = new Map<string, Embedded | Mistake>();
   return (block) => {
     const key = JSON.stringify(block);
-    const made =
-      known.get(key) ??
-      embed(block, block.locale && isLanguage(block.locale) ? { ...site, lang: block.locale } : site);
+    const local = block.locale && isLanguage(block.locale) ? { ...site, lang: block.locale } : site;
+    const made = known.get(key) ?? embed(block, local, { animate, cache });
     known.set(key, made);
     return made;
   };
 }
 
-function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistake {
+interface Animating {
+  /** The default for the site. */
+  readonly animate: boolean;
+  readonly cache: PictureCache;
+}
+
+function embed({ info, transcript }: Block, site: Attributes, animating: Animating): Embedded | Mistake {
   const options = parseInfo(info);
   if (isMistake(options)) return options;
-  const given = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
+  const { animate, ...given } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
   const values = new URLSearchParams({ ...site, ...given });
   const finished = carryOut(transcript, values.toString());
   if (isMistake(finished)) return finished;
@@ -90,46 +92,37 @@ function embed({ info, transcript }: Block, site: Attributes): Embedded | Mistak
   const run = { ...done, at: done.at ?? done.end };
   if (query.from !== null && query.from > run.at && !isUpToReaders)
     return inOption('from', 'it is after the end of the figure');
-  const { svg, width, height, title, alt } = stillOf(
-    run,
-    query,
-    query.width ?? (query.bare ? WIDE : undefined),
-  );
-  const narrow = query.bare && width > NARROW ? stillOf(run, query, NARROW) : null;
-  return {
+  const { title, ...stills } = stillsOf(run, query);
+  const player = { title, ...site, src: `${site['src']}embed.htm`, ...given, transcript };
+  let drawn: ReturnType<typeof movingSourcesOf> | undefined;
+  const draw = () =>
+    (drawn ??= animating.cache(JSON.stringify([site['lang'], given, transcript]), () =>
+      movingSourcesOf(run, query),
+    ));
+  const figure: Embedded = {
     script: `${site['src']}hashslot.js`,
-    player: { title, ...site, src: `${site['src']}embed.htm`, ...given, transcript },
-    image: { src: addressOf(svg), alt, width: `${width}`, height: `${height}` },
-    narrow: narrow && {
-      media: '(max-width: 559px)',
-      srcset: addressOf(narrow.svg),
-      width: `${narrow.width}`,
-      height: `${narrow.height}`,
-    },
+    player,
+    ...stills,
     run,
     query,
     warnings,
+    animated(hasSteps) {
+      if (!(animate === undefined ? animating.animate : isOn(animate))) return figure;
+      const sources = obstacleIn(figure, hasSteps) ?? draw();
+      if (typeof sources !== 'string') return { ...figure, player: { ...player, loading: 'click' }, sources };
+      const ignored = animate === undefined ? [] : [inOption('animate', `it is ignored: ${sources}`)];
+      return { ...figure, warnings: [...warnings, ...ignored] };
+    },
   };
+  return figure;
 }
 
-/** It stands in for the live figure, where the headline of a mark comes first. */
-const stillOf = (
-  run: Embedded['run'],
-  { lang, theme, view, from, follow, only, headline, bare }: Query,
-  width?: number,
-) =>
-  figureOf(run, {
-    words: { en, ko }[lang ?? 'en'],
-    theme: theme === 'projector' ? 'light' : (theme ?? 'auto'),
-    view: viewNames.find((name) => name === view) ?? (view ? 'ring' : defaultView(run, follow)),
-    from: from ?? undefined,
-    marks: run.marks,
-    follow,
-    only,
-    headline: headline === NO_HEADLINE ? headline : (headlineAt(run.marks, run.at) ?? headline),
-    bare,
-    width,
-  });
+/** Why a figure has to be live from the start, or must not move. */
+function obstacleIn({ player: { loading = 'click' }, query }: Embedded, hasSteps: boolean): string | null {
+  if (hasSteps) return 'scrolling directs this figure';
+  if (loading !== 'click') return `the figure has loading=${loading}`;
+  return query.autoplay === false ? 'the figure has autoplay=no' : null;
+}
 
 /** `at` is where the live figure ends; null if the note of `until` does not come. */
 function carryOut(

@@ -8,7 +8,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { isMistake } from '../../runs/transcript';
 import { parseInfo } from './info';
 import { markdownItHashslot } from './markdownIt';
-import type { PluginOptions } from './options';
+import type { PictureCache, PluginOptions } from './options';
 import { remarkHashslot } from './remark';
 
 const path = 'docs/a.md';
@@ -46,6 +46,46 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
   test('draws the still where the figure stops, in the language of the site', () => {
     expect(render(page('until=fail'))).toMatch(/alt="[^"]*n1 has failed/);
     expect(render(page('', 'standalone'), { lang: 'ko' })).toMatch(/lang="ko".* alt="[^"]*[가-힣]/s);
+  });
+
+  describe('animate', () => {
+    const SHORT = 'standalone\nmark alive\nrun for=10ms\nkill n1\nrun for=10ms';
+    const moves = (html: string): boolean => html.includes('loading="click"') && html.includes('keyframes');
+    const kept = new Map<string, unknown>();
+    const cache: PictureCache = <T>(key: string, draw: () => T) =>
+      (kept.has(key) ? kept : kept.set(key, draw())).get(key) as T;
+
+    test('offers a moving picture for phones and for wider screens, before the stills', () => {
+      const html = render(page('animate', SHORT), { cache });
+      expect(html).not.toContain(' animate=');
+      const sources = [...html.matchAll(/<source media="([^"]*)"[^>]*width="(\d+)"[^>]*/g)];
+      expect(sources.map(([all, media, width]) => [media, width, all.includes('keyframes')])).toEqual([
+        ['screen and (prefers-reduced-motion: no-preference) and (max-width: 559px)', '350', true],
+        ['screen and (prefers-reduced-motion: no-preference)', '760', true],
+        ['(max-width: 559px)', '350', false],
+      ]);
+    });
+
+    test('can be set for a whole site, and a block opts out', () => {
+      expect(moves(render(page('', SHORT), { animate: true, cache }))).toBe(true);
+      expect(render(page('animate=no', SHORT), { animate: true })).toBe(render(page('', SHORT)));
+    });
+
+    test.each([
+      ['view=sequence', SHORT, '', 'view=sequence has no moving picture'],
+      ['id=a', SHORT, '[a](#a "step: alive")', 'scrolling directs this figure'],
+      ['autoplay=no', SHORT, '', 'the figure has autoplay=no'],
+      ['loading=eager', SHORT, '', 'the figure has loading=eager'],
+      ['', 'standalone', '', 'the transcript has no action'],
+    ])('leaves a figure with %s as it is, and says why if the block asks', (info, transcript, text, why) => {
+      const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+      const [plain, asking] = [page(info, transcript) + text, page(`animate ${info}`, transcript) + text];
+      expect(render(plain, { animate: true })).toBe(render(plain));
+      expect(warn).not.toHaveBeenCalled();
+      expect(render(asking, {}, parser)).toBe(render(plain));
+      expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`animate: it is ignored: ${why}`));
+      warn.mockRestore();
+    });
   });
 
   test('lets no text of a block out of its attribute', () => {

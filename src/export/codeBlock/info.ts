@@ -4,7 +4,7 @@ import type { Mistake } from '../../runs/transcript';
 import { checkedFields } from '../../scene/figureMistakes';
 
 /** They may stand without a value. */
-const flags: readonly string[] = ['loop', 'autoplay', 'field', 'traffic', 'bare'];
+const flags: readonly string[] = ['loop', 'autoplay', 'field', 'traffic', 'bare', 'animate'];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 export const optionNames: readonly string[] = [
   ...'view until t from speed seed controls actions selected follow only headline width theme lang title loading id'.split(
@@ -41,9 +41,15 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
   return options;
 }
 
+/** `animate` is no parameter of a figure, but takes the values of its other flags. */
+const asFlag = (value: string) => parseQuery(new URLSearchParams({ loop: value }).toString());
+
+export const isOn = (value: string): boolean => asFlag(value).loop === true;
+
 /** What a wrong value should have been. Those that depend on the run are checked with it. */
 function allowedInstead(name: string, value: string): string | undefined {
   if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
+  if (name === 'animate') return asFlag(value).problems[0]?.allowed;
   if (name === 'id') return /^[a-z][\w-]*$/i.test(value) ? undefined : 'a name such as failover';
   if (name === 'width') return parseWidth(value) ? undefined : `${MIN_WIDTH} to ${MAX_WIDTH}`;
   if (name === 't' || checkedFields.some((field) => field === name)) return undefined;

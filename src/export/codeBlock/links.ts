@@ -8,7 +8,8 @@ import { isMistake, linesOf } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { markNamed } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
-import type { Attributes, Embedded } from './block';
+import type { Embedded } from './block';
+import type { Attributes } from './pictures';
 
 export const LINK = 'hashslot-link';
 /** The class of the box around a figure and its steps. The figure stays in sight within it. */

@@ -48,11 +48,12 @@ const written = (attributes: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}="${escapeHtml(value).replaceAll('\n', '&#10;')}"`)
     .join(' ');
 
-function htmlOf({ script, player, image, narrow }: Embedded, isVue: boolean): string {
+function htmlOf({ script, player, image, sources }: Embedded, isVue: boolean): string {
   const src = written({ src: script });
   const loader = isVue ? `<component :is="'script'" async ${src} />` : `<script async ${src}></script>`;
   const img = `<img ${written(image)} />`;
-  const still = narrow ? `<picture><source ${written(narrow)} />${img}</picture>` : img;
+  const others = sources.map((source) => `<source ${written(source)} />`).join('');
+  const still = others ? `<picture>${others}${img}</picture>` : img;
   const element = `<hashslot-player ${isVue ? 'v-pre ' : ''}${written(player)}>${still}</hashslot-player>`;
   return `<div class="hashslot">${loader}${element}</div>\n`;
 }
@@ -114,8 +115,8 @@ function boxSteps(state: State, figure: Token, lastStep: Token): void {
   tokens.splice(from, 0, tokenOf(state, 'html_block', `<div class="${STEPS}">\n`));
 }
 
-/** `blocks` are the tokens of the figures, by id. */
-function directAll(state: State, page: Page, blocks: ReadonlyMap<string | undefined, Token>): void {
+/** `blocks` are the tokens of the figures, by id. Returns the ids of those that have steps. */
+function directAll(state: State, page: Page, blocks: ReadonlyMap<string | undefined, Token>): string[] {
   const lastSteps = new Map<string, Token>();
   let line = 0;
   for (const token of state.tokens) {
@@ -123,6 +124,7 @@ function directAll(state: State, page: Page, blocks: ReadonlyMap<string | undefi
     for (const id of directIn(token.children ?? [], line, page, state)) lastSteps.set(id, token);
   }
   for (const [id, step] of lastSteps) boxSteps(state, blocks.get(id) ?? step, step);
+  return [...lastSteps.keys()];
 }
 
 /** Turns each ```hashslot block into `<hashslot-player>` with its still, and links to it into `<hashslot-link>`. A mistake fails the build. */
@@ -145,9 +147,9 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
     const [source, isVue] = [whole ?? src, sfcBlocks !== undefined];
     const lineOf = (index: number): number => index + 1 + linesIn(source) - linesIn(src);
     const [figures, blocks] = [new Map<string, Embedded>(), new Map<string | undefined, Token>()];
-    for (const token of tokens) {
+    const found = tokens.flatMap((token) => {
       const [, language, info = ''] = /^\s*(\S+)\s*(.*)$/.exec(token.info) ?? [];
-      if (token.type !== 'fence' || language !== LANGUAGE) continue;
+      if (token.type !== 'fence' || language !== LANGUAGE) return [];
       const braced = (token.attrs ?? []).map(([name, value]) => (value ? `${name}="${value}"` : name));
       const block = {
         info: [info, ...braced].join(' ').trim(),
@@ -157,17 +159,20 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
       const made = register(figures, embed(block));
       const located = (mistake: Mistake) => locate(mistake, block, source, lineOf(token.map?.[0] ?? 0));
       if (isMistake(made)) throw new Error(describeIn(path, located(made)));
-      for (const warning of made.warnings) warnIn(path, located(warning));
-      token.type = LANGUAGE;
-      token.content = htmlOf(made, isVue);
       blocks.set(made.player['id'], token);
-    }
+      return { made, located, token };
+    });
     const fail: Page['fail'] = (message, link, line) => {
       throw new Error(describeIn(path, locateLink(message, link, source, lineOf(line))));
     };
     const warn: Page['warn'] = (message, link, line) =>
       warnIn(path, locateLink(message, link, source, lineOf(line)));
-    if (figures.size > 0) directAll(state, { figures, isVue, fail, warn }, blocks);
+    const stepped = figures.size > 0 ? directAll(state, { figures, isVue, fail, warn }, blocks) : [];
+    for (const { made, located, token } of found) {
+      const figure = made.animated(stepped.includes(made.player['id'] ?? ''));
+      for (const warning of figure.warnings) warnIn(path, located(warning));
+      Object.assign(token, { type: LANGUAGE, content: htmlOf(figure, isVue) });
+    }
   });
   Object.assign(md.renderer.rules, {
     [LANGUAGE]: (tokens: readonly Token[], index: number) => tokens[index]?.content ?? '',

@@ -5,4 +5,11 @@ export interface PluginOptions {
   readonly src?: string;
   /** The language of blocks that name none: `en` or `ko`. Without it, a still is English and a live figure follows the browser. */
   readonly lang?: string;
+  /** Blocks play a moving picture, and load the simulator on a click. A block opts out with `animate=no`. */
+  readonly animate?: boolean;
+  /** @internal Keeps moving pictures between builds. */
+  readonly cache?: PictureCache;
 }
+
+/** @internal Returns what `draw` has returned for this key, now or in an earlier build. */
+export type PictureCache = <T>(key: string, draw: () => T) => T;

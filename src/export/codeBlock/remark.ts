@@ -18,7 +18,7 @@ interface Tree {
   readonly identifier?: string | undefined;
   readonly position?: { readonly start: { readonly line: number } } | undefined;
   children?: Tree[] | undefined;
-  readonly data?: unknown;
+  data?: unknown;
 }
 
 interface File {
@@ -49,20 +49,16 @@ function replace(siblings: Tree[], node: Tree, other: Tree): Tree {
 const textIn = ({ value, children = [] }: Tree): string =>
   typeof value === 'string' ? value : children.map(textIn).join('');
 
-function figureFor({ script, player, image, narrow }: Embedded, { position }: Tree): Tree {
+/** The `data` of a figure's node. */
+function dataOf({ script, player, image, sources }: Embedded) {
   const img = element('img', image);
-  const { srcset: srcSet, ...source } = narrow ?? {};
+  const others = sources.map(({ srcset: srcSet, ...source }) => element('source', { ...source, srcSet }));
   // When a reader follows a link within a React site, React runs only the async scripts of the new page.
   const hChildren = [
     element('script', { async: true, src: script }),
-    element(
-      'hashslot-player',
-      player,
-      narrow ? element('picture', {}, element('source', { ...source, srcSet }), img) : img,
-    ),
+    element('hashslot-player', player, others.length > 0 ? element('picture', {}, ...others, img) : img),
   ];
-  const data = { hName: 'div', hProperties: { className: ['hashslot'] }, hChildren };
-  return { type: 'paragraph', children: [], position, data };
+  return { hName: 'div', hProperties: { className: ['hashslot'] }, hChildren };
 }
 
 /** Turns links into elements. Returns the last step of each figure that has some, by id. */
@@ -111,21 +107,25 @@ export function remarkHashslot(options?: PluginOptions | null): (tree: Tree, fil
   const embed = createEmbedder(options ?? {});
   return (tree, file) => {
     const figures = new Map<string, Embedded>();
-    const blocks = new Map<string | undefined, readonly [Tree, Tree[]]>();
-    for (const [node, siblings] of placesIn(tree)) {
-      if (node.type !== 'code' || node.lang !== LANGUAGE) continue;
+    const blocks = placesIn(tree).flatMap(([node, siblings]) => {
+      if (node.type !== 'code' || node.lang !== LANGUAGE) return [];
       const block = { info: node.meta ?? '', transcript: String(node.value) };
       const made = register(figures, embed(block));
       const located = (mistake: Mistake) =>
         locate(mistake, block, file.toString(), node.position?.start.line ?? 1);
       if (isMistake(made)) return fail(file, located(made));
-      for (const warning of made.warnings) warnIn(file.path, located(warning));
-      blocks.set(made.player['id'], [replace(siblings, node, figureFor(made, node)), siblings]);
+      const place = replace(siblings, node, { type: 'paragraph', children: [], position: node.position });
+      return { made, located, place, siblings };
+    });
+    const lastSteps = figures.size > 0 ? directAll(tree, figures, file) : new Map<string, Tree>();
+    for (const { made, located, place } of blocks) {
+      const figure = made.animated(lastSteps.has(made.player['id'] ?? ''));
+      for (const warning of figure.warnings) warnIn(file.path, located(warning));
+      place.data = dataOf(figure);
     }
-    if (figures.size === 0) return;
-    for (const [id, step] of directAll(tree, figures, file)) {
-      const block = blocks.get(id);
-      if (block) boxSteps(...block, step);
+    for (const [id, step] of lastSteps) {
+      const block = blocks.find(({ made }) => made.player['id'] === id);
+      if (block) boxSteps(block.place, block.siblings, step);
     }
   };
 }

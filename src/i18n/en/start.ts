@@ -1,7 +1,9 @@
-// What is said when Hashslot cannot start.
+// What is said before Hashslot has started, or when it cannot.
 import type { StartTexts } from '../start';
 
 export const start: StartTexts = {
+  poster: { start: 'Try it yourself', stop: 'Stop the animation', resume: 'Play the animation' },
+  loading: 'Loading the simulator …',
   tooOld: ({ safari, firefox, chrome }) =>
     `This browser is too old for Hashslot, which needs at least Safari ${safari}, Firefox ${firefox} or Chrome ${chrome}.`,
   failed: 'Hashslot could not start. Check the connection and reload the page.',

@@ -1,7 +1,9 @@
-// What is said when Hashslot cannot start.
+// What is said before Hashslot has started, or when it cannot.
 import type { StartTexts } from '../start';
 
 export const start: StartTexts = {
+  poster: { start: '직접 해 보기', stop: '애니메이션 정지', resume: '애니메이션 재생' },
+  loading: '시뮬레이터 불러오는 중 …',
   tooOld: ({ safari, firefox, chrome }) =>
     `Hashslot 실행에는 Safari ${safari}, Firefox ${firefox} 또는 Chrome ${chrome} 이상의 브라우저가 필요합니다.`,
   failed: 'Hashslot을 시작하지 못했습니다. 네트워크 연결을 확인하고 새로고침해 주세요.',

@@ -10,6 +10,7 @@ import type { FigureState } from './directed';
 import { createFrame } from './frame';
 import { LONGEST_TEXT } from './messages';
 import type { Cue, ToFrame, ToPage } from './messages';
+import { Poster } from './poster';
 import { schemeAt } from './scheme';
 import { Sleep } from './sleep';
 import { startTexts } from './startTexts';
@@ -39,7 +40,7 @@ export class HashslotPlayer extends HTMLElement {
   readonly #slot = document.createElement('slot');
   readonly #probe = document.createElement('i');
   readonly #alert = document.createElement('p');
-  readonly #button = document.createElement('button');
+  readonly #poster = new Poster(this, () => void this.play().catch(() => undefined)); // the element shows the reason
   readonly #observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
   readonly #channel = new Channel();
   readonly #transcript = watchTranscript(this, () => this.#update());
@@ -74,14 +75,9 @@ export class HashslotPlayer extends HTMLElement {
     this.#slot.onslotchange = () => {
       const hasPicture = this.#slot.assignedElements().some(({ localName }) => localName !== 'script');
       this.#slot.classList.toggle('picture', hasPicture);
+      this.#poster.update();
     };
     this.#probe.ontransitionend = () => this.#update();
-    this.#button.textContent = '▶';
-    this.#button.part = 'play'; // a page can give it another place
-    this.#button.onclick = () => {
-      this.play().catch(() => undefined); // the element shows the reason
-      this.#frame?.focus();
-    };
     directed.set(this, {
       element: this,
       cue: (cue, value) => this.#cue(cue, value),
@@ -98,7 +94,7 @@ export class HashslotPlayer extends HTMLElement {
   connectedCallback(): void {
     stylePicture(this);
     const loading = this.getAttribute('loading');
-    if (loading === 'click') this.#slot.after(this.#button);
+    if (loading === 'click') this.#poster.show(this.#slot);
     this.#isWanted = loading === 'eager';
     this.#update();
     this.#observer.observe(this);
@@ -110,7 +106,6 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   attributeChangedCallback(name: string): void {
-    this.#button.setAttribute('aria-label', this.title || 'Play');
     if (this.#frame) this.#frame.title = this.title;
     if (name === 'src' && this.#isWanted) this.#unload();
     queueMicrotask(() => this.#update()); // several attributes are one change
@@ -200,7 +195,7 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   async #cue(cue: Cue, value: string): Promise<void> {
-    if (this.#button.isConnected && (cue === 'step' || cue === 'point')) return; // only a click loads it
+    if (this.#poster.isWaiting && (cue === 'step' || cue === 'point')) return; // only a click loads it
     this.#need(value);
     await this.#channel.ask({ type: 'cue', cue, value });
   }
@@ -224,7 +219,7 @@ export class HashslotPlayer extends HTMLElement {
   #near(seen: readonly IntersectionObserverEntry[]): void {
     this.#sleep.isFar = !seen.at(-1)?.isIntersecting;
     this.#sleep.postpone();
-    if (this.#sleep.isFar || this.#button.isConnected) return;
+    if (this.#sleep.isFar || this.#poster.isWaiting) return;
     this.#isWanted = true;
     this.#update();
   }
@@ -236,6 +231,7 @@ export class HashslotPlayer extends HTMLElement {
   /** Loads the frame, or tells it what the attributes say now, if that is something else. */
   #update(): void {
     if (!this.isConnected) return;
+    this.#poster.update(this.#texts);
     const scheme = schemeAt(this.#probe);
     this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
     this.#slot.style.height = this.hasAttribute('bare') ? `${heightOf(this)}px` : '';
@@ -284,12 +280,15 @@ export class HashslotPlayer extends HTMLElement {
       onSilence: () => this.#refuse('the site does not answer', this.#texts.noSite(page.href)),
     });
     this.#frame.title = this.title;
-    this.#button.remove();
+    this.#poster.wait();
     this.shadowRoot?.append(this.#frame);
   }
 
   #reveal(): void {
     this.#slot.classList.toggle('live', this.#frame !== null);
+    if (!this.#frame) return;
+    if (this.#poster.hasFocus) this.#frame.focus();
+    this.#poster.remove();
   }
 
   #close(): void {
@@ -360,6 +359,7 @@ export class HashslotPlayer extends HTMLElement {
   /** There is no run. The element shows `sentence` where the frame cannot say why. */
   #refuse(reason: string, sentence = ''): void {
     this.#failure = reason;
+    if (!this.#poster.isWaiting) this.#poster.remove();
     this.#paused = true;
     this.#alert.textContent = sentence;
     this.#alert.lang = this.#texts.language;

@@ -8,13 +8,20 @@ const own = `
 :host([bare]) slot { display: block }
 :host([bare]) slot:not(.live) ~ iframe { opacity: 0 }
 :host([hidden]) { display: none }
-iframe, button { position: absolute; inset: 0; border: 0 }
-iframe { width: 100%; height: 100% }
+iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0 }
 slot.limited, slot.limited ~ iframe { display: block; margin-inline: auto }
 slot.limited.picture { height: 100% }
 slot.picture:not(.live) ~ iframe, p:not(:empty) ~ iframe { opacity: 0 }
 slot.live { visibility: hidden }
-button { margin: auto; width: 64px; height: 64px; border-radius: 50%; background: #1d2430; color: #fff; font-size: 24px; cursor: pointer }
+button { position: absolute; z-index: 1; inset: auto 4px 4px auto; height: 36px; padding: 0; border: 1px solid #fff5; border-radius: 18px; background: #1d2430; color: #fff; font: 600 14px/1 system-ui, sans-serif; cursor: pointer }
+[part] { display: flex; flex-wrap: wrap; justify-content: center; overflow: hidden }
+[part] > * { display: grid; place-items: center; height: 100%; white-space: nowrap }
+[part] > :first-child { width: 32px }
+[part] > :last-child { padding-right: 14px }
+slot:not(.picture) ~ [part] { inset: 0; width: max-content; margin: auto }
+[aria-busy='true'] { cursor: progress }
+.motion { inset: auto auto 4px 4px; width: 36px }
+@media (prefers-reduced-motion: reduce) { .motion { display: none } }
 p { position: absolute; z-index: 1; inset: auto 0 0; margin: 0 }
 p:not(:empty) { padding: 12px 16px; border: 1px solid; background: Canvas; color: CanvasText; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }
 slot:not(.picture) ~ p { inset: 0 0 auto }

@@ -1,0 +1,81 @@
+// The pictures inside a code block's element: its still, and with `animate` the run as a moving picture.
+// Boundary: attributes of <img> and <source>; block.ts has checked the run and the options.
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { NO_HEADLINE, stageViewNames } from '../../runs/share/query';
+import type { Query } from '../../runs/share/query';
+import { headlineAt } from '../../runs/transcript';
+import type { Mark } from '../../runs/transcript';
+import { toBytes } from '../../runs/transcript/bytes';
+import { NARROW, defaultView, figureOf, isTooMuch, movingFigureOf, movingLimits, viewNames } from '../figure';
+import type { Figure, FigureRun } from '../figure';
+
+export type Attributes = Readonly<Record<string, string>>;
+export type MarkedRun = FigureRun & { readonly marks: readonly Mark[] };
+
+/** The width of a bare figure's picture, px: that of an article's text. */
+const WIDE = 680;
+const ON_PHONES = '(max-width: 559px)';
+/** The element finds a moving picture by this condition. */
+const WITH_MOTION = 'screen and (prefers-reduced-motion: no-preference)';
+
+const widthOf = ({ width, bare }: Query): number | undefined => width ?? (bare ? WIDE : undefined);
+
+const optionsOf = (run: MarkedRun, { lang, theme, view, from, follow, only, headline, bare }: Query) => ({
+  words: { en, ko }[lang ?? 'en'],
+  theme: theme === 'projector' ? ('light' as const) : (theme ?? 'auto'),
+  view: viewNames.find((name) => name === view) ?? (view ? 'ring' : defaultView(run, follow)),
+  from: from ?? undefined,
+  marks: run.marks,
+  follow,
+  only,
+  headline,
+  bare,
+});
+
+/** It stands in for the live figure, where the headline of a mark comes first. */
+function stillOf(run: MarkedRun, query: Query, width = widthOf(query)): Figure {
+  const headline =
+    query.headline === NO_HEADLINE ? NO_HEADLINE : (headlineAt(run.marks, run.at) ?? query.headline);
+  return figureOf(run, { ...optionsOf(run, query), headline, width });
+}
+
+const sizeOf = ({ width, height }: Figure): Attributes => ({ width: `${width}`, height: `${height}` });
+
+const base64 = ({ svg }: Figure): string => `data:image/svg+xml;base64,${btoa(toBytes(svg))}`;
+
+/** A moving picture repeats itself, and base64 would hide that from gzip. */
+const escaped = ({ svg }: Figure): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+
+const stillForPhones = (run: MarkedRun, query: Query): Attributes => {
+  const still = stillOf(run, query, NARROW);
+  return { media: ON_PHONES, srcset: base64(still), ...sizeOf(still) };
+};
+
+export function stillsOf(run: MarkedRun, query: Query) {
+  const still = stillOf(run, query);
+  return {
+    title: still.title,
+    image: { src: base64(still), alt: still.alt, ...sizeOf(still) } as Attributes,
+    sources: query.bare && still.width > NARROW ? [stillForPhones(run, query)] : [],
+  };
+}
+
+/** The `<source>` elements of a figure that moves, or why it cannot. */
+export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attributes[] | string {
+  if (query.view && !stageViewNames.some((name) => name === query.view))
+    return `view=${query.view} has no moving picture`;
+  if (run.timeline.length === 0) return 'the transcript has no action';
+  const draw = (width: number | undefined) =>
+    movingFigureOf(run, { ...optionsOf(run, query), from: query.t ?? query.from ?? undefined, width });
+  const source = (media: string, figure: Figure) => ({ media, srcset: escaped(figure), ...sizeOf(figure) });
+  const wide = draw(widthOf(query));
+  if (isTooMuch(wide)) return `a moving picture has at most ${movingLimits[wide.exceeds]} ${wide.exceeds}`;
+  const narrow = wide.width > NARROW ? draw(NARROW) : null;
+  if (!narrow || isTooMuch(narrow)) return [source(WITH_MOTION, wide)];
+  return [
+    source(`${WITH_MOTION} and ${ON_PHONES}`, narrow),
+    source(WITH_MOTION, wide),
+    stillForPhones(run, query),
+  ];
+}

@@ -1,0 +1,81 @@
+// The buttons on the picture of a figure that waits for a click: one loads the figure, and one stops a picture that moves.
+// Boundary: element.ts loads the frame. A picture moves if a <source> in it is for readers who allow motion.
+import type { StartTexts } from '../../i18n/start';
+
+const MOVING = 'source[media*="prefers-reduced-motion"]';
+/** Appended to a media query, it makes that false. */
+const NEVER = ' and (max-width: 0px)';
+
+export class Poster {
+  readonly #figure: HTMLElement;
+  readonly #start = document.createElement('button');
+  readonly #label = document.createElement('span');
+  readonly #motion = document.createElement('button');
+  #phase: 'absent' | 'waiting' | 'loading' = 'absent';
+  #isStopped = false;
+  #texts: (Pick<StartTexts, 'poster' | 'loading'> & { readonly language: string }) | null = null;
+
+  constructor(figure: HTMLElement, load: () => void) {
+    this.#figure = figure;
+    const sign = document.createElement('span');
+    sign.textContent = '▶';
+    this.#start.append(sign, this.#label);
+    this.#start.part = 'play'; // a page can give it another place
+    this.#start.onclick = load;
+    this.#motion.className = 'motion';
+    this.#motion.onclick = () => this.#toggle();
+    figure.addEventListener('click', ({ target }) => {
+      const isPicture = target instanceof HTMLImageElement && !target.closest('a');
+      if (isPicture && this.isWaiting && figure.querySelector(MOVING)) load();
+    });
+  }
+
+  /** The reader has not asked for the figure yet. */
+  get isWaiting(): boolean {
+    return this.#phase === 'waiting';
+  }
+
+  get hasFocus(): boolean {
+    return this.#figure.shadowRoot?.activeElement === this.#start;
+  }
+
+  show(picture: Element): void {
+    picture.after(this.#start, this.#motion);
+    this.#phase = 'waiting';
+  }
+
+  /** The frame is on its way. */
+  wait(): void {
+    if (this.isWaiting) this.#phase = 'loading';
+    this.update();
+  }
+
+  remove(): void {
+    this.#start.remove();
+    this.#motion.remove();
+    this.#phase = 'absent';
+  }
+
+  update(texts = this.#texts): void {
+    this.#texts = texts;
+    if (!texts) return;
+    const { poster, loading, language } = texts;
+    const [isLoading, { title }] = [this.#phase === 'loading', this.#figure];
+    const label = (this.#label.textContent = isLoading ? loading : poster.start);
+    this.#start.setAttribute('aria-label', title ? `${label}: ${title}` : label);
+    this.#start.setAttribute('aria-busy', `${isLoading}`);
+    this.#start.lang = this.#motion.lang = language;
+    this.#motion.title = this.#isStopped ? poster.resume : poster.stop;
+    this.#motion.setAttribute('aria-label', this.#motion.title);
+    this.#motion.textContent = this.#isStopped ? '↻' : '■';
+    this.#motion.hidden = !this.#figure.querySelector(MOVING);
+  }
+
+  /** The browser then shows the next picture that fits, which is the still. */
+  #toggle(): void {
+    this.#isStopped = !this.#isStopped;
+    for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(MOVING))
+      source.media = this.#isStopped ? source.media + NEVER : source.media.replace(NEVER, '');
+    this.update();
+  }
+}
