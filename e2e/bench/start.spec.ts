@@ -1,5 +1,6 @@
 // A first visit with an empty cache: its bytes, and the time from the address until the cluster is drawn. Medians of nine visits.
 import type { Browser } from '@playwright/test';
+import { blogPost } from '../browser/blogPost';
 import { openPage, test } from '../browser/fixtures';
 import { slowLink } from '../browser/slowLink';
 import { quantile, report } from './measuring';
@@ -57,51 +58,70 @@ for (const [name, file] of Object.entries({ page: 'index.html', figure: 'embed.h
     report(`${name}-download`, link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / VISITS / 1000, 'kB');
   });
 
-/** Runs on the page. Presses Kill as soon as it is there, and marks the first picture and the kill. */
-function pressKill(): void {
-  const once = (name: string, selector: string): HTMLElement | null => {
-    const found =
-      performance.getEntriesByName(name).length === 0 ? document.querySelector<HTMLElement>(selector) : null;
-    if (found) performance.mark(name);
-    return found;
-  };
+interface Visit {
+  readonly path: string;
+  /** It is pressed as soon as it is there. */
+  readonly press?: string;
+  /** By name, what the visit waits for. It ends when all are there. */
+  readonly marks: Readonly<Record<string, string>>;
+}
+
+const onPhone: Readonly<Record<string, Visit>> = {
+  phone: {
+    path: '',
+    press: '.prompt button',
+    marks: {
+      'first-picture': '.hs-node',
+      'kill-answered': '.hs-node[data-process="dead"]',
+      'kill-obeyed': '[data-node="n1"][data-process="dead"]',
+    },
+  },
+  'phone-tour': { path: '?tour', marks: { 'first-step': '.lesson .hs-node', running: '[data-node]' } },
+  'phone-animate': { path: 'post', marks: { ready: 'hashslot-player:defined' } },
+};
+
+/** Runs on the page. */
+function markVisit({ press = ':not(*)', marks }: Visit): void {
+  let waiting = Object.entries(marks);
+  let pressed: HTMLElement | null = null;
   (function look() {
-    once('picture', '.hs-node');
-    once('pressed', '.prompt button')?.click();
-    if (!once('obeyed', '[data-node="n1"][data-process="dead"]')) requestAnimationFrame(look);
+    for (const [name, selector] of waiting) if (document.querySelector(selector)) performance.mark(name);
+    waiting = waiting.filter(([name]) => performance.getEntriesByName(name).length === 0);
+    if (!pressed) (pressed = document.querySelector<HTMLElement>(press))?.click();
+    if (waiting.length > 0) requestAnimationFrame(look);
+    else performance.mark('done');
   })();
 }
 
 // The browser slows down only the page's own thread, and not its worker.
-test('a slow phone: 1.6 Mbit/s, a round trip of 150 ms, a quarter of the processor', async ({
-  browser,
-  site,
-}) => {
-  const link = await slowLink(site, 1_600_000, 150);
-  const visits: (readonly number[])[] = [];
-  while (visits.length < VISITS) {
-    const page = await browser.newPage({ viewport: { width: 390, height: 720 } });
-    await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
-    await page.addInitScript('delete Navigator.prototype.serviceWorker');
-    await page.addInitScript(pressKill);
-    await page.goto(link.url, { waitUntil: 'commit' });
-    await page.waitForFunction(() => performance.getEntriesByName('obeyed').length > 0);
-    visits.push(
-      await page.evaluate(() =>
-        ['picture', 'obeyed'].map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN),
-      ),
-    );
-    await page.close();
-  }
-  link.close();
-  for (const [index, name] of ['phone-first-picture', 'phone-kill-obeyed'].entries())
-    report(
-      name,
-      quantile(
-        visits.map((times) => times[index] ?? NaN),
-        0.5,
-      ),
-      'ms',
-    );
-  report('phone-download', link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / VISITS / 1000, 'kB');
-});
+for (const [name, wanted] of Object.entries(onPhone))
+  test(`${name}: 1.6 Mbit/s, a round trip of 150 ms, a quarter of the processor`, async ({
+    browser,
+    site,
+  }) => {
+    const pages = wanted.path === 'post' ? { '/post': await blogPost('/', 'animate') } : undefined;
+    const link = await slowLink(site, 1_600_000, 150, pages);
+    const [marks, visits] = [Object.keys(wanted.marks), [] as (readonly number[])[]];
+    while (visits.length < VISITS) {
+      const page = await browser.newPage({ viewport: { width: 390, height: 720 } });
+      await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+      await page.addInitScript('delete Navigator.prototype.serviceWorker');
+      await page.addInitScript(markVisit, wanted);
+      await page.goto(link.url + wanted.path, { waitUntil: 'commit' });
+      await page.waitForFunction(() => performance.getEntriesByName('done').length > 0);
+      await page.waitForLoadState('networkidle');
+      visits.push(
+        await page.evaluate(
+          (all) => all.map((mark) => performance.getEntriesByName(mark)[0]?.startTime ?? NaN),
+          marks,
+        ),
+      );
+      await page.close();
+    }
+    link.close();
+    for (const [index, mark] of marks.entries()) {
+      const times = visits.map((each) => each[index] ?? NaN);
+      report(`${name}-${mark}`, quantile(times, 0.5), 'ms');
+    }
+    report(`${name}-download`, link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / VISITS / 1000, 'kB');
+  });

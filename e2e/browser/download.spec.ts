@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path/posix';
 import type { Page } from '@playwright/test';
 import { modulesFile } from '../../scripts/vite/modules';
-import { expect, firstFrame, node, openPage, seriousViolations, test } from './fixtures';
+import { expect, firstFrame, mainButton, moving, node, openPage, seriousViolations, test } from './fixtures';
+import { holdScripts } from './holdScripts';
 import { slowLink } from './slowLink';
 
 /** The folders that a first visit may load, with their subfolders unless they end in `*`. Load anything else on demand: see CONTRIBUTING.md. */
@@ -26,6 +27,8 @@ const onPage = [
   'web/panels/{act,gestures,key,present,scene,sequence,share,story,time}',
 ];
 
+const modulesOf = (url: string): string[] => JSON.parse(readFileSync(modulesFile(url), 'utf8')) as string[];
+
 const expand = (pattern: string): string[] => {
   const [, before = pattern, names = ''] = /^(.*)\{(.*)\}$/.exec(pattern) ?? [];
   return names.split(',').map((name) => `${before}${name}/`);
@@ -42,7 +45,7 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
       .filter((url) => url.endsWith('.js'))
       .flatMap((url) => {
         const allowed = (url.includes('/worker-') ? inWorker : onPage).flatMap(expand);
-        return (JSON.parse(readFileSync(modulesFile(url), 'utf8')) as string[])
+        return modulesOf(url)
           .map((path) => path.replace(/^(?:src|node_modules)\//, ''))
           .filter(
             (path) => !allowed.some((folder) => path.startsWith(folder) || folder === `${dirname(path)}/*/`),
@@ -51,13 +54,21 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
     expect(others).toEqual([]);
   });
 
-/** Holds back the scripts until the result is called. */
-async function holdScripts(page: Page): Promise<() => void> {
-  let arrive = (): void => undefined;
-  const arrival = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route(/assets\/.*\.js$/, (route) => arrival.then(() => route.continue()));
-  return arrive;
-}
+test('the tour loads no other lesson, until the list is opened', async ({ page }) => {
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  const lessons = () =>
+    urls
+      .filter((url) => url.endsWith('.js'))
+      .flatMap(modulesOf)
+      .flatMap((path) => /^src\/lessons\/en\/(.*)\.md/.exec(path)?.[1] ?? []);
+  await page.goto('?tour&step=compare');
+  await expect(mainButton(page)).toBeVisible();
+  expect(lessons()).toEqual(['tour']);
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await expect(page.locator('.lessons li').first()).toBeVisible();
+  expect(lessons()).toContain('failover');
+});
 
 const centres = (page: Page, selector: string) =>
   page
@@ -98,14 +109,79 @@ for (const [address, width, height, headline, kill] of [
     expect(Math.max(...moved)).toBeLessThan(16);
   });
 
-test('an early press on Kill is carried out once, when the engine is ready', async ({ page }) => {
+/** Runs on the page. Notes each change of the headline, and of n1 on the live stage. */
+function recordScreens(): void {
+  const seen = new Set<string>();
+  Object.assign(window, { seen });
+  new MutationObserver(() => {
+    const state = document.querySelector('[data-node="n1"]')?.getAttribute('data-process');
+    seen.add(`${document.querySelector('.headline')?.textContent}`).add(state ?? 'dead');
+  }).observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+}
+
+test.describe('in motion', () => {
+  test.use(moving);
+  for (const [address, kill, dead, held] of [
+    ['?speed=10', 'Kill n1', 'n1 is dead', /assets\/.*\.js$/],
+    ['?speed=10&lang=ko', 'n1 강제 종료', 'n1이 강제 종료됐습니다', /assets\/worker-/],
+    ['embed.html?speed=10', 'Kill n1', 'n1 is dead', /assets\/.*\.js$/],
+  ] as const)
+    test(`an early Kill shows a dead n1 at once, which is never alive again: ${address}`, async ({
+      page,
+    }) => {
+      const arrive = await holdScripts(page, held);
+      await page.goto(address, { waitUntil: 'commit' });
+      if (held.test('assets/worker-')) await expect(page.locator('.first')).toHaveCount(0); // the page has its own script
+      const before = (await page.locator('.headline').textContent()) ?? '';
+      await page.getByRole('button', { name: kill }).dblclick();
+      await expect(page.locator('.headline')).toHaveText(dead);
+      await expect(page.locator('.first-stage [data-process="dead"]')).toHaveCount(1);
+      await expect(page.locator('.first-stage [aria-busy]')).toContainText('…');
+      await page.evaluate(recordScreens);
+      arrive();
+      await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+      const seen = await page.evaluate(() => [...(window as unknown as { seen: Set<string> }).seen]);
+      expect(seen.filter((each) => each === 'up' || each === before)).toEqual([]);
+      await expect(page.locator('[data-chapter="action"]')).toHaveCount(address.startsWith('embed') ? 0 : 1);
+      expect(await seriousViolations(page)).toEqual([]);
+    });
+});
+
+for (const [address, width, height] of [
+  ['?tour', 1366, 768],
+  ['?lesson=tour&lang=ko', 390, 720],
+] as const)
+  test(`the HTML has the tour's first step, and the live one takes its place: ${address}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const arrive = await holdScripts(page);
+    await page.goto(address, { waitUntil: 'commit' });
+    const parts =
+      '.lesson-title h1, .prose, .lesson-picture .hs-node, .lesson-picture text, .lesson-actions button';
+    const look = async () => ({
+      texts: (await page.locator(parts).allTextContents()).filter((text) => text !== ''),
+      places: await centres(page, '.lesson-title h1, .prose, .hs-node, .lesson-actions button'),
+    });
+    await expect(page.locator('.hs-node')).toHaveCount(1);
+    const { texts, places } = await look();
+    arrive();
+    await firstFrame(page);
+    await expect(page.locator('.first-still')).toHaveCount(0);
+    expect(await look()).toEqual({
+      texts,
+      places: places.map((place) => place.map((px) => expect.closeTo(px, -1))),
+    });
+  });
+
+test("an early press of the tour's button is carried out when the engine is ready", async ({ page }) => {
   const arrive = await holdScripts(page);
-  await page.goto('?speed=10', { waitUntil: 'commit' });
-  await page.getByRole('button', { name: 'Kill n1' }).dblclick();
+  await page.goto('?tour', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Store three keys' }).click();
+  await expect(page.getByRole('button')).toHaveText('Loading the simulator …');
   arrive();
-  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
-  await expect(page.locator('[data-chapter="action"]')).toHaveCount(1);
-  expect(await seriousViolations(page)).toEqual([]);
+  await expect(mainButton(page)).toHaveText('Kill the server');
+  await expect(mainButton(page)).toBeFocused();
 });
 
 test('an address of another scene gets a placeholder', async ({ page }) => {
@@ -114,6 +190,10 @@ test('an address of another scene gets a placeholder', async ({ page }) => {
     await page.goto(address, { waitUntil: 'commit' });
     await expect(page.locator('.headline')).toHaveText('Starting …');
     await expect(page.locator('.hs-node')).toHaveCount(0);
+  }
+  for (const address of ['?tour&step=2', '?tour&present=yes', '?lesson=lost']) {
+    await page.goto(address, { waitUntil: 'commit' });
+    await expect(page.locator('.course')).toHaveText('Starting …');
   }
 });
 

@@ -6,14 +6,21 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
-export async function slowLink(site: string, bitsPerSecond: number, roundTripMs = 40) {
+/** `pages` are served beside the site, by path. */
+export async function slowLink(
+  site: string,
+  bitsPerSecond: number,
+  roundTripMs = 40,
+  pages: Readonly<Record<string, string>> = {},
+) {
   const sent: { path: string; bytes: number }[] = [];
   const compressed = new Map<string, Buffer>();
   let freeAt = 0; // all answers share the link, one after the other
 
   async function forward(path: string, response: ServerResponse): Promise<void> {
     const earliest = performance.now() + roundTripMs;
-    const file = await fetch(site + path.slice(1));
+    const html = { headers: { 'content-type': 'text/html' } };
+    const file = path in pages ? new Response(pages[path], html) : await fetch(site + path.slice(1));
     const plain = await file.arrayBuffer();
     const body = compressed.get(path) ?? gzipSync(plain);
     compressed.set(path, body);

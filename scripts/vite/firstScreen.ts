@@ -19,10 +19,10 @@ export function firstScreen(): Plugin {
       order: 'post',
       async handler(html, { filename, bundle = {}, chunk }) {
         if (normalizePath(filename) === EDITOR_PAGE) return html;
-        const { boot, fit, bootOptions, firstScreen: templates } = await writer;
+        const { boot, fit, show, bootOptions, firstScreen: templates } = await writer;
         const worker = Object.keys(bundle).find((name) => name.startsWith('assets/worker-'));
         if (!worker) throw new Error('the build has no worker');
-        const script = `<script data-worker="./${worker}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${fit.toString()})</script>`;
+        const script = `<script data-worker="./${worker}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${show.toString()}, ${fit.toString()})</script>`;
         // Not modulepreload: WebKit remembers a preload that failed, even after a reload.
         const imported = (chunk?.imports ?? []).map(
           (name) => `<script type="module" crossorigin src="./${name}"></script>`,

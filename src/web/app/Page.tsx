@@ -8,6 +8,7 @@ import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useDrawer, useWide } from '../store/drawer';
 import { usePanelWidth } from './Edge';
+import { FirstStep } from './FirstStep';
 import { Header } from './Header';
 import { useBehind, useComputing, useHasPrograms, useIsServed } from '../ui/served';
 import { useKeys } from '../ui/keys';
@@ -26,7 +27,7 @@ import { Present } from '../panels/present/Present';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { ShareNotices } from '../panels/share/ShareNotices';
 import { keepRuns } from '../panels/time/keeping';
-import { Missing } from '../ui/Missing';
+import { NoCourse } from '../ui/NoCourse';
 import { Notices, Problem } from '../ui/Trouble';
 import { CommonMenu } from './menus';
 import { LanguageProvider, useWords } from '../ui/words';
@@ -114,27 +115,12 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   );
 }
 
-/** The run is still there, so there is a way back to it. */
-function NoCourse() {
-  const { labels } = useWords();
-  const hasRun = useStore(({ opened }) => opened !== null);
-  return (
-    <div className="course-waiting">
-      <Missing piece="lessons" />
-      {hasRun && (
-        <button type="button" onClick={controls.goHome}>
-          {labels.page.close}
-        </button>
-      )}
-    </div>
-  );
-}
-
 function CoursePage({ fallen }: Pick<Opened, 'fallen'>) {
   const presenting = useStore((state) => state.presenting);
   return (
     <div className="course" data-presenting={presenting}>
       <PageNotices />
+      <FirstStep />
       <Course menu={<CommonMenu />} />
       <div className="trouble" role="status">
         <Notices fallen={fallen} />

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../lessons/parse';
 import { isMistake } from '../../runs/transcript';
-import { articlePage, blocksHtml } from './article';
+import { blocksHtml } from '../../lessons/markupHtml';
+import { articlePage } from './article';
 import type { Article, Figure } from './article';
 import { contentsPage } from './contents';
 import type { Site } from './frame';

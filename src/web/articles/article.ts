@@ -1,13 +1,14 @@
 // A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
 // Pure: values in, HTML out. Everything can be read without JavaScript.
 import type { ArticleTexts, Language } from '../../i18n';
-import { versionsOf } from '../../lessons/known';
+import { blocksHtml, lineHtml } from '../../lessons/markupHtml';
+import { versionsOf } from '../../lessons/versions';
 import { storedStep } from '../../lessons/places';
 import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
 import { answerOrder } from '../../lessons/shuffle';
 import type { QuestionPlace } from '../../lessons/shuffle';
-import { parseBlocks, parseLines, plainText } from '../../lessons/markdown';
-import type { Links, Markup } from '../../lessons/markdown';
+import { plainText } from '../../lessons/markdown';
+import type { Links } from '../../lessons/markdown';
 import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';
 import { wideSize } from './picture';
@@ -51,18 +52,6 @@ export interface Article {
   readonly before: Named | null;
   readonly next: Named | null;
 }
-
-function htmlOf(node: Markup): string {
-  if (typeof node === 'string') return escapeHtml(node);
-  const { tag, attributes, children } = node;
-  const pairs = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeHtml(String(value))}"`);
-  return tag === 'br' ? '<br />' : `<${tag}${pairs.join('')}>${children.map(htmlOf).join('')}</${tag}>`;
-}
-
-export const blocksHtml = (texts: readonly string[], links: Links): string =>
-  parseBlocks(texts, links).map(htmlOf).join('\n');
-const lineHtml = (text: string, links: Links): string =>
-  parseLines([text], links).flat().map(htmlOf).join('');
 
 const linksOf = ({ language, name, lesson: { definitions } }: Article): Links => ({
   definitions,

@@ -1,6 +1,6 @@
 // The table of contents: the groups, and every lesson with its title, length and summary. Pure.
 import type { Article } from './article';
-import { blocksHtml } from './article';
+import { blocksHtml } from '../../lessons/markupHtml';
 import { plainText } from '../../lessons/markdown';
 import { grouped, lessonGroups } from '../../lessons/order';
 import { folderOf, framed, pathTo } from './frame';

@@ -1,13 +1,25 @@
 // The script in the head of both pages. It runs before their own scripts have arrived: it starts the worker, chooses theme and
 // language, and shows the first screen. Boundary: the build inlines their source, so these functions use only their arguments and globals.
 
+/** The addresses that have a first screen. */
+export interface Address {
+  /** The parameters of a scene that may be given, with their only value. */
+  readonly allows: Readonly<Record<string, string>>;
+  readonly needsOneOf?: readonly string[];
+}
+
 export interface BootOptions {
-  /** Parameters of the address that show another scene, unless they have this value. */
-  readonly scene: Readonly<Record<string, string | null>>;
+  /** The parameters that choose a scene. */
+  readonly parameters: readonly string[];
+  readonly screens: readonly (Address & { readonly name: string })[];
   readonly languages: readonly string[];
 }
 
-export function boot({ scene, languages }: BootOptions, fitting: typeof fit): void {
+export function boot(
+  { parameters, screens, languages }: BootOptions,
+  showing: typeof show,
+  fitting: typeof fit,
+): void {
   const query = new URLSearchParams(location.search);
   const attempt = <T>(work: () => T): T | undefined => {
     try {
@@ -36,33 +48,57 @@ export function boot({ scene, languages }: BootOptions, fitting: typeof fit): vo
   const lang = tags.find((tag) => languages.includes(tag)) ?? 'en';
   const theme = /^(?:light|dark|projector)$/.exec(chosen('theme'))?.[0] ?? 'auto';
   Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
-  const isOther = Object.entries(scene).some(([name, usual]) => query.has(name) && query.get(name) !== usual);
-  const hasPicture = !isOther && !/:|%|.{40}/.test(location.hash) && !history.state?.handedOver;
+  const isPlain = !/:|%|.{40}/.test(location.hash) && !history.state?.handedOver;
+  const found = screens.find(
+    ({ allows, needsOneOf }) =>
+      isPlain &&
+      parameters.every((name) => !query.has(name) || query.get(name) === allows[name]) &&
+      (needsOneOf?.some((name) => query.has(name)) ?? true),
+  );
   const isLesson = query.has('tour') || query.has('lesson') || location.hash.startsWith('#l1');
+  const names = [found?.name, isLesson ? 'lesson' : 'placeholder'];
+  const panelWidth = Number(saved['panelWidth']) || 380;
+  document.addEventListener('readystatechange', () => showing(names, panelWidth, fitting), { once: true });
+}
 
+/** Shows the first of these screens that the page has. A press of its button is answered at once, and kept for the live page. */
+export function show(names: readonly (string | undefined)[], panelWidth: number, fitting: typeof fit): void {
   const templates = (name: string) => [
-    ...document.querySelectorAll<HTMLTemplateElement>(`template.${name}[lang=${lang}]`),
+    ...document.querySelectorAll<HTMLTemplateElement>(
+      `template.${name}[lang=${document.documentElement.lang}]`,
+    ),
   ];
-  function show(): void {
-    const [root, [screen]] = [
-      document.getElementById('root'),
-      templates(hasPicture ? 'first-screen' : isLesson ? 'first-lesson' : 'first-placeholder'),
-    ];
-    if (root && screen && !root.firstChild) root.append(screen.content.cloneNode(true));
-    const width = Number(saved['panelWidth']) || 380;
-    root?.querySelector<HTMLElement>('.page')?.style.setProperty('--chosen', `${width}px`);
-    const stage = root?.querySelector<HTMLElement>('.first-stage');
-    if (!stage) return;
-    const box = stage.closest('.scene') as HTMLElement;
-    box.querySelector('.tour-door')?.setAttribute('href', `?tour${location.search.replace('?', '&')}`);
-    new ResizeObserver(() => {
-      box.dataset['narrow'] = String(box.clientWidth < 760); // as in diagram/corner.ts
-      if (box.isConnected) fitting(stage, templates('first-picture'));
-    }).observe(box);
-    const button = stage.querySelector('button');
-    button?.addEventListener('click', () => button.setAttribute('aria-busy', 'true'));
-  }
-  document.addEventListener('readystatechange', show, { once: true });
+  const [root, [screen]] = [
+    document.getElementById('root'),
+    names.flatMap((name) => templates(`first-${name}`)),
+  ];
+  if (!root || !screen || root.firstChild) return;
+  root.append(screen.content.cloneNode(true));
+  const find = (selector: string) => root.querySelector<HTMLElement>(selector);
+  find('.page')?.style.setProperty('--chosen', `${panelWidth}px`);
+  const [stage, box, button, door] = ['.first-stage', '.scene', 'button', '.tour-door'].map(find);
+  const sentence = { headline: find('.headline'), line: find('.quiet') };
+  door?.setAttribute('href', `?tour${location.search.replace('?', '&')}`);
+  const kept = new URLSearchParams(location.search);
+  for (const name of ['tour', 'lesson', 'step']) kept.delete(name);
+  find('.first-skip')?.setAttribute('href', `?${kept.toString()}`);
+  const draw = (): void => {
+    const name = button?.hasAttribute('aria-busy') ? 'killed' : 'cluster';
+    if (stage?.isConnected) fitting(stage, templates(`picture-${name}`));
+  };
+  button?.addEventListener('click', () => {
+    button.setAttribute('aria-busy', 'true');
+    button.textContent = button.dataset['loading'] ?? '';
+    for (const [name, element] of Object.entries(sentence))
+      element?.replaceChildren(button.dataset[name] ?? '');
+    door?.remove();
+    draw();
+  });
+  if (!stage || !box) return;
+  new ResizeObserver(() => {
+    box.dataset['narrow'] = String(box.clientWidth < 760); // as in diagram/corner.ts
+    if (box.isConnected) draw();
+  }).observe(box);
 }
 
 /** Shows the picture that fits the stage best, and puts the button in its place. */

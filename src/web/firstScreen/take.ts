@@ -1,12 +1,30 @@
 // What the page takes over from its first screen. This module runs before React empties the root.
 
-const textOf = (selector: string): string => document.querySelector(`.first ${selector}`)?.textContent ?? '';
-const stage = document.querySelector<HTMLElement>('.first-stage');
-const button = stage?.querySelector('button');
-const said = { headline: textOf('.headline'), line: textOf('.quiet') };
+const find = (selector: string) => document.querySelector<HTMLElement>(selector);
+const [stage, step] = [find('.first-stage'), find('.course.first > .lesson')];
+const button = document.querySelector<HTMLButtonElement>('.first button');
+const sentence = { headline: find('.first .headline'), line: find('.first .quiet') };
 
 /** Null unless the HTML shows the default scene, and once the live scene has taken its button away. */
-export const firstScreen = () => (stage && button?.parentNode ? { stage, button, said } : null);
+export const firstScreen = () => (stage && button?.parentNode ? { stage, button } : null);
+
+/** The sentence above that scene. boot.ts changes it after a press. */
+export const firstSentence = () =>
+  firstScreen() && { headline: sentence.headline?.textContent ?? '', line: sentence.line?.textContent ?? '' };
+
+/** Null unless the HTML shows the tour's first step, and once the live step has taken its button away. */
+export const firstStep = () => (step && button?.parentNode ? { step, button } : null);
+
+/** The picture of that step. */
+export const firstStill = find('.first-still');
+
+/** Whether the button of the first screen was pressed before the page was live. */
+export const isPressedEarly = (): boolean => button?.hasAttribute('aria-busy') === true;
+
+export function onEarlyPress(listener: () => void): () => void {
+  button?.addEventListener('click', listener);
+  return () => button?.removeEventListener('click', listener);
+}
 
 /** The address of the tour, if the HTML links to it. */
 export const tourDoor = document.querySelector('.first .tour-door')?.getAttribute('href') ?? null;

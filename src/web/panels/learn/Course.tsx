@@ -2,18 +2,23 @@
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isRefusal } from '../../../runs/share/refusal';
+import { firstStep } from '../../firstScreen/take';
 import { controls, panelOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { toggleFullScreen } from '../../ui/fullScreen';
 import { isFree } from '../../ui/keys';
+import { NoCourse } from '../../ui/NoCourse';
+import { part } from '../../ui/part';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
-import { Contents } from './Contents';
 import { Lesson } from './Lesson';
 import { placeNow } from './moves';
 import { keepSolvedRuns } from './solvedRun';
 import { stepStateAt } from './stepState';
+import { useFirstStep } from './useFirstStep';
 import { useLesson } from './useLesson';
+
+const Contents = part(() => import('./Contents').then((parts) => parts.Contents), <NoCourse />);
 
 keepSolvedRuns(); // also while a task is open in the playground
 
@@ -58,6 +63,7 @@ export function Course({ menu }: { readonly menu: ReactNode }) {
   const isList = useStore(({ settings }) => panelOf(settings) === 'learn');
   const lesson = useLesson(place)?.lesson;
   const isBlank = usePageKeys();
+  useFirstStep(lesson ? place : null);
   return (
     <>
       {isList ? (
@@ -65,7 +71,7 @@ export function Course({ menu }: { readonly menu: ReactNode }) {
       ) : place && lesson && !isRefusal(lesson) ? (
         <Lesson lesson={lesson} place={place} menu={menu} />
       ) : (
-        <p className="course-waiting">{labels.page.loading}</p>
+        !firstStep() && <p className="course-waiting">{labels.page.loading}</p>
       )}
       {isBlank && <div className="blank" />}
     </>

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
+import { firstStill } from '../../firstScreen/take';
 import { frames, front, useStore } from '../../store';
 import type { Latest } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
@@ -21,9 +22,9 @@ interface Props {
   readonly view: StageViewName;
 }
 
-export function TourStage({ deployment, view }: Props) {
+function usePlainWords(deployment: string) {
   const words = useWords();
-  const texts = useMemo(
+  return useMemo(
     () =>
       plainWords(
         deployment === 'cluster' ? words.stage : words.slotless.stage,
@@ -32,6 +33,14 @@ export function TourStage({ deployment, view }: Props) {
       ),
     [words, deployment],
   );
+}
+
+/** The picture from the HTML stands in once, until the first frame is drawn. */
+const stills = [firstStill];
+
+export function TourStage({ deployment, view }: Props) {
+  const words = useWords();
+  const texts = usePlainWords(deployment);
   const [bend] = useState(createBend);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -42,6 +51,8 @@ export function TourStage({ deployment, view }: Props) {
       onSelect: () => undefined,
       onWanted: (wanted) => wantData(front, wanted),
     });
+    const still = stills.pop();
+    if (still) place.current.after(still);
     let generation = 0;
     const draw = (latest: Latest | null): void => {
       if (!latest) return;
@@ -53,6 +64,7 @@ export function TourStage({ deployment, view }: Props) {
         generation,
         reducedMotion: isReduced(now.settings.motion),
       });
+      still?.remove();
       const exchanges = input.exchanges.filter(({ key }) => key !== null); // the others are not the app's
       const settings = isSlide() ? { ...input.settings, theme: 'slide' as const } : input.settings;
       diagram.update({
@@ -73,6 +85,7 @@ export function TourStage({ deployment, view }: Props) {
       stop();
       stopSubjects();
       diagram.destroy();
+      still?.remove();
     };
   }, [deployment, view, bend, texts, words]);
   useEffect(() => () => wantData(front, null), []);

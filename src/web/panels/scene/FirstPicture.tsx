@@ -1,9 +1,10 @@
-// The picture from the HTML. It stays until the engine has drawn the same scene, and an early press of its button is carried out then.
+// The picture from the HTML. It stays until the engine has drawn the same scene, and has carried out an early press of its button.
 import { useEffect } from 'react';
 import { firstScreen } from '../../firstScreen/take';
-import { controls } from '../../store';
+import { controls, useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
 import { focusStage } from '../../ui/focus';
+import { useIsKillPending } from '../../store/earlyKill';
 
 function adopt(place: HTMLElement | null): void {
   const stage = firstScreen()?.stage;
@@ -11,7 +12,6 @@ function adopt(place: HTMLElement | null): void {
 }
 
 function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>): void {
-  if (button.hasAttribute('aria-busy')) controls.perform({ type: 'kill', id: button.value });
   if (button.hasAttribute('aria-busy') || button === document.activeElement) focusStage(button.value);
   button.remove();
   const live = stage.closest('.stage-frame')?.querySelector('.stage');
@@ -37,9 +37,13 @@ function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>)
 
 export function FirstPicture({ isLive }: { readonly isLive: boolean }) {
   const isFirstRun = useIsFirstRun();
+  const [isPending, hasNodes] = [useIsKillPending(), useStore(({ nodes }) => nodes.length > 0)];
+  useEffect(() => {
+    if (isPending && hasNodes) controls.kill(firstScreen()?.button.value ?? '');
+  }, [isPending, hasNodes]);
   useEffect(() => {
     const first = firstScreen();
-    if (first && isFirstRun && isLive) fadeOut(first);
-  }, [isFirstRun, isLive]);
+    if (first && isFirstRun && isLive && !isPending) fadeOut(first);
+  }, [isFirstRun, isLive, isPending]);
   return isFirstRun && <div ref={adopt} />;
 }

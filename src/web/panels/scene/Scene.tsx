@@ -13,6 +13,7 @@ import { Progress } from '../gestures/Progress';
 import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, Prompt } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
+import { useIsKillPending } from '../../store/earlyKill';
 import { FirstPicture } from './FirstPicture';
 import { OutputLimit } from './OutputLimit';
 import { Stage } from './Stage';
@@ -122,6 +123,7 @@ export function Scene(props: Props) {
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
   const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
+  const isKillPending = useIsKillPending();
   const hasField = field && !isJudged && !isEmpty;
   const hasControls = useHasControls(shown, isBeside, acts) || hasField;
   const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
@@ -147,7 +149,7 @@ export function Scene(props: Props) {
       </div>
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>
         {isSeen && <Eyes />}
-        <ErrorBoundary>{view ?? <Stage {...stage} />}</ErrorBoundary>
+        <ErrorBoundary>{view ?? (!isKillPending && <Stage {...stage} />)}</ErrorBoundary>
         {!isBeside && <FirstPicture isLive={layout !== null || Boolean(view)} />}
         {acts === true && !isSeen && places && (
           <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />

@@ -1,5 +1,5 @@
 // The link to the tour on the first screen. It stays until the person does something there.
-import { tourDoor } from '../../firstScreen/take';
+import { isPressedEarly, tourDoor } from '../../firstScreen/take';
 import { useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useWords } from '../../ui/words';
@@ -12,7 +12,8 @@ export function TourDoor() {
   return (
     tourDoor !== null &&
     isFirstRun &&
-    !isBusy && (
+    !isBusy &&
+    !isPressedEarly() && (
       <a className="tour-door" href={tourDoor}>
         {tour.door}
       </a>

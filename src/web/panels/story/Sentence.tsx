@@ -1,7 +1,8 @@
 // The sentence about the present situation, above the scene, with a quiet line below it.
 import { useEffect } from 'react';
-import { firstScreen } from '../../firstScreen/take';
+import { firstSentence } from '../../firstScreen/take';
 import { useDirection } from '../../store/direction';
+import { useIsKillPending } from '../../store/earlyKill';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
 import { useSubject } from './subjects';
@@ -49,7 +50,7 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const verdict = useRunState((state) => state.verdict);
   const isFirstRun = useIsFirstRun();
   const told = useHeadline(isEnd);
-  const happening = told ?? (isFirstRun ? (firstScreen()?.said ?? null) : null);
+  const happening = (useIsKillPending() ? null : told) ?? (isFirstRun ? firstSentence() : null);
   const sentence: Said | null = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : computed

@@ -1,0 +1,81 @@
+// The table of first screens: for each, its address, its run, the instant that is drawn, and its view.
+// Boundary: runs in the build. write.ts draws them, and boot.ts chooses one.
+import { create } from '../../engine';
+import type { TimedAction } from '../../engine';
+import type { FigureRun } from '../../export/figure';
+import { scriptOf } from '../../lessons/script';
+import { tourIn } from '../../lessons/tour';
+import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
+import { TOUR, parseQuery } from '../../runs/share/query';
+import { isMistake, runTranscript } from '../../runs/transcript';
+import type { StageView } from '../../scene/diagram/view';
+import { plainFlow } from '../../scene/plain';
+import { PLAIN_SIZE } from '../../scene/plain/layout';
+import { ring } from '../../scene/ring';
+import type { Address } from './boot';
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Row {
+  /** Null for a screen that a press leads to. */
+  readonly address: Address | null;
+  /** Its end is the instant that is drawn. */
+  readonly run: () => FigureRun;
+  readonly view: StageView;
+  /** Other stages scale the nearest picture. */
+  readonly sizes: readonly Size[];
+}
+
+export const TARGET = 'n1';
+
+/** The stage in a narrow frame, on a phone, in an article, on a small laptop, a tablet and a large laptop. */
+const stages = [
+  { width: 320, height: 300 },
+  { width: 390, height: 340 },
+  { width: 720, height: 432 },
+  { width: 900, height: 490 },
+  { width: 820, height: 630 },
+  { width: 1060, height: 670 },
+];
+
+/** These change how a scene is played or shown, but not its first picture. */
+const harmless = ['theme', 'lang', 'speed', 'autoplay', 'until', 'loop', 'problems'];
+export const sceneParameters = [...Object.keys(parseQuery('')), 'class', 'live', TOUR].filter(
+  (name) => !harmless.includes(name),
+);
+
+const preset = presetNamed(firstPresets.cluster) as NonNullable<ReturnType<typeof presetNamed>>;
+
+function cluster(timeline: readonly TimedAction[]): FigureRun {
+  const { config, seed } = preloaded(preset, null);
+  return { config: create(config, seed).config, seed, timeline, at: preset.from };
+}
+
+function tour(): FigureRun {
+  const [part] = tourIn('en').parts;
+  const script = part && scriptOf(part, { steps: 0 });
+  const done = script && !isMistake(script) ? runTranscript(script) : null;
+  if (!done || isMistake(done)) throw new Error('the first part of the tour does not run');
+  return { ...done.triple, at: done.triple.end };
+}
+
+const kill = { at: preset.from, action: { type: 'kill', id: TARGET } } as TimedAction;
+
+export const rows = {
+  cluster: {
+    address: { allows: { scenario: preset.name, deployment: 'cluster', seed: String(preset.seed) } },
+    run: () => cluster([]),
+    view: ring,
+    sizes: stages,
+  },
+  killed: { address: null, run: () => cluster([kill]), view: ring, sizes: stages },
+  tour: {
+    address: { allows: { [TOUR]: '', lesson: TOUR, step: '1' }, needsOneOf: [TOUR, 'lesson'] },
+    run: tour,
+    view: plainFlow,
+    sizes: [PLAIN_SIZE],
+  },
+} satisfies Readonly<Record<string, Row>>;

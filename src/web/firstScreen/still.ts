@@ -1,0 +1,37 @@
+// A row of the first screens as SVG, drawn by the scene's own code. Boundary: the page's style sheets colour it.
+import { watch } from '../../export/figure/watch';
+import type { Moment } from '../../export/figure/watch';
+import { carryOut } from '../../export/figure/work';
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import type { StageInput } from '../../scene/diagram/stage';
+import { createStaging } from '../../scene/diagram/staging';
+import { roughly } from '../../scene/diagram/type';
+import type { SheetElement } from '../../scene/draw/sheet';
+import { drawSheet } from '../../scene/draw/still';
+import type { Row, Size } from './rows';
+
+export function momentOf(row: Row): Moment {
+  const run = row.run();
+  return carryOut(watch(run, null).momentAt(run.at));
+}
+
+/** A still has no roles and no names, so that tests and screen readers wait for the live nodes. The keys come with those. */
+function markup({ name, attributes, children, textContent }: SheetElement): string {
+  if (/^hs-layer-(?:keys|client-button)$/.test(attributes.get('class') ?? '')) return '';
+  const inside = escapeHtml(textContent) + children.map(markup).join('');
+  if (name === 'g' && inside === '') return '';
+  const kept = [...attributes].filter(
+    ([key]) => !/^(?:role|tabindex|aria-.*|data-(?:node|role|slots|claims))$/.test(key),
+  );
+  const written = kept.map(
+    ([key, value]) =>
+      ` ${key}="${escapeHtml(value).replaceAll(/(\.\d)\d+(?=[^\d]|$)/g, key === 'd' ? '$1' : '$&')}"`,
+  );
+  return `<${name}${written.join('')}>${inside}</${name}>`;
+}
+
+export function stillOf({ view }: Row, input: StageInput, size: Size) {
+  const { root, scene } = drawSheet(createStaging(size, roughly, view), input);
+  const inside = root.children.map(markup).join('');
+  return { scene, svg: `<svg viewBox="0 0 ${size.width} ${size.height}" aria-hidden="true">${inside}</svg>` };
+}

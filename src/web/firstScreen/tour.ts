@@ -1,0 +1,30 @@
+// The tour's first step as HTML, with the boxes of panels/learn/Lesson.tsx. Boundary: runs in the build.
+import { inputFrom } from '../../export/figure/moment';
+import type { Catalogue } from '../../i18n';
+import { plainText } from '../../lessons/markdown';
+import { blocksHtml } from '../../lessons/markupHtml';
+import { tourIn } from '../../lessons/tour';
+import { escapeHtml } from '../../runs/share/escapeHtml';
+import { plainWords } from '../../scene/plain/words';
+import { wholeWorld } from '../../scene/subject';
+import { rows } from './rows';
+import { momentOf, stillOf } from './still';
+
+export function tourScreen(words: Catalogue): string {
+  const { parts } = tourIn(words.language);
+  const [part, step, [size]] = [parts[0], parts[0]?.steps[0], rows.tour.sizes];
+  if (!part?.title || !step?.does?.label || !size)
+    throw new Error('the tour must begin with a title and a button');
+  const moment = momentOf(rows.tour);
+  const { deployment } = moment.known.run.config;
+  const texts = plainWords(words.slotless.stage, words.tour, deployment === 'standalone');
+  const { svg } = stillOf(rows.tour, { ...inputFrom(moment, words, wholeWorld), texts }, size);
+  const title = `<div class="lesson-title"><h1>${escapeHtml(plainText(step.headline ?? part.title))}</h1></div>`;
+  const stage = `<div class="hs-stage first-still" data-deployment="${deployment}" data-view="${rows.tour.view.name}">${svg}</div>`;
+  const body = `<div class="lesson-body"><div class="prose">${blocksHtml(step.text, {})}</div></div>`;
+  const button = `<button type="button" class="primary" data-loading="${escapeHtml(words.start.loading)}">${escapeHtml(plainText(step.does.label))}</button>`;
+  const side = `<div class="lesson-side">${body}<div class="lesson-actions">${button}</div></div>`;
+  const skip = `<a class="first-skip" href="?">${escapeHtml(words.tour.skip)}</a>`;
+  const head = `<header class="lesson-head">${skip}</header>`;
+  return `<div class="course first"><main class="lesson" data-kind="tour">${title}<div class="lesson-picture">${stage}</div>${side}${head}</main></div>`;
+}

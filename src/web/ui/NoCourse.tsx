@@ -1,0 +1,20 @@
+// What stands in the place of lessons that could not be loaded.
+import { controls, useStore } from '../store';
+import { Missing } from './Missing';
+import { useWords } from './words';
+
+/** The run is still there, so there is a way back to it. */
+export function NoCourse() {
+  const { labels } = useWords();
+  const hasRun = useStore(({ opened }) => opened !== null);
+  return (
+    <div className="course-waiting">
+      <Missing piece="lessons" />
+      {hasRun && (
+        <button type="button" onClick={controls.goHome}>
+          {labels.page.close}
+        </button>
+      )}
+    </div>
+  );
+}
