@@ -47,9 +47,9 @@ const base64 = ({ svg }: Figure): string => `data:image/svg+xml;base64,${btoa(to
 /** A moving picture repeats itself, and base64 would hide that from gzip. */
 const escaped = ({ svg }: Figure): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
 
-const stillForPhones = (run: MarkedRun, query: Query): Attributes => {
+const stillForPhones = (run: MarkedRun, query: Query, addressOf = base64): Attributes => {
   const still = stillOf(run, query, NARROW);
-  return { media: ON_PHONES, srcset: base64(still), ...sizeOf(still) };
+  return { media: ON_PHONES, srcset: addressOf(still), ...sizeOf(still) };
 };
 
 export function stillsOf(run: MarkedRun, query: Query) {
@@ -76,6 +76,6 @@ export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attribut
   return [
     source(`${WITH_MOTION} and ${ON_PHONES}`, narrow),
     source(WITH_MOTION, wide),
-    stillForPhones(run, query),
+    stillForPhones(run, query, escaped),
   ];
 }

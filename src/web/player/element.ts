@@ -40,7 +40,7 @@ export class HashslotPlayer extends HTMLElement {
   readonly #slot = document.createElement('slot');
   readonly #probe = document.createElement('i');
   readonly #alert = document.createElement('p');
-  readonly #poster = new Poster(this, () => void this.play().catch(() => undefined)); // the element shows the reason
+  readonly #poster = new Poster(this, this.#slot, () => void this.play().catch(() => undefined)); // the element shows the reason
   readonly #observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
   readonly #channel = new Channel();
   readonly #transcript = watchTranscript(this, () => this.#update());
@@ -94,7 +94,7 @@ export class HashslotPlayer extends HTMLElement {
   connectedCallback(): void {
     stylePicture(this);
     const loading = this.getAttribute('loading');
-    if (loading === 'click') this.#poster.show(this.#slot);
+    if (loading === 'click') this.#poster.show();
     this.#isWanted = loading === 'eager';
     this.#update();
     this.#observer.observe(this);

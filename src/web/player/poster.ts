@@ -8,6 +8,7 @@ const NEVER = ' and (max-width: 0px)';
 
 export class Poster {
   readonly #figure: HTMLElement;
+  readonly #slot: HTMLSlotElement;
   readonly #start = document.createElement('button');
   readonly #label = document.createElement('span');
   readonly #motion = document.createElement('button');
@@ -15,8 +16,9 @@ export class Poster {
   #isStopped = false;
   #texts: (Pick<StartTexts, 'poster' | 'loading'> & { readonly language: string }) | null = null;
 
-  constructor(figure: HTMLElement, load: () => void) {
+  constructor(figure: HTMLElement, slot: HTMLSlotElement, load: () => void) {
     this.#figure = figure;
+    this.#slot = slot;
     const sign = document.createElement('span');
     sign.textContent = '▶';
     this.#start.append(sign, this.#label);
@@ -39,8 +41,8 @@ export class Poster {
     return this.#figure.shadowRoot?.activeElement === this.#start;
   }
 
-  show(picture: Element): void {
-    picture.after(this.#start, this.#motion);
+  show(): void {
+    this.#slot.after(this.#start, this.#motion);
     this.#phase = 'waiting';
   }
 
@@ -54,6 +56,7 @@ export class Poster {
     this.#start.remove();
     this.#motion.remove();
     this.#phase = 'absent';
+    this.update();
   }
 
   update(texts = this.#texts): void {
@@ -69,6 +72,7 @@ export class Poster {
     this.#motion.setAttribute('aria-label', this.#motion.title);
     this.#motion.textContent = this.#isStopped ? '↻' : '■';
     this.#motion.hidden = !this.#figure.querySelector(MOVING);
+    this.#slot.classList.toggle('moving', !this.#motion.hidden && this.#phase !== 'absent');
   }
 
   /** The browser then shows the next picture that fits, which is the still. */

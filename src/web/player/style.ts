@@ -12,6 +12,8 @@ iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0 }
 slot.limited, slot.limited ~ iframe { display: block; margin-inline: auto }
 slot.limited.picture { height: 100% }
 slot.picture:not(.live) ~ iframe, p:not(:empty) ~ iframe { opacity: 0 }
+slot.moving { display: block; padding-bottom: 44px }
+:host(:not([bare])) slot.moving { box-sizing: border-box; height: 100% }
 slot.live { visibility: hidden }
 button { position: absolute; z-index: 1; inset: auto 4px 4px auto; height: 36px; padding: 0; border: 1px solid #fff5; border-radius: 18px; background: #1d2430; color: #fff; font: 600 14px/1 system-ui, sans-serif; cursor: pointer }
 [part] { display: flex; flex-wrap: wrap; justify-content: center; overflow: hidden }
