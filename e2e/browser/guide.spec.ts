@@ -1,4 +1,4 @@
-// The pictures of docs/guide.md and docs/tutorial.md show today's page. Each is stored with its accessibility tree, and only the trees are compared,
+// The screenshots in docs/ show today's page. Each is stored with its accessibility tree, and only the trees are compared,
 // so fonts and pixels do not matter. To take them again, after a build: npm run browser -- guide --update-snapshots
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -64,4 +64,10 @@ test('the pictures of the guide: kill a master, ask why, rewind and try somethin
   await button(page, '2 branches').click();
   await expect(button(page, 'Switch to “The first run”')).toBeVisible();
   await expectPicture('versions', page.locator('body'));
+});
+
+test("the picture of the editor's page", async ({ page }) => {
+  await page.goto('editor/?example=hash-tags');
+  await expect(page.getByRole('button', { name: 'Copy picture' })).toBeEnabled();
+  await expectPicture('editor', page.locator('body'));
 });
