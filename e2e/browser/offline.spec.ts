@@ -222,7 +222,7 @@ test('it can be installed, and its menu offers the single file, which has neithe
   await download.saveAs(file);
   await openPage(page, pathToFileURL(file).href);
   await button(page, 'Menu').click();
-  await expect(button(page, 'Glossary')).toBeVisible();
+  await expect(button(page, 'Legend')).toBeVisible();
   await expect(page.getByText(/one file|use offline/)).toHaveCount(0);
 });
 

@@ -122,18 +122,16 @@ test('the client and the stretches of the ring can be pressed too, by mouse and 
   await expect(segment).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('the menu has the glossary, and what is simulated, with every difference from Redis', async ({
-  page,
-}) => {
+test('the menu has the legend, and what is simulated, with every difference from Redis', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
   await button(page, 'Menu').click();
-  await button(page, 'Glossary').click();
-  const glossary = page.getByRole('dialog');
-  for (const term of ['master', 'slot', 'epoch', 'PFAIL', 'FAIL', 'quorum', 'failover', 'MOVED'])
-    await expect(glossary.getByText(term, { exact: false }).first()).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Glossary' })).toHaveAttribute('href', 'glossary/');
+  await button(page, 'Legend').click();
+  const legend = page.getByRole('dialog');
+  await expect(legend).toContainText('Tiles in Flow');
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
-  await expect(glossary).toHaveCount(0);
+  await expect(legend).toHaveCount(0);
   await button(page, 'Menu').click();
   await button(page, 'What is simulated').click();
   const dialog = page.getByRole('dialog', { name: 'What is simulated' });

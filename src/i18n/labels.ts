@@ -18,8 +18,7 @@ export interface Labels {
     readonly articles: string;
     readonly gallery: string;
     readonly search: string;
-    /** Leads from the dialog to the glossary's page. */
-    readonly wholeGlossary: string;
+    readonly legend: string;
     readonly present: string;
     readonly presentBar: Readonly<Record<'scenarios' | 'lessons' | 'key' | 'skip', string>>;
     readonly endPresent: string;
@@ -53,7 +52,7 @@ export interface Labels {
       | 'export'
       | 'gif'
       | 'share'
-      | 'glossary'
+      | 'legend'
       | 'keys'
       | 'about'
       | 'worlds'

@@ -1,5 +1,5 @@
 // What the page shows of offline use: a notice below the header, and the last lines of the menu.
-import { useState, useSyncExternalStore } from 'react';
+import { useState } from 'react';
 import { SINGLE_FILE_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
 import { useStore } from '../store';
@@ -8,6 +8,7 @@ import { useOffline } from '../store/offline';
 import { useDialogs } from '../ui/dialogs';
 import { MissingNotice } from '../ui/Missing';
 import { Notice } from '../ui/Notice';
+import { useIsOnline } from '../ui/online';
 import { closePopover } from '../ui/popover';
 import { useWords } from '../ui/words';
 
@@ -31,14 +32,6 @@ export function PageNotices() {
     </div>
   );
 }
-
-function watchNetwork(onChange: () => void): () => void {
-  const signs = ['online', 'offline'];
-  for (const sign of signs) addEventListener(sign, onChange);
-  return () => signs.forEach((sign) => removeEventListener(sign, onChange));
-}
-
-export const useIsOnline = (): boolean => useSyncExternalStore(watchNetwork, () => navigator.onLine);
 
 export function OfflineMenu() {
   const { offline, page } = useWords().labels;

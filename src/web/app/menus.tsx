@@ -6,18 +6,17 @@ import { versionsOfPreset } from '../../runs/share/compared';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
-import { EDITOR_META, MANUAL_META } from '../../runs/share/siteFiles';
-import { sectionsIn } from '../../runs/share/sitePaths';
+import { EDITOR_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
 import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
-import { useOffline } from '../store/offline';
 import { useDialogs } from '../ui/dialogs';
 import { MenuItem } from '../ui/MenuItem';
 import { closePopover } from '../ui/popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Share, WorldButton, Yours } from './headButtons';
-import { OfflineMenu, useIsOnline } from './Offline';
+import { OfflineMenu } from './Offline';
+import { SiteLinks } from '../ui/SiteLinks';
 import { lessons } from '../ui/lessons';
 import { isReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
@@ -181,32 +180,7 @@ function Seed() {
   );
 }
 
-/** The written pages. Some copies of the site have none, or no manual, and the service worker saves neither manual nor articles. */
-function SiteLinks() {
-  const { labels, language } = useWords();
-  const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
-  const [isReachable, manual] = [isOnline || !isSaved, metaContent(MANUAL_META)];
-  const { articles, figures, learn } = sectionsIn(language);
-  const isWhole = metaContent(EDITOR_META) !== undefined;
-  const links = [
-    [labels.page.articles, isWhole && isReachable && articles],
-    [labels.page.gallery, isWhole && figures],
-    [labels.page.manual, isReachable && manual],
-    [labels.page.search, isWhole && `${learn}#search`],
-  ] as const;
-  return links.map(
-    ([label, address]) =>
-      address && (
-        <li key={label}>
-          <a href={address} target="_blank" onClick={(event) => closePopover(event.currentTarget)}>
-            {label} <span aria-hidden="true">↗</span>
-          </a>
-        </li>
-      ),
-  );
-}
-
-const explanations = ['glossary', 'about', 'keys'] as const;
+const explanations = ['legend', 'about', 'keys'] as const;
 
 export function PageMenu() {
   return (

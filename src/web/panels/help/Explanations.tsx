@@ -1,47 +1,20 @@
-// The dialogs that explain: the glossary, the list of keys, what is simulated.
-import { termIds } from '../../../i18n';
+// The dialogs that explain: the legend, the list of keys, what is simulated.
 import type { Reading } from '../../../i18n';
-import { EDITOR_META } from '../../../runs/share/siteFiles';
-import { sectionsIn } from '../../../runs/share/sitePaths';
-import { metaContent } from '../../offline/register';
 import { DialogFrame } from '../../ui/DialogFrame';
-import { Meaning } from '../../ui/Meaning';
 import { useWords } from '../../ui/words';
 
-export function GlossaryDialog() {
-  const { labels, stage, language } = useWords();
-  const { legend } = stage.data;
-  const glossary = useWords().reading.glossary;
+export function LegendDialog() {
+  const { title, marks } = useWords().stage.data.legend;
   return (
-    <DialogFrame title={labels.page.glossary}>
-      {metaContent(EDITOR_META) && (
-        <p>
-          <a href={sectionsIn(language).glossary} target="_blank">
-            {labels.page.wholeGlossary} <span aria-hidden="true">↗</span>
-          </a>
-        </p>
-      )}
-      <dl className="glossary">
-        {termIds.map((id) => (
-          <div key={id}>
-            <dt>{glossary[id].word}</dt>
-            <dd>
-              <Meaning entry={glossary[id]} />
-            </dd>
+    <DialogFrame title={title}>
+      <dl className="marks-legend">
+        {marks.map(([mark, meaning]) => (
+          <div key={mark}>
+            <dt>{mark}</dt>
+            <dd>{meaning}</dd>
           </div>
         ))}
       </dl>
-      <section>
-        <h3>{legend.title}</h3>
-        <dl className="marks-legend">
-          {legend.marks.map(([mark, meaning]) => (
-            <div key={mark}>
-              <dt>{mark}</dt>
-              <dd>{meaning}</dd>
-            </div>
-          ))}
-        </dl>
-      </section>
     </DialogFrame>
   );
 }

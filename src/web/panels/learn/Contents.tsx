@@ -11,6 +11,7 @@ import { puzzleOf } from '../../../lessons/puzzle';
 import { parseQuery } from '../../../runs/share/query';
 import { controls, homeOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
+import { SiteLinks } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
 import { beginDetour } from './detour';
 import { firstOf, goTo, leave, placeNow } from './moves';
@@ -136,6 +137,11 @@ export function Contents() {
           </section>
         ))}
       </div>
+      {!isPresenting && (
+        <ul className="site-links">
+          <SiteLinks />
+        </ul>
+      )}
     </main>
   );
 }

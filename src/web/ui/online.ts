@@ -1,0 +1,10 @@
+// Whether the browser has a network.
+import { useSyncExternalStore } from 'react';
+
+function watchNetwork(onChange: () => void): () => void {
+  const signs = ['online', 'offline'];
+  for (const sign of signs) addEventListener(sign, onChange);
+  return () => signs.forEach((sign) => removeEventListener(sign, onChange));
+}
+
+export const useIsOnline = (): boolean => useSyncExternalStore(watchNetwork, () => navigator.onLine);
