@@ -3,8 +3,8 @@ import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { seededShare } from '../../../engine';
 
 // These tests need no built-in lesson, and reading all of them for each tab takes long.
-vi.doMock('../../../lessons/known', () => ({ versionsOf: () => [] }));
-afterAll(() => vi.doUnmock('../../../lessons/known'));
+vi.doMock('../../../lessons/versions', () => ({ versionsOf: () => [] }));
+afterAll(() => vi.doUnmock('../../../lessons/versions'));
 
 function storageOf(entries: Readonly<Record<string, string>> = {}) {
   const items = new Map(Object.entries(entries));
