@@ -1,8 +1,8 @@
 // How the unit tests run. CONTRIBUTING.md says which size a test has.
 import { defineConfig } from 'vitest/config';
-import { nativeEngine } from './scripts/vite/nativeEngine.ts';
+import { nativeModules } from './scripts/vite/nativeModules.ts';
 
-/** `vitest run`. In watch mode, tests need the engine's sources, which change. */
+/** `vitest run`. In watch mode, tests need the sources, which change. */
 const runsOnce = process.argv.includes('run');
 
 const folders = '{src,scripts,e2e}/**';
@@ -10,7 +10,7 @@ const nightly = [`${folders}/*.nightly.test.ts`];
 const long = [`${folders}/*.long.test.ts`];
 
 export default defineConfig({
-  plugins: runsOnce ? [nativeEngine()] : [],
+  plugins: runsOnce ? [nativeModules()] : [],
   test: {
     projects: [
       {
