@@ -57,8 +57,8 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   await expect(node(page, 'n4')).toHaveAttribute('data-promoted', 'true');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await expect(page.locator('.present-next')).toHaveText('Bring n1 back');
+  expect(await page.locator('.sentence').textContent()).toContain('without service'); // it has played on
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
-  await expect(page.locator('.sentence')).toContainText('without service'); // it has played on
   await page.keyboard.press('PageUp');
   await expect(page.locator('.sentence')).toContainText('once they hear of it');
   await page.keyboard.press('PageUp');

@@ -8,7 +8,7 @@ import { useWords } from '../../ui/words';
 import { changeLoad, takeStep } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
 import { toEvent } from '../time/moves';
-import { useNextOffer } from './useNextOffer';
+import { useHeardAt, useNextOffer } from './useNextOffer';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
 function useClicker(forward: () => void, back: () => void): void {
@@ -31,12 +31,12 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const { labels, offers } = useWords();
   const context = useOfferContext();
   const suggested = useNextOffer();
-  const offer = mayAct ? suggested : null;
+  const [isAtEnd, heardAt] = [mayAct && suggested !== null, useHeardAt()];
+  const offer = isAtEnd && heardAt === null ? suggested : null;
   // A second press may come before the run has reported the first.
   const pressedAt = useRef<State['branches'] | null>(null);
   // A skip stops at each turning point. After the last one the run plays on, so that clients are seen to be served again.
   const hasSkipped = useRef(false);
-  const isAtEnd = offer !== null;
   useEffect(() => {
     if (!isAtEnd) return;
     if (hasSkipped.current) controls.play();
@@ -47,6 +47,10 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
     toEvent(true);
   }
   function press(): void {
+    if (isAtEnd && heardAt !== null) {
+      controls.seek(heardAt);
+      return controls.play();
+    }
     const { branches } = useStore.getState();
     const isDue = offer !== null && branches !== pressedAt.current;
     pressedAt.current = isDue ? branches : null;

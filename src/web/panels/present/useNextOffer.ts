@@ -28,6 +28,13 @@ function usePhase(): 'ahead' | 'waiting' | 'over' {
   );
 }
 
+/** Right after a promotion: an instant at which the others have heard of it. An action before it would seem to cause their errors. */
+export function useHeardAt(): number | null {
+  const last = useStore(({ strip }) => strip.marks.at(-1));
+  const heardAt = last?.says === 'promoted' ? last.at + ARRIVES_US : null;
+  return useLive(({ at }) => (heardAt !== null && at < heardAt ? heardAt : null));
+}
+
 export function useNextOffer(): Offer | null {
   const context = useOfferContext();
   const notes = useStore((state) => state.notes);
