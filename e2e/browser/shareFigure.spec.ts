@@ -57,7 +57,7 @@ test('without an editor, Share has the same choices and exports', async ({ page 
   await expect(page.getByRole('progressbar', { name: 'Making the GIF' })).toBeVisible();
   await button(page, 'Cancel').click();
   await expect(page.getByRole('progressbar')).toHaveCount(0);
-  expect(await codeOf(page, 'Code block')).toMatch(/^```hashslot view=ring t=1s .*\ncluster /);
+  expect(await codeOf(page, 'Code block')).toMatch(/^```hashslot view=ring t=1s .* animate=yes\ncluster /);
   await page.getByLabel('Buttons for readers').fill('restart n1; kil n2');
   await expect(page.getByText(/not kil$/)).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);

@@ -59,6 +59,8 @@ export interface FigureTexts {
     readonly tooLarge: string;
     readonly plays: string;
     readonly loops: string;
+    /** The option `animate` of a code block. */
+    readonly animates: string;
     readonly actions: string;
   };
 }

@@ -24,7 +24,7 @@ export const figure: FigureTexts = {
     language: 'Labels in',
     width: 'Width',
     theme: 'Theme',
-    themes: { light: 'Light', dark: 'Dark', auto: 'Reader’s' },
+    themes: { light: 'Light', dark: 'Dark', auto: 'Reader’s theme' },
   },
   time: {
     play: 'Play',
@@ -71,6 +71,7 @@ export const figure: FigureTexts = {
     tooLarge: 'This run is too large for this form. Save a picture instead.',
     plays: 'Starts by itself',
     loops: 'Repeats',
+    animates: 'Loads the simulator only on a click',
     actions: 'Buttons for readers',
   },
 };

@@ -2,7 +2,7 @@
 import type { StartTexts } from '../start';
 
 export const start: StartTexts = {
-  poster: { start: 'Try it yourself', stop: 'Stop the animation', resume: 'Play the animation' },
+  poster: { start: 'Take control', stop: 'Stop the animation', resume: 'Play the animation' },
   loading: 'Loading the simulator …',
   tooOld: ({ safari, firefox, chrome }) =>
     `This browser is too old for Hashslot, which needs at least Safari ${safari}, Firefox ${firefox} or Chrome ${chrome}.`,

@@ -71,6 +71,7 @@ export const figure: FigureTexts = {
     tooLarge: '실행이 너무 커서 이 형식에 담을 수 없습니다. 이미지로 저장하세요.',
     plays: '자동 재생',
     loops: '반복 재생',
+    animates: '클릭할 때만 시뮬레이터 불러오기',
     actions: '독자용 버튼',
   },
 };

@@ -2,7 +2,7 @@
 import type { StartTexts } from '../start';
 
 export const start: StartTexts = {
-  poster: { start: '직접 해 보기', stop: '애니메이션 정지', resume: '애니메이션 재생' },
+  poster: { start: '직접 조작하기', stop: '애니메이션 정지', resume: '애니메이션 재생' },
   loading: '시뮬레이터 불러오는 중 …',
   tooOld: ({ safari, firefox, chrome }) =>
     `Hashslot 실행에는 Safari ${safari}, Firefox ${firefox} 또는 Chrome ${chrome} 이상의 브라우저가 필요합니다.`,

@@ -223,7 +223,11 @@ describe('what is exported opens again', () => {
   test.each(['block', 'frame', 'link'] as const)('the %s, with every choice', async (form) => {
     const code = (await codeOf(form, await drawn(chosen), SITE)) ?? '';
     expect(isWhole(code)).toBe(true);
-    expect(await draftOf(code)).toEqual({ text: TEXT.with(4, 'mark 끝').join('\n'), options: chosen });
+    const own = form === 'block' ? { animate: 'yes' } : {};
+    expect(await draftOf(code)).toEqual({
+      text: TEXT.with(4, 'mark 끝').join('\n'),
+      options: { ...chosen, ...own },
+    });
   });
 
   test('the element has them as attributes, and no markup of the author', async () => {

@@ -6,9 +6,10 @@ import { figureMistakes } from '../../../scene/figureMistakes';
 import type { Copying } from '../../ui/copying';
 import { useWords } from '../../ui/words';
 import type { ChoiceProps } from './ChoiceBar';
-import { codeForms, codeOf } from './codes';
+import { codeForms, codeOf, isAnimated } from './codes';
 import type { CodeForm } from './codes';
 import { Check, Field } from './fields';
+import { serversOf } from './options';
 import { useFigureTexts } from './texts';
 import { abortable } from './useEngine';
 import type { Drawn } from './useStill';
@@ -36,7 +37,10 @@ export function CodeButtons({ open, onPress }: ButtonsProps) {
   );
 }
 
-function LiveChoices({ design: { run, options }, onChange }: ChoiceProps) {
+function LiveChoices({ form, design, onChange }: ChoiceProps & { readonly form: CodeForm }) {
+  const { run, options } = design;
+  const moves = form === 'block' ? isAnimated(design) : null;
+  const [server = 'n1'] = serversOf(run);
   const texts = useFigureTexts().codes;
   const values = new URLSearchParams(options);
   const { autoplay, loop } = parseQuery(values.toString());
@@ -54,10 +58,17 @@ function LiveChoices({ design: { run, options }, onChange }: ChoiceProps) {
         isOn={loop === true}
         onChange={(isOn) => onChange({ loop: isOn ? 'yes' : null })}
       />
+      {moves !== null && (
+        <Check
+          label={texts.animates}
+          isOn={moves}
+          onChange={(isOn) => onChange({ animate: isOn ? null : 'no' })}
+        />
+      )}
       <Field
         label={texts.actions}
         value={options['actions'] ?? ''}
-        placeholder="kill n1; restart n1"
+        placeholder={`kill ${server}; restart ${server}`}
         mistake={wrong?.message}
         onChange={(actions) => onChange({ actions: actions || null })}
       />
@@ -100,7 +111,7 @@ export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
           {texts.copy}
         </button>
       </div>
-      <LiveChoices {...choice} />
+      <LiveChoices form={form} {...choice} />
       <p className="muted">{form !== 'block' && isLocal(site) ? share.local : texts.hints[form]}</p>
     </div>
   );

@@ -1,9 +1,11 @@
 // A figure as text for another page: a code block, the element, a frame or a link. Boundary: makes text; the panel copies it.
+import { isOn } from '../../../export/codeBlock/info';
 import { printLink, printTranscriptLink } from '../../../runs/share/codec';
+import { parseQuery } from '../../../runs/share/query';
 import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
 import { isMistake, markNamed, parseTranscript, printTime } from '../../../runs/transcript';
 import { instantOf, withChange } from './options';
-import type { Options } from './options';
+import type { Design, Options } from './options';
 import type { Drawn } from './useStill';
 
 export const codeForms = ['block', 'element', 'frame', 'link'] as const;
@@ -40,8 +42,16 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
       width: String(width),
       theme: theme === 'auto' ? null : theme,
       lang: language,
+      animate: null,
     },
   );
+}
+
+/** Whether a code block plays a moving picture, which it does unless the author says no. Null if it cannot. */
+export function isAnimated({ options, choices, run }: Design): boolean | null {
+  const { autoplay } = parseQuery(new URLSearchParams(options).toString());
+  const canMove = choices.view !== 'sequence' && run.timeline.length > 0 && autoplay !== false;
+  return canMove ? isOn(options['animate'] ?? 'yes') : null;
 }
 
 /** An info string has no escapes, so a value with both kinds of quotes gets typographic apostrophes. */
@@ -71,7 +81,11 @@ function statementsOf(transcript: string): readonly string[] {
 export async function codeOf(form: CodeForm, drawn: Drawn, site: string): Promise<string | null> {
   const { run, transcript } = drawn.design;
   const options = liveOptions(drawn);
-  if (form === 'block') return transcript && codeBlock(transcript, options);
+  if (form === 'block') {
+    const moves = isAnimated(drawn.design);
+    const animate = moves === null ? null : moves ? 'yes' : 'no';
+    return transcript && codeBlock(transcript, withChange(options, { animate }));
+  }
   const { title = drawn.figure.title, ...rest } = options;
   const snippet = { page: site, title, query: new URLSearchParams(rest) };
   if (form === 'element' && transcript)
