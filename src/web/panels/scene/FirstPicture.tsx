@@ -4,7 +4,7 @@ import { firstScreen } from '../../firstScreen/take';
 import { controls, useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
 import { focusStage } from '../../ui/focus';
-import { useIsKillPending } from '../../store/earlyKill';
+import { useIsKillPending } from '../../ui/earlyKill';
 
 function adopt(place: HTMLElement | null): void {
   const stage = firstScreen()?.stage;

@@ -13,7 +13,7 @@ import { Progress } from '../gestures/Progress';
 import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, Prompt } from '../act/NodeActions';
 import { Notices, Problem } from '../../ui/Trouble';
-import { useIsKillPending } from '../../store/earlyKill';
+import { useIsKillPending } from '../../ui/earlyKill';
 import { FirstPicture } from './FirstPicture';
 import { OutputLimit } from './OutputLimit';
 import { Stage } from './Stage';

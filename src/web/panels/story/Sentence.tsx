@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { firstSentence } from '../../firstScreen/take';
 import { useDirection } from '../../store/direction';
-import { useIsKillPending } from '../../store/earlyKill';
+import { useIsKillPending } from '../../ui/earlyKill';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
 import { useSubject } from './subjects';

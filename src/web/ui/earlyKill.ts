@@ -1,8 +1,8 @@
 // Kill was pressed on the first screen, before the engine had arrived. Until that has killed n1, the page shows the build's picture.
 import { useSyncExternalStore } from 'react';
 import { firstScreen, isPressedEarly, onEarlyPress } from '../firstScreen/take';
-import { useIsFirstRun } from './firstRun';
-import { useStore } from './stores';
+import { useIsFirstRun } from '../store/firstRun';
+import { useStore } from '../store';
 
 export function useIsKillPending(): boolean {
   const isPressed = useSyncExternalStore(onEarlyPress, isPressedEarly);
