@@ -15,7 +15,7 @@ test.describe('on a phone', () => {
   }) => {
     test.slow(); // it has 22 steps
     await openPage(page, '?lang=ko&speed=100');
-    await page.getByRole('link', { name: '처음이라면 3분 투어부터' }).tap();
+    await page.getByRole('link', { name: 'Redis가 처음이라면 3분 투어' }).tap();
     const main = mainButton(page);
     const first = await node(page, 'n1').locator('text').boundingBox();
     for (let step = 2; step <= 22; step++) {

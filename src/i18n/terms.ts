@@ -1,6 +1,8 @@
 // The terms with an entry in the glossary, in the glossary's order. Each language has the entries.
 
 export const termIds = [
+  'redis',
+  'key',
   'master',
   'replica',
   'replication',
@@ -47,6 +49,8 @@ export const termIds = [
   'leader',
   'tilt',
   'splitBrain',
+  'scaleUp',
+  'scaleOut',
   'maxmemory',
   'hotKey',
   'zone',

@@ -2,6 +2,15 @@
 import type { Glossary } from '../reading';
 
 export const glossary: Glossary = {
+  redis: {
+    word: 'Redis',
+    meaning:
+      'A database that keeps its data in memory, as keys with values, and so answers very fast. It is often used as a cache, or for sessions, counters and queues. Valkey is a fork of it.',
+  },
+  key: {
+    word: 'key',
+    meaning: 'The name under which Redis keeps a value. After SET name Ada, the key name has the value Ada.',
+  },
   master: {
     word: 'master',
     meaning: 'A server that takes writes, and sends them on to its replicas if it has any.',
@@ -36,9 +45,9 @@ export const glossary: Glossary = {
       'A shard is one master with its replicas. Sharding divides the keys among several shards, as a cluster does. It adds room, whereas a replica adds a copy.',
   },
   slot: {
-    word: 'slot',
+    word: 'slot (hash slot)',
     meaning:
-      'In a cluster, every key belongs to one of 16,384 hash slots: CRC16 of the key, modulo 16384. If the key contains {…}, only the part inside counts, so that related keys can share a slot. Each slot is owned by one master.',
+      'A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one master. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot.',
   },
   clusterBus: {
     word: 'cluster bus',
@@ -308,6 +317,16 @@ export const glossary: Glossary = {
     sentinel:
       'By default, the old one goes on taking writes. When the cut heals, the sentinels make it a replica.',
     replication: 'Without sentinels, both stay masters until a person chooses one.',
+  },
+  scaleUp: {
+    word: 'scale up',
+    meaning:
+      'To give a server a faster processor or more memory. Your program stays as it is, but this ends at the largest machine.',
+  },
+  scaleOut: {
+    word: 'scale out',
+    meaning:
+      'To add servers. In a cluster, a new master takes slots from the others, and with them a share of the keys and the load.',
   },
   maxmemory: {
     word: 'maxmemory',

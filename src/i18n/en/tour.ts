@@ -2,7 +2,7 @@
 import type { TourTexts } from '../tour';
 
 export const tour: TourTexts = {
-  door: 'New here? A 3-minute tour',
+  door: 'New to Redis? A 3-minute tour',
   skip: 'Skip',
   playground: 'Try it in the playground',
   app: 'your app',

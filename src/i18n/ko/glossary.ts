@@ -2,6 +2,16 @@
 import type { Glossary } from '../reading';
 
 export const glossary: Glossary = {
+  redis: {
+    word: 'Redis(레디스)',
+    meaning:
+      '데이터를 키와 값으로 메모리에 저장해 매우 빠르게 응답하는 데이터베이스입니다. 캐시, 세션, 카운터, 큐에 많이 씁니다. Valkey는 Redis의 포크입니다.',
+  },
+  key: {
+    word: '키(key)',
+    meaning:
+      'Redis가 값을 저장할 때 붙이는 이름입니다. SET name Ada 명령을 실행하면 name 키의 값이 Ada가 됩니다.',
+  },
   master: {
     word: '마스터(master)',
     meaning: '쓰기를 처리하는 서버입니다. 레플리카가 있으면 그 쓰기를 레플리카에 복제합니다.',
@@ -38,7 +48,7 @@ export const glossary: Glossary = {
       '샤드는 마스터 1대와 그 레플리카의 묶음입니다. 클러스터처럼 키를 여러 샤드에 나눠 저장하는 방식이 샤딩입니다. 레플리카와 달리 샤드를 늘리면 저장 용량이 늘어납니다.',
   },
   slot: {
-    word: '슬롯(hash slot)',
+    word: '슬롯(해시 슬롯, hash slot)',
     meaning:
       '클러스터의 모든 키는 해시 슬롯 16,384개 중 하나에 속합니다. 슬롯 번호는 키의 CRC16을 16384로 나눈 나머지입니다. 키에 {…}가 있으면 그 안의 문자열만 계산하므로 관련된 키를 한 슬롯에 모을 수 있습니다. 슬롯마다 담당 마스터가 1대 있습니다.',
   },
@@ -311,6 +321,16 @@ export const glossary: Glossary = {
     sentinel:
       '이전 마스터는 기본 설정에서 쓰기를 계속 받습니다. 네트워크가 복구되면 센티널이 레플리카로 바꿉니다.',
     replication: '센티널이 없으면 사람이 한쪽을 고를 때까지 둘 다 마스터로 남습니다.',
+  },
+  scaleUp: {
+    word: '스케일 업(scale up)',
+    meaning:
+      '서버의 CPU나 메모리를 더 좋은 것으로 바꾸는 방법입니다. 프로그램은 고치지 않아도 되지만 가장 큰 장비보다 더 키울 수는 없습니다.',
+  },
+  scaleOut: {
+    word: '스케일 아웃(scale out)',
+    meaning:
+      '서버를 더 추가하는 방법입니다. 클러스터에서는 새 마스터가 다른 마스터의 슬롯을 넘겨받아 키와 부하를 나눠 맡습니다.',
   },
   maxmemory: {
     word: 'maxmemory',

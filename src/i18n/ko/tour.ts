@@ -2,7 +2,7 @@
 import type { TourTexts } from '../tour';
 
 export const tour: TourTexts = {
-  door: '처음이라면 3분 투어부터',
+  door: 'Redis가 처음이라면 3분 투어',
   skip: '건너뛰기',
   playground: '시뮬레이터에서 직접 해 보기',
   app: '내 앱',

@@ -17,6 +17,8 @@ type Shown =
   | readonly ['scenario', PresetName];
 
 const shownBy: Readonly<Record<TermId, Shown>> = {
+  redis: ['lesson', 'tour'],
+  key: ['lesson', 'tour'],
   master: ['figure', 'replication'],
   replica: ['lesson', 'replica'],
   replication: ['figure', 'replication'],
@@ -63,6 +65,8 @@ const shownBy: Readonly<Record<TermId, Shown>> = {
   leader: ['lesson', 'sentinels'],
   tilt: ['scenario', 'sentinel'],
   splitBrain: ['figure', 'split-brain'],
+  scaleUp: ['lesson', 'scaling'],
+  scaleOut: ['lesson', 'growing'],
   maxmemory: ['lesson', 'scaling'],
   hotKey: ['figure', 'hot-key'],
   zone: ['scenario', 'zones'],

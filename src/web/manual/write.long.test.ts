@@ -67,7 +67,12 @@ describe('the search', () => {
   const search = { en: createSearch(passagesIn('en'), 'en'), ko: createSearch(passagesIn('ko'), 'ko') };
 
   test.for([
-    ['en', 'hash slot', 'editor/?example=hash-slots'],
+    ['en', 'hash slot', 'glossary/#slot'],
+    ['en', 'What is Redis?', 'glossary/#redis'],
+    ['en', 'what does scale out mean', 'learn/growing/'],
+    ['en', 'need more? add a server', '?lesson=tour&step=fourth'],
+    ['en', 'master dies', 'learn/failover/'],
+    ['en', 'teach', 'docs/class.html#in-a-class'],
     ['en', 'lost writes', 'learn/lost/'],
     ['en', 'homework', 'docs/class.html#in-a-class'],
     ['en', 'licence', 'docs/limits.html#licence'],
@@ -77,7 +82,8 @@ describe('the search', () => {
     ['en', 'why redis needs a cluster', 'example/cluster/'],
     ['en', 'tour', '?lesson=tour'],
     ['en', 'cluster-node-timeout', 'docs/reference/settings.html#row:cluster-node-timeout'],
-    ['ko', '해시 슬롯', 'editor/?example=hash-slots&lang=ko'],
+    ['ko', '해시 슬롯', 'glossary/ko/#slot'],
+    ['ko', '레디스가 뭐야', 'glossary/ko/#redis'],
     ['ko', '클러스터가 왜 필요한가요', 'example/ko/cluster/'],
     ['ko', 'MOVED', 'glossary/ko/#moved'],
   ] as const)('in %s, "%s" leads to %s', ([language, query, href]) => {

@@ -5,13 +5,14 @@ import { loadCatalogue, termIds } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { builtInLessons } from '../../lessons/known';
 import { plainText } from '../../lessons/markdown';
+import { tableIn } from '../../lessons/table';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { scenarioNames } from '../../runs/share/presets';
 import type { Site } from '../articles/frame';
 import prose from '../articles/prose.css?raw';
 import { exampleNames } from '../gallery/examples';
-import { searchIndex, sectionsIn } from '../../runs/share/sitePaths';
+import { playgroundPath, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
 import type { Passage } from '../site/search';
 import { figureEntry, lessonEntry, scenarioEntry } from './entries';
 import type { Entry } from './entries';
@@ -33,11 +34,14 @@ const passageOf = ({ href, kind, title, summary }: Entry, language: Language, he
 
 /** Without what is said after an answer: a result must not give a puzzle or a case away. */
 const ofLessons = (words: Catalogue): Passage[] =>
-  [...builtInLessons(words.language)].flatMap(([name, { parts }]) => {
+  [...builtInLessons(words.language)].flatMap(([name, { parts, isTour }]) => {
     const entry = lessonEntry(name, words);
     const ofParts = parts.map(({ title, steps }) => {
-      const summary = steps.flatMap(({ text }) => text.map((each) => plainText(each))).join(' ');
-      return passageOf({ ...entry, summary }, words.language, plainText(title ?? ''));
+      const paragraphs = steps.flatMap(({ text }) => text.flatMap((each) => each.split('\n\n')));
+      const summary = paragraphs.flatMap((each) => (tableIn(each) ? [] : plainText(each))).join(' ');
+      const step = isTour ? steps[0]?.name : null;
+      const href = step ? playgroundPath(words.language, { lesson: name, step }) : entry.href;
+      return passageOf({ ...entry, href, summary }, words.language, plainText(title ?? ''));
     });
     return [passageOf(entry, words.language), ...ofParts];
   });

@@ -36,7 +36,9 @@ const WORD = /[가-힣]+|(?:--)?[a-z\d]+(?:[-_.][a-z\d]+)*/g;
 
 /** What makes a question of a few keywords. */
 const FILLER =
-  /(?<!\S)(?:an?|the|i|my|it|is|are|do|does|can|how|what|why|where|when|happens|there|to|of|in|or|and|vs)(?!\S)/gi;
+  /(?<!\S)(?:an?|the|i|my|it|is|are|do|does|can|how|what|why|where|when|happens|there|to|of|in|or|and|vs|means?|about|should|뭐\S*|뭔\S*|무엇\S*|왜|어떻게)\??(?!\S)/gi;
+
+const withoutFiller = (query: string): string => query.replaceAll(FILLER, '').trim() || query;
 
 /** The usual particles at the end of a Korean word. */
 const PARTICLE = /(?<=[가-힣]{2})(?:에서|으로|이란|[이가은는을를의에와과로란])(?![가-힣])/g;
@@ -89,8 +91,8 @@ const inTitles = (query: string): SearchOptions => ({
   filter: ({ queryTerms }) => queryTerms.length > Math.max(1, new Set(wholeTerms(query)).size / 2),
 });
 
-/** What teaches a subject comes before what only lists it. */
-const kinds: readonly Passage['kind'][] = ['lesson', 'figure', 'glossary', 'article', 'scenario', 'manual'];
+/** What explains a subject comes before what only shows or lists it. */
+const kinds: readonly Passage['kind'][] = ['lesson', 'glossary', 'article', 'figure', 'scenario', 'manual'];
 
 const isListing = ({ href }: Passage): boolean => /#row:|\/reference\//.test(href);
 
@@ -100,12 +102,14 @@ const [EXACT, IN_TITLE, IN_TEXT, SCATTERED] = [0, 1, 2, 3];
 
 function closenessOf(passage: Passage, phrase: string): number {
   const { name, text } = passage;
+  const isTechnical = /\S[-_.]\S|^ --/.test(phrase);
   // A title may name two things, as in "Lost writes: what does OK promise?" or "replica (slave)".
-  if ([name, ...name.split(/: |, |\(/)].some((part) => phraseOf(part) === phrase)) return EXACT;
+  if ([name, ...name.split(/: |, |\(/)].some((part) => phraseOf(part) === phrase))
+    return isListing(passage) && !isTechnical ? IN_TITLE : EXACT;
   // Korean joins a particle to the word.
   const has = (within: string): boolean =>
     phraseOf(within).includes(/[가-힣] $/.test(phrase) ? phrase.trimEnd() : phrase);
-  if (has(name) && (!isListing(passage) || /\S[-_.]\S|^ --/.test(phrase))) return IN_TITLE;
+  if (has(name) && (!isListing(passage) || isTechnical)) return IN_TITLE;
   return has(`${name} ${text}`) ? IN_TEXT : SCATTERED;
 }
 
@@ -119,9 +123,10 @@ function ranked(
   language: Language,
 ) {
   const phrase = phraseOf(query);
+  const words = phraseOf(withoutFiller(query));
   const hits = found.map(({ id, terms }) => {
     const passage = passages[id as number] as Passage;
-    const closeness = closenessOf(passage, phrase);
+    const closeness = Math.min(closenessOf(passage, phrase), closenessOf(passage, words));
     const order = closeness <= IN_TITLE ? kinds.indexOf(passage.kind) : 0;
     return {
       passage,
@@ -159,7 +164,7 @@ export function createSearch(passages: readonly Passage[], language: Language): 
 
   return (query) => {
     const sections = new Map<string, Result>();
-    const found = find(query.replaceAll(FILLER, '').trim() || query);
+    const found = find(withoutFiller(query));
     for (const { passage, terms } of ranked(found, passages, query, language)) {
       const { href, kind, page, heading, text } = passage;
       const section = `${href.split('#')[0]} ${kind === 'manual' ? heading : page}`;

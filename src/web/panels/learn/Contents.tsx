@@ -123,6 +123,11 @@ export function Contents() {
           <b>{texts.upNext(plainText(next.lesson.title))}</b> <span>{plainText(next.lesson.summary)}</span>
         </Link>
       )}
+      {!isPresenting && (
+        <ul className="site-links">
+          <SiteLinks />
+        </ul>
+      )}
       <div className="lessons">
         {grouped(all).map(({ group, entries }) => (
           <section key={group}>
@@ -137,11 +142,6 @@ export function Contents() {
           </section>
         ))}
       </div>
-      {!isPresenting && (
-        <ul className="site-links">
-          <SiteLinks />
-        </ul>
-      )}
     </main>
   );
 }

@@ -19,10 +19,14 @@ export interface Terms {
 const escaped = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 const isUpperCase = (word: string): boolean => /^[A-Z]+$/.test(word); // FAIL is not "fail"
 
+/** They are in nearly every step. */
+const unmarked: readonly TermId[] = ['redis', 'key'];
+
 export function termsOf(glossary: Glossary): Terms {
   const ids = new Map<string, TermId>();
   for (const [id, { word }] of Object.entries(glossary) as [TermId, { readonly word: string }][])
-    for (const each of wordsOf(word)) ids.set(isUpperCase(each) ? each : each.toLowerCase(), id);
+    for (const each of unmarked.includes(id) ? [] : wordsOf(word))
+      ids.set(isUpperCase(each) ? each : each.toLowerCase(), id);
   const longestFirst = [...ids.keys()].toSorted((a, b) => b.length - a.length);
   return {
     pattern: new RegExp(`(?<![\\w-])(?:${longestFirst.map(escaped).join('|')})(?=s?(?![\\w-]))`, 'gi'),
