@@ -48,6 +48,22 @@ function removeLinksToManual(site) {
 }
 
 /**
+ * Removes the white space of the command line, the plugins and their texts. The libraries stay readable in a debugger.
+ * @type {import('vite').Plugin}
+ */
+const compactTools = {
+  name: 'hashslot:compact-tools',
+  async generateBundle(_, bundle) {
+    const { minifySync } = await import('vite');
+    for (const chunk of Object.values(bundle)) {
+      if (chunk.type !== 'chunk' || chunk.isEntry) continue;
+      if (chunk.moduleIds.some((id) => /src[\\/](?:engine[\\/]kernel|node[\\/]bridge)/.test(id))) continue;
+      chunk.code = minifySync(chunk.fileName, chunk.code, { compress: false, mangle: false }).code;
+    }
+  },
+};
+
+/**
  * @param {'mjs' | 'cjs'} extension
  * @param {Record<string, string>} input
  */
@@ -55,6 +71,7 @@ const buildPrograms = (extension, input) =>
   viteBuild({
     configFile: false,
     publicDir: false,
+    plugins: extension === 'mjs' ? [compactTools] : [],
     ssr: { noExternal: true }, // the package has no dependencies
     build: {
       ssr: true,
