@@ -11,10 +11,10 @@ test.use({ viewport: { width: 1180, height: 740 } });
 const button = (page: Page, name: string | RegExp): Locator =>
   page.getByRole('button', { name, exact: true }).first();
 
-/** Without announcements and the current speed, which depend on real time. */
+/** Without announcements and the current speed, which depend on real time, and without the test's own address. */
 async function outlineOf(part: Locator): Promise<string> {
   const lines = (await part.ariaSnapshot()).split('\n');
-  return `${lines.filter((line) => !/- status|×|slow motion/.test(line)).join('\n')}\n`;
+  return `${lines.filter((line) => !/- status|×|slow motion|url: http/.test(line)).join('\n')}\n`;
 }
 
 async function savePicture(name: string, part: Locator): Promise<string> {

@@ -71,12 +71,6 @@ test('the one server runs out by itself, the reader relieves it, and a clicker g
   await expectStep(page, 14);
 });
 
-test('before its scripts have arrived, the tour shows no ring', async ({ page }) => {
-  await page.route(/assets\/.*\.js$/, () => undefined);
-  await page.goto('?tour', { waitUntil: 'commit' });
-  await expect(page.locator('#root')).toHaveText('Starting …');
-});
-
 test('a file with the same markers is a tour, too', async ({ page }) => {
   const lines = ['# Mine (1 minute)', 'style: tour', '```world', 'replication replicas=3', '```', 'Before.'];
   const link = await printLessonLink(

@@ -82,11 +82,11 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       'load < 90%, failing > 0',
       'workload rate=60\nnode n1 CONFIG SET maxmemory 1\nrun for=3s',
     ],
-    ['to a bigger one', 'throughput > 170, errors = 0', 'cpu n1 command-time=4ms\nrun for=3s'],
+    ['You can scale up', 'throughput > 170, errors = 0', 'cpu n1 command-time=4ms\nrun for=3s'],
   ],
   cluster: [
     ['Splitting the keys', 'n1 has score, n2 has name, n3 has cart, throughput > 170, errors = 0'],
-    ['The bar shows 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
+    ['The keys fall into 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
   ],
   moved: [
     ["A key's name decides", 'n2 owns name, n2 has name = Ada'],

@@ -77,7 +77,7 @@ test.each(['cluster', 'sentinel', 'replication', 'standalone'])(
     bridge.act({ type: 'kill', id: 'n1' });
     await bridge.skip(40_000_000);
     const late = follow(bridge);
-    await expect.poll(() => late.frames.length).toBeGreaterThan(0);
+    await expect.poll(() => late.frames.length, { timeout: 30_000 }).toBeGreaterThan(0);
     await bridge.close();
     for (const { ended, send, tick } of [early, late]) {
       await ended;

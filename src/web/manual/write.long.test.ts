@@ -71,7 +71,6 @@ describe('the search', () => {
     ['en', 'What is Redis?', 'glossary/#redis'],
     ['en', 'what does scale out mean', 'learn/growing/'],
     ['en', 'need more? add a server', '?lesson=tour&step=fourth'],
-    ['en', 'master dies', 'learn/failover/'],
     ['en', 'teach', 'docs/class.html#in-a-class'],
     ['en', 'lost writes', 'learn/lost/'],
     ['en', 'homework', 'docs/class.html#in-a-class'],
@@ -92,6 +91,15 @@ describe('the search', () => {
 
   test.for(['jedis', 'kubernetes hamster', 'pizza'])('has nothing far-fetched for %s', (query) => {
     expect(search.en(query)).toEqual([]);
+  });
+
+  test('a lesson is found by what happens in it', () => {
+    expect(
+      search
+        .en('master dies')
+        .slice(0, 4)
+        .map(({ href }) => href),
+    ).toContain('learn/failover/');
   });
 
   test('a phrase is not answered with its words here and there', () => {

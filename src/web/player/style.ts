@@ -21,7 +21,6 @@ button { position: absolute; z-index: 1; inset: auto 4px 4px auto; height: 36px;
 [part] > :first-child { width: 32px }
 [part] > :last-child { padding-right: 14px }
 slot:not(.picture) ~ [part] { inset: 0; width: max-content; margin: auto }
-[aria-busy='true'] { cursor: progress }
 .motion { inset: auto auto 4px 4px; width: 36px }
 @media (prefers-reduced-motion: reduce) { .motion { display: none } }
 p { position: absolute; z-index: 1; inset: auto 0 0; margin: 0 }
