@@ -48,7 +48,9 @@ test.describe('in motion', () => {
   });
 });
 
-test('the first figure waits, and a number at a mark is not that of another moment', async ({ page }) => {
+test('the first figure waits, and a number at a mark is not that of another moment @nightly', async ({
+  page,
+}) => {
   await see(page, 'memory');
   await expect.poll(() => stateOf(page, 'memory')).toMatchObject({ currentTime: 0, paused: true });
   const lost = link(page, 'memory', 'total');
@@ -113,7 +115,7 @@ test('paragraphs step through the marks, forwards and back, with the figure in s
   }
 });
 
-test('a figure far out of sight gives up its frame, and a method or a scroll wakes it where it was', async ({
+test('a figure far out of sight gives up its frame, and a method or a scroll wakes it where it was @nightly', async ({
   page,
 }) => {
   await see(page, 'cluster');

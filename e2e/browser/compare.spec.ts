@@ -54,7 +54,7 @@ test('a pair that says much is one click away: a cut-off master takes writes, or
   expect(a).toBeGreaterThan(b);
 });
 
-test('a repair warns of the writes that it may lose in the other world', async ({ page }) => {
+test('a repair warns of the writes that it may lose in the other world @nightly', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=replicas&t=5s&autoplay=0&speed=10');
   await expect(other(page).locator('[data-node="n1"]')).toBeVisible();
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
@@ -71,14 +71,16 @@ test('a repair warns of the writes that it may lose in the other world', async (
   await expect(suggestions).toContainText(/Make n\d the master \(may lose data( in A)?\)/);
 });
 
-test('the rule that made two versions differ is named, and hides no suggestion', async ({ page }) => {
+test('the rule that made two versions differ is named, and hides no suggestion @nightly', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=partition&version=valkey&compare=redis-8.8&t=25s&autoplay=0');
   await expect(page.locator('.compare-why')).toContainText('a longer delay before an election');
   await expect(page.getByRole('button', { name: 'Heal the network' })).toBeInViewport({ ratio: 1 });
 });
 
-test('each world upgrades a server to its own version', async ({ page }) => {
+test('each world upgrades a server to its own version @nightly', async ({ page }) => {
   await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=10s&autoplay=0&speed=10');
   await page.getByRole('button', { name: 'Restart n1 as Redis 8.8' }).first().click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -108,7 +110,7 @@ for (const address of [
   'scenario=partition&version=valkey&compare=redis-8.8&t=25s',
   'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a box below it
 ])
-  test(`both rings have the same size: ${address}`, async ({ page }) => {
+  test(`both rings have the same size: ${address} @nightly`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openPage(page, `?${address}&autoplay=no`);
     const roads = page.locator('.hs-road');
@@ -119,7 +121,7 @@ for (const address of [
     await expect.poll(async () => new Set(await radii()).size).toBe(1);
   });
 
-test('a reshard and an atomic migration both end with their result', async ({ page }) => {
+test('a reshard and an atomic migration both end with their result @nightly', async ({ page }) => {
   await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
   const done = 'Done: 1 slot and 12 keys moved';
   await expect(page.locator('.progress strong')).toHaveText([done, done]);

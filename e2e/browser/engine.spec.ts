@@ -68,14 +68,19 @@ test.describe('where no worker can be started', () => {
     await expectLife(page);
   });
 
-  test('because it fails after its start, the engine runs elsewhere', async ({ page, complaints }) => {
+  test('because it fails after its start, the engine runs elsewhere @nightly', async ({
+    page,
+    complaints,
+  }) => {
     await page.route('**/assets/worker-*.js', (route) => route.abort());
     await openPage(page, FAST);
     await expectLife(page);
     complaints.splice(0); // the browser itself reports the script that did not load
   });
 
-  test('because it is switched off in the address, the engine runs on the page', async ({ page }) => {
+  test('because it is switched off in the address, the engine runs on the page @nightly', async ({
+    page,
+  }) => {
     await openPage(page, `${FAST}&worker=off`);
     await expectLife(page);
   });

@@ -39,7 +39,7 @@ test('kill a master: it is suspected, failed and replaced, the client is redirec
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', told);
 });
 
-test('freeze a master and thaw it: it is replaced while it sleeps, and wakes up as a replica', async ({
+test('freeze a master and thaw it: it is replaced while it sleeps, and wakes up as a replica @nightly', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=3&speed=10&autoplay=no&t=2s');

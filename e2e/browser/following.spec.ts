@@ -27,7 +27,7 @@ for (const [width, height] of [
     await expect(acts.getByText('Kill n2')).toBeInViewport({ ratio: 1 });
   });
 
-  test(`at ${width} x ${height} the story follows when the chapter of a reshard moves to its end`, async ({
+  test(`at ${width} x ${height} the story follows when the chapter of a reshard moves to its end @nightly`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

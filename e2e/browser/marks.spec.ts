@@ -56,7 +56,7 @@ test('they are shown, reached on the track, reloaded, shared and embedded', asyn
   await expect(page.locator('.notice')).toHaveCount(0);
 });
 
-test("a person's action ends them, and the kept run has the earlier ones", async ({ page }) => {
+test("a person's action ends them, and the kept run has the earlier ones @nightly", async ({ page }) => {
   await drop(page, marked);
   await expect(flags(page)).toHaveCount(3);
   await track(page).press('Home');

@@ -33,7 +33,7 @@ test('every visitor sees a client that asks the wrong server, is told MOVED, and
   await expectRedirect(page, 'moved', /^MOVED to n\d$/);
 });
 
-test('a click on a redirect shows the raw reply', async ({ page }) => {
+test('a click on a redirect shows the raw reply @nightly', async ({ page }) => {
   await openPage(page, '?scenario=reshard&view=ring&t=3.2s&autoplay=no');
   await expect(pill(page)).toHaveText('ASK n2');
   await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
@@ -71,7 +71,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
   await expect(slots.locator('[data-owner="n3"]')).toContainText('10923–16383');
 });
 
-test('during a vote only the vote speaks, also with reduced motion', async ({ page }) => {
+test('during a vote only the vote speaks, also with reduced motion @nightly', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();

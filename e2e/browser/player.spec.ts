@@ -78,7 +78,9 @@ test('a reader kills a master in the first figure, and its replica takes over', 
   await expect(node(scene(article, 'failover'), 'n4')).toHaveAttribute('data-role', 'master');
 });
 
-test('the page mends the second figure once the scene says that n4 has taken over', async ({ article }) => {
+test('the page mends the second figure once the scene says that n4 has taken over @nightly', async ({
+  article,
+}) => {
   await see(article, 'partition');
   await hurry(article, 'partition');
   const mend = article.getByRole('button', { name: 'Mend the network' });
@@ -88,7 +90,7 @@ test('the page mends the second figure once the scene says that n4 has taken ove
   await expect(node(scene(article, 'partition'), 'n1')).toHaveAttribute('data-role', 'replica');
 });
 
-test('scrolling moves the third figure through the failover and back, in one document', async ({
+test('scrolling moves the third figure through the failover and back, in one document @nightly', async ({
   article,
   loads,
 }) => {
@@ -184,7 +186,7 @@ test('it plays until a note, says so, and stands still there', async ({ article 
   await expect(headline(article, 'failover')).toContainText('n4 is the new master');
 });
 
-test('it pauses at a moment once, also when its colours change later', async ({ article }) => {
+test('it pauses at a moment once, also when its colours change later @nightly', async ({ article }) => {
   await see(article, 'failover');
   const figure = player(article, 'failover');
   const stood = await figure.evaluate(async (element: HTMLElementTagNameMap['hashslot-player']) => {
@@ -209,7 +211,9 @@ test('it pauses at a moment once, also when its colours change later', async ({ 
     .toBeGreaterThan(4);
 });
 
-test('it is light or dark like the page around it, however that page changes', async ({ article }) => {
+test('it is light or dark like the page around it, however that page changes @nightly', async ({
+  article,
+}) => {
   await see(article, 'failover');
   const theme = scene(article, 'failover').locator('html');
   await expect(theme).toHaveAttribute('data-theme', 'light');
@@ -230,7 +234,7 @@ test('it is light or dark like the page around it, however that page changes', a
   await expect(theme).toHaveAttribute('data-theme', 'light');
 });
 
-test('keys that the scene does not use reach the page', async ({ article }) => {
+test('keys that the scene does not use reach the page @nightly', async ({ article }) => {
   await see(article, 'failover');
   await article.evaluate(() => {
     document.addEventListener('keydown', ({ key, keyCode }) => {
@@ -244,7 +248,7 @@ test('keys that the scene does not use reach the page', async ({ article }) => {
   await expect(article).toHaveTitle('PageDown:34 j:74 Escape:27 PageUp:33');
 });
 
-test('time stands still in a figure that nobody sees', async ({ article }) => {
+test('time stands still in a figure that nobody sees @nightly', async ({ article }) => {
   const timeOf = (id: string) =>
     player(article, id).evaluate((element) => (element as HTMLVideoElement).currentTime);
   await see(article, 'failover');

@@ -105,7 +105,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expect(node(page, 'n4')).toBeVisible();
 });
 
-test('two worlds on a slide have counters of their own, and the clicker goes through a script', async ({
+test('two worlds on a slide have counters of their own, and the clicker goes through a script @nightly', async ({
   page,
 }) => {
   await openPage(page, '?present&scenario=split-brain&compare=split-brain-limited&autoplay=no');

@@ -78,7 +78,7 @@ for (const [start, kind] of [
     await expect(page.getByRole('dialog')).toContainText(`Hash ${hash}`);
   });
 
-test('with the box ticked, link and picture have the names', async ({ page }) => {
+test('with the box ticked, link and picture have the names @nightly', async ({ page }) => {
   const name = (await paste(page, '13-pods')).model.config.servers[0]?.name ?? '';
   await button(page, 'Share').click();
   await page.getByRole('dialog').getByLabel('Share the names').check();
@@ -87,7 +87,7 @@ test('with the box ticked, link and picture have the names', async ({ page }) =>
   expect(await shown(await editorFromShare(page))).toContain(name);
 });
 
-test('an export that fails says so, and can be tried again', async ({ page, complaints }) => {
+test('an export that fails says so, and can be tried again @nightly', async ({ page, complaints }) => {
   await openPage(page, '?autoplay=no');
   await button(page, 'Share').click();
   await unfold(page, 'As text');
@@ -105,7 +105,7 @@ test('an export that fails says so, and can be tried again', async ({ page, comp
   expect(complaints.splice(0).join()).toContain('broken on purpose');
 });
 
-test('a dialog that throws says so, and can be tried again', async ({ page, complaints }) => {
+test('a dialog that throws says so, and can be tried again @nightly', async ({ page, complaints }) => {
   await openPage(page, '?autoplay=no&lang=ko');
   await page.evaluate(() => {
     // oxlint-disable-next-line typescript/unbound-method -- it is put back as it was

@@ -66,7 +66,7 @@ function forged(content: object): string {
   return `#d1:${payload.length.toString(36)}.${payload}`;
 }
 
-test('a link to a long run says that it is catching up, until it is there', async ({ page }) => {
+test('a link to a long run says that it is catching up, until it is there @nightly', async ({ page }) => {
   await page.goto(`#${await printLink({ ...base, at: 300_000_000 })}`);
   const notice = page.getByText('Catching up to the moment that was shared');
   await expect(notice).toBeVisible();
@@ -106,7 +106,7 @@ test('a link opened in another browser is the same run to the bit, standing wher
   await other.context().close();
 });
 
-test('two worlds that are compared are handed on together, and stand where they stood', async ({
+test('two worlds that are compared are handed on together, and stand where they stood @nightly', async ({
   page,
   browser,
 }) => {
@@ -187,7 +187,7 @@ test('a link is refused in words, markup in it stays text, and the page says wha
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('a link that is too long for comfort says so, with its length, and a file is offered', async ({
+test('a link that is too long for comfort says so, with its length, and a file is offered @nightly', async ({
   page,
 }) => {
   const timeline = Array.from({ length: 400 }, (_, i) => ({
@@ -273,7 +273,7 @@ test('a copied transcript is replayed by the command line to the same hash', asy
   expect(finished).toMatchObject({ hash });
 });
 
-test('notes and writes become files', async ({ page }) => {
+test('notes and writes become files @nightly', async ({ page }) => {
   await failover(page);
   await openShare(page);
   const save = async (name: string): Promise<Buffer> => {
@@ -287,7 +287,9 @@ test('notes and writes become files', async ({ page }) => {
   expect((await save('Writes as CSV')).toString()).toMatch(/^number,ms,client/);
 });
 
-test('what the address says in front of a link counts more than what was shared', async ({ page }) => {
+test('what the address says in front of a link counts more than what was shared @nightly', async ({
+  page,
+}) => {
   await page.goto(
     `embed.html?t=500ms&autoplay=no${await addressOf({ view: { ...base.view, playing: true } })}`,
   );
@@ -303,7 +305,7 @@ test('an embedded page opens the same link', async ({ page, site, host }) => {
   await expect(node(frame, 'n1')).toHaveAttribute('data-process', 'dead');
 });
 
-test('on a phone, in Korean', async ({ page }) => {
+test('on a phone, in Korean @nightly', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, '?lang=ko&scenario=three-masters&seed=7&autoplay=no');
   await page.getByRole('button', { name: '메뉴' }).click(); // the head has no room for more
@@ -314,7 +316,9 @@ test('on a phone, in Korean', async ({ page }) => {
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('End goes to the end of a dropped transcript, and its news do not outlive it', async ({ page }) => {
+test('End goes to the end of a dropped transcript, and its news do not outlive it @nightly', async ({
+  page,
+}) => {
   await openPage(page, '?scenario=alone');
   await drop(page, 'a.txt', 'cluster masters=3 replicas=1 seed=7\nrun until=1s\nkill n1\nrun until=40s\n');
   await expect(node(page, 'n6')).toBeVisible();

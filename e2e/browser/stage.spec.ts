@@ -73,7 +73,9 @@ test('nothing is wider than the window, whatever its size', async ({ page }) => 
   await expect.poll(() => overflow(page), 'a tool on a phone').toBeLessThanOrEqual(0);
 });
 
-test('closing a notice by keyboard goes on to the next one, and then to the stage', async ({ page }) => {
+test('closing a notice by keyboard goes on to the next one, and then to the stage @nightly', async ({
+  page,
+}) => {
   await openPage(page, '?scenario=three-masters&seed=abc&theme=blue&autoplay=no');
   const notices = page.locator('.notice');
   await expect(notices).toHaveCount(2);

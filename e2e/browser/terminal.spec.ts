@@ -96,7 +96,7 @@ test('time that stands still passes for an answer, and what has not happened yet
   await expect(output(page)).toContainText('PONG');
 });
 
-test('a second window has tabs, a client follows by itself, and all of it can be read aloud', async ({
+test('a second window has tabs, a client follows by itself, and all of it can be read aloud @nightly', async ({
   page,
 }) => {
   await openTerminal(page);
@@ -119,7 +119,7 @@ test('a second window has tabs, a client follows by itself, and all of it can be
 test.describe('under a finger', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('what a keyboard on the screen lacks stands under the line: Tab, and the lines before', async ({
+  test('what a keyboard on the screen lacks stands under the line: Tab, and the lines before @nightly', async ({
     page,
   }) => {
     await openTerminal(page);
@@ -141,7 +141,7 @@ test('a client answers while the run is paused', async ({ page }) => {
   await expect(output(page)).toContainText('OK');
 });
 
-test('a question that is wider than the window is read whole after its answer', async ({ page }) => {
+test('a question that is wider than the window is read whole after its answer @nightly', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openTerminal(page, '?scenario=three-masters&seed=7&speed=1');
   await type(page, 'redis-cli --cluster reshard 127.0.0.1:7000');
@@ -153,7 +153,9 @@ test('a question that is wider than the window is read whole after its answer', 
   expect(hidden).toBe(0);
 });
 
-test('[T16] at a Valkey server the client is valkey-cli, and Tab knows its commands', async ({ page }) => {
+test('[T16] at a Valkey server the client is valkey-cli, and Tab knows its commands @nightly', async ({
+  page,
+}) => {
   await openTerminal(page, '?scenario=three-masters&seed=7&version=valkey-9.1');
   await expect(output(page)).toContainText('valkey-cli -p 7000');
   await line(page).fill('cluster mig');

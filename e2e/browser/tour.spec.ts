@@ -62,7 +62,9 @@ test('a clicker, the keyboard, Back and the browser move through the steps', asy
   await expectStep(page, 6);
 });
 
-test('the one server runs out by itself, the reader relieves it, and a clicker goes on', async ({ page }) => {
+test('the one server runs out by itself, the reader relieves it, and a clicker goes on @nightly', async ({
+  page,
+}) => {
   await openPage(page, '?tour&step=sharding&speed=5');
   await expect(node(page, 'n1')).toHaveAttribute('data-load', '1');
   await page.getByRole('slider').fill('30');

@@ -27,7 +27,7 @@ test('a promotion is followed back to the kill, by keyboard, and every step show
   await expect(steps(page)).toHaveCount(0);
 });
 
-test('a replica says in its details why it does not take over', async ({ page }) => {
+test('a replica says in its details why it does not take over @nightly', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&lang=ko');
   await page.getByRole('tab').nth(1).click();
   await page.locator('[data-table-node="n4"] button').click();
@@ -36,7 +36,9 @@ test('a replica says in its details why it does not take over', async ({ page })
   await expect(page.locator('.why-conditions')).toContainText('n1');
 });
 
-test('a chain folds the attempts at a full copy, and ends with what the scenario did', async ({ page }) => {
+test('a chain folds the attempts at a full copy, and ends with what the scenario did @nightly', async ({
+  page,
+}) => {
   await openPage(page, '?scenario=upgrade&autoplay=no&t=10s');
   await page
     .getByRole('button', { name: /n1 cannot read the full copy/ })

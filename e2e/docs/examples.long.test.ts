@@ -5,6 +5,7 @@ import { format } from 'node:util';
 import * as ioredis from 'ioredis';
 import MarkdownIt from 'markdown-it';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { thinned } from '../../scripts/seeds';
 import * as bridge from '../../src/api/bridge';
 import * as engine from '../../src/api/engine';
 import * as markdownIt from '../../src/api/markdownIt';
@@ -28,7 +29,13 @@ test.each(transcripts.filter((example) => !showsResults(example)))(
   },
 );
 
-test.each(examplesOf('hashslot'))('the figure at $place is drawn', ({ options, text }) => {
+/** A quoted block that the page also shows live is drawn by the manual's build. */
+const figures = examplesOf('hashslot').filter(
+  (one, _, all) =>
+    !all.some((other) => other !== one && other.text === one.text && other.options === one.options),
+);
+
+test.each(thinned(figures, 4))('the figure at $place is drawn', ({ options, text }) => {
   const html = new MarkdownIt().use(markdownIt.default).render(block(text, `hashslot ${options}`));
   expect(html).toContain('<hashslot-player');
 });

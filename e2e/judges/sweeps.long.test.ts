@@ -6,7 +6,7 @@ import type { Judge, JudgeName } from './judges';
 import { sortFindings } from './policy';
 
 const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
-  claims: sweep(16),
+  claims: sweep(16, 1),
   sequence: sweep(8),
   tiles: sweep(40, 4),
   shards: isNight ? sweep(16) : [7], // a short run with a failover
@@ -14,7 +14,7 @@ const seeds: Readonly<Record<JudgeName, readonly number[]>> = {
   backlog: sweep(100, 6),
   service: sweep(100, 24),
   migrations: sweep(60, 10),
-  verdicts: sweep(20),
+  verdicts: sweep(20, 1),
 };
 
 /** These runs have ten times as many requests. */

@@ -2,6 +2,7 @@
 // with ticks of a thirtieth of a second, counted by hand. Measured from the action until the new master serves all slots
 // and a client has been sent to it.
 import { describe, expect, test } from 'vitest';
+import { thinned } from '../../scripts/seeds';
 import { create, parseConfig } from '../engine';
 import type { Config } from '../engine';
 import type { Note } from '../engine/record';
@@ -75,7 +76,10 @@ function storyOf(config: object, seed: number): Story {
 
 const isSentTo = (note: Note, name: string): boolean => note.type === 'redirected' && note.to === name;
 
-const seeds = Array.from({ length: 12 }, (_, index) => index + 1);
+const seeds = thinned(
+  Array.from({ length: 12 }, (_, index) => index + 1),
+  3,
+);
 
 describe('the tempo', () => {
   test('tells a failover within 20 seconds, in about 15, and shows each vote', { timeout: 240_000 }, () => {

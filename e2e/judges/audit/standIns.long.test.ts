@@ -98,7 +98,7 @@ const blamed = [
   ['replica-priority', '0', /replica-priority (?:is |of \S+ from )?0/],
 ] as const;
 
-test.each([...damaged, ...thinned(samples, 3)])(
+test.each([...damaged, ...thinned(samples, 6)])(
   '%s: only settings of the text are named',
   (_, text, expected) => {
     const model = modelIn(text);
@@ -118,7 +118,7 @@ test.each([...damaged, ...thinned(samples, 3)])(
   },
 );
 
-test.each([...damaged, ...samples])(
+test.each([...damaged, ...thinned(samples, 3)])(
   '%s: each action before the loss has a comment, and is nobody’s',
   (_, text) => {
     const model = modelIn(text);

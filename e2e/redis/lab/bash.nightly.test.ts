@@ -1,5 +1,5 @@
 // The judge of the lab: the same text runs in bash with real servers and in the lab, and ends in the same state.
-// What bash gives is recorded for lab.test.ts: `npx vitest run e2e/redis/lab/bash.nightly.test.ts -u`.
+// What bash gives is recorded for lab.long.test.ts: `npx vitest run e2e/redis/lab/bash.nightly.test.ts -u`.
 import { test } from 'vitest';
 import { needsServer } from '../../../scripts/redis.mjs';
 import { withRedis } from '../needs';

@@ -1,5 +1,6 @@
 // With a followed key, chips, piles, labels and the red button stay clear of each other: in every preset, size and language.
 import { assert, expect, test } from 'vitest';
+import { thinned } from '../../../scripts/seeds';
 import { create, seededShare } from '../../engine';
 import type { Action, Instant, Simulation } from '../../engine';
 import type { Catalogue } from '../../i18n';
@@ -89,7 +90,7 @@ test('a long chip stays clear of the switch between ring and sequence', () => {
   expect(chips.filter(({ box }) => overlaps(box, { left: 12, right: 140, top: 0, bottom: 20 }))).toEqual([]);
 });
 
-test.for(presets)('nothing overlaps in $name', ({ name, config, seed, timeline }) => {
+test.for(thinned(presets, 2))('nothing overlaps in $name', ({ name, config, seed, timeline }) => {
   const preset = presets.findIndex((each) => each.name === name);
   const simulation = create({ ...config, rate: 20, preload: 100, keys: 100 }, seed);
   const set = (value: string): Action => ({ type: 'command', id: 'c1', argv: ['SET', 'Mina', value] });
