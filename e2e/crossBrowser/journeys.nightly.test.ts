@@ -5,6 +5,7 @@ import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { create } from '../../src/engine';
 import { readLink } from '../../src/runs/share/codec';
 import type { HashslotPlayer } from '../../src/web/player/element';
+import { blogPost } from '../browser/blogPost';
 import * as inPage from './inPage';
 import { browsers, launch, whyMissing } from './launch';
 import { expectScriptedHash } from './scriptedRun';
@@ -226,6 +227,36 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.click('.play', 'Pause');
     await page.send('/frame', { id: null });
     await expectSameHashInNode(await page.evaluate((element: HashslotPlayer) => element.link(), player));
+  });
+
+  test('a moving picture can be stopped, and gives way to the live figure', async () => {
+    await page.goto(`${site.url}example/`);
+    await page.evaluate((post: string) => (document.body.innerHTML = post), await blogPost('/', 'animate'));
+    const isMoving = () =>
+      page.evaluate(() => document.querySelector('img')?.currentSrc.includes('keyframes'));
+    const press = (button: string) =>
+      page.evaluate((selector: string) => {
+        document.querySelector('hashslot-player')?.shadowRoot?.querySelector<HTMLElement>(selector)?.click();
+      }, button);
+    await soon(isMoving).toBe(true);
+    await press('.motion');
+    await soon(isMoving).toBe(false);
+    await press('.motion');
+    await soon(isMoving).toBe(true);
+    await press('[part=play]');
+    await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
+  });
+
+  test('the tour begins, Shards shows load, and the search finds a word', async () => {
+    await open('?tour');
+    await page.click('[data-press]', 'Store three keys');
+    await page.find('[data-press]', 'Kill the server');
+    await open('?scenario=scale-out');
+    await page.find('.hs-stage[data-view=shards] text', 'load');
+    await page.goto(`${site.url}learn/#search`);
+    await page.type('.finder input', 'hash slot');
+    await page.click('a[href$="glossary/#slot"]');
+    await page.find('h1', 'Glossary');
   });
 
   test('a sandboxed frame links to the single file, which runs there', async () => {
