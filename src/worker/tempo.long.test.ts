@@ -89,8 +89,8 @@ describe('the tempo', () => {
     expect(lengths.reduce((sum, seconds) => sum + seconds, 0) / stories.length).toBeLessThan(16);
     stories.forEach(({ counts }, index) => {
       const [none = 0, one = 0] = counts;
-      expect(none, `seed ${index + 1}: votes are asked for`).toBeGreaterThan(0.4);
-      expect(one, `seed ${index + 1}: one of two is there to be read`).toBeGreaterThan(0.4);
+      expect(none, `seed ${seeds[index]}: votes are asked for`).toBeGreaterThan(0.4);
+      expect(one, `seed ${seeds[index]}: one of two is there to be read`).toBeGreaterThan(0.4);
     });
     const noticed = Math.min(...stories.map(({ suspected }) => suspected));
     expect(noticed, 'time to notice the silence before the first suspicion').toBeGreaterThan(2.5);

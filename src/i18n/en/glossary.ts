@@ -326,7 +326,7 @@ export const glossary: Glossary = {
   scaleOut: {
     word: 'scale out',
     meaning:
-      'To add servers. In a cluster, a new master takes slots from the others, and with them a share of the keys and the load.',
+      'To grow by adding servers, as in a cluster. There, a new master takes slots from the others, and with them a share of the keys and the load.',
   },
   maxmemory: {
     word: 'maxmemory',

@@ -330,7 +330,7 @@ export const glossary: Glossary = {
   scaleOut: {
     word: '스케일 아웃(scale out)',
     meaning:
-      '서버를 더 추가하는 방법입니다. 클러스터에서는 새 마스터가 다른 마스터의 슬롯을 넘겨받아 키와 부하를 나눠 맡습니다.',
+      '클러스터처럼 서버를 더 추가해 키우는 방법입니다. 새 마스터가 다른 마스터의 슬롯을 넘겨받아 키와 부하를 나눠 맡습니다.',
   },
   maxmemory: {
     word: 'maxmemory',

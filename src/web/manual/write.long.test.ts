@@ -82,6 +82,7 @@ describe('the search', () => {
     ['en', 'tour', '?lesson=tour'],
     ['en', 'cluster-node-timeout', 'docs/reference/settings.html#row:cluster-node-timeout'],
     ['ko', '해시 슬롯', 'glossary/ko/#slot'],
+    ['ko', '해시 슬롯이 뭐예요', 'glossary/ko/#slot'],
     ['ko', '레디스가 뭐야', 'glossary/ko/#redis'],
     ['ko', '클러스터가 왜 필요한가요', 'example/ko/cluster/'],
     ['ko', 'MOVED', 'glossary/ko/#moved'],

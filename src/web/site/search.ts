@@ -36,9 +36,13 @@ const WORD = /[가-힣]+|(?:--)?[a-z\d]+(?:[-_.][a-z\d]+)*/g;
 
 /** What makes a question of a few keywords. */
 const FILLER =
-  /(?<!\S)(?:an?|the|i|my|it|is|are|do|does|can|how|what|why|where|when|happens|there|to|of|in|or|and|vs|means?|about|should|뭐\S*|뭔\S*|무엇\S*|왜|어떻게)\??(?!\S)/gi;
+  /(?<!\S)(?:an?|the|i|my|it|is|are|do|does|can|how|what|why|where|when|happens|there|to|of|in|or|and|vs|means?|about|should|왜|어떻게)\??(?!\S)/gi;
 
-const withoutFiller = (query: string): string => query.replaceAll(FILLER, '').trim() || query;
+/** "What is …?" in Korean, with the particle before it. */
+const WHAT_IS = /(?:이란|[이가은는란])?\s+(?:뭐|뭔|무엇)\S*/g;
+
+const withoutFiller = (query: string): string =>
+  query.replaceAll(WHAT_IS, '').replaceAll(FILLER, '').trim() || query;
 
 /** The usual particles at the end of a Korean word. */
 const PARTICLE = /(?<=[가-힣]{2})(?:에서|으로|이란|[이가은는을를의에와과로란])(?![가-힣])/g;
