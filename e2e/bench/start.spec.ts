@@ -100,7 +100,7 @@ for (const [name, wanted] of Object.entries(onPhone))
     site,
   }) => {
     const pages = wanted.path === 'post' ? { '/post': await blogPost('/', 'animate') } : undefined;
-    const link = await slowLink(site, 1_600_000, 150, pages);
+    const link = await slowLink(site, 1_600_000, { roundTripMs: 150, pages, cachesAssets: true });
     const [marks, visits] = [Object.keys(wanted.marks), [] as (readonly number[])[]];
     while (visits.length < VISITS) {
       const page = await browser.newPage({ viewport: { width: 390, height: 720 } });

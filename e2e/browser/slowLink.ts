@@ -6,13 +6,16 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 
-/** `pages` are served beside the site, by path. */
-export async function slowLink(
-  site: string,
-  bitsPerSecond: number,
-  roundTripMs = 40,
-  pages: Readonly<Record<string, string>> = {},
-) {
+interface Options {
+  readonly roundTripMs?: number;
+  /** They are served beside the site, by path. */
+  readonly pages?: Readonly<Record<string, string>>;
+  /** As docs/publishing.md advises. Otherwise each new worker fetches its script again. */
+  readonly cachesAssets?: boolean;
+}
+
+export async function slowLink(site: string, bitsPerSecond: number, options: Options = {}) {
+  const { roundTripMs = 40, pages = {}, cachesAssets = false } = options;
   const sent: { path: string; bytes: number }[] = [];
   const compressed = new Map<string, Buffer>();
   let freeAt = 0; // all answers share the link, one after the other
@@ -28,6 +31,7 @@ export async function slowLink(
     freeAt = Math.max(freeAt, earliest) + (body.length * 8000) / bitsPerSecond;
     await delay(Math.max(0, freeAt - performance.now()));
     const headers = { 'content-type': file.headers.get('content-type') ?? '', 'content-encoding': 'gzip' };
+    if (cachesAssets && path.startsWith('/assets/')) response.setHeader('cache-control', 'max-age=31536000');
     response.writeHead(file.status, headers).end(body);
   }
 
