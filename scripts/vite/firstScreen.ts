@@ -1,4 +1,4 @@
-// Puts the first screen into both pages, and makes a first visit ask for the worker and all scripts at once.
+// Puts the first screen into both pages, and makes a first visit ask for all scripts at once, and then for the worker.
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { normalizePath } from 'vite';
@@ -22,7 +22,9 @@ export function firstScreen(): Plugin {
         const { boot, fit, show, bootOptions, firstScreen: templates } = await writer;
         const worker = Object.keys(bundle).find((name) => name.startsWith('assets/worker-'));
         if (!worker) throw new Error('the build has no worker');
-        const script = `<script data-worker="./${worker}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${show.toString()}, ${fit.toString()})</script>`;
+        const shared = chunk?.imports.find((name) => name.startsWith('assets/shared-'));
+        if (!shared) throw new Error('the build has no shared script');
+        const script = `<script data-worker="./${worker}" data-script="${shared}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${show.toString()}, ${fit.toString()})</script>`;
         // Not modulepreload: WebKit remembers a preload that failed, even after a reload.
         const imported = (chunk?.imports ?? []).map(
           (name) => `<script type="module" crossorigin src="./${name}"></script>`,

@@ -14,7 +14,7 @@ interface EarlyWorker {
 function connect(): Promise<Remote | null> {
   const page = globalThis as { earlyWorker?: EarlyWorker };
   const early = page.earlyWorker;
-  delete page.earlyWorker;
+  page.earlyWorker = undefined; // the property tells the head not to start one now
   early?.listening.abort();
   return connectWorker(() => early?.worker ?? new EngineWorker(), early?.events);
 }

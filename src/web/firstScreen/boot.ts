@@ -28,20 +28,25 @@ export function boot(
       return undefined; // as in a sandbox; the page finds another way
     }
   };
+  const [address = '', script = ''] = ['worker', 'script'].map(
+    (name) => document.currentScript?.dataset[name],
+  );
+  function startWorker() {
+    const early = { worker: new Worker(address), events: [] as Event[], listening: new AbortController() };
+    const keep = (event: Event): void => {
+      event.preventDefault(); // the page handles an error
+      early.events.push(event);
+    };
+    for (const type of ['message', 'error']) early.worker.addEventListener(type, keep, early.listening);
+    Object.assign(window, { earlyWorker: early });
+  }
+  // The page's script gets the line first. A slow device then runs it while the worker's script arrives.
   if (query.get('worker') !== 'off')
-    attempt(() => {
-      const early = {
-        worker: new Worker(document.currentScript?.dataset['worker'] ?? ''),
-        events: [] as Event[],
-        listening: new AbortController(),
-      };
-      const keep = (event: Event): void => {
-        event.preventDefault(); // the page handles an error
-        early.events.push(event);
-      };
-      for (const type of ['message', 'error']) early.worker.addEventListener(type, keep, early.listening);
-      Object.assign(window, { earlyWorker: early });
-    });
+    new PerformanceObserver((list, observer) => {
+      if (!list.getEntries().some(({ name }) => name.endsWith(script))) return;
+      observer.disconnect();
+      if (!('earlyWorker' in window)) attempt(startWorker);
+    }).observe({ type: 'resource', buffered: true });
   const saved: Record<string, unknown> = attempt(() => JSON.parse(localStorage['hashslot.settings'])) ?? {};
   const chosen = (name: string): string => String(query.get(name) ?? saved[name]).toLowerCase();
   const tags = [chosen('lang'), ...navigator.languages].map((tag) => tag.replace(/[-_].*/, ''));
