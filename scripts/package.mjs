@@ -58,7 +58,9 @@ const compactTools = {
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== 'chunk' || chunk.isEntry) continue;
       if (chunk.moduleIds.some((id) => /src[\\/](?:engine[\\/]kernel|node[\\/]bridge)/.test(id))) continue;
-      chunk.code = minifySync(chunk.fileName, chunk.code, { compress: false, mangle: false }).code;
+      const credits = chunk.code.match(/^\/\/ \S*node_modules\/.*\n/gm) ?? []; // which libraries are in it
+      const { code } = minifySync(chunk.fileName, chunk.code, { compress: false, mangle: false });
+      chunk.code = credits.join('') + code;
     }
   },
 };
