@@ -118,8 +118,9 @@ export const stepClaims: Readonly<Record<Ahead, (of: Case) => boolean>> = {
     const id = survivor(of);
     const promotes = (): boolean => does(of, { type: 'command', id, argv: ['REPLICAOF', 'NO', 'ONE'] });
     if (!promotes()) return false;
-    // Right after a restart the command is lost with the old connection, whose end is still on its way. It is sent again.
-    const isLost = (note: Note): boolean => note.type === 'clientDisconnected' && note.process === id;
+    // Right after a restart the command is lost with the old connection, whose end is still on its way or was never sent. It is sent again.
+    const isLost = (note: Note): boolean =>
+      (note.type === 'clientDisconnected' || note.type === 'clientTimeout') && note.process === id;
     const end = of.future.find((note) => note.type === 'becameMaster' || isLost(note), of.within);
     return end !== null && (!isLost(end) || (promotes() && comes(({ type }) => type === 'becameMaster')(of)));
   },
