@@ -101,7 +101,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ],
   ],
   watch: [
-    ['This ring is the same bar', 'masters = 3, synced = 3'],
+    ['The bar that showed the slots', 'masters = 3, synced = 3'],
     ['A cluster needs no Sentinel', 'n1 failed', 'kill n1\nrun for=5s'],
   ],
   vote: [
