@@ -14,6 +14,8 @@ const SECOND = 1_000_000;
 /** The engine's figures are averages of so many seconds. A steady phase has several such windows. */
 const [WINDOW, WINDOWS] = [2, 4];
 const LOOKS_A_SECOND = 37;
+/** Windows end so long after the engine's sample is due. Just before it, the figures are 250 ms older than the judge's. */
+const AFTER_SAMPLE = SECOND / 10;
 
 function drawWorld(chance: Chance): Partial<Config> {
   const deployment = oneOf(chance, ['standalone', 'replication', 'sentinel', 'cluster', 'cluster']);
@@ -99,6 +101,7 @@ export function checkLoad(seed: number, reached: Map<string, number>): Finding[]
       compare('waiting', name, mean(looks.map(({ waiting }) => waiting)), little, 0.3 + 0.1 * little);
     });
   }
+  wait(simulation, AFTER_SAMPLE);
   judgeSteadyPhase();
   const rate = Math.round(simulation.config.rate * oneOf(chance, [0.5, 2]));
   act(oneOf(chance, [`workload rate=${rate}`, 'cpu n1 command-time=2ms', 'workload read-from=any']));
