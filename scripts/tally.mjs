@@ -141,8 +141,6 @@ function fromVitestFile({ name, status, message, startTime, endTime, assertionRe
   const hasFailed = status === 'failed';
   if (hasFailed && failed.length === 0) failures.push(failure(basename(name), undefined, message));
   const tolerated = assertionResults.flatMap(({ meta }) => (meta?.tolerated ? [meta.tolerated] : []));
-  if (100 * countAffected(tolerated) > TOLERATED_PERCENT * tolerated.length)
-    failures.push(failure(basename(name), undefined, 'too many runs have findings'));
   return {
     passed: passed.length,
     failed: failures.length,
@@ -161,7 +159,17 @@ function fromVitestFile({ name, status, message, startTime, endTime, assertionRe
 }
 
 /** @param {{ testResults: VitestFile[] }} report */
-export const fromVitest = ({ testResults }) => sum(testResults.map(fromVitestFile));
+export function fromVitest({ testResults }) {
+  const tallies = testResults.map(fromVitestFile);
+  const runs = sum(tallies).tolerated ?? [];
+  if (100 * countAffected(runs) <= TOLERATED_PERCENT * runs.length) return sum(tallies);
+  const marked = tallies.map((tally) =>
+    tally.tolerated?.length
+      ? { ...tally, files: (tally.files ?? []).map((file) => ({ ...file, hasFailed: true })) }
+      : tally,
+  );
+  return sum([...marked, { ...oneFailed, failures: ['too many runs have findings'] }]);
+}
 
 /** @type {(suite: PlaywrightSuite) => (PlaywrightTest & { title: string })[]} */
 const testsIn = ({ specs = [], suites = [] }) => [

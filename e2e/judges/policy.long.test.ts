@@ -68,5 +68,5 @@ test('up to 5 % of the runs may have findings, which the last lines print and co
 test('more than 5 % fail, however many plain runs pass', () => {
   const tally = tallyOf([...clean.slice(1), ...times(5, ['cache', SENTENCE]), ...times(500, ['plain'])]);
   expect(tally).toMatchObject({ failed: 1, files: [{ hasFailed: true }] });
-  expect(summary(tally)).toContain('FAILED sweeps: a.test.ts › too many runs have findings');
+  expect(summary(tally)).toContain('FAILED sweeps: too many runs have findings');
 });
