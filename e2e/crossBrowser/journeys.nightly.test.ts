@@ -122,7 +122,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await open(paused);
     expect(await page.has('.popover')).toBe(false);
     await page.click('button', 'Menu');
-    await page.find('button', 'Glossary');
+    await page.find('a', 'Glossary');
     await page.press(keys.escape);
     await soon(() => page.has('.popover')).toBe(false);
     await page.click('[role=tab]', 'Details');
@@ -145,7 +145,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.click('.play', 'Pause');
     const tools = {
       Network: 'h3',
-      Slots: 'canvas',
+      Slots: '.slots-table',
       Writes: '.writes-verdict',
       'Over time': 'svg',
       Compare: 'button',
