@@ -129,6 +129,7 @@ export const unordered: readonly Unordered[] = [
   },
   { of: /^(?:scan|sscan)\b/i, sort: sortSecond, why: 'a hash table has no order' },
   { of: /^config get/i, sort: sortPairs, why: 'parameters stand in a hash table' },
+  { of: /^client list/i, sort: sortLines, why: 'clientsCron rotates the list of connections' },
   { of: /^cluster (?:nodes)/i, sort: sortLines, why: 'nodes stand in a hash table' },
   { of: /^cluster (?:slaves|replicas|links)/i, sort: sortItems, why: 'nodes stand in a hash table' },
   { of: /^cluster shards/i, sort: sortShards, why: 'nodes stand in a hash table' },
