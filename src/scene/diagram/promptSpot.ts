@@ -58,8 +58,13 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   if (!geometry) return inRows(beside, layout, name, size);
   const { ring, ringInner, client, road, lane } = geometry;
   const touches = (box: Box, r: number): boolean => touchesCircle(box, { ...geometry, r });
-  const isAtOwn = (at: Spot): boolean =>
-    [...seats.values()].every((other) => gapTo(boxAt(at, size), other) >= gapTo(boxAt(at, size), seat));
+  // Its neighbours come first, since they rule out most places.
+  const others = [...seats.values()].toSorted((a, b) => distance(a, seat) - distance(b, seat));
+  const isAtOwn = (at: Spot): boolean => {
+    const box = boxAt(at, size);
+    const own = gapTo(box, seat);
+    return others.every((other) => gapTo(box, other) >= own);
+  };
   if (!touches(boxAt(beside, size), ring) && isAtOwn(beside)) return beside;
   const circles = [
     ...[...seats.values()].flatMap((each) => footprint(each, seats.size < crowdFrom)),
@@ -73,26 +78,26 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     ![grown(boxAround(seat), step), ...boxes].some((other) => overlaps(box, other));
   const away = ({ left, top }: Spot): number =>
     distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
-  const places = upTo(layout.height - size.height).flatMap((top) =>
-    upTo(layout.width - size.width).map((left) => ({ left, top })),
-  );
-  const nearest = (isFit: (box: Box) => boolean): Spot[] =>
-    places.filter((at) => isFit(boxAt(at, size))).toSorted((a, b) => away(a) - away(b));
-  const free = nearest(isFree);
-  const offTrack = free.filter((at) => !touches(boxAt(at, size), road + lane + 2));
+  const places = upTo(layout.height - size.height)
+    .flatMap((top) => upTo(layout.width - size.width).map((left) => ({ left, top })))
+    .map((at) => ({ at, far: away(at) }))
+    .toSorted((a, b) => a.far - b.far)
+    .map(({ at }) => at);
+  const nearest = (isFit: (box: Box) => boolean): Spot | undefined =>
+    places.find((at) => isAtOwn(at) && isFit(boxAt(at, size)));
   const nodes = [...seats.values()].map((each) => grown(boxAround(each), step));
   /** Replies are read inside the ring, so it reaches in there as little as it can. */
   const onRing = (r: number): Spot | undefined =>
-    nearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other))).find(
-      isAtOwn,
-    );
+    nearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other)));
   const gapToOwn = (at: Spot): number => gapTo(boxAt(at, size), seat);
   const closest = (): Spot | undefined =>
-    free.filter((at) => gapToOwn(at) <= 2 * size.height).toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
+    places
+      .filter((at) => gapToOwn(at) <= 2 * size.height && isFree(boxAt(at, size)))
+      .toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
   // It covers a bit of the track, or even of the ring, rather than seem to belong to another node.
   return (
-    offTrack.find(isAtOwn) ??
-    free.find(isAtOwn) ??
+    nearest((box) => !touches(box, road + lane + 2) && isFree(box)) ??
+    nearest(isFree) ??
     onRing(ringInner) ??
     onRing(client + step) ??
     (layout.height < tiny ? closest() : undefined) ??
