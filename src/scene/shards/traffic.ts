@@ -95,7 +95,7 @@ export function trafficShapes(queues: readonly QueueShape[], request: ShardsRequ
   const recent = (server: string, hasFailed: boolean, lasts: number) =>
     all.filter(
       (each) =>
-        each.server === server && each.hasFailed === hasFailed && each.at <= now && now - each.at < lasts,
+        each.hasFailed === hasFailed && each.at <= now && now - each.at < lasts && each.server === server,
     );
   const isStill = input.settings.reducedMotion && input.playing;
   return {
