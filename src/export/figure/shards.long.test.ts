@@ -4,7 +4,7 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { boxesOf, pillBox, textBox } from '../../scene/diagram/gaps';
-import { grown, overlaps } from '../../scene/diagram/geometry';
+import { between, grown, overlaps } from '../../scene/diagram/geometry';
 import type { StageInput } from '../../scene/diagram/stage';
 import { createStaging } from '../../scene/diagram/staging';
 import { roughly, typeScale } from '../../scene/diagram/type';
@@ -53,6 +53,13 @@ const keysIn = (element: SheetElement): string[] => [
     : [`${element.getAttribute('data-key')} on ${element.getAttribute('data-on')}`]),
   ...element.children.flatMap(keysIn),
 ];
+/** The heights at which the pieces of all rays begin and end. */
+const shaftsIn = (element: SheetElement): number[][] =>
+  element.getAttribute('class')?.startsWith('hs-ray ')
+    ? element.children
+        .filter(({ name }) => name === 'line')
+        .map((line) => ['y1', 'y2'].map((end) => Number(line.getAttribute(end))))
+    : element.children.flatMap(shaftsIn);
 const textsOf = ({ texts }: ShardsScene): string[] => texts.map(({ text }) => text);
 const namesOf = ({ nodes }: ShardsScene): string => nodes.map(({ name }) => name).join(' ');
 
@@ -70,6 +77,7 @@ const lostZone = after('cluster masters=3 replicas=1 zones=3 preload=300', 'kill
 const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
 const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
+const askedUnderLoad = after(`cluster replicas=0 ${SLOWED} rate=100`, 'run until=2s', 'node n3 GET name');
 const full = after(
   `standalone ${SLOWED} rate=60 reads=0% value-size=20000 maxmemory=7mb maxmemory-policy=allkeys-lru`,
   'run until=5s',
@@ -98,6 +106,17 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
       '3 n2',
     ]);
     expect(scene.pills[0]?.lines).toEqual(['ASK n2']);
+  });
+
+  test('a command and its numbered steps leave the slot numbers readable', () => {
+    const { root, scene } = drawn(askedUnderLoad, stage);
+    const { top = 0, bottom = Infinity } = scene.layout.bar ?? {};
+    const badges = scene.rays.map(({ from, to, stepAt = 0.5 }) => [between(from, to, stepAt).y]);
+    expect(scene.rays.map(({ step }) => step)).toEqual([1, 2]);
+    expect(shaftsIn(root)).not.toEqual([]);
+    expect(
+      [...shaftsIn(root), ...badges].filter((ys) => Math.min(...ys) < bottom && Math.max(...ys) > top),
+    ).toEqual([]);
   });
 
   test('a command has a pin for each key', () => {

@@ -165,6 +165,8 @@ export interface RayShape {
   readonly to: Point;
   /** The way on from its outer end, round other things to the server. */
   readonly rest?: readonly Point[];
+  /** The shares of its length between which it passes behind something. */
+  readonly gap?: readonly [number, number];
   /** It recedes behind something more important. */
   readonly past: boolean;
   /** Its place in a redirect: asked, redirected, asked again. */

@@ -1,7 +1,8 @@
 // Draws the rays and pills of requests as SVG.
 // Boundary: draws shapes as they come; a new ray grows from its sender.
 import { isOutward, stepBadge, toneOf } from '../diagram/exchange';
-import { between, pathThrough } from '../diagram/geometry';
+import { between, distance, pathThrough } from '../diagram/geometry';
+import type { Point } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { PillShape, RayShape, Scene } from '../diagram/shapes';
 import { rayMs } from '../diagram/showcase';
@@ -11,16 +12,19 @@ import { arriving, fade, stopTween, tween } from './tween';
 
 /** Draws part of a ray, with the head at its end. */
 function reach(group: SVGGElement, ray: RayShape, share: number, size: number): void {
-  const { from, to, step, kind, rest = [] } = ray;
+  const { from, to, step, kind, gap, rest = [] } = ray;
   const tip = between(from, to, share);
   const goesOn = rest.length > 1 && isOutward(kind) && share === 1;
   const way = goesOn ? [to, ...rest] : rest.length > 0 && !isOutward(kind) ? [from, ...rest] : null;
   setAttribute(group.querySelector('.hs-rest'), 'd', way && pathThrough(way));
   const length = Math.hypot(tip.x - from.x, tip.y - from.y);
   const shaft = goesOn ? tip : length > size ? between(from, tip, (length - size * 0.8) / length) : from;
-  setLine(group.querySelector('line'), from, shaft);
+  const upTo = (part: number): Point =>
+    part * distance(from, to) < distance(from, shaft) ? between(from, to, part) : shaft;
+  setLine(group.querySelector('line'), from, gap ? upTo(gap[0]) : shaft);
+  if (gap) setLine(group.querySelector('.hs-beyond'), upTo(gap[1]), shaft);
   // A redirect must be read also where it crosses the slots.
-  setAttribute(group.querySelector('.hs-casing'), 'd', step ? pathThrough([from, shaft]) : null);
+  setAttribute(group.querySelector('.hs-casing'), 'd', step && !gap ? pathThrough([from, shaft]) : null);
   const [before = from, end = tip] = goesOn ? rest.slice(-2) : [];
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, size));
 }
@@ -33,7 +37,7 @@ const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Brush): void {
   const groups = layer
     .selectAll<SVGGElement, RayShape>('g.hs-ray')
-    .data(rays, ({ key, rest }) => `${key} ${rest !== undefined}`)
+    .data(rays, ({ key, rest, gap }) => `${key} ${rest !== undefined} ${gap !== undefined}`)
     .join((enter) => {
       const group = enter.insert('g', '.hs-step');
       group
@@ -42,6 +46,10 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
         .attr('class', 'hs-rest');
       group.append('path').attr('class', 'hs-casing');
       group.append('line');
+      group
+        .filter(({ gap }) => gap !== undefined)
+        .append('line')
+        .attr('class', 'hs-beyond');
       group.append('path').attr('class', 'hs-head');
       return group;
     });

@@ -69,6 +69,20 @@ function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[
   });
 }
 
+/** Under load, the client stands above the bar. Its rays pass behind the slot numbers, and are numbered on their longer piece. */
+function behindBar(ray: RayShape, { bar }: ShardsLayout): RayShape {
+  const { from, to, stepAt = 0.5 } = ray;
+  if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
+  const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
+  const [enters, leaves] = [Math.max(0, Math.min(...shares)), Math.min(1, Math.max(...shares))];
+  if (enters >= leaves) return ray;
+  return {
+    ...ray,
+    gap: [enters, leaves],
+    stepAt: enters > 1 - leaves ? enters * stepAt : leaves + (1 - leaves) * stepAt,
+  };
+}
+
 /** The longest command and answer that have room side by side. */
 function wordsOf(exchange: Exchange, room: number, { input, type, measure }: ShardsRequest) {
   const widthOf = (text: string): number => (text ? measure(text, 'mono', type.mono) + type.mono * 1.4 : 0);
@@ -109,7 +123,7 @@ export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients
     ? Math.max(centred, line.left + pill + gap)
     : Math.min(centred, line.right - pill - gap - width);
   const box = { ...line, left, right: left + width };
-  const all = exchange ? raysFrom(box, exchange, layout) : [];
+  const all = exchange ? raysFrom(box, exchange, layout).map((ray) => behindBar(ray, layout)) : [];
   // A request without words is not worth a way round other cards.
   const isDirect = ({ server }: RayShape): boolean =>
     layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
