@@ -49,9 +49,15 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   const box = await page.locator('.stage').boundingBox();
   await clickThrough(page, 'Kill n1');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
-  for (const event of ['n1 does not answer', 'n1 has failed', 'n4 asks for votes', 'n4 is the new master']) {
+  for (const event of [
+    'n1 does not answer',
+    'n1 has failed',
+    'n4 asks for votes',
+    'already did',
+    'n4 is the new master',
+  ]) {
     await page.keyboard.press('PageDown');
-    await expect(headline).toContainText(event);
+    await expect(page.locator('.sentence')).toContainText(event);
     await expect.poll(() => page.evaluate(smallTexts)).toEqual([]);
   }
   await expect(node(page, 'n4')).toHaveAttribute('data-promoted', 'true');

@@ -23,6 +23,7 @@ import { JUMP_US, SLACK_US } from './served';
 import type { Served } from './served';
 import { createSide, leave, waitOf } from './side';
 import type { Ear, Opening, Side } from './side';
+import { isFirstVote } from './backward';
 import type { Found } from './backward';
 import { isTurnComing, mostUrgent } from './situation';
 import { weightOf } from './weights';
@@ -48,8 +49,8 @@ interface Rush {
   readonly until: number;
   /** Asked on arrival: whether `until` moves on. */
   readonly goesOn?: (at: number) => boolean;
-  /** The run plays on, unless a note has stopped it. */
-  readonly playsOn?: boolean;
+  /** After a skip the run plays on, unless a note has stopped it. */
+  readonly isSkip?: boolean;
   readonly to: 'instant' | 'answer' | StepBy;
   /** How many replies to a client are still to come. */
   readonly replies?: number;
@@ -162,7 +163,8 @@ function onNote(
   const hasWeight = hear(director, note);
   if (director.holding === note.n) moving.holder = side;
   if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
-  const isMeant = rush?.to === 'event' ? side.framing.strip.marks.at(-1)?.n === note.n : isInStory;
+  const isStop = side.framing.strip.marks.at(-1)?.n === note.n || (rush?.isSkip && isFirstVote(note));
+  const isMeant = rush?.to === 'event' ? isStop : isInStory;
   if (rush ? isMeant : hasWeight && moving.directed) moving.stop = true;
   if (rush && isMeant) stepTo(moving, side, note);
 }
@@ -332,7 +334,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   moving.owed = 0;
   if (rush.lingers && !arrived) moving.rush = { until: nowOf(clock) + LINGER_US, to: 'answer' };
   if (rush.to === 'answer') return moving.rush === null;
-  if (rush.to !== 'instant') moving.playing = rush.playsOn === true && !moving.stop;
+  if (rush.to !== 'instant') moving.playing = rush.isSkip === true && !moving.stop;
   if (rush.to === 'instant') clock.answering.clear(); // what was typed on the way has been answered long ago
   if (rush.hold) [moving.steppedTo, moving.holder] = [rush.hold.n, rush.hold.side];
   reset(director, nowOf(clock));

@@ -1,6 +1,6 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
 import { firstKey } from '../engine';
-import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
+import { messageBefore, noteBefore, stopBefore, turnBeside, voteAfter } from './backward';
 import type { Found } from './backward';
 import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
 import type { Clock } from './clock';
@@ -147,8 +147,11 @@ function skip(clock: Clock): void {
   const due = Math.min(
     ...sides.map(({ player }) => player.actions.find(({ at }) => at > now)?.at ?? Infinity),
   );
-  const known = turnBeside(sides, now, false);
-  if (known?.n && known.at <= due) return step(clock, 'event');
+  const [known, vote] = [turnBeside(sides, now, false), voteAfter(sides, now)];
+  if (known?.n && known.at <= due) {
+    moving.playing = false;
+    return goToFound(clock, vote && vote.at < known.at ? vote : known);
+  }
   const goesOn = (at: number): boolean => at < now + LONGEST_RETURN_MS * 1000 && isWaiting(clock);
   const way = due === Infinity ? { until: now + LOOK_EVERY_US, goesOn } : { until: due };
   moving.steppedTo = 0;
@@ -158,7 +161,7 @@ function skip(clock: Clock): void {
   );
   // A command on a key is shown by its reply.
   const toReply = isAsked && { until: due + REPLY_WITHIN_US, replies: sides.length };
-  moving.rush = { ...way, ...toReply, to: 'event', playsOn: true };
+  moving.rush = { ...way, ...toReply, to: 'event', isSkip: true };
 }
 
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
