@@ -14,6 +14,7 @@ import { Sequence } from '../sequence';
 import type { StepProps } from './lessons';
 import { MoveMenu, useTap } from './MoveMenu';
 import { TourStage } from './TourStage';
+import { useRange } from './useLesson';
 import type { StageViewName } from '../../../runs/share/query';
 
 /** The least stages on which a tour's ring, and any picture of a lesson, have all their labels, px. */
@@ -92,6 +93,9 @@ export function Picture(props: Props) {
   const usual = step.isShards ? 'shards' : viewFor(deployment);
   // A question or a task needs the servers, and a case must not be explained.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
+  // Two diagrams in a row do not repeat each other.
+  const isSequel = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
+  const range = useRange(isSequel ? located : undefined, props.place);
   const frame = useZoom(isTour ? (usual === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);
   const subject = useValue(subjects, () => subjectIn(front).nodes.join(' '));
   return (
@@ -101,7 +105,7 @@ export function Picture(props: Props) {
           {isTour ? (
             <TourStage deployment={deployment} view={usual} />
           ) : isSequence ? (
-            <Sequence looks={false} />
+            <Sequence looks={false} from={isSequel ? range?.begin.from : null} />
           ) : (
             <LessonStage {...props} view={chosen === 'sequence' ? usual : (chosen ?? usual)} />
           )}
