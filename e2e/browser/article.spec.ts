@@ -87,10 +87,10 @@ test('a slider runs the figure again, and paper keeps the written numbers', asyn
     .evaluateAll((others) => others.forEach((one) => one.remove()));
   const written = (await link(page, 'disk', 'total').textContent()) ?? '';
   await expect(number(page, 'disk', 'writesLost')).toHaveText(written);
-  await page.getByRole('slider', { name: 'appendfsync' }).press('Home');
-  await expect(number(page, 'disk', 'writesLost')).toHaveText('0');
   const workers: unknown[] = [];
   page.on('worker', (worker) => workers.push(worker));
+  await page.getByRole('slider', { name: 'appendfsync' }).press('Home');
+  await expect(number(page, 'disk', 'writesLost')).toHaveText('0');
   await page.getByRole('slider', { name: 'appendfsync' }).press('ArrowRight');
   await expect(number(page, 'disk', 'writesLost')).toHaveText(written);
   expect(workers).toHaveLength(0);
@@ -98,6 +98,18 @@ test('a slider runs the figure again, and paper keeps the written numbers', asyn
   await page.emulateMedia({ media: 'print' });
   await expect(number(page, 'disk', 'writesLost')).toBeHidden();
   await expect(page.getByRole('slider')).toHaveCount(0);
+});
+
+test('a slider also works where the transcript waits for a reply @nightly', async ({ page }) => {
+  const transcript =
+    'standalone appendonly=yes\nrun until=1.5s\nclient c1 SET a 1\nunplug n1\nrun for=1s\nmark off';
+  await page.locator('#disk').evaluate((disk, text) => disk.setAttribute('transcript', text), transcript);
+  await see(page, 'disk');
+  const slider = page.getByRole('slider', { name: 'appendfsync' });
+  await slider.press('End');
+  await expect(number(page, 'disk', 'writesLost')).toHaveText('1');
+  await slider.press('Home');
+  await expect(number(page, 'disk', 'writesLost')).toHaveText('0');
 });
 
 test('paragraphs step through the marks, forwards and back, with the figure in sight', async ({ page }) => {

@@ -1,5 +1,6 @@
-// A slider carries out its figure's transcript at each notch. One engine does that, and ends when the slider rests.
+// The run at a notch of a slider. If the setting can change the timeline, one engine carries out the transcript again. It ends when the slider rests.
 import type { Script } from '../../runs/transcript';
+import { hasSameTimeline } from '../../runs/transcript/sameTimeline';
 import { carryOutOn } from '../../worker/background';
 import type { CarriedOut } from '../../worker/protocol';
 import { startEngine } from '../../worker/start';
@@ -11,7 +12,10 @@ const queue = createEngineQueue(startEngine);
 const never = new AbortController().signal;
 let timer = 0;
 
-export async function rerun(script: Script): Promise<CarriedOut> {
+/** `before` is the same transcript under other settings. A run that takes its timeline from there has no hints and no hash. */
+export async function rerun(script: Script, before?: CarriedOut): Promise<CarriedOut> {
+  if (before && 'triple' in before && hasSameTimeline(script, before.triple.config))
+    return { ...before, hints: [], hash: '', triple: { ...before.triple, ...script.world } };
   clearTimeout(timer);
   try {
     const done = await queue.run((engine) => carryOutOn(engine, script), never);

@@ -14,6 +14,7 @@ import { describeHint, isMistake, isNotText, linesOf, readText } from '../../run
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';
 import { carryOutScript } from '../../worker/background';
+import type { CarriedOut } from '../../worker/protocol';
 import type { Arrive } from '../app/open';
 import { onPage, presetOf } from '../panels/share/config';
 import { arrive } from '../panels/share/opening';
@@ -49,6 +50,8 @@ const settingsIn = (search: string): readonly Setting[] =>
     return [name, value.join('=')];
   });
 
+let latest: { readonly text: string; readonly done: CarriedOut } | undefined;
+
 /** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
 async function arriveAtTranscript(text: string, query: Query): Promise<Arrival | ShareRefusal> {
   // The whole line, so that the column can be marked in it.
@@ -57,11 +60,15 @@ async function arriveAtTranscript(text: string, query: Query): Promise<Arrival |
   const settings = settingsIn(location.search);
   const script = parseFigureScript(text, query, settings);
   if (isMistake(script)) return refuse(script);
+  const before = latest?.text === text ? latest.done : undefined;
   const carrying =
-    settings.length === 0 ? carryOutScript(script) : import('./rerun').then(({ rerun }) => rerun(script));
+    settings.length === 0
+      ? carryOutScript(script)
+      : import('./rerun').then(({ rerun }) => rerun(script, before));
   const done = await carrying.catch(() => null);
   if (!done) return { why: 'unreadable' };
   if ('mistake' in done) return refuse(done.mistake);
+  latest = { text, done };
   for (const hint of [...script.hints, ...done.hints]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
   if (settings.length === 0 && !isSameRun(done.hash, hashNamedIn(script) ?? done.hash)) tellOfOtherHash();
   const { config, seed, timeline, end } = done.triple;
