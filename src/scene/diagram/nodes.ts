@@ -221,7 +221,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     timer: timerOf(node, world),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
-    ballots: place?.beside === false && place.y > seat.y ? -1 : 1,
+    ballots: (place?.beside === false ? place.y > seat.y : seat.y + 2.1 * seat.r > layout.height) ? -1 : 1,
     cutOff,
     isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,

@@ -84,7 +84,7 @@ export interface NodeShape {
   /** The timeout that runs for it, as an arc that fills. */
   readonly timer: Timer | null;
   readonly votes: { readonly have: number; readonly need: number } | null;
-  /** Ballots stand below a node, or above it where its label is below. With 0 they stand to its right. */
+  /** Ballots stand below a node, or above it where its label or the edge is below. With 0 they stand to its right. */
   readonly ballots: 1 | 0 | -1;
   /** It is walled off from the largest side. */
   readonly cutOff: boolean;

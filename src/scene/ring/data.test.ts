@@ -4,6 +4,7 @@ import { stage as texts } from '../../i18n/en/stage';
 import { stage as korean } from '../../i18n/ko/stage';
 import { boxAround, distance, gapTo, overlaps, touchesCircle } from '../diagram/geometry';
 import { metricStride } from '../diagram/metrics';
+import { ballotBoxes } from '../diagram/nodes';
 import { promptSpot } from '../diagram/promptSpot';
 import { boxAt, shownIn } from '../diagram/spot';
 import type { StageInput } from '../diagram/stage';
@@ -88,6 +89,17 @@ test.each([190, 215, 250])('%i px high, the red button stands at its own server 
     if (!at) continue;
     const box = boxAt(at, size);
     expect(scene.nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe(name);
+  }
+});
+
+test.each(['n1', 'n2', 'n3'])('the ballots of the successor of %s are on the stage', (master) => {
+  const input = {
+    ...inputAfter('cluster seed=7', 'run until=2s', `kill ${master}`, 'run until=voteCounted'),
+    texts,
+  };
+  for (const size of [laptop, { width: 1280, height: 540 }]) {
+    const boxes = sceneOn(input, size).nodes.flatMap(ballotBoxes);
+    expect(boxes.map(({ top, bottom }) => top >= 0 && bottom <= size.height)).toEqual([true]);
   }
 });
 
