@@ -78,6 +78,10 @@ const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
 const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
 const askedUnderLoad = after(`cluster replicas=0 ${SLOWED} rate=100`, 'run until=2s', 'node n3 GET name');
+const sharedReads = after(
+  `replication replicas=1 ${SLOWED} rate=130 reads=100% read-from=any`,
+  'run until=9s',
+);
 const full = after(
   `standalone ${SLOWED} rate=60 reads=0% value-size=20000 maxmemory=7mb maxmemory-policy=allkeys-lru`,
   'run until=5s',
@@ -147,6 +151,13 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(scene.queues.flatMap(({ server, dots }) => (dots.length > 20 ? server : []))).toEqual(['n2']);
     expect(scene.traffic.failures).not.toEqual([]);
     expect(scene.pins.map(({ parts }) => parts.join(''))).toEqual(['user:1']);
+  });
+
+  test('requests stay in the picture on their way to a replica', () => {
+    const { traffic, layout } = drawn(sharedReads, stage).scene;
+    const dots = traffic.flows.find(({ server }) => server === 'n2')?.dots ?? [];
+    expect(dots).not.toEqual([]);
+    expect(dots.filter(({ x }) => x > layout.width - 3)).toEqual([]);
   });
 
   test('a full server has a full gauge, and evicted keys leave it', () => {

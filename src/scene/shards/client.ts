@@ -34,7 +34,8 @@ export function wayTo(server: string, layout: ShardsLayout): Point[] {
         ];
   }
   const [edge, side] = middleOf(box) > middleOf(grid) + 1 ? [box.left, -1] : [box.right, 1];
-  const [x, level] = [edge + (side * gap.x) / 2, box.top + Math.max(20, gap.x)];
+  const lane = Math.min(gap.x, layout.width - edge);
+  const [x, level] = [edge + (side * lane) / 2, box.top + Math.max(20, gap.x)];
   return [
     { x, y },
     { x, y: level },

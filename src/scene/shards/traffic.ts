@@ -17,7 +17,7 @@ const DELAY_US = 250_000;
 const FLIGHT_US = 900_000;
 const FAILURE_US = 500_000;
 /** The share of a flight that leads to the bar. To a lower row, the share that leads to the first one. */
-const [TO_BAR, TO_GRID] = [0.55, 0.75];
+const [TO_BAR, TO_GRID] = [0.55, 0.6];
 /** More crosses at one server would hide its queue. */
 const MOST_FAILURES = 14;
 
@@ -33,12 +33,13 @@ function flightTo(
   const source = { x: (grid.left + grid.right) / 2, y: client?.bottom ?? 0 };
   const way = wayTo(server, layout);
   const rest = way.length > 1 ? measured(way) : null;
+  const spread = (rest ? 12 : 40) * type.facts; // a stream that passes a card is narrower
   function toGrid(slot: number, share: number): Point {
     const x = (box.left + box.right) / 2 + scatter(slot) * (box.right - box.left);
     const end = rest && way[0] ? way[0] : { x, y: box.bottom };
     if (!bar) {
       const at = between(source, end, share);
-      return { ...at, x: at.x + 40 * type.facts * (slot / SLOTS - 0.5) * share * (1 - share) };
+      return { ...at, x: at.x + spread * (slot / SLOTS - 0.5) * share * (1 - share) };
     }
     const via = { x: slotX(bar, slot), y: (bar.top + bar.bottom) / 2 };
     return share < TO_BAR
