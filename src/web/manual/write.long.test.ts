@@ -103,6 +103,16 @@ describe('the search', () => {
     ).toContain('learn/failover/');
   });
 
+  test('a title that begins with the word comes before rows of the reference', () => {
+    const found = search.en('shard').map(({ href }) => href);
+    expect(
+      found.slice(
+        0,
+        found.findIndex((href) => href.includes('/reference/')),
+      ),
+    ).toContain('learn/slots/');
+  });
+
   test('a phrase is not answered with its words here and there', () => {
     const texts = search.en('hash slot').map(({ title, excerpt }) => [...title, ...excerpt].join(''));
     expect(texts.filter((text) => /hash tables/i.test(text))).toEqual([]);

@@ -114,6 +114,7 @@ function closenessOf(passage: Passage, phrase: string): number {
   const has = (within: string): boolean =>
     phraseOf(within).includes(/[가-힣] $/.test(phrase) ? phrase.trimEnd() : phrase);
   if (has(name) && (!isListing(passage) || isTechnical)) return IN_TITLE;
+  if (!isListing(passage) && phraseOf(name).includes(phrase.trimEnd())) return IN_TITLE; // "shard" in "Sharding"
   return has(`${name} ${text}`) ? IN_TEXT : SCATTERED;
 }
 
