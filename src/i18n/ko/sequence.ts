@@ -88,7 +88,7 @@ export const sequence: SequenceTexts = {
   lanes: {
     allClients: '클라이언트',
     client: '클라이언트',
-    workload: '워크로드',
+    workload: '클라이언트',
     programs: '프로그램',
     consoles: 'redis-cli',
     otherWorkload: '워크로드',
