@@ -44,7 +44,7 @@ export const editor: EditorTexts = {
     verbs: {
       client: 'Sends a Redis command, and follows redirects. Clients are c1, c2 and so on.',
       mark: 'Names this instant. The words in quotes are the headline until the next mark.',
-      run: 'Lets time pass. until=promoted waits for a failover.',
+      run: 'Lets time pass. until=promoted waits for a new master. Then run for=1s, so that all hear of it.',
       kill: 'Ends a server, like SIGKILL. Its memory is lost, and its disk stays.',
       restart: 'Starts a dead server again from its disk.',
       cut: 'Blocks all messages between two groups. * is everybody else, and -> cuts one direction.',
