@@ -201,6 +201,10 @@ test('with only Page Down, a teacher goes through a whole lesson in Present @qui
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
   await click('Next lesson');
   await expect(page).toHaveURL(/lesson=lost.*present/);
+  await expect(mainButton(page)).not.toHaveText('Next lesson');
+  await page.keyboard.press('PageUp'); // that was one press too many
+  await expect(page).toHaveURL(/lesson=failover/);
+  await expect(mainButton(page)).toHaveText('Next lesson');
 });
 
 test('a teacher’s long text scrolls, while the picture, the answers and the button stay @nightly', async ({

@@ -90,7 +90,7 @@ export type ToWorker =
   /** Goes to the next or the previous turning point, note that the page shows, message or cron tick, and pauses there. */
   | { readonly type: 'step'; readonly run: RunNumber; readonly by: StepBy; readonly back: boolean }
   /** Skips a wait: pauses at the next turning point, first vote or recorded reply, or else plays on from the wait's end or from the next recorded action. */
-  | { readonly type: 'skip'; readonly run: RunNumber }
+  | { readonly type: 'skip'; readonly run: RunNumber; readonly back?: boolean }
   /** Shows the run as it was at an instant. */
   | { readonly type: 'seek'; readonly run: RunNumber; readonly at: number }
   /** Seeks to just before the last action and plays on. */

@@ -140,7 +140,7 @@ describe('a step by events', () => {
     expect(kinds(course)).toEqual(['pfail']);
   });
 
-  test('shows the first vote to a clicker, also when the failover is watched again', () => {
+  test('shows the first vote to a clicker, forwards, back and again', () => {
     const { send, tick, seek, page } = connect();
     seek(2_000_000);
     send(kill('n1'));
@@ -151,7 +151,8 @@ describe('a step by events', () => {
     }
     const stops = ['pfail', 'fail', 'electionStarted', 'voteCounted', 'promoted'];
     expect(stops.map(() => press({ type: 'skip' }))).toEqual(stops);
-    seek(2_000_000);
+    const back = stops.map(() => press({ type: 'skip', back: true }));
+    expect(back.toReversed()).toEqual(['killed', ...stops.slice(0, -1)]);
     expect(stops.map(() => press({ type: 'skip' }))).toEqual(stops);
   });
 

@@ -1,6 +1,6 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
 import { firstKey } from '../engine';
-import { messageBefore, noteBefore, stopBefore, turnBeside, voteAfter } from './backward';
+import { isFirstVote, messageBefore, noteBefore, stopBefore, turnBeside, voteAfter } from './backward';
 import type { Found } from './backward';
 import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
 import type { Clock } from './clock';
@@ -70,7 +70,7 @@ export function steer(clock: Clock, message: Steering): void {
     case 'step':
       return message.back ? stepBack(clock, message.by) : step(clock, message.by);
     case 'skip':
-      return skip(clock);
+      return message.back ? skipBack(clock) : skip(clock);
     case 'seek':
       return goTo(clock, message.at);
     case 'watchAgain': {
@@ -162,6 +162,15 @@ function skip(clock: Clock): void {
   // A command on a key is shown by its reply.
   const toReply = isAsked && { until: due + REPLY_WITHIN_US, replies: sides.length };
   moving.rush = { ...way, ...toReply, to: 'event', isSkip: true };
+}
+
+function skipBack(clock: Clock): void {
+  settle(clock);
+  const { moving, sides, director } = clock;
+  const now = nowOf(clock);
+  const [stop, vote] = [stopBefore(sides, now, director.scriptEnd), noteBefore(sides, now, isFirstVote)];
+  moving.playing = false;
+  goToFound(clock, vote && vote.at > (stop?.at ?? 0) ? vote : stop);
 }
 
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */

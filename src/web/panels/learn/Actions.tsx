@@ -9,7 +9,7 @@ import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
-import { goBack } from './back';
+import { cameFrom, goBack } from './back';
 import type { LocatedStep, StepProps } from './lessons';
 import { check, done, firstOf, goTo, leave, playSolution, run, showSolution } from './moves';
 import { Playback } from './Playback';
@@ -53,7 +53,10 @@ function useButtons({ located, place, state }: StepProps): Buttons {
     next: [learn.next, finishing(() => goTo({ ...place, step: place.step + 1 }))],
     nextLesson: [
       next && puzzleNames.includes(next) ? learn.puzzle.next : learn.nextLesson,
-      finishing(() => open(next)),
+      finishing(() => {
+        if (next) cameFrom.set(next, place);
+        return open(next);
+      }),
     ],
     handIn: [classTexts.handIn.open, finishing(() => dialogs.open('handIn'))],
     playground: [tour.playground, finishing(leave)],

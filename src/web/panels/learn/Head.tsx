@@ -7,7 +7,7 @@ import { useDialogs } from '../../ui/dialogs';
 import { MenuItem } from '../../ui/MenuItem';
 import { PopoverButton } from '../../ui/PopoverButton';
 import { useWords } from '../../ui/words';
-import { goBack } from './back';
+import { cameFrom, goBack } from './back';
 import { stepsOf } from './lessons';
 import type { StepProps } from './lessons';
 import { leave, toPlayground } from './moves';
@@ -72,7 +72,11 @@ export function Head(props: Props) {
         aria-label={learn.back}
         title={learn.back}
         aria-disabled={
-          place.step === 1 && state.phase === 'asked' && state.moves.length === 0 && !state.isDiagnosing
+          place.step === 1 &&
+          !cameFrom.has(place.id) &&
+          state.phase === 'asked' &&
+          state.moves.length === 0 &&
+          !state.isDiagnosing
         }
         onClick={() => void goBack(props)}
       />

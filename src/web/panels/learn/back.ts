@@ -1,8 +1,12 @@
 // Back in a lesson: it takes back the last press, as on a slide.
+import type { LessonPlace } from '../../store';
 import type { StepProps } from './lessons';
 import { goTo, resume, stepAt } from './moves';
 import { undoMove } from './puzzleMoves';
 import { updateStepState } from './stepState';
+
+/** The step from which "Next lesson" has led to a lesson, by that lesson. */
+export const cameFrom = new Map<string, LessonPlace>();
 
 export async function goBack({ located, place, state }: StepProps): Promise<void> {
   if (state.moves.length > 0 && !state.isReplay) {
@@ -11,6 +15,8 @@ export async function goBack({ located, place, state }: StepProps): Promise<void
   }
   if (state.phase !== 'asked') return goTo(place);
   if (state.isDiagnosing) return updateStepState(place, { isDiagnosing: false });
+  const origin = place.step === 1 && cameFrom.get(place.id);
+  if (origin) return resume({ ...origin, seed: place.seed });
   const before = { ...place, step: place.step - 1 };
   const step = (await stepAt(before))?.step;
   // The end of a tour's event would lead straight back here.

@@ -7,7 +7,6 @@ import type { State } from '../../store';
 import { useWords } from '../../ui/words';
 import { changeLoad, takeStep } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
-import { toEvent } from '../time/moves';
 import { useHeardAt, useNextOffer } from './useNextOffer';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
@@ -44,7 +43,7 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   }, [isAtEnd]);
   function back(): void {
     hasSkipped.current = false;
-    toEvent(true);
+    controls.skip(true);
   }
   function press(): void {
     if (isAtEnd && heardAt !== null) {
