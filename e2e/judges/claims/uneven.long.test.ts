@@ -91,3 +91,17 @@ test('a replica that has missed the FAIL message is not about to ask for votes',
   expect(headlineOf(screenAfter(lines.join('; ')).look, english).line).toMatch(/^n4 has not heard of it yet/);
   expect(checkClaims(runOf(lines.join('\n')), claimJudges)).toEqual([]);
 });
+
+test('healing is not called safe while the report of a dead sentinel can complete a quorum', () => {
+  const lines = [
+    'sentinel replicas=3 zones=3 sentinels=5 quorum=3 down-after-milliseconds=1500 failover-timeout=180000 rate=5 keys=100 reads=50% read-from=any enable-debug-command=yes appendonly=yes appendfsync=always seed=2',
+    'at 0s node n1 CONFIG SET min-replicas-to-write 0',
+    'at 0s node s1 SENTINEL SET mymaster down-after-milliseconds 10000',
+    'at 0s node s2 SENTINEL SET mymaster failover-timeout 60000',
+    'at 0s node s4 SENTINEL SET mymaster quorum 2',
+    'at 2857.638ms cut n3 s1 s2 s3 -> n1 n2 n4 s4 s5 w1',
+    'at 12355.795ms kill z2',
+    'run until=12.5s',
+  ];
+  expect(checkClaims(runOf(lines.join('\n')), claimJudges)).toEqual([]);
+});

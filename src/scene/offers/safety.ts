@@ -84,11 +84,13 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
 function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
   const master = actingMaster(context);
   if (!master || !runs(master) || !isMaster(master)) return false;
-  const running = context.sentinels.filter(runs);
-  const missing = running.filter(
+  // The last report of a sentinel counts for some seconds after it has stopped.
+  const missing = context.sentinels.filter(
     ({ name }) => master.suspectedBy.includes(name) || context.isApart(name, master.name),
   );
-  return missing.some(({ quorum }) => missing.length >= quorum) && replicasOf(master, context).some(runs);
+  return (
+    missing.some((one) => runs(one) && missing.length >= one.quorum) && replicasOf(master, context).some(runs)
+  );
 }
 
 /** The node returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
