@@ -196,6 +196,10 @@ test('with only Page Down, a teacher goes through a whole lesson in Present @qui
   await click('Next');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await click('Start n1 again', 'Next', 'Give me a hint');
+  await expect(page.getByText('or when you tell it to')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(page.getByText('or when you tell it to')).toBeHidden();
+  await click('Give me a hint');
   await page.getByLabel('Line for Terminal').focus(); // the clicker works from there, too
   await click('Give me a hint', 'Show one way', 'Do it for me');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');

@@ -1,4 +1,5 @@
 // Back in a lesson: it takes back the last press, as on a slide.
+import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { StepProps } from './lessons';
 import { goTo, resume, stepAt } from './moves';
@@ -15,6 +16,11 @@ export async function goBack({ located, place, state }: StepProps): Promise<void
   }
   if (state.phase !== 'asked') return goTo(place);
   if (state.isDiagnosing) return updateStepState(place, { isDiagnosing: false });
+  if (useStore.getState().presenting && state.tab === state.hints - 1)
+    return updateStepState(place, {
+      hints: state.hints - 1,
+      tab: state.hints > 1 ? state.hints - 2 : 'task',
+    });
   const origin = place.step === 1 && cameFrom.get(place.id);
   if (origin) return resume({ ...origin, seed: place.seed });
   const before = { ...place, step: place.step - 1 };

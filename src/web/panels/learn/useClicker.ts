@@ -1,5 +1,5 @@
 // The keys that go on and back in a lesson. A presenter's clicker sends them, too.
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { isFree } from '../../ui/keys';
 
 const ways: Readonly<Record<string, 'on' | 'back'>> = {
@@ -20,7 +20,7 @@ function isMeant(event: KeyboardEvent): boolean {
 }
 
 export function useClicker(moves: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!moves) return;
     const onKey = (event: KeyboardEvent) => {
       const way = ways[event.key];
