@@ -1,6 +1,6 @@
 // What a planned fix achieves, or what must happen before there can be one.
 import type { Fix } from '../fix';
-import { underWayIn } from '../read/migration';
+import { underWayIn } from '../read/parsers/migration';
 import { isMixed } from '../verdict/copying';
 import { signsOf } from '../verdict/symptoms';
 import { steps } from './steps';

@@ -13,7 +13,7 @@ import {
   typesOf,
 } from '../testdata/findingsSample';
 import type { Server, Topology } from '../read/topology';
-import type { Zones } from '../read/zones';
+import type { Zones } from '../read/hosts/zones';
 
 const found = (reported: Topology, zones: Zones = {}): readonly string[] =>
   typesOf(findingsIn(reported, zones));

@@ -1,5 +1,5 @@
 // Which findings and remedies still hold while replicas have the last copy of the data.
-// Boundary: read/lastCopy.ts finds these replicas. A remedy waits unless it is known to leave them and their link alone.
+// Boundary: read/servers/lastCopy.ts finds these replicas. A remedy waits unless it is known to leave them and their link alone.
 import type { Finding, FindingType } from './types';
 import type { Symptom } from '../read/topology';
 import type { RuleFacts } from './rules';

@@ -2,7 +2,7 @@
 // Source: cluster.c 7.0.15; the repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
 import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../verdict/keyHolders';
 import type { Finding, CommandStep } from './types';
-import { rangesOf } from '../read/ranges';
+import { rangesOf } from '../read/cluster/ranges';
 import type { Range, Server } from '../read/topology';
 import { deadMasters } from './masters';
 import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';

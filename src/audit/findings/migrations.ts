@@ -2,7 +2,7 @@
 // Source: src/engine/SPEC.md (A). Boundary: the words are in audit/texts.
 import { lacksAtomicMigration } from '../verdict/copying';
 import type { Finding } from './types';
-import { underWayIn } from '../read/migration';
+import { underWayIn } from '../read/parsers/migration';
 import type { RuleFacts, Rule } from './rules';
 
 const questions = {

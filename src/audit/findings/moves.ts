@@ -3,9 +3,9 @@
 import { canRestore } from '../verdict/copying';
 import { traitsIn } from '../verdict/layout';
 import type { Finding, CommandStep } from './types';
-import { rangesOf } from '../read/ranges';
-import { ownersAmong, reportedSlotsOf, strandedSlotsOf } from '../read/strandedKeys';
-import type { OwnerOf } from '../read/strandedKeys';
+import { rangesOf } from '../read/cluster/ranges';
+import { ownersAmong, reportedSlotsOf, strandedSlotsOf } from '../read/cluster/strandedKeys';
+import type { OwnerOf } from '../read/cluster/strandedKeys';
 import type { Server } from '../read/topology';
 import { namesOf } from './rules';
 import type { RuleFacts, Rule } from './rules';

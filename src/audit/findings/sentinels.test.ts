@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { findingsIn } from '../testdata/findingsIn';
 import { master, commandsOf, replica, topology, typesOf } from '../testdata/findingsSample';
 import type { Sentinel, Topology, Watched } from '../read/topology';
-import type { Zones } from '../read/zones';
+import type { Zones } from '../read/hosts/zones';
 
 const found = (reported: Topology, zones: Zones = {}): readonly string[] =>
   typesOf(findingsIn(reported, zones));

@@ -4,7 +4,7 @@ import { mayHaveOwners } from '../verdict/assumptions';
 import { strandedIn } from '../verdict/keyHolders';
 import type { Finding } from './types';
 import type { Range, Server } from '../read/topology';
-import { SLOTS } from '../read/slotOwners';
+import { SLOTS } from '../read/cluster/slotOwners';
 import { rivalsIn } from './masters';
 import { namesOf, toCluster } from './rules';
 import type { RuleFacts, Rule } from './rules';

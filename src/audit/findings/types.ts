@@ -3,7 +3,7 @@
 import type { Obstacle } from '../verdict/copying';
 import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
 import type { Cli, CommandStep } from '../verdict/step';
-import type { Migration } from '../read/migration';
+import type { Migration } from '../read/parsers/migration';
 import type { Abstention, ManagedService, Names, Range, Refusal, Symptom } from '../read/topology';
 
 export type { Cli, CommandStep };

@@ -1,6 +1,6 @@
 // Finds few commands after which no single server, host or zone stops a deployment, or says which servers are missing for that.
 // Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
-import { underWayIn } from '../read/migration';
+import { underWayIn } from '../read/parsers/migration';
 import { verdictOf } from '../verdict/audit';
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
 import { judge, stops } from '../verdict/judge';

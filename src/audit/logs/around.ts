@@ -1,5 +1,5 @@
 // A text with the output of servers above and below the log of a failover: the part below counts as a later paste.
-// Boundary: read/supersede.ts decides which outputs that outdates.
+// Boundary: read/pastes/supersede.ts decides which outputs that outdates.
 import { withLaterText } from '../read';
 import type { Run } from './run';
 

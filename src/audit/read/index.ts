@@ -1,6 +1,6 @@
 // What this folder exports: the deployment that is read from what its servers print.
 // Boundary: nothing else of this folder is imported from outside.
-export { isTopology } from './beginning';
+export { isTopology } from './text/beginning';
 export {
   hasStamp,
   isGzip,
@@ -11,11 +11,11 @@ export {
   REDIS_WORDS,
   STAMP,
   stampIn,
-} from './logText';
-export { isSameDeployment, laterNames } from './sameDeployment';
-export { withLaterText } from './supersede';
-export { withoutSecrets } from './secrets';
-export { bareMasters, failsNow } from './clusterCounts';
+} from './text/logText';
+export { isSameDeployment, laterNames } from './pastes/sameDeployment';
+export { withLaterText } from './pastes/supersede';
+export { withoutSecrets } from './text/secrets';
+export { bareMasters, failsNow } from './cluster/clusterCounts';
 export { readTopology } from './readTopology';
 export { emptyServer, sources } from './topology';
 export type * from './noTopology';

@@ -1,6 +1,6 @@
 // What one text says about one server, sentinel or setting, before all texts are put together.
 // Boundary: types and small checks of single words. The readers make these, merge.ts joins them.
-import type { Migration } from './migration';
+import type { Migration } from './parsers/migration';
 import type {
   IgnoredFact,
   Range,

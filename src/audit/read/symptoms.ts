@@ -1,13 +1,13 @@
 // Signs of trouble that the servers of a topology do not show: error replies, counts that disagree, pods that do not run.
 // Boundary: what a server's state already tells is no symptom. verdict/symptoms.ts says what each kind does to the verdict.
-import { viewsIn } from './clusterViews';
-import type { Locate } from './directory';
-import { errorReplies, loggedTrouble } from './errors';
-import { isOfMaster, linkIn, refusalIn } from './infoFacts';
-import type { Line } from './lines';
-import { isOfLoneNode, loneNodesIn } from './loneNodes';
-import { keyspaceJoiner, mayEvictNothing } from './memory';
-import { setOf } from './placement';
+import { viewsIn } from './cluster/clusterViews';
+import type { Locate } from './servers/directory';
+import { errorReplies, loggedTrouble } from './parsers/errors';
+import { isOfMaster, linkIn, refusalIn } from './parsers/infoFacts';
+import type { Line } from './text/lines';
+import { isOfLoneNode, loneNodesIn } from './cluster/loneNodes';
+import { keyspaceJoiner, mayEvictNothing } from './settings/memory';
+import { setOf } from './hosts/placement';
 import { allOf, isLocal, toCount } from './sighting';
 import type { Scanned, Info, HostAndPort, Pod } from './sighting';
 import type { Symptom, Topology } from './topology';

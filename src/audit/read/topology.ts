@@ -1,6 +1,6 @@
 // A deployment as its own servers report it: what CLUSTER NODES, CLUSTER SHARDS, INFO replication, SENTINEL … say, put together.
 // Boundary: data only. Nothing here has been checked against Redis's rules: findings.ts does that.
-import type { Migration } from './migration';
+import type { Migration } from './parsers/migration';
 
 /** The commands and files whose output is understood. */
 export const sources = [

@@ -4,7 +4,7 @@ import type { Answers, Model } from '../verdict';
 import { findingsOf } from '../findings/findings';
 import type { Finding } from '../findings/findings';
 import type { Topology } from '../read/topology';
-import type { Zones } from '../read/zones';
+import type { Zones } from '../read/hosts/zones';
 
 export function modelIn(read: Topology, zones: Zones = {}, answers: Answers = {}): Model {
   const servers = read.servers.map((server, i) =>

@@ -1,7 +1,7 @@
 // A master died while another imported a slot from it, on Redis 7.0 and 8.8. The importing one never learned of the new owner.
 import { expect, test } from 'vitest';
 import { findingsOf } from '../findings/findings';
-import { withLaterText } from '../read/supersede';
+import { withLaterText } from '../read/pastes/supersede';
 import { findings as words } from './en/findings';
 import { yours } from './en/yours';
 import { findingText } from './findings';

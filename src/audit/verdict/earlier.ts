@@ -1,5 +1,5 @@
 // What is assumed about outputs that were pasted before the latest text: that they still hold.
-// Boundary: topology/read/pastes.ts finds them.
+// Boundary: topology/read/pastes/pastes.ts finds them.
 import type { SourceName, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';

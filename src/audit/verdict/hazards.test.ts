@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '.';
 import { findingsOf } from '../findings/findings';
-import { withoutSecrets } from '../read/secrets';
+import { withoutSecrets } from '../read/text/secrets';
 import { file, id, otherSentinel, read, shard, watchedMaster, watchedReplica } from '../testdata/reading';
 import { hideNames } from './hideNames';
 import { samples } from '../testdata/private';

@@ -12,7 +12,7 @@ import type {
   Settings,
   Topology,
 } from '../read';
-import { suggestPattern } from '../read/zones';
+import { suggestPattern } from '../read/hosts/zones';
 import { aliasesOf, numbering, plainSettings } from '../../runs/share/aliases';
 import type { Aliases } from '../../runs/share/aliases';
 import { namesIn } from './assumptions';

@@ -1,8 +1,8 @@
 // `redis-cli --cluster check` leaves out a dead master and its slots, while its replicas still name it.
 // Boundary: shares the slots that seem unowned among such masters. That is a guess, and members.ts lists it as one.
 import type { Server, SourceName, Topology } from '../read';
-import { rangesOf } from '../read/ranges';
-import { SLOTS } from '../read/slotOwners';
+import { rangesOf } from '../read/cluster/ranges';
+import { SLOTS } from '../read/cluster/slotOwners';
 
 const listsDeadMasters = (source: SourceName): boolean =>
   /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source);

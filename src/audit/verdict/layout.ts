@@ -9,7 +9,7 @@ import type { Traits } from '../../engine/versions';
 import type { DeploymentState } from './model';
 import { directiveOf, minReplicasOf } from '../../runs/study/settings';
 import type { Names } from '../read/topology';
-import { SLOTS } from '../read/slotOwners';
+import { SLOTS } from '../read/cluster/slotOwners';
 
 export { directiveOf, minReplicasOf };
 

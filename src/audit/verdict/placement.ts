@@ -2,7 +2,7 @@
 // Boundary: topology/zones.ts reads patterns.
 import type { PlacedServer } from '../../engine/servers';
 import type { Topology } from '../read';
-import { suggestPattern, zoneOf, zonesByPattern } from '../read/zones';
+import { suggestPattern, zoneOf, zonesByPattern } from '../read/hosts/zones';
 import { command } from './assumptions';
 import type { Answers, Assumptions } from './assumptions';
 import { addressOf, sentinelName } from './members';

@@ -1,6 +1,6 @@
 // Where each server runs: zones by a pattern that one sees and edits, and hosts and zones by hand.
 import type { Model } from '../../../audit/verdict';
-import { zonesByPattern } from '../../../audit/read/zones';
+import { zonesByPattern } from '../../../audit/read/hosts/zones';
 import { answer } from './controls';
 import { useAuditWords } from './words';
 import { TypedField } from './TypedField';

@@ -1,0 +1,125 @@
+// Tells the outputs of CLUSTER NODES in a text apart. Of several from one node, only the latest counts.
+// Boundary: whose view a line belongs to. partition.ts compares the views of different nodes, and merge.ts joins them.
+import type { Scanned, Info, Sighting } from '../sighting';
+
+/** One output of CLUSTER NODES. */
+export interface ClusterView {
+  /** The line with `myself`. */
+  readonly own: Sighting;
+  readonly nodes: readonly Sighting[];
+  /** Each CLUSTER INFO between it and the next view. */
+  readonly infos: readonly Info[];
+}
+
+/** Lines that follow each other, up to where an id comes again. */
+function blocksIn(found: readonly Scanned[]): readonly (Info | Map<string, Sighting>)[] {
+  const blocks: (Info | Map<string, Sighting>)[] = [];
+  let block: Map<string, Sighting> | null = null;
+  for (const item of found) {
+    if (item.type === 'source') block = null;
+    if (item.type === 'info' && item.info.fields.has('cluster_state')) blocks.push(item.info);
+    if (item.type !== 'server') continue;
+    const { seen } = item;
+    if (seen.id === null || seen.heardAtMs === undefined || seen.isSaved) continue;
+    if (!block || block.has(seen.id)) blocks.push((block = new Map<string, Sighting>()));
+    block.set(seen.id, seen);
+  }
+  return blocks;
+}
+
+/** Blank lines may stand within one output, so blocks belong together until an id or `myself` comes again. */
+export function viewsIn(found: readonly Scanned[]): readonly ClusterView[] {
+  const views: { own?: Sighting; nodes: Map<string, Sighting>; infos: Info[] }[] = [];
+  for (const block of blocksIn(found)) {
+    let view = views.at(-1);
+    if (!(block instanceof Map)) {
+      view?.infos.push(block);
+      continue;
+    }
+    const own = [...block.values()].find(({ isOwn }) => isOwn);
+    const known = view?.nodes;
+    if (!view || (own && view.own) || [...block.keys()].some((id) => known?.has(id)))
+      views.push((view = { nodes: new Map(), infos: [] }));
+    view.own ??= own;
+    for (const [id, seen] of block) view.nodes.set(id, seen);
+  }
+  return views.flatMap(({ own, nodes, infos }) => (own ? [{ own, nodes: [...nodes.values()], infos }] : []));
+}
+
+const highest = ({ nodes }: ClusterView, of: (seen: Sighting) => number): number =>
+  nodes.reduce((most, seen) => Math.max(most, of(seen)), 0);
+
+/** By the node's own clock, else by epochs, else by the order in the text. Its own line alone shows no time. */
+function isLater(view: ClusterView, above: ClusterView): boolean {
+  if (view.nodes.length === 1 || above.nodes.length === 1) return true;
+  const lead = (of: (seen: Sighting) => number): number =>
+    highest(view, of) > 0 && highest(above, of) > 0 ? highest(view, of) - highest(above, of) : 0;
+  return (lead((seen) => seen.heardAtMs ?? 0) || lead((seen) => seen.epoch ?? 0)) >= 0;
+}
+
+/** Whether it has not been cut off or filtered, as far as the other view shows. */
+function isWhole(view: ClusterView, other: ClusterView): boolean {
+  const ids = new Set(view.nodes.map(({ id }) => id));
+  return other.nodes.every(({ id, state, slots }) => ids.has(id) || (state !== 'ok' && !slots?.length));
+}
+
+/** Lines and CLUSTER INFOs that the later view replaces. A node that it lacks may only have been cut off. */
+function outdatedIn(earlier: ClusterView, later: ClusterView): readonly (Sighting | Info)[] {
+  const ids = new Set(later.nodes.map(({ id }) => id));
+  const owners = new Set(later.infos.map(({ owner }) => JSON.stringify(owner)));
+  return [
+    ...(isWhole(later, earlier) ? earlier.nodes : earlier.nodes.filter(({ id }) => ids.has(id))),
+    ...earlier.infos.filter(({ owner }) => owners.has(JSON.stringify(owner))),
+  ];
+}
+
+/** For each view that flags nobody, another node's view in which its node has fallen silent since. */
+function silencedIn(views: readonly ClusterView[]): ReadonlyMap<ClusterView, ClusterView> {
+  const flags = new Map<string | null, { readonly by: ClusterView; readonly sinceMs: number }>();
+  for (const by of views)
+    for (const { id, state, heardAtMs: sinceMs = 0 } of by.nodes)
+      if (state !== 'ok' && sinceMs > (flags.get(id)?.sinceMs ?? 0)) flags.set(id, { by, sinceMs });
+  return new Map(
+    views.flatMap((view) => {
+      const [flag, atMs] = [flags.get(view.own.id), highest(view, (seen) => seen.heardAtMs ?? 0)];
+      const isCalm = view.nodes.length > 1 && view.nodes.every(({ state }) => state === 'ok');
+      return flag && isCalm && atMs > 0 && atMs < flag.sinceMs ? [[view, flag.by] as const] : [];
+    }),
+  );
+}
+
+export function withLatestViews(found: readonly Scanned[]): readonly Scanned[] {
+  const views = viewsIn(found);
+  const latest = new Map<string | null, ClusterView>();
+  for (const view of views) {
+    const above = latest.get(view.own.id);
+    if (!above || isLater(view, above)) latest.set(view.own.id, view);
+  }
+  for (const [view, later] of silencedIn([...latest.values()])) latest.set(view.own.id, later);
+  const earlier = views.filter((view) => latest.get(view.own.id) !== view);
+  const outdated = new Set(earlier.flatMap((view) => outdatedIn(view, latest.get(view.own.id) ?? view)));
+  const isOutdated = (item: Scanned): boolean =>
+    (item.type === 'server' && outdated.has(item.seen)) || (item.type === 'info' && outdated.has(item.info));
+  return [
+    ...found.filter((item) => !isOutdated(item)),
+    ...earlier.map(({ nodes }): Scanned => {
+      const name = `${nodes[0]?.line}–${nodes.at(-1)?.line}`;
+      return { type: 'ignored', fact: { what: 'view', name } };
+    }),
+  ];
+}
+
+/** The first line of a view of another cluster. Both sides of a partition know the same ids, and a lone line shows nothing. */
+export function otherClusterIn(found: readonly Scanned[]): number | undefined {
+  const views = viewsIn(found).filter(
+    ({ nodes }) => nodes.some(({ slots }) => slots?.length) && nodes.length > 1,
+  );
+  const ids = new Set(views[0]?.nodes.map(({ id }) => id));
+  const isLinked = ({ nodes }: ClusterView): boolean => nodes.some(({ id }) => ids.has(id));
+  let apart = views;
+  for (let linked = apart.filter(isLinked); linked.length > 0; linked = apart.filter(isLinked)) {
+    apart = apart.filter((view) => !isLinked(view));
+    for (const { id } of linked.flatMap(({ nodes }) => nodes)) ids.add(id);
+  }
+  return apart[0]?.nodes[0]?.line;
+}

@@ -1,0 +1,36 @@
+// Nodes that know no other node and have no slots, beside a cluster: new ones, or ones that have lost their nodes.conf.
+// The cluster_state:fail and the counts of such nodes are about themselves. Boundary: verdict/symptoms.ts says what that does to the verdict.
+import type { ClusterView } from './clusterViews';
+import type { Info } from '../sighting';
+import type { Server, Symptom } from '../topology';
+
+const haveSlots = (servers: readonly Server[]): boolean => servers.some(({ slots }) => slots.length > 0);
+
+export const isOfLoneNode = ({ fields }: Info, servers: readonly Server[]): boolean =>
+  fields.get('cluster_known_nodes') === '1' &&
+  fields.get('cluster_slots_assigned') === '0' &&
+  haveSlots(servers);
+
+/** By its CLUSTER NODES. If there is only a CLUSTER INFO, the name is that of the prompt. */
+export function loneNodesIn(
+  views: readonly ClusterView[],
+  infos: readonly Info[],
+  servers: readonly Server[],
+): readonly Symptom[] {
+  const met = new Set(views.flatMap(({ nodes }) => (nodes.length > 1 ? nodes.map(({ id }) => id) : [])));
+  const lone = views.filter(
+    ({ own }) => met.size > 0 && !met.has(own.id) && own.role === 'master' && !own.slots?.length,
+  );
+  const seen = lone.map(({ own }) => ({
+    line: own.line,
+    name: servers.find(({ id }) => id === own.id)?.name ?? '',
+  }));
+  const counted = infos
+    .filter((info) => isOfLoneNode(info, servers))
+    .map(({ line, owner }) => ({
+      line,
+      name: owner ? [owner.host, owner.port].filter(Boolean).join(':') : '',
+    }));
+  const found = haveSlots(servers) && seen.length > 0 ? seen : counted;
+  return found.map((one) => ({ kind: 'loneNode', sign: '', ...one }));
+}

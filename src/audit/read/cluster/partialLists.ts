@@ -1,0 +1,27 @@
+// A list of nodes may lack masters that serve: it was cut off, or it is the CLUSTER SHARDS of a Valkey among masters of Redis 7.0.
+// Boundary: says which output is partial. audit/model.ts then asks for CLUSTER NODES instead of judging.
+import { toCount } from '../sighting';
+import type { Info } from '../sighting';
+import { SLOTS } from './slotOwners';
+import type { Topology } from '../topology';
+
+type Known = Pick<Topology, 'servers' | 'read' | 'clusterState'>;
+
+export function partialIn({ servers, read, clusterState }: Known, infos: readonly Info[]) {
+  const partial = (['CLUSTER NODES', 'CLUSTER SHARDS'] as const).find((source) => read.includes(source));
+  const listed = servers
+    .flatMap(({ slots }) => slots)
+    .reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  if (!partial || listed >= SLOTS || clusterState === 'fail') return {};
+  const counts = (name: string) => infos.flatMap(({ fields }) => toCount(fields.get(name)) ?? []);
+  const exceeds = (name: string, count: number): boolean =>
+    counts(name).length > 0 && counts(name).every((one) => one > count);
+  const hasMoreSlots = exceeds('cluster_slots_assigned', listed);
+  if (partial === 'CLUSTER NODES')
+    return hasMoreSlots && exceeds('cluster_known_nodes', servers.length) ? { partial } : {};
+  // A shard of replicas alone looks the same whether its master is left out or forgotten.
+  const isHeadless = servers.some(
+    ({ role, master, state }) => role === 'replica' && !master && state === 'ok',
+  );
+  return hasMoreSlots || (isHeadless && counts('cluster_slots_assigned').length === 0) ? { partial } : {};
+}

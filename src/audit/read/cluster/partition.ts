@@ -1,0 +1,99 @@
+// Nodes of a cluster that run and do not reach each other: a partition, or a restart on new addresses.
+// Source: clusterUpdateState, by which a node that reaches no majority of the masters is down. Boundary: audit/judge.ts rules on it.
+import type { ClusterView } from './clusterViews';
+import type { Merged } from '../servers/merge';
+import { setOf } from '../hosts/placement';
+import { isIp } from '../sighting';
+import type { Pod, Sighting } from '../sighting';
+import type { NodeAddress, Partition, Server, Symptom } from '../topology';
+
+export interface Witnesses {
+  readonly views: readonly ClusterView[];
+  readonly merged: Merged;
+  /** In the order of the merged ones, as are `serverPods`. */
+  readonly servers: readonly Server[];
+  readonly serverPods: readonly (Pod | undefined)[];
+  readonly pods: readonly Pod[];
+}
+
+const isMissed = ({ state }: Sighting): boolean =>
+  state === 'fail?' || state === 'fail' || state === 'unreachable';
+
+function isCutOff({ nodes }: ClusterView): boolean {
+  const masters = nodes.filter(({ slots }) => slots !== null && slots.length > 0);
+  return masters.length > 0 && 2 * masters.filter(isMissed).length >= masters.length;
+}
+
+const indexOf = ({ merged }: Witnesses, { id }: Sighting): number => merged.find({ id: id ?? '' }) ?? -1;
+
+function hasAnswered(witnesses: Witnesses, seen: Sighting): boolean {
+  const server = witnesses.merged.servers[indexOf(witnesses, seen)];
+  return server !== undefined && server.isOwn && !server.isSaved;
+}
+
+/** Each node that has printed one of the texts, and that another one flags. */
+export function suspicionsIn(witnesses: Witnesses): readonly Symptom[] {
+  const flagged = witnesses.views
+    .flatMap(({ nodes }) => nodes)
+    .filter((seen) => isMissed(seen) && hasAnswered(witnesses, seen));
+  return [...new Map(flagged.map((seen) => [seen.id, seen])).values()].map((seen) => {
+    const name = witnesses.servers[indexOf(witnesses, seen)]?.name ?? '';
+    return { kind: 'suspicion', line: seen.line, sign: '', name };
+  });
+}
+
+/** The running pods of the cluster's StatefulSet, if some have an address that no node lists. */
+export function movedPods({ servers, serverPods, pods }: Witnesses): readonly Pod[] {
+  const known = new Set(serverPods.flatMap((pod) => (pod ? setOf(pod) : [])));
+  const isOurs = (pod: Pod): boolean =>
+    known.size > 0 ? known.has(setOf(pod)) : /(?:redis|valkey).*-\d{1,3}$/.test(pod.name);
+  const ours = pods.filter((pod) => pod.state !== 'stopped' && isIp(pod.ip) && isOurs(pod));
+  const listed = new Set(servers.map(({ ip }) => ip));
+  // More pods than nodes may be of two clusters, which CLUSTER MEET would join.
+  const isOneCluster = ours.length <= servers.length && new Set(servers.map(({ port }) => port)).size === 1;
+  return isOneCluster && ours.some(({ ip }) => !listed.has(ip)) ? ours : [];
+}
+
+/** A node's own line may keep its old address. Then only the prompt above shows the new one. */
+function newAddresses(witnesses: Witnesses): readonly NodeAddress[] {
+  const { views, servers } = witnesses;
+  const missed = views.flatMap(({ nodes }) => nodes.filter(isMissed));
+  const listedAt = new Map(missed.map(({ id, host }) => [id, host]));
+  const ofViews = views.flatMap(({ own: { id, host, port, busPort, askedAs } }) => {
+    const asked = askedAs?.host !== '127.0.0.1' && (askedAs?.port ?? port) === port ? askedAs?.host : '';
+    const old = listedAt.get(id) ?? '';
+    const ip = [host, asked ?? ''].find((one) => isIp(one) && isIp(old) && one !== old);
+    return ip === undefined ? [] : [{ ip, port, busPort }];
+  });
+  const { port = 0, busPort = null } = servers[0] ?? {};
+  const ofPods = movedPods(witnesses).map(({ ip }) => ({ ip, port, busPort }));
+  return [...new Map([...ofViews, ...ofPods].map((one) => [`${one.ip} ${one.port}`, one])).values()];
+}
+
+/** Nothing where the nodes that are missed may simply be dead. */
+export function partitionIn(witnesses: Witnesses): Partition | undefined {
+  const { views, servers, serverPods } = witnesses;
+  const cutOff = views.filter(isCutOff);
+  if (cutOff.length === 0) return undefined;
+  const missed = cutOff.flatMap(({ nodes }) => nodes.filter(isMissed));
+  const runs = (seen: Sighting): boolean =>
+    hasAnswered(witnesses, seen) || serverPods[indexOf(witnesses, seen)]?.state === 'ready';
+  const addresses = newAddresses(witnesses);
+  const owners = servers.filter(({ slots }) => slots.length > 0);
+  if (2 * owners.filter(({ isPodDown }) => isPodDown).length >= owners.length) return undefined;
+  if (addresses.length === 0 && !missed.some(runs)) return undefined;
+  return {
+    cutOff: cutOff.flatMap(({ own }) => servers[indexOf(witnesses, own)]?.name ?? []),
+    isTotal: cutOff.length === views.length,
+    addresses,
+  };
+}
+
+/** With a running pod for every node, none is guessed to be dead. */
+export function withMovedPods(witnesses: Witnesses): readonly Server[] {
+  const { servers } = witnesses;
+  if (movedPods(witnesses).length < servers.length) return servers;
+  return servers.map((one) =>
+    one.state === 'fail?' || one.state === 'unreachable' ? { ...one, state: 'ok' } : one,
+  );
+}

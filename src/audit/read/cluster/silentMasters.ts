@@ -1,0 +1,38 @@
+// redis-cli --cluster check gives the ids of dead masters and the addresses that refuse it, and not which is whose.
+// Boundary: pairs them where the INFO of a replica names its master, or where one of each is left. It never guesses.
+import { readAddress } from '../parsers/nodeLine';
+import { allOf } from '../sighting';
+import type { Scanned } from '../sighting';
+
+export function withSilentMasters(found: readonly Scanned[]): readonly Scanned[] {
+  const free = new Set(
+    allOf(found, 'ignored').flatMap(({ fact }) => (fact.what === 'server' ? fact.name : [])),
+  );
+  if (free.size === 0) return found;
+  const servers = allOf(found, 'server').map(({ seen }) => seen);
+  const silent = new Set(
+    servers.flatMap(({ id, port, state }) => (port === 0 && state === 'unreachable' ? (id ?? []) : [])),
+  );
+  // A list of all nodes tells it better.
+  if (servers.some(({ id, port }) => port !== 0 && silent.has(id ?? ''))) return found;
+  const addresses = new Map<string, string>();
+  const pair = (id: string, address: string): void => {
+    if (!silent.has(id) || !free.has(address)) return;
+    silent.delete(id);
+    free.delete(address);
+    addresses.set(id, address);
+  };
+  for (const { owner, fields } of allOf(found, 'info').map(({ info }) => info)) {
+    const { master } =
+      servers.find(({ host, port }) => host === owner?.host && port === (owner.port ?? 6379)) ?? {};
+    if (master && 'id' in master)
+      pair(master.id, `${fields.get('master_host')}:${fields.get('master_port')}`);
+  }
+  if (silent.size === 1 && free.size === 1) pair([...silent].join(), [...free].join());
+  return found.flatMap((one): readonly Scanned[] => {
+    if (one.type === 'ignored' && one.fact.what === 'server') return free.has(one.fact.name) ? [one] : [];
+    if (one.type !== 'server') return [one];
+    const address = readAddress(addresses.get(one.seen.id ?? '') ?? '');
+    return [address ? { ...one, seen: { ...one.seen, ...address } } : one];
+  });
+}

@@ -1,0 +1,160 @@
+// Nodes whose own CLUSTER NODES gives a slot to another owner than the other nodes do, or to none.
+// Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by which each node
+// decides from its own table whether it serves. Boundary: verdict/symptoms.ts says what that does to the verdict.
+import { viewsIn } from './clusterViews';
+import type { ClusterView } from './clusterViews';
+import type { Line } from '../text/lines';
+import type { Scanned, Sighting } from '../sighting';
+import { NOBODY, SLOTS, slotsOf } from './slotOwners';
+import type { Server, Symptom } from '../topology';
+
+interface StaleSlot {
+  readonly kind: Symptom['kind'];
+  readonly slot: number;
+  /** The line of this view for the master that has the slot now, if it has one. */
+  readonly heir?: Sighting;
+}
+
+export interface StaleView {
+  readonly view: ClusterView;
+  readonly slots: readonly StaleSlot[];
+}
+
+/** For each slot, an index of `nodes`. */
+function ownersIn(nodes: readonly Sighting[]): Int32Array {
+  const owners = new Int32Array(SLOTS).fill(NOBODY);
+  for (const [index, { slots }] of nodes.entries())
+    for (const [first, last] of slots ?? []) owners.fill(index, first, last + 1);
+  return owners;
+}
+
+const epochOf = (seen: Sighting | undefined): number => seen?.epoch ?? 0;
+
+/** For each slot, the running master with the latest epoch that any view gives it to. A master knows best what it has. */
+function runningOwners(views: readonly ClusterView[]): readonly (Sighting | undefined)[] {
+  const all = views.flatMap(({ nodes }) => nodes);
+  const failed = new Set(all.flatMap(({ id, state }) => (state === 'fail' ? id : [])));
+  const asked = new Set(views.map(({ own }) => own.id));
+  const claims = all
+    .filter(({ id, state, isOwn }) => state === 'ok' && !failed.has(id ?? '') && (isOwn || !asked.has(id)))
+    .toSorted((a, b) => epochOf(a) - epochOf(b));
+  return Array.from(ownersIn(claims), (index) => claims[index]);
+}
+
+/** A failed master has no replica and only slots that this node imports, and a later master has the slots next to them. */
+function guessedImports({ own, nodes }: ClusterView, owners: Int32Array): readonly StaleSlot[] {
+  const imported = new Set(own.importing.map(({ slot }) => slot));
+  return nodes.flatMap(({ id, state, slots, epoch }): readonly StaleSlot[] => {
+    if (state !== 'fail' || !slots) return [];
+    const left = slots.flatMap(([first, last]) =>
+      Array.from({ length: last - first + 1 }, (_, i) => first + i),
+    );
+    const isFollowed = nodes.some(
+      ({ master, state }) => state === 'ok' && master && 'id' in master && master.id === id,
+    );
+    const heir = slots
+      .flatMap(([first, last]) => [first - 1, last + 1])
+      .map((slot) => nodes[owners[slot] ?? NOBODY])
+      .find((one) => one !== own && one?.state === 'ok' && epochOf(one) > (epoch ?? 0));
+    if (!heir || isFollowed || !left.every((slot) => imported.has(slot))) return [];
+    return left.map((slot) => ({ kind: 'likelyStaleImport', slot, heir }));
+  });
+}
+
+function kindOf(
+  { own }: ClusterView,
+  slot: number,
+  owner: Sighting | undefined,
+  heir: Sighting,
+): Symptom['kind'] | null {
+  const isUnserved = !owner || owner.state === 'fail';
+  // The view may be from before a failover.
+  if (heir.role !== 'master') return isUnserved ? 'disagreement' : null;
+  if (!isUnserved || !own.slots?.length) return 'disagreement';
+  return own.importing.some((open) => open.slot === slot) ? 'staleImport' : 'staleView';
+}
+
+/** The node has forgotten that master, or its output was cut off. Its own line alone, as from grep, shows nothing. */
+function kindWithoutLine({ own, nodes }: ClusterView, isDown: boolean): readonly Symptom['kind'][] {
+  if (nodes.length === 1 || !own.slots?.length) return [];
+  return [isDown ? 'forgottenMaster' : 'unlistedMaster'];
+}
+
+export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
+  const views = viewsIn(found);
+  if (views.length === 0) return [];
+  const running = runningOwners(views);
+  const isDown = views.some(({ infos }) =>
+    infos.some(({ fields }) => fields.get('cluster_state') === 'fail'),
+  );
+  const tables = views.map(({ nodes }) => ownersIn(nodes));
+  // A node that does not import the slot would have learned of a failover.
+  const isConfirmed = ({ slot }: StaleSlot): boolean =>
+    views.some(
+      ({ own, nodes }, i) =>
+        nodes[tables[i]?.[slot] ?? NOBODY]?.state === 'fail' &&
+        own.importing.every((open) => open.slot !== slot),
+    );
+  return views.flatMap((view, i) => {
+    const owners = tables[i] ?? ownersIn([]);
+    const listed = new Map(view.nodes.map((seen) => [seen.id, seen]));
+    const slots = running.flatMap((latest, slot): readonly StaleSlot[] => {
+      const [owner, heir] = [view.nodes[owners[slot] ?? NOBODY], latest && listed.get(latest.id)];
+      if (latest && !heir && !owner) return kindWithoutLine(view, isDown).map((kind) => ({ kind, slot }));
+      // A line that is damaged shows nothing.
+      if (!heir?.slots || heir === owner || epochOf(owner) > epochOf(latest)) return [];
+      const kind = kindOf(view, slot, owner, heir);
+      return kind ? [{ kind, slot, heir }] : [];
+    });
+    const guessed = guessedImports(view, owners).filter((one) => !running[one.slot] && !isConfirmed(one));
+    return slots.length + guessed.length > 0 ? [{ view, slots: [...slots, ...guessed] }] : [];
+  });
+}
+
+/** Only the importing node shows this, so the later view of another node does not outdate it. */
+export const hasStaleImport = (found: readonly Scanned[]): boolean =>
+  staleViewsIn(found).some(({ slots }) => slots.some(({ kind }) => kind === 'staleImport'));
+
+/** The texts as they would be after the repair, so that the order of the views does not decide who has a slot. */
+export function withRepairedViews(
+  found: readonly Scanned[],
+  stale: readonly StaleView[],
+): readonly Scanned[] {
+  const repaired = new Map<Sighting, Sighting>();
+  for (const { view, slots } of stale) {
+    const owners = ownersIn(view.nodes);
+    const moved = slots.flatMap(({ kind, slot, heir }) =>
+      heir && kind !== 'disagreement' ? { slot, heir } : [],
+    );
+    const closed = new Set(moved.map(({ slot }) => slot));
+    for (const { slot, heir } of moved) owners[slot] = view.nodes.indexOf(heir);
+    for (const [index, seen] of moved.length > 0 ? view.nodes.entries() : []) {
+      const importing = seen.importing.filter(({ slot }) => !closed.has(slot));
+      repaired.set(seen, { ...seen, slots: seen.slots && slotsOf(index, owners), importing });
+    }
+  }
+  return found.map((one) =>
+    one.type === 'server' ? { ...one, seen: repaired.get(one.seen) ?? one.seen } : one,
+  );
+}
+
+/** The sign has each slot that must be closed, or else the first range that differs. */
+export function disagreementsIn(
+  stale: readonly StaleView[],
+  servers: readonly Server[],
+  lines: readonly Line[],
+): readonly Symptom[] {
+  const ofViews = stale.flatMap(({ view: { own }, slots }) =>
+    [...new Set(slots.map(({ kind }) => kind))].map((kind): Symptom => {
+      const all = slots.flatMap((one) => (one.kind === kind ? one.slot : []));
+      const [first = 0] = all;
+      const last = all.findLast((slot, i) => slot === first + i);
+      const sign = kind.endsWith('Import') ? all.join(', ') : [...new Set([first, last])].join('–');
+      return { kind, line: own.line, sign, name: servers.find(({ id }) => id === own.id)?.name ?? '' };
+    }),
+  );
+  const line = lines.find(({ text }) => text.startsWith("[ERR] Nodes don't agree"))?.number;
+  if (line === undefined || ofViews.length > 0) return ofViews;
+  const name = servers.find(({ importing }) => importing.length > 0)?.name ?? '';
+  return [{ kind: 'disagreement', line, sign: '', name }];
+}

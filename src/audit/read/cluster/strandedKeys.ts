@@ -1,0 +1,101 @@
+// Keys that have moved to an importing master, and that clients do not find: the slot's owner does not know about the move.
+// Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: rules/moves.ts has the repair.
+import { traitsOf, versionFor } from '../../../engine/versions';
+import { rangesOf } from './ranges';
+import type { Line } from '../text/lines';
+import type { Server, Symptom, Topology } from '../topology';
+
+export type OwnerOf = (slot: number) => Server | undefined;
+
+/** The running master that has a slot, unless two claim it. */
+export function ownersAmong(servers: readonly Server[]): OwnerOf {
+  const masters = servers.filter(({ role, state }) => role === 'master' && state === 'ok');
+  const known = new Map<number, Server | undefined>();
+  return (slot) => {
+    if (!known.has(slot)) {
+      const owners = masters.filter(({ slots }) =>
+        slots.some(([first, last]) => first <= slot && slot <= last),
+      );
+      known.set(slot, owners.length === 1 ? owners[0] : undefined);
+    }
+    return known.get(slot);
+  };
+}
+
+/** The slots that it imports from another node than their owner. */
+export function strandedSlotsOf(
+  { name, role, state, importing }: Server,
+  ownerOf: OwnerOf,
+): readonly number[] {
+  if (role !== 'master' || state !== 'ok') return [];
+  return importing.flatMap(({ slot, other }) => {
+    const owner = ownerOf(slot);
+    if (!owner || other === '?' || [name, other].includes(owner.name)) return [];
+    return owner.migrating.some((mark) => mark.slot === slot && mark.other === name) ? [] : slot;
+  });
+}
+
+/**
+ * M9. The slots that it imports from an owner with no mark in the text. Where marks follow a failover, the target's names the heir
+ * of its source, so a move that has just begun looks like one that the heir has never heard of.
+ */
+function unansweredSlotsOf(target: Server, ownerOf: OwnerOf, { versionSign }: Topology): readonly number[] {
+  if (target.role !== 'master' || target.state !== 'ok') return [];
+  return target.importing.flatMap(({ slot, other }) => {
+    const owner = ownerOf(slot);
+    if (!owner || owner === target || owner.name !== other) return [];
+    const version = versionFor(target.version ?? owner.version ?? versionSign?.release ?? '');
+    const isMarked = owner.migrating.some((mark) => mark.slot === slot);
+    return traitsOf({ version }).replicatesOpenSlots && !isMarked ? slot : [];
+  });
+}
+
+/** M8. Whoever had the slots of this owner before it would have left it the mark of a move, as far as the versions tell. */
+function inheritsMarks(owner: Server | undefined, { servers }: Topology): boolean {
+  const lacksMarks = ({ version }: Server): boolean =>
+    version !== null && !traitsOf({ version: versionFor(version) }).replicatesOpenSlots;
+  const mayHaveOwned = (one: Server): boolean =>
+    one === owner || one.master === owner?.name || (one.role === 'master' && one.slots.length === 0);
+  const isMixed = servers.some(lacksMarks);
+  return !servers
+    .filter(mayHaveOwned)
+    .some((one) => lacksMarks(one) || (one.version === null && (isMixed || one.state !== 'ok')));
+}
+
+/** `heard` are the ids of the nodes whose own line is in the text. Only that line shows a node's marks. */
+export function strandedKeysIn(
+  topology: Topology,
+  lines: readonly Line[],
+  heard: ReadonlySet<string | null>,
+): readonly Symptom[] {
+  const ownerOf = ownersAmong(topology.servers);
+  const isHeard = (slot: number): boolean =>
+    topology.read.includes('cluster check') || heard.has(ownerOf(slot)?.id ?? '');
+  const symptomOf = (kind: Symptom['kind'], name: string, slots: readonly number[]): readonly Symptom[] => {
+    const ranges = rangesOf(slots);
+    const sign = ranges.map((range) => [...new Set(range)].join('–')).join(', ');
+    if (sign === '') return [];
+    const line = lines.find(({ text }) => text.includes(`[${ranges[0]?.[0]}-<-`))?.number ?? 1;
+    return [{ kind, line, sign, name }];
+  };
+  return topology.servers.flatMap((server) => {
+    const unanswered = unansweredSlotsOf(server, ownerOf, topology);
+    const unmarked = unanswered.filter((slot) => isHeard(slot) && !inheritsMarks(ownerOf(slot), topology));
+    const stranded = [...strandedSlotsOf(server, ownerOf), ...unmarked];
+    const unsure = unanswered.filter((slot) => !isHeard(slot));
+    return [
+      ...symptomOf('strandedKeys', server.name, stranded),
+      ...symptomOf('unheardSource', server.name, unsure),
+    ];
+  });
+}
+
+/** The slots that the symptoms of a target name as stranded. */
+export const reportedSlotsOf = ({ symptoms }: Topology, target: string): readonly number[] =>
+  symptoms
+    .filter(({ kind, name }) => kind === 'strandedKeys' && name === target)
+    .flatMap(({ sign }) => sign.split(', '))
+    .flatMap((range) => {
+      const [first = 0, last = first] = range.split('–').map(Number);
+      return Array.from({ length: last - first + 1 }, (_, i) => first + i);
+    });

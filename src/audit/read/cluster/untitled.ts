@@ -1,0 +1,77 @@
+// Finds the node of a cluster that has printed an INFO without a title: by its master, its replicas, its port, or as the one left.
+// Boundary: an answer only if exactly one node fits. owners.ts reads titles first, and symptoms.ts reports the rest.
+import { replicasIn } from '../parsers/info';
+import { isOfMaster, linkIn } from '../parsers/infoFacts';
+import type { Merged } from '../servers/merge';
+import { toPort } from '../sighting';
+import type { Info, HostAndPort, Sighting } from '../sighting';
+
+/** The listed server that a replica's INFO names as its master. */
+export const namedMaster = ({ fields }: Info, { servers, find }: Merged): Sighting | undefined =>
+  servers[find({ host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) }) ?? -1];
+
+export const listedMaster = (seen: Sighting | undefined, { servers, find }: Merged): Sighting | undefined =>
+  seen?.master ? servers[find(seen.master) ?? -1] : undefined;
+
+const serverAt = ({ host, port }: HostAndPort, { servers, find }: Merged): Sighting | undefined =>
+  servers[find({ host, port }) ?? -1];
+
+/** Beyond this, people use a script, which writes titles. Each INFO is compared with each node and each other INFO. */
+const MOST_INFOS = 300;
+
+/** `titled`: the address of each INFO whose title has told it. */
+export function placesOfUntitled(
+  infos: readonly Info[],
+  titled: ReadonlyMap<Info, HostAndPort>,
+  table: Merged,
+): ReadonlyMap<Info, HostAndPort> {
+  const untitled = infos.filter((info) => !titled.has(info) && info.fields.get('cluster_enabled') !== '0');
+  if (untitled.length > MOST_INFOS) return new Map();
+  const connected = new Set(
+    infos.flatMap(replicasIn).flatMap((one) => (one.link === 'up' ? (serverAt(one, table) ?? []) : [])),
+  );
+  const fitting = new Map(untitled.map((info) => [info, nodesFitting(info, table, connected)]));
+  const placed = new Map<Info, Sighting>();
+  const taken = new Set([...titled.values()].map((place) => serverAt(place, table)));
+  for (let before = -1; before < placed.size;) {
+    before = placed.size;
+    for (const [info, all] of fitting) {
+      const [only, other] = all.length > 1 ? all.filter((node) => !taken.has(node)) : all;
+      if (only && !other && !placed.has(info)) placed.set(info, only);
+    }
+    for (const node of placed.values()) taken.add(node);
+  }
+  // Two processes are not one node. In containers, each may have the port that one of them announces.
+  const runIdOf = ({ fields }: Info) => fields.get('run_id');
+  const hasRival = (info: Info, node: Sighting): boolean =>
+    [...placed].some(([other, its]) => its === node && runIdOf(other) && runIdOf(other) !== runIdOf(info));
+  return new Map(
+    [...placed].flatMap(([info, node]) =>
+      node.host === '' || (runIdOf(info) && hasRival(info, node))
+        ? []
+        : [[info, { host: node.host, port: node.port }] as const],
+    ),
+  );
+}
+
+function nodesFitting(info: Info, table: Merged, connected: ReadonlySet<Sighting>): readonly Sighting[] {
+  const role = isOfMaster(info) ? 'master' : 'replica';
+  const nodes = table.servers.filter(({ state }) => state !== 'noaddr' && state !== 'handshake');
+  const master = namedMaster(info, table);
+  const above = new Set(replicasIn(info).map((one) => listedMaster(serverAt(one, table), table)));
+  const related = nodes.filter((node) =>
+    role === 'master' ? above.has(node) : master && listedMaster(node, table) === master,
+  );
+  const port = toPort(info.fields.get('tcp_port'));
+  const atPort = nodes.filter((node) => node.port === port);
+  // Where ports differ, a port outweighs a list that is from before a failover. 6379 may be the one inside any container.
+  if (atPort.length === 1 && port !== 6379) return atPort;
+  const isUnrelated = related.length === 0 && (role === 'replica' || above.size > 0);
+  if (isUnrelated) return [];
+  const all = related.length > 0 ? related : nodes.filter((node) => node.role === role);
+  const isUnlinked = role === 'replica' && linkIn(info) === 'down';
+  return [
+    (node: Sighting) => node.port === port && port !== 6379,
+    (node: Sighting) => (isUnlinked ? !connected.has(node) : node.state === 'ok'),
+  ].reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), all);
+}

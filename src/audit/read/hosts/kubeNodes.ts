@@ -1,0 +1,49 @@
+// kubectl get nodes, with -L topology.kubernetes.io/zone or --show-labels: the zone of each node, and whether it is ready.
+// Boundary: a node counts only through the pods on it.
+import type { Line } from '../text/lines';
+import type { KubeNode, Pod, Taken } from '../sighting';
+
+const LONGEST = 20_000;
+const header = /^NAME +STATUS +ROLES +AGE +VERSION\b/;
+/** name status roles age version */
+const row = /^(\S+) +(Ready|NotReady|Unknown)(?:,SchedulingDisabled)? +\S+ +\S+ +v\d\S*/;
+const zoneLabel = /[ ,](?:topology|failure-domain\.beta)\.kubernetes\.io\/zone=([\w.-]+)/;
+
+/** A node without a label has an empty cell, and a cell of -o wide may have blanks. Then only its place in the line tells. */
+function zoneCell(text: string, head: string): string | null {
+  const [columns, cells] = [head.split(/ +/), text.split(/ +/)];
+  if (!columns.includes('ZONE')) return null;
+  if (cells.length === columns.length && !columns.includes('OS-IMAGE'))
+    return cells[columns.indexOf('ZONE')] ?? null;
+  return /^ ([\w.-]+)/.exec(text.slice(head.search(/ ZONE\b/)))?.[1] ?? null;
+}
+
+function nodeIn(text: string, head: string): KubeNode | null {
+  const [, name, status] = (text.length > LONGEST ? null : row.exec(text)) ?? [];
+  if (name === undefined) return null;
+  const zone = zoneLabel.exec(text)?.[1] ?? zoneCell(text, head);
+  return { name, zone: zone === '<none>' ? null : zone, isReady: status === 'Ready' };
+}
+
+export function readKubeNodes(lines: readonly Line[], at: number): Taken | null {
+  const first = lines[at]?.text ?? '';
+  const head = header.test(first) ? first : '';
+  const nodes: KubeNode[] = [];
+  let next = head === '' ? at : at + 1;
+  for (let node = nodeIn(lines[next]?.text ?? '', head); node; node = nodeIn(lines[++next]?.text ?? '', head))
+    nodes.push(node);
+  if (nodes.length === 0) return null;
+  const found = nodes.map((node) => ({ type: 'kubeNode', line: lines[at]?.number ?? 0, node }) as const);
+  return { next, found: [{ type: 'source', source: 'kubectl get nodes' }, ...found] };
+}
+
+/** A pod keeps the status Running for minutes after its node has fallen silent. */
+export function onNodes(pods: readonly Pod[], nodes: readonly KubeNode[]): readonly Pod[] {
+  const zones = new Map(nodes.flatMap(({ name, zone }) => (zone ? [[name, zone]] : [])));
+  const isReady = new Map(nodes.map((node) => [node.name, node.isReady]));
+  return pods.map((pod) => ({
+    ...pod,
+    zone: zones.get(pod.node ?? '') ?? null,
+    state: isReady.get(pod.node ?? '') === false ? 'stopped' : pod.state,
+  }));
+}

@@ -1,0 +1,31 @@
+// Whether a provider runs the servers, by its domain, its bus port, or what its INFO says.
+// Boundary: evidence that self-hosted servers do not have. A virtual machine's name at the same provider is none.
+import { allOf } from '../sighting';
+import type { Scanned, Sighting } from '../sighting';
+import type { ManagedService } from '../topology';
+
+/** ElastiCache and MemoryDB both use it. */
+const AMAZON_BUS_PORT = 1122;
+
+const signs: readonly (readonly [ManagedService, RegExp])[] = [
+  ['MemoryDB', /\.memorydb\.[\w-]+\.amazonaws\.com(?:\.cn)?$|^os Amazon MemoryDB/i],
+  ['ElastiCache', /\.cache\.amazonaws\.com(?:\.cn)?$|^os Amazon ElastiCache/i],
+  [
+    'Azure',
+    /\.redis\.cache\.(?:windows\.net|chinacloudapi\.cn|usgovcloudapi\.net)$|\.redis(?:enterprise\.cache)?\.azure\.net$/i,
+  ],
+  ['Memorystore', /\.memorystore\.(?:goog|googleapis\.com)$/i],
+  ['Redis Enterprise', /\.(?:redislabs\.com|redis-cloud\.com|rlrcp\.com|db\.redis\.io)$|^rlec_version /i],
+];
+
+export function managedBy(found: readonly Scanned[], servers: readonly Sighting[]): ManagedService | null {
+  const evidence = [
+    ...servers.flatMap(({ host, hostname }) => [host, hostname ?? '']),
+    ...allOf(found, 'named').map(({ host }) => host),
+    ...allOf(found, 'info').flatMap(({ info: { fields } }) =>
+      ['os', 'rlec_version'].flatMap((name) => (fields.has(name) ? `${name} ${fields.get(name)}` : [])),
+    ),
+  ];
+  const [service] = signs.find(([, sign]) => evidence.some((text) => sign.test(text.slice(0, 300)))) ?? [];
+  return service ?? (servers.some(({ busPort }) => busPort === AMAZON_BUS_PORT) ? 'ElastiCache' : null);
+}

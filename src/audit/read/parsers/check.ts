@@ -1,0 +1,144 @@
+// redis-cli --cluster check, create and info, and redis-trib.rb before them: M: and S: blocks between messages.
+// Source: clusterManagerShowNodes in redis-cli.c. Boundary: it lists only servers that answer; the others are inferred.
+import type { Line } from '../text/lines';
+import { readAddress } from './nodeLine';
+import { isLocal, sighting, toRange } from '../sighting';
+import type { Scanned, Sighting, Taken } from '../sighting';
+import { slotsWithoutOwner } from '../cluster/slotOwners';
+import type { Range } from '../topology';
+
+const server = /^([MS]): ([\da-f]{40}) (\S+)$/;
+const summary = /^\S+:\d+ \([\da-f]{8}\.{3}\) -> \d+ keys\b/;
+const refused =
+  /^(?:Could not connect to (?:Redis|Valkey) at|\[ERR\] Sorry, can't connect to node) (\S+:\d+)/;
+const open = /^\[WARNING\] Node (\S+) has slots in (migrating|importing) state:? \(?([\d,]+)/;
+/** lines.ts has taken >>> for the marks of a quoted mail. */
+const message = new RegExp(
+  String.raw`^(?:\[(?:OK|ERR|WARNING)\] |\*\*\* WARNING|Performing (?:Cluster|hash)|Check (?:for|slots)|[\d.]+ keys per slot|` +
+    String.raw`(?:Master|Primary)\[\d+\] ->|Adding (?:replica|extra)|Trying to optimize|Can I set the above|Nodes configuration|` +
+    String.raw`Assign a different|Sending CLUSTER MEET|Waiting for the cluster|\.+$|\d+ additional replica)`,
+);
+const detail = /^(?:slots: ?([^(]*)\(\d+ slots\)|replicates ([\da-f]{40})$)/;
+
+const begins = (text: string): boolean =>
+  server.test(text) || summary.test(text) || refused.test(text) || /^Performing (?:Cluster|hash)/.test(text);
+
+export function readCheck(lines: readonly Line[], at: number): Taken | null {
+  if (!begins(lines[at]?.text ?? '')) return null;
+  const block: Line[] = [];
+  let next = at;
+  for (let line = lines[next]; line; line = lines[++next]) {
+    const { text } = line;
+    if (text !== '' && !begins(text) && !message.test(text) && !detail.test(text)) break;
+    block.push(line);
+  }
+  const { servers, unread } = serversIn(block);
+  if (servers.length > 0) {
+    const { all, unplaced } = withSilent(withOpenSlots(servers, block), block);
+    const seen = all.map((one) => ({ type: 'server', seen: one }) as const);
+    return {
+      next,
+      found: [
+        { type: 'source', source: 'cluster check' },
+        { type: 'cluster' },
+        ...seen,
+        ...unplaced,
+        ...unread,
+      ],
+    };
+  }
+  // --cluster info counts slots and replicas, and does not say which they are.
+  const isInfo = block.some(({ text }) => summary.test(text));
+  const lost = block
+    .filter(({ text }) => text !== '')
+    .map(({ number }) => ({ type: 'unread', line: number, why: 'unknown' }) as const);
+  return {
+    next,
+    found: isInfo ? [{ type: 'source', source: 'redis-cli --cluster info' }, { type: 'cluster' }] : lost,
+  };
+}
+
+function serversIn(block: readonly Line[]): { servers: readonly Sighting[]; unread: readonly Scanned[] } {
+  const servers = new Map<string, Sighting>();
+  const unread: Scanned[] = [];
+  const hasPlan = block.some(({ text }) => text.startsWith('Performing hash'));
+  let current = '';
+  for (const { number: line, text } of block) {
+    const [, letter, id, word = ''] = server.exec(text) ?? [];
+    const [, list, master] = detail.exec(text) ?? [];
+    const last = servers.get(current);
+    if (id !== undefined) {
+      const address = readAddress(word);
+      if (!address) unread.push({ type: 'unread', line, why: 'address' });
+      // create prints its plan, and then a check that may be too early to show each replica as one.
+      const isPlanned = servers.get(id)?.role === 'replica' && letter === 'M' && hasPlan;
+      const role = letter === 'M' ? 'master' : 'replica';
+      current = isPlanned ? '' : id;
+      if (!isPlanned) servers.set(id, sighting(line, { ...address, id, role, slots: [] }));
+    } else if (last && master !== undefined) servers.set(current, { ...last, master: { id: master } });
+    else if (last && list !== undefined) {
+      const slots = rangesIn(list);
+      if (!slots) unread.push({ type: 'unread', line, why: 'slots' });
+      servers.set(current, { ...last, slots: slots ?? [] });
+    }
+  }
+  const all = [...servers.values()];
+  // The server that was asked is printed with the address from the command line.
+  const isElsewhere = all.filter(({ host }) => isLocal(host)).length === 1 && all.length > 1;
+  const hidden = (one: Sighting): Sighting =>
+    isLocal(one.host) ? { ...one, host: '', hostname: null } : one;
+  return { servers: isElsewhere ? all.map(hidden) : all, unread };
+}
+
+function rangesIn(list: string): readonly Range[] | null {
+  const words = list.split(/[[\], ]+/).filter((word) => word !== '');
+  const ranges = words.map((word) => word.split('-')).map(([first, last = first]) => toRange(first, last));
+  return ranges.every((range) => range !== null) ? ranges : null;
+}
+
+/** A warning names one end. The other is the slot's owner, or the server that imports it. */
+function withOpenSlots(servers: readonly Sighting[], block: readonly Line[]): readonly Sighting[] {
+  const marks = new Map<string, readonly number[]>();
+  for (const { text } of block) {
+    const [, word = '', state, slots = ''] = open.exec(text) ?? [];
+    const { host = '', port } = readAddress(word) ?? {};
+    const place = servers.some((one) => one.host === '') && isLocal(host) ? '' : host;
+    if (state) marks.set(`${place} ${port} ${state}`, slots.split(',').filter(Boolean).map(Number));
+  }
+  if (marks.size === 0) return servers;
+  // Valkey's replicas repeat the marks of their master.
+  const marked = ({ host, port, role }: Sighting, state: string) =>
+    (role === 'master' ? marks.get(`${host} ${port} ${state}`) : null) ?? [];
+  const importers = new Map(servers.flatMap((one) => marked(one, 'importing').map((slot) => [slot, one.id])));
+  const ownerOf = (slot: number) =>
+    servers.find(({ slots }) => slots?.some(([first, last]) => first <= slot && slot <= last));
+  return servers.map((one) => ({
+    ...one,
+    migrating: marked(one, 'migrating').map((slot) => ({ slot, id: importers.get(slot) ?? '?' })),
+    importing: marked(one, 'importing').map((slot) => ({ slot, id: ownerOf(slot)?.id ?? '?' })),
+  }));
+}
+
+/** A master that does not answer is missing, with its slots. Its replicas still name its id. */
+function withSilent(servers: readonly Sighting[], block: readonly Line[]) {
+  const ids = new Set(servers.map(({ id }) => id));
+  const masters = new Map<string, Sighting>();
+  for (const { master, line } of servers)
+    if (master && 'id' in master && !ids.has(master.id))
+      masters.set(master.id, sighting(line, { id: master.id, role: 'master', state: 'unreachable' }));
+  const addresses = new Map<string, Sighting>();
+  for (const { number, text } of block) {
+    const word = refused.exec(text)?.[1] ?? '';
+    const address = readAddress(word);
+    if (address) addresses.set(word, sighting(number, { ...address, state: 'unreachable' }));
+  }
+  const silent = [...(masters.size > 0 ? masters : addresses).values()];
+  const [address] = addresses.size === 1 && silent.length === 1 ? addresses.values() : [];
+  const slots = silent.length === 1 && addresses.size <= 1 ? slotsWithoutOwner(servers) : [];
+  const place = address && { host: address.host, port: address.port, hostname: address.hostname };
+  const unplaced = address || masters.size === 0 ? [] : [...addresses.keys()];
+  return {
+    all: [...servers, ...silent.map((one) => ({ ...one, ...place, slots: slots.length > 0 ? slots : null }))],
+    unplaced: unplaced.map((name): Scanned => ({ type: 'ignored', fact: { what: 'server', name } })),
+  };
+}

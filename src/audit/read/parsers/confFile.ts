@@ -1,0 +1,115 @@
+// redis.conf and sentinel.conf: a directive in each line, between comments.
+// Boundary: where a file begins and ends, and the settings of a redis.conf. sentinelConf.ts reads the other.
+import { usualName } from './config';
+import type { Line } from '../text/lines';
+import { refusedLinesIn } from '../settings/refusedLines';
+import {
+  hasSeveralValues,
+  isParameter,
+  isRecordName,
+  isRelevantParameter,
+  mayBeParameter,
+} from './replyNames';
+import { isSentinelOption, readSentinelConf } from '../sentinel/sentinelConf';
+import type { Directive, Scanned, Taken } from '../sighting';
+import { ownerIn } from '../text/title';
+
+/** `port` and `dir` may be of any program. One of the first directives has to be Redis's own. */
+const FIRST_DIRECTIVES = 30;
+
+/** As secrets.ts leaves it. A sentence may begin with this word, too. */
+const isUser = ({ name, args }: Omit<Directive, 'line'>): boolean =>
+  name === 'user' && args.length > 1 && args.includes('***');
+
+/** Each line adds to the earlier ones, and stays a line of the value. */
+const lists: ReadonlySet<string> = new Set(['user', 'rename-command', 'loadmodule']);
+
+function directiveIn({ number: line, text }: Line): Directive | null {
+  const [, word = '', rest = ''] = /^([a-zA-Z][\w.-]{0,80}) +([^\s:=].*)$/.exec(text) ?? [];
+  const name = word.toLowerCase();
+  if (name !== 'sentinel' && !mayBeParameter(name)) return null;
+  const words: readonly string[] = rest.match(/"[^"]*"|'[^']*'|\S+/g) ?? [];
+  const values = words.map((one) => one.replace(/^(["'])(.*)\1$/, '$2'));
+  // A new name of a command may begin with #.
+  const first = name === 'rename-command' ? 2 : values[0] === 'rename-command' ? 4 : 1;
+  const comment = words.findIndex((one, i) => i >= first && one.startsWith('#'));
+  const args = comment < 0 ? values : values.slice(0, comment);
+  const hasSeveral = hasSeveralValues(name) || isUser({ name, args });
+  const fits = name === 'sentinel' ? isSentinelOption(args) : args.length === 1 || hasSeveral;
+  return fits ? { line, name, args, ...(comment >= 0 && { hasComment: true }) } : null;
+}
+
+/** redis-cli -3 --raw prints CONFIG GET like a file, and a name alone where the value is empty. */
+function withoutValue({ number: line, text }: Line, next: Line | undefined): Directive | null {
+  const isValue =
+    next && !directiveIn(next) && (!mayBeParameter(next.text) || /\.|^(?:allkeys|volatile)-/.test(next.text));
+  const isEmpty = mayBeParameter(text) && !isValue;
+  return isEmpty ? { line, name: text, args: [] } : null;
+}
+
+const isTelling = ({ name, args }: Directive): boolean =>
+  name === 'sentinel' ||
+  name === 'rename-command' ||
+  isUser({ name, args }) ||
+  (name === 'save' && /^(?:$|\d+ \d)/.test(args.join(' '))) ||
+  isRelevantParameter(name);
+const firstWord = (text = ''): string => /^[# ]*(\S*)/.exec(text)?.[1] ?? '';
+
+/** A file has each of these once, so the next file begins where one comes again. */
+function markOf({ name, args: [option, group] }: Directive): string | null {
+  if (name === 'sentinel' && option === 'monitor') return `monitor ${group}`;
+  return name === 'port' ? name : option === 'myid' ? option : null;
+}
+
+export function readConfFile(lines: readonly Line[], at: number): Taken | null {
+  const first = lines[at];
+  // Replies are pasted as names and values, too: slave-priority 100.
+  if (!first || !directiveIn(first) || isRecordName(firstWord(lines[at - 1]?.text))) return null;
+  const directives: Directive[] = [];
+  const marks = new Set<string | null>();
+  let isRedis = false;
+  let next = at;
+  for (let i = at, line = lines[i]; line; line = lines[++i]) {
+    const { text } = line;
+    const isComment = text.startsWith('#') && (isParameter(firstWord(text)) || !isTitle(text));
+    if (text === '' || isComment) continue;
+    const directive = directiveIn(line) ?? withoutValue(line, lines[i + 1]);
+    const mark = directive && markOf(directive);
+    if (!directive || (mark !== null && marks.has(mark))) break;
+    isRedis ||= isTelling(directive);
+    if (!isRedis && directives.length >= FIRST_DIRECTIVES) break;
+    marks.add(mark);
+    directives.push(directive);
+    next = i + 1;
+  }
+  if (!isRedis) return null;
+  const isSentinel = directives.some(({ name }) => name === 'sentinel');
+  const refused = refusedLinesIn(directives).map((symptom) => ({ type: 'symptom', symptom }) as const);
+  return { next, found: [...(isSentinel ? readSentinelConf(directives) : ofServer(directives)), ...refused] };
+}
+
+const isTitle = (comment: string): boolean =>
+  !/^[# ]*sentinel [a-z]/.test(comment) && ownerIn(comment) !== null;
+
+function ofServer(directives: readonly Directive[]): readonly Scanned[] {
+  const settings = new Map<string, string>();
+  const found: Scanned[] = [{ type: 'source', source: 'redis.conf' }];
+  for (const directive of directives) {
+    const name = usualName(directive.name);
+    const value = directive.args.join(' ');
+    const earlier = settings.get(name);
+    if (lists.has(name)) {
+      settings.set(name, earlier === undefined ? value : `${earlier}\n${value}`);
+      continue;
+    }
+    const isAdded = name === 'save' || name === 'client-output-buffer-limit';
+    if (earlier !== undefined && earlier !== value && !hasSeveralValues(name))
+      found.push({ type: 'unread', line: directive.line, why: 'twice' });
+    settings.set(name, isAdded && earlier && value ? `${earlier} ${value}` : value);
+  }
+  const line = directives[0]?.line ?? 0;
+  return [
+    ...found,
+    { type: 'settings', line, owner: null, settings: Object.fromEntries(settings), isFile: true },
+  ];
+}

@@ -1,0 +1,29 @@
+// DBSIZE: a number below a prompt or a command line that asks for it. It counts the keys of one database.
+// Boundary: the count. headings.ts says whose it is, and lastCopy.ts compares the counts.
+import { isPrompt } from '../text/damage';
+import { isAside } from '../text/headings';
+import type { Line } from '../text/lines';
+import type { Taken } from '../sighting';
+
+/** Notices of redis-cli and kubectl may stand between the command and its reply. */
+const MOST_BETWEEN = 3;
+
+export function readDbsize(lines: readonly Line[], at: number): Taken | null {
+  const { number: line = 0, text = '' } = lines[at] ?? {};
+  const keys = /^(?:\(integer\) |:)?(\d{1,15})$/.exec(text)?.[1];
+  if (keys === undefined) return null;
+  const above = lines.slice(Math.max(0, at - 1 - MOST_BETWEEN), at);
+  const prompt = above.findLast((one) => one.text !== '' && !isAside(one.text))?.text ?? '';
+  const command = prompt.slice(-1000);
+  if (!/[ >]dbsize$/i.test(command) || !isPrompt(prompt)) return null;
+  const [, selected, option, path] =
+    /\[(\d+)\]>|-cli\b.*?(?: -n (\d+) |:\/\/\S+\/(\d+) )/.exec(command) ?? [];
+  const database = Number(selected ?? option ?? path ?? 0);
+  return {
+    next: at + 1,
+    found: [
+      { type: 'source', source: 'DBSIZE' },
+      { type: 'keyCount', line, owner: null, database, keys: Number(keys) },
+    ],
+  };
+}

@@ -1,0 +1,95 @@
+// Error replies, and the events of a log that mean trouble. Every error is a symptom, unless it only concerns its command.
+// Source: the replies and log messages of Redis 7.0.15. Boundary: a sign is in the words of Redis alone, since it is never hidden.
+import { isLogLine } from '../text/damage';
+import type { Line } from '../text/lines';
+import type { Scanned } from '../sighting';
+import type { Symptom, Watched } from '../topology';
+
+const LOOKED_AT = 500;
+
+/** As client libraries quote them. With the first word of the message, since INFO counts old errors by their codes. */
+const quoted =
+  /\b(?:CLUSTERDOWN(?= The| Hash|$)|MISCONF(?= Redis| Valkey| Errors)|NOREPLICAS(?= Not)|OOM(?= command)|LOADING(?= Redis| Valkey)|MASTERDOWN(?= Link)|READONLY(?= You)|BUSY(?= Redis| Valkey)|NOGOOD(?:SLAVE|REPLICA)(?= No)|NOQUORUM(?= \d)|TRYAGAIN(?= Multiple)|NOMASTERLINK(?= Can)|INPROG(?= Failover)|DENIED(?= Redis| Valkey| Running)|ERR No such master|ERR max number of clients)/;
+
+/** As redis-cli prints any error in a terminal and in a pipe, and as it is sent. */
+const printed =
+  /\(error\)(?: -?([A-Z]{2,20})\b)?|^-(?!INFO|CLUSTER\b|SENTINEL|CONFIG)([A-Z]{3,20})(?: |$)|^(ERR|NOAUTH|NOPERM|WRONGPASS) /;
+
+const harmless =
+  /\b(?:NOAUTH|NOPERM|WRONGPASS|NOPROTO|WRONGTYPE|NOSCRIPT|CROSSSLOT|MOVED|ASK)\b|\bERR (?:[Uu]nknown (?:\w+ )?(?:sub)?command|[Ww]rong (?:number of arguments|CLUSTER subcommand)|[Ss]yntax error|This instance has cluster support disabled|AUTH |Client sent AUTH|invalid password|value is not|SELECT is not allowed|DB index|Unsupported CONFIG)/;
+
+/** Some libraries, such as redis-py, cut off the code. */
+const messages = [
+  ['READONLY', /You can['’]t write against a read only (?:replica|slave)/],
+  ['OOM', /command not allowed when used memory/],
+  ['LOADING', /(?:Redis|Valkey) is loading the dataset in memory/],
+] as const;
+
+function errorIn(text: string): string | undefined {
+  const [known] = quoted.exec(text) ?? messages.find(([, message]) => message.test(text)) ?? [];
+  const match = printed.exec(text);
+  return known ?? (match ? (match[1] ?? match[2] ?? match[3] ?? 'ERR') : undefined);
+}
+
+export const isErrorReply = (text: string): boolean => errorIn(text.slice(0, LOOKED_AT)) !== undefined;
+
+/** The other errors may come from a replica, or pass in a moment. */
+const kinds: Readonly<Record<string, Symptom['kind']>> = {
+  CLUSTERDOWN: 'clusterDown',
+  MISCONF: 'writeRefused',
+  NOREPLICAS: 'writeRefused',
+  OOM: 'writeRefused',
+  NOQUORUM: 'noQuorum',
+  NOGOODSLAVE: 'noGoodReplica',
+  NOGOODREPLICA: 'noGoodReplica',
+};
+
+/** The command above this reply names another master of the same sentinels. */
+function isOfOtherMaster(lines: readonly Line[], at: number, watched: Watched | null): boolean {
+  const above = lines[at - 1]?.text.slice(0, LOOKED_AT) ?? '';
+  const name = /\bsentinel (?:ckquorum|failover) ["']?([^\s"']+)/i.exec(above)?.[1];
+  return name !== undefined && watched !== null && name !== watched.name;
+}
+
+/** The lowest count of a CKQUORUM that has succeeded, or 0. */
+export function usableIn(lines: readonly Line[], watched: Watched | null): number {
+  const counts = lines.flatMap(({ text }, at) => {
+    const count = /^["+]?OK (\d{1,3}) usable Sentinels/.exec(text)?.[1];
+    return count === undefined || isOfOtherMaster(lines, at, watched) ? [] : Number(count);
+  });
+  return counts.toSorted((a, b) => a - b)[0] ?? 0;
+}
+
+export const errorReplies = (lines: readonly Line[], watched: Watched | null): readonly Symptom[] =>
+  lines.flatMap(({ number: line, text: whole }, at): readonly Symptom[] => {
+    const text = whole.slice(0, LOOKED_AT);
+    const code = errorIn(text);
+    if (code === undefined || (harmless.test(text) && !quoted.test(text))) return [];
+    const kind = isOfOtherMaster(lines, at, watched) ? 'error' : (kinds[code] ?? 'error');
+    const sign = /NOQUORUM \d{1,3} usable Sentinels/.exec(text)?.[0] ?? code;
+    return [{ kind, line, sign, name: '' }];
+  });
+
+/** An error reply that is a symptom has been read. */
+export function withoutReported(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
+  const reported = new Set(errorReplies(lines, null).map(({ line }) => line));
+  return found.filter((one) => one.type !== 'unread' || one.why !== 'error' || !reported.has(one.line));
+}
+
+/** The gravest first. */
+const events: readonly RegExp[] = [
+  /-failover-abort-(?:no-good-slave|not-elected|slave-timeout)|\+failover-end-for-timeout|Currently unable to failover/,
+  /\+odown|Cluster state changed: fail|Unable to AUTH to (?:MASTER|PRIMARY)|Background saving error|Error writing to the AOF|Out Of Memory|crashed by signal/,
+  /\+(?:sdown|tilt|try-failover|switch-master)|FAIL message received|Marking node|Error condition on socket for SYNC|Connection with (?:master|primary) lost|(?:MASTER|PRIMARY) timeout|Timeout connecting to the (?:MASTER|PRIMARY)|Disconnecting timedout replica|overcoming of output buffer limits|Failed to resolve hostname/,
+];
+
+/** One event stands for the log. Nothing says whether it is older than the other texts. */
+export function loggedTrouble(lines: readonly Line[]): readonly Symptom[] {
+  const logged = lines.filter(({ text }) => isLogLine(text));
+  for (const event of events)
+    for (const { number: line, text } of logged) {
+      const [sign] = event.exec(text.slice(0, LOOKED_AT)) ?? [];
+      if (sign !== undefined) return [{ kind: 'log', line, sign, name: '' }];
+    }
+  return [];
+}

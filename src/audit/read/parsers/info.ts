@@ -1,0 +1,143 @@
+// INFO, INFO replication and CLUSTER INFO: lines such as role:master, in blocks of one server each.
+// Boundary: the fields. Which server that is, headings.ts and owners.ts find out.
+import type { Line } from '../text/lines';
+import { sighting, toCount, toPort } from '../sighting';
+import type { Scanned, Info, Taken } from '../sighting';
+import type { Server, Watched } from '../topology';
+
+/** The names without an underscore that a block may begin with. */
+const shortNames = /^(?:role|os|hz|loading|maxmemory|(?:slave|replica|db|master|primary|listener)\d{1,5})$/;
+const field = /^([a-z][\w|.-]{0,80}) ?: ?(.*)$/;
+
+function fieldOf(text: string, isFirst: boolean): readonly [name: string, value: string] | null {
+  const [, name = '', value = ''] = field.exec(text) ?? [];
+  // A host name with a port looks the same: redis_1:6379.
+  const isHost = /\d$|[.-]/.test(name) && !/^(?:cluster|master)_/.test(name) && /^\d{2,5}$/.test(value);
+  const isName =
+    shortNames.test(name) || (!isHost && (name.includes('_') || (!isFirst && /^\w+$/.test(name))));
+  return name !== '' && isName ? [usualField(name), value.trim()] : null;
+}
+
+/** Some versions and providers say primary and replica in these. */
+const usualField = (name: string): string =>
+  name.replace(/^primary(?=_|\d)/, 'master').replace(/^replica(?=\d|_repl_offset)/, 'slave');
+
+/** The end of a replica's line that mail has broken: offset=14,lag=0 */
+const isRest = /^[\w.:-]*[,=][\w.,:=-]*$/;
+
+export const isSection = (text: string): boolean =>
+  /^# ?(?:[A-Z][A-Za-z_ ]{2,30}|[a-z]+_[a-z_]+)$/.test(text);
+
+export function readInfo(lines: readonly Line[], at: number): Taken | null {
+  if (!fieldOf(lines[at]?.text ?? '', true)) return null;
+  // A sentinel's reply may have redis_node:6379 in the line behind `name`.
+  if (lines[at - 1]?.text === 'name') return null;
+  const fields = new Map<string, string>();
+  let next = at;
+  let last = '';
+  let keyspace = {};
+  for (let i = at; i < lines.length; i++) {
+    const text = lines[i]?.text ?? '';
+    const read = fieldOf(text, i === at);
+    if (!read && isRest.test(text) && next === i) {
+      fields.set(last, `${fields.get(last) ?? ''}${text}`);
+      next = i + 1;
+      continue;
+    }
+    // The next server's INFO begins with a name that this one has had.
+    if (read ? fields.has(read[0]) && read[0] !== 'module' : text !== '' && !isSection(text)) break;
+    if (/^# ?Keyspace$/.test(text)) keyspace = { hasKeyspace: true };
+    if (!read) continue;
+    fields.set(...read);
+    last = read[0];
+    next = i + 1;
+  }
+  return { next, found: findingsIn({ line: lines[at]?.number ?? 0, owner: null, fields, ...keyspace }) };
+}
+
+const ofCluster = /^(?:total_)?cluster_(?!enabled|connections)/;
+
+function findingsIn(info: Info): readonly Scanned[] {
+  const names = [...info.fields.keys()];
+  const found: Scanned[] = [];
+  if (names.some((name) => !ofCluster.test(name))) found.push({ type: 'source', source: 'INFO' });
+  if (names.some((name) => /^cluster_(?:state|slots_|known|size|current|my)/.test(name))) {
+    found.push({ type: 'source', source: 'CLUSTER INFO' }, { type: 'cluster' });
+  }
+  const mode = info.fields.get('redis_mode') ?? info.fields.get('server_mode');
+  if (info.fields.get('cluster_enabled') === '1' || mode === 'cluster') found.push({ type: 'cluster' });
+  return [...found, ...watchedIn(info), { type: 'info', info }];
+}
+
+/** A sentinel's own INFO: master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3 */
+const watchedIn = ({ line, fields }: Info): readonly Scanned[] =>
+  [...fields].flatMap(([field, value]): readonly Scanned[] => {
+    if (!/^master\d+$/.test(field)) return [];
+    const parts = partsOf(value);
+    const name = parts.get('name') ?? '';
+    const address = parts.get('address') ?? '';
+    const colon = address.lastIndexOf(':');
+    const port = toPort(address.slice(colon + 1));
+    if (port === null) return [{ type: 'unread', line, why: 'address' }];
+    const master = { host: address.slice(0, colon), port };
+    const state = parts.get('status') === 'odown' ? 'fail' : parts.get('status') === 'sdown' ? 'fail?' : 'ok';
+    const watched = {
+      ...unknownWatch,
+      name,
+      replicas: toCount(parts.get('slaves') ?? parts.get('replicas')),
+    };
+    const sentinels = toCount(parts.get('sentinels'));
+    return [
+      { type: 'watched', watched, master, sentinels, epoch: null, owner: null, self: null },
+      { type: 'server', seen: sighting(line, { ...master, role: 'master', state, group: name }) },
+    ];
+  });
+
+export const unknownWatch: Watched = {
+  name: '',
+  master: null,
+  replicas: null,
+  quorum: null,
+  downAfterMs: null,
+  failoverTimeoutMs: null,
+  parallelSyncs: null,
+};
+
+/** ip=10.0.0.2,port=6379,state=online,offset=14,lag=0 */
+const partsOf = (value = ''): ReadonlyMap<string, string> =>
+  new Map(
+    value.split(',').map((part): [string, string] => {
+      const sign = part.indexOf('=');
+      return [part.slice(0, Math.max(0, sign)), part.slice(sign + 1)];
+    }),
+  );
+
+export interface Listed {
+  readonly host: string;
+  readonly port: number;
+  readonly offset: number | null;
+  readonly link: Server['link'];
+  /** Online, and has stopped acknowledging. */
+  readonly isLagging: boolean;
+}
+
+/** A replica acknowledges every second. This is the default of min-replicas-max-lag. */
+const LONGEST_LAG_SECONDS = 10;
+
+/** The replicas that an INFO names. Redis 2.6 wrote slave0:10.0.0.2,6379,online */
+export const replicasIn = ({ fields }: Info): readonly Listed[] =>
+  [...fields].flatMap(([name, value]) => {
+    if (!/^slave\d+$/.test(name)) return [];
+    const parts = partsOf(value);
+    const [oldHost = '', oldPort, oldState] = value.split(',');
+    const host = parts.get('ip') ?? oldHost;
+    const port = toPort(parts.get('port') ?? oldPort);
+    const state = parts.has('ip') ? parts.get('state') : oldState;
+    const isLagging = (toCount(parts.get('lag')) ?? 0) > LONGEST_LAG_SECONDS;
+    const link = state === undefined ? null : state === 'online' && !isLagging ? 'up' : 'down';
+    // Valkey and Redis 8 list the connection of a full copy as a second replica.
+    if (port === null || parts.get('type') === 'rdb-channel') return [];
+    return [
+      { host, port, link, isLagging: isLagging && state === 'online', offset: toCount(parts.get('offset')) },
+    ];
+  });

@@ -1,0 +1,124 @@
+// What an INFO says about its own server beside role and replicas, and which of its fields are not used.
+// Source: INFO of Redis 2.6 to 8 and Valkey. Boundary: one INFO; facts.ts finds its server.
+import { evictsNothing, fullness } from '../settings/memory';
+import { toCount } from '../sighting';
+import type { Info } from '../sighting';
+import type { Refusal, Server, Settings, Usage } from '../topology';
+
+export type OwnFacts = Pick<Server, 'settings' | 'version' | 'zone' | 'link' | 'linkDownSeconds'>;
+
+const settingNames: readonly (readonly [field: string, setting: string])[] = [
+  ['slave_priority', 'replica-priority'],
+  ['replica_priority', 'replica-priority'],
+  ['maxmemory', 'maxmemory'],
+  ['maxmemory_policy', 'maxmemory-policy'],
+  ['aof_enabled', 'appendonly'],
+];
+
+/** Valkey also prints redis_version:7.2.4, for old clients. Only it prints server_mode and server_name. */
+export function versionIn({ fields }: Info): string | null {
+  const [valkey, redis] = [fields.get('valkey_version'), fields.get('redis_version')];
+  if (valkey) return `Valkey ${valkey}`;
+  if (fields.has('server_mode') || fields.has('server_name')) return 'Valkey';
+  return redis ? `Redis ${redis}` : null;
+}
+
+export function factsIn(info: Info): OwnFacts {
+  const { fields } = info;
+  const settings = settingNames.flatMap(([field, setting]) => {
+    const value = fields.get(field);
+    if (value === undefined) return [];
+    return [[setting, setting === 'appendonly' ? (value === '1' ? 'yes' : 'no') : value] as const];
+  });
+  const downFor = fields.get('master_link_down_since_seconds');
+  return {
+    settings: Object.fromEntries(settings),
+    version: versionIn(info),
+    zone: fields.get('availability_zone') || null,
+    link: linkIn(info),
+    linkDownSeconds: downFor === '-1' ? -1 : toCount(downFor),
+  };
+}
+
+export function usageIn({ fields }: Info): Usage {
+  const count = (name: string): number | null => toCount(fields.get(name));
+  const [used, clients] = [count('used_memory'), count('connected_clients')];
+  const [replicas, goodReplicas] = [count('connected_slaves'), count('min_slaves_good_slaves')];
+  return {
+    ...(used !== null && { memory: used - (count('mem_not_counted_for_evict') ?? 0) }),
+    ...(clients !== null && { clients }),
+    ...(replicas !== null && { replicas }),
+    ...(goodReplicas !== null && { goodReplicas }),
+  };
+}
+
+/** Replicas and the links of the cluster bus count towards maxclients, too. */
+function isAtMaxClients({ fields }: Info, settings: Settings): boolean {
+  const connections = ['connected_clients', 'connected_slaves', 'cluster_connections'].reduce(
+    (sum, name) => sum + (toCount(fields.get(name)) ?? 0),
+    0,
+  );
+  return connections >= (toCount(fields.get('maxclients') ?? settings['maxclients']) || Infinity);
+}
+
+/** A failed save comes last: where its settings are unknown, it is only a guess. */
+export function refusalIn(info: Info, settings: Settings): Refusal | null {
+  const { fields } = info;
+  const isReplica = /^(?:slave|replica)$/.test(fields.get('role') ?? '');
+  if (!isReplica && fields.get('loading') === '1') return 'loading';
+  if (fields.get('aof_last_write_status') === 'err' && fields.get('aof_enabled') !== '0') return 'aofFailed';
+  // Valkey evicts nothing in import mode.
+  if (fullness(info) > 1 && (evictsNothing(info) || settings['import-mode'] === 'yes')) return 'outOfMemory';
+  if (/^(?:waiting-for-sync|failover-in-progress)$/.test(fields.get('master_failover_state') ?? ''))
+    return 'handover';
+  // Only Valkey prints this. Redis shows no pause in INFO. That of a migration ends by itself, and must not be cut short.
+  const isPaused = /^(?:write|all)$/.test(fields.get('paused_actions') ?? '');
+  if (isPaused && !fields.get('paused_reason')?.startsWith('slot_migration')) return 'paused';
+  if (isAtMaxClients(info, settings)) return 'maxClients';
+  // The field is there only while at least one replica is needed.
+  const good = toCount(fields.get('min_slaves_good_slaves')) ?? Infinity;
+  if (!isReplica && good < Math.max(1, Number(settings['min-replicas-to-write'] ?? 1))) return 'noReplicas';
+  const stops = settings['stop-writes-on-bgsave-error'] !== 'no' && settings['save'] !== '';
+  return stops && fields.get('rdb_last_bgsave_status') === 'err' ? 'saveFailed' : null;
+}
+
+export function linkIn({ fields }: Info): Server['link'] {
+  if (fields.get('loading') === '1' || fields.get('master_sync_in_progress') === '1') return 'down';
+  const status = fields.get('master_link_status');
+  return status === 'up' || status === 'down' ? status : null;
+}
+
+export const isOfMaster = ({ fields }: Info): boolean =>
+  /^(?:master|primary)$/.test(fields.get('role') ?? '');
+
+export const isOfSentinel = ({ fields }: Info): boolean =>
+  fields.has('sentinel_masters') || (fields.get('redis_mode') ?? fields.get('server_mode')) === 'sentinel';
+
+const ofServer =
+  'redis_version valkey_version availability_zone loading master_sync_in_progress master_link_status used_memory ' +
+  'mem_not_counted_for_evict rdb_last_bgsave_status aof_last_write_status min_slaves_good_slaves master_link_down_since_seconds ' +
+  'master_failover_state paused_actions connected_clients cluster_connections maxclients';
+const ofDeployment =
+  'role run_id tcp_port master_host master_port master_replid master_repl_offset slave_repl_offset connected_slaves ' +
+  'redis_mode server_mode server_name cluster_enabled cluster_state sentinel_masters ' +
+  'cluster_slots_pfail cluster_slots_fail cluster_known_nodes cluster_size cluster_slot_migration_active_tasks ' +
+  'slot_migration_fork_in_progress mem_cluster_slot_import mem_cluster_slot_export paused_reason';
+const ownFields: ReadonlySet<string> = new Set([
+  ...ofServer.split(' '),
+  ...settingNames.map(([field]) => field),
+]);
+const deploymentFields: ReadonlySet<string> = new Set(ofDeployment.split(' '));
+
+/** Of an unknown server, only the version, the link and the settings that all may share are used. */
+export function unusedFields({ fields }: Info, whose: 'server' | 'sentinel' | 'unknown'): readonly string[] {
+  const isOwnUsed = (name: string): boolean =>
+    whose === 'server' ||
+    (whose === 'unknown' &&
+      /_version$|^maxmemory|^aof_|^master_(?:link_status|sync_in_progress)$/.test(name));
+  return [...fields.keys()].filter(
+    (name) =>
+      !deploymentFields.has(name) &&
+      !/^(?:slave|master)\d+$/.test(name) &&
+      !(ownFields.has(name) && isOwnUsed(name)),
+  );
+}

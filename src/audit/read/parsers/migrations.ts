@@ -1,0 +1,158 @@
+// Atomic slot migrations: CLUSTER GETSLOTMIGRATIONS of Valkey, CLUSTER MIGRATION STATUS of Redis, and the fields that count them.
+// Source: the replies of Valkey 9.1 and Redis 8.8. Boundary: which ones still matter; rules/migrations.ts says what follows.
+import type { Migration } from './migration';
+import type { Range, Server } from '../topology';
+import type { Line } from '../text/lines';
+import { allOf, isId, toCount, toRange } from '../sighting';
+import type { Scanned, Info, Taken } from '../sighting';
+import { wordsIn } from '../text/words';
+import type { Word } from '../text/words';
+
+const ofBoth = 'operation state create_time';
+const ofValkey =
+  'name slot_ranges target_node source_node last_update_time last_ack_time message cow_size remaining_repl_size';
+const ofRedis = 'id slots source dest last_error retries start_time end_time write_pause_ms';
+const names: ReadonlySet<string> = new Set(`${ofBoth} ${ofValkey} ${ofRedis}`.split(' '));
+
+const sources = { source: 'CLUSTER GETSLOTMIGRATIONS', target: 'CLUSTER MIGRATION STATUS' } as const;
+
+/** A record has at most two lines for each of 12 names, and an error may have line breaks. */
+const MOST_LINES = 32;
+const LOOKED_AT = 400;
+const beginning = /^(?:\d{1,6}[)#]|[ [{"])*(?:name|id)\b/;
+
+export function readMigrations(lines: readonly Line[], at: number): Taken | null {
+  const text = lines[at]?.text ?? '';
+  if (/^(?:\(empty array\)|\[\])$/.test(text)) return emptyList(lines[at - 1]?.text ?? '', at + 1);
+  if (!beginning.test(text.slice(0, LOOKED_AT))) return null;
+  const near = lines.slice(at, at + MOST_LINES);
+  if (!near.some((line) => /\boperation\b/.test(line.text.slice(0, LOOKED_AT)))) return null;
+  const words = wordsIn(near).flatMap(inTwo);
+  const found: Scanned[] = [];
+  let next = 0;
+  // JSON and CSV have all records in one line.
+  while (words[next]?.source === lines[at]) {
+    const record = recordAt(words, next);
+    const some = findingsOf(record.fields, lines[at]?.number ?? 0);
+    if (some.length === 0) break;
+    found.push(...some);
+    next = record.next;
+  }
+  const last = words[next - 1]?.source;
+  return last ? { next: at + near.indexOf(last) + 1, found } : null;
+}
+
+function emptyList(prompt: string, next: number): Taken | null {
+  const asked = /cluster (?:(getslotmigrations)|migration status all)$/i.exec(prompt.slice(-LOOKED_AT));
+  return asked && { next, found: [{ type: 'source', source: sources[asked[1] ? 'source' : 'target'] }] };
+}
+
+/** With RESP3 and --raw, a name and its value share a line. */
+function inTwo(word: Word): readonly Word[] {
+  const space = word.isSure ? -1 : word.text.indexOf(' ');
+  const name = word.text.slice(0, Math.max(0, space));
+  return names.has(name) ? [name, word.text.slice(space + 1)].map((text) => ({ ...word, text })) : [word];
+}
+
+function recordAt(words: readonly Word[], at: number) {
+  const fields = new Map<string, string>();
+  const isName = (index: number): boolean => names.has(words[index]?.text ?? '');
+  let next = at;
+  while (isName(next) && !fields.has(words[next]?.text ?? '')) {
+    const name = words[next++]?.text ?? '';
+    fields.set(name, isName(next) ? '' : (words[next++]?.text ?? ''));
+    // An error may quote a reply with its line break.
+    const rest = [0, 1, 2, 3].find((more) => isName(next + more)) ?? 0;
+    if (name === 'message' || name === 'last_error') next += rest;
+  }
+  return { fields, next: Math.min(next, words.length) };
+}
+
+const endings: ReadonlyMap<string, 'done' | 'cancelled' | 'failed'> = new Map([
+  ['success', 'done'],
+  ['completed', 'done'],
+  ['cancelled', 'cancelled'],
+  ['canceled', 'cancelled'],
+  ['failed', 'failed'],
+]);
+
+function findingsOf(fields: ReadonlyMap<string, string>, line: number): readonly Scanned[] {
+  const [id = '', operation = '', state] = [
+    fields.get('name') ?? fields.get('id'),
+    fields.get('operation'),
+    fields.get('state'),
+  ];
+  if (!isId(id) || !/^(?:import|export|migrate)$/i.test(operation)) return [];
+  if (!state) return [{ type: 'unread', line, why: 'cut' }];
+  const starter = fields.has('name') ? 'source' : 'target';
+  const slots = (fields.get('slot_ranges') ?? fields.get('slots') ?? '').split(' ').flatMap((range) => {
+    const [first, last = first] = range.split('-');
+    return [toRange(first, last)].filter((one): one is Range => one !== null);
+  });
+  const task = {
+    id,
+    slots,
+    starter,
+    isOfStarter: /import/i.test(operation) === (starter === 'target'),
+    from: fields.get('source_node') ?? fields.get('source') ?? '',
+    to: fields.get('target_node') ?? fields.get('dest') ?? '',
+    state: endings.get(state) ?? 'running',
+  } as const;
+  return [{ type: 'source', source: sources[starter] }, { type: 'cluster' }, { type: 'migration', task }];
+}
+
+/** The end that has begun a migration which this INFO or CLUSTER INFO counts. */
+function starterIn({ fields }: Info): Migration['starter'] | null {
+  const counts = (name: string): boolean => (toCount(fields.get(name)) ?? 0) > 0;
+  if (counts('cluster_slot_migration_active_tasks')) return 'target';
+  const signs = ['slot_migration_fork_in_progress', 'mem_cluster_slot_import', 'mem_cluster_slot_export'];
+  return signs.some(counts) || fields.get('paused_reason')?.startsWith('slot_migration') ? 'source' : null;
+}
+
+type Task = Extract<Scanned, { type: 'migration' }>['task'];
+
+/** Both ends list a task. The one that has begun it decides whether it goes on, and of two texts the later one counts. */
+function latestOf(found: readonly Scanned[]): readonly Task[] {
+  const tasks = new Map<string, Task>();
+  for (const { task } of allOf(found, 'migration')) {
+    const known = tasks.get(task.id) ?? task;
+    const stays = known.state === 'done' || (known.isOfStarter && !task.isOfStarter && task.state !== 'done');
+    tasks.set(task.id, stays ? known : { ...task, from: task.from || known.from, to: task.to || known.to });
+  }
+  return [...tasks.values()];
+}
+
+/** Those that run, and those that have failed and were not made up for. */
+export function migrationsIn(
+  found: readonly Scanned[],
+  servers: readonly Server[],
+): { readonly migrations?: readonly Migration[] } {
+  const byId = new Map(servers.map((server) => [server.id, server]));
+  const tasks = latestOf(found);
+  const repeated = new Set(
+    tasks.flatMap(({ state, slots }) => (state === 'running' || state === 'done' ? slots.join() : [])),
+  );
+  const listed = tasks.flatMap(({ slots, starter, state, isOfStarter, ...ends }): readonly Migration[] => {
+    const [from, to] = [byId.get(ends.from), byId.get(ends.to)];
+    const hasArrived = slots.every(([first, last]) => to?.slots.some(([a, b]) => a <= first && last <= b));
+    if (state === 'done' || state === 'cancelled' || (hasArrived && slots.length > 0)) return [];
+    const isRetried = state === 'failed' && starter === 'target' && isOfStarter;
+    if (state === 'failed' && !isRetried && repeated.has(slots.join())) return [];
+    return [
+      {
+        slots,
+        starter,
+        from: from?.name ?? null,
+        to: to?.name ?? null,
+        state: isRetried ? 'retrying' : state,
+      },
+    ];
+  });
+  const [starter] = allOf(found, 'info').flatMap(({ info }) => starterIn(info) ?? []);
+  const counted: readonly Migration[] =
+    starter && listed.every(({ state }) => state === 'failed')
+      ? [{ slots: [], starter, from: null, to: null, state: 'running' }]
+      : [];
+  const migrations = [...counted, ...new Map(listed.map((one) => [JSON.stringify(one), one])).values()];
+  return migrations.length > 0 ? { migrations } : {};
+}

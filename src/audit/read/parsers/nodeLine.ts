@@ -1,0 +1,147 @@
+// One line of CLUSTER NODES: id address flags master ping-sent pong-received epoch link slots…
+// Source: redis-facts 1.11 and the lines of Redis 3 to 8. Boundary: a whole line; nodes.ts joins broken ones.
+import { withoutRepeats } from '../cluster/ranges';
+import { isHost, isId, isIp, isMask, sighting, toCount, toPort, toRange } from '../sighting';
+import type { SeenOpenSlot, Sighting } from '../sighting';
+import type { Range, Server, UnreadReason } from '../topology';
+
+/** How many words stand before the slots. */
+const HEAD = 8;
+
+const flagNames: ReadonlySet<string> = new Set(
+  'myself master slave replica primary fail? fail handshake noaddr nofailover noflags'.split(' '),
+);
+const isFlags = (word: string): boolean => word.split(',').every((flag) => flagNames.has(flag));
+const isLink = (word: string): boolean => word === 'connected' || word === 'disconnected';
+const isTime = (word: string): boolean => toCount(word) !== null;
+
+const fields: readonly ((word: string) => boolean)[] = [
+  isId,
+  (word) => readAddress(word) !== null,
+  isFlags,
+  (word) => word === '-' || isId(word),
+  isTime,
+  isTime,
+  isTime,
+  isLink,
+];
+
+/** Whether a word may stand at that place, counted from 0. */
+export const fitsAt = (place: number, word: string): boolean =>
+  fields[place]?.(word) ?? (readSlots(word) !== null || readOpenSlot(word) !== null);
+
+const begins: readonly RegExp[] = [
+  /^[\da-f]{1,40}$/,
+  /^[\w.:@,=[\]%*<>-]{1,600}$/,
+  /^[a-z?,]{1,60}$/,
+  /^(?:-|[\da-f]{1,40})$/,
+  /^\d{1,15}$/,
+  /^\d{1,15}$/,
+  /^\d{1,15}$/,
+];
+
+/** Whether a word may stand there that goes on in the next line. */
+export function mayBeginAt(place: number, word: string): boolean {
+  if (place === HEAD - 1) return ['connected', 'disconnected'].some((link) => link.startsWith(word));
+  return (begins[place] ?? /^(?:\d{1,5}-?\d{0,5}|\[[\d<>a-f-]{0,60}\]?)$/).test(word);
+}
+
+interface Address {
+  readonly host: string;
+  readonly port: number;
+  readonly busPort: number | null;
+  readonly hostname: string | null;
+  readonly zone: string | null;
+}
+
+/** ip:port@busPort,hostname,name=value… Redis 3 has no bus port, and the last colon of an IPv6 address ends it. */
+export function readAddress(word: string): Address | null {
+  const [place = '', hostname = '', ...others] = word.split(',');
+  const [address = '', bus] = place.split('@');
+  const colon = address.lastIndexOf(':');
+  const host = address.slice(0, colon).replace(/^\[(.*)\]$/, '$1');
+  const port = toPort(address.slice(colon + 1));
+  const busPort = bus === undefined ? null : toPort(bus);
+  if (colon < 0 || port === null || (bus !== undefined && busPort === null)) return maskedAddress(place);
+  if (host !== '' && !isHost(host)) return null;
+  const field = (name: string) =>
+    [hostname, ...others].find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1);
+  const tlsPort = toPort(field('tls-port'));
+  const ownPort = port || (tlsPort ?? 0);
+  const name = hostname.includes('=') || hostname === '?' ? '' : hostname;
+  return {
+    host,
+    port: ownPort,
+    busPort: busPort === ownPort + 10_000 ? null : busPort || null,
+    hostname: name || (host === '' || isIp(host) ? null : host),
+    zone: field('availability-zone') || null,
+  };
+}
+
+/** The port is masked, too: <redacted>, x.x.x.x:xxxx. */
+function maskedAddress(word: string): Address | null {
+  const [host = ''] = word.split(':', 1);
+  const isMasked = isHost(host) && isMask(host) && /[x*>\]]$/i.test(word);
+  return isMasked ? { host, port: 0, busPort: null, hostname: null, zone: null } : null;
+}
+
+function readSlots(word: string): Range | null {
+  const [, first, last = first] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
+  return toRange(first, last);
+}
+
+/** [93->-id] is given away, [93-<-id] is on its way here. */
+function readOpenSlot(word: string): (SeenOpenSlot & { readonly isLeaving: boolean }) | null {
+  const [, number, arrow, id = ''] = /^\[(\d{1,5})-([<>])-([0-9a-f]{40})\]$/.exec(word) ?? [];
+  const range = toRange(number, number);
+  return range && { slot: range[0], id, isLeaving: arrow === '>' };
+}
+
+/** A line may have slots that cannot be read, and still say which server it is. */
+export interface ReadNode {
+  readonly seen: Sighting | null;
+  readonly why: UnreadReason | null;
+}
+
+export function readNodeLine(line: number, words: readonly string[]): ReadNode {
+  const address = readAddress(words[1] ?? '');
+  const wrong = fields.findIndex((fits, place) => (place === 1 ? !address : !fits(words[place] ?? '')));
+  if (wrong >= 0 || !address) return { seen: null, why: reasonAt(wrong, words) };
+  const [id = '', , flagWord = '', masterId = '', ping, pong, epoch, link] = words;
+  const flags = flagWord.split(',');
+  const slots = words.slice(HEAD);
+  const ranges = slots.map(readSlots).filter((range) => range !== null);
+  const open = ranges.length < slots.length ? slots.map(readOpenSlot).filter((slot) => slot !== null) : [];
+  const isReplica = flags.includes('slave') || flags.includes('replica');
+  // Without slots, it no longer matters whether the node had failed before it lost its address.
+  const isGhost = slots.length === 0 && !flags.includes('handshake');
+  const seen = sighting(line, {
+    ...address,
+    id,
+    role: isReplica ? 'replica' : 'master',
+    master: isId(masterId) ? { id: masterId } : null,
+    slots: withoutRepeats(ranges),
+    epoch: toCount(epoch),
+    state: flags.includes('noaddr') && isGhost ? 'noaddr' : stateOf(flags, link === 'connected'),
+    ...(flags.includes('noaddr') && { hasNoAddress: true }),
+    ...(isReplica && masterId === '-' && { isMasterForgotten: true }),
+    heardAtMs: Math.max(Number(ping), Number(pong)),
+    migrating: open.filter(({ isLeaving }) => isLeaving).map(({ slot, id }) => ({ slot, id })),
+    importing: open.filter(({ isLeaving }) => !isLeaving).map(({ slot, id }) => ({ slot, id })),
+    settings: flags.includes('nofailover') ? { 'cluster-replica-no-failover': 'yes' } : {},
+    isOwn: flags.includes('myself'),
+  });
+  return { seen, why: ranges.length + open.length === slots.length ? null : 'slots' };
+}
+
+function stateOf(flags: readonly string[], isConnected: boolean): Server['state'] {
+  const state = (['handshake', 'fail', 'noaddr', 'fail?'] as const).find((flag) => flags.includes(flag));
+  return state ?? (isConnected || flags.includes('myself') ? 'ok' : 'unreachable');
+}
+
+/** The first word that does not fit names the reason. */
+function reasonAt(place: number, words: readonly string[]): UnreadReason {
+  if (place === 0) return 'id';
+  if (place >= words.length - 1) return 'cut';
+  return place === 1 ? 'address' : place === 3 ? 'id' : 'unknown';
+}

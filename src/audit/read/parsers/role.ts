@@ -1,0 +1,69 @@
+// The short replies to ROLE and SENTINEL get-master-addr-by-name. Their values have no names, so the command above tells what they are.
+// Boundary: ROLE becomes the fields that INFO has for the same facts.
+import { unknownWatch } from './info';
+import { sighting, toCount, toPort } from '../sighting';
+import type { Taken } from '../sighting';
+import type { Word } from '../text/words';
+
+const textAt = (words: readonly Word[], at: number): string => words[at]?.text ?? '';
+const isAddress = (words: readonly Word[], at: number): boolean =>
+  /^[\w.:-]{1,255}$/.test(textAt(words, at)) && toPort(textAt(words, at + 1)) !== null;
+
+function ofMaster(words: readonly Word[], at: number) {
+  if (toCount(textAt(words, at + 1)) === null) return null;
+  const fields = new Map([['role', 'master']]).set('master_repl_offset', textAt(words, at + 1));
+  let next = at + 2;
+  for (; isAddress(words, next) && toCount(textAt(words, next + 2)) !== null; next += 3) {
+    const [ip, port, offset] = words.slice(next, next + 3).map(({ text }) => text);
+    // ROLE lists only replicas that are online.
+    fields.set(`slave${fields.size - 2}`, `ip=${ip},port=${port},state=online,offset=${offset}`);
+  }
+  return { next, fields: fields.set('connected_slaves', String(fields.size - 2)) };
+}
+
+function ofReplica(words: readonly Word[], at: number) {
+  const state = textAt(words, at + 3);
+  if (!isAddress(words, at + 1) || !/^(?:connect(?:ed|ing)?|handshake|sync|none|unknown)$/.test(state))
+    return null;
+  const fields = new Map([
+    ['role', 'slave'],
+    ['master_host', textAt(words, at + 1)],
+    ['master_port', textAt(words, at + 2)],
+    ['master_link_status', state === 'connected' ? 'up' : 'down'],
+    ['master_sync_in_progress', state === 'sync' ? '1' : '0'],
+    ['slave_repl_offset', textAt(words, at + 4)],
+  ]);
+  return { next: at + 5, fields };
+}
+
+export function readRole(words: readonly Word[], at: number, prompt: string): Taken | null {
+  const word = words[at];
+  if (word?.text !== 'master' && word?.text !== 'slave') return null;
+  if (!/\brole$/i.test(prompt) && !word.source.text.startsWith('1) ')) return null;
+  const read = word.text === 'master' ? ofMaster(words, at) : ofReplica(words, at);
+  if (!read) return null;
+  const info = { line: word.line, owner: null, fields: read.fields };
+  return {
+    next: read.next,
+    found: [
+      { type: 'source', source: 'ROLE' },
+      { type: 'info', info },
+    ],
+  };
+}
+
+export function readMasterAddress(words: readonly Word[], at: number, prompt: string): Taken | null {
+  if (at > 0 || !isAddress(words, at)) return null;
+  const name = /\bget-(?:master|primary)-addr-by-name ["']?([^\s"']+)/i.exec(prompt)?.[1];
+  if (name === undefined) return null;
+  const master = { host: textAt(words, at), port: Number(textAt(words, at + 1)) };
+  const watched = { ...unknownWatch, name };
+  return {
+    next: at + 2,
+    found: [
+      { type: 'source', source: 'SENTINEL get-master-addr-by-name' },
+      { type: 'watched', watched, master, sentinels: null, epoch: null, owner: null, self: null },
+      { type: 'server', seen: sighting(words[at]?.line ?? 0, { ...master, role: 'master', group: name }) },
+    ],
+  };
+}

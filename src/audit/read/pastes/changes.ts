@@ -1,0 +1,96 @@
+// Where a later text says something else than an earlier one: about roles, masters, health or addresses.
+// Boundary: only what both state outright. supersede.ts decides what is taken out.
+import { withHeadings } from '../text/headings';
+import { merge } from '../servers/merge';
+import type { Merged } from '../servers/merge';
+import { withInfos } from '../servers/owners';
+import { podFinder } from '../hosts/placement';
+import { allOf, isIp } from '../sighting';
+import type { Scanned, Sighting } from '../sighting';
+
+export interface Changes {
+  readonly hasChanged: boolean;
+  /** Lines of the earlier text that give a server another role or master. */
+  readonly otherRoles: readonly number[];
+}
+
+/** `found` is of both texts, and the later one begins at `firstLine`. */
+export function changesIn(items: readonly Scanned[], firstLine: number): Changes {
+  const found = withHeadings(items);
+  const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
+  const { sightings, find } = merge(withInfos(found, findPod).sightings);
+  const stated = sightings.filter(({ seen }) => seen.role !== null);
+  const old = stated.filter(({ seen }) => seen.line < firstLine);
+  const now = new Map(stated.flatMap(({ seen, index }) => (seen.line < firstLine ? [] : [[index, seen]])));
+  const masterOf = ({ master }: Sighting): number | undefined => (master ? find(master) : undefined);
+  // Sentinels give a master's name to its successor.
+  const watched = new Map(
+    [...now].flatMap(([index, { group, role }]) => (group && role === 'master' ? [[group, index]] : [])),
+  );
+  const replaced = new Set(
+    old.flatMap(({ seen, index }) =>
+      seen.role !== 'master' || (watched.get(seen.group ?? '') ?? index) === index ? [] : index,
+    ),
+  );
+  const successors = new Set(watched.values());
+  for (const { seen, index } of old) {
+    const master = masterOf(seen);
+    if (successors.has(index) && master !== undefined) replaced.add(master);
+  }
+  const otherRoles = old.filter(({ seen, index }) => {
+    const [later, master] = [now.get(index), masterOf(seen)];
+    if (replaced.has(master ?? index)) return true;
+    if (!later) return now.get(master ?? -1)?.role === 'replica';
+    return later.role !== seen.role || (masterOf(later) ?? master) !== (master ?? masterOf(later));
+  });
+  const hasOtherState = old.some(({ seen, index }) => {
+    const later = now.get(index) ?? seen;
+    const hasMoved = isIp(seen.host) && isIp(later.host) && seen.host !== later.host;
+    const isRelinked = seen.link !== null && later.link !== null && seen.link !== later.link;
+    return (later.state === 'ok') !== (seen.state === 'ok') || hasMoved || isRelinked;
+  });
+  const hasFailedOwner = old.some(({ seen }) => seen.state === 'fail' && seen.slots?.length);
+  const signs = [
+    hasOtherState,
+    hasOtherMaster(old, now, masterOf),
+    hasOtherSummary(found, firstLine, hasFailedOwner),
+  ];
+  return {
+    hasChanged: otherRoles.length > 0 || signs.includes(true),
+    otherRoles: otherRoles.map(({ seen }) => seen.line),
+  };
+}
+
+/** A master that was none before, or a link that is newly down: its master may have died since. */
+function hasOtherMaster(
+  old: Merged['sightings'],
+  now: ReadonlyMap<number, Sighting>,
+  masterOf: (seen: Sighting) => number | undefined,
+): boolean {
+  const headOf = (seen: Sighting, index: number) => (seen.role === 'master' ? index : masterOf(seen));
+  const masters = new Set(old.flatMap(({ seen, index }) => headOf(seen, index) ?? []));
+  const failing = new Set(
+    old.flatMap(({ seen, index }) => (seen.state !== 'ok' || seen.link === 'down' ? index : [])),
+  );
+  return [...now].some(([index, seen]) => {
+    const master = headOf(seen, index);
+    if (master === undefined || masters.size === 0) return false;
+    const isLost = seen.link === 'down' && !now.has(master) && !failing.has(master) && !failing.has(index);
+    return isLost || !masters.has(master);
+  });
+}
+
+/** By CLUSTER INFO, or by a table of pods. */
+function hasOtherSummary(found: readonly Scanned[], firstLine: number, hasFailedOwner: boolean): boolean {
+  const states = [
+    ...allOf(found, 'info').map(({ info: { line, fields } }) => ({
+      line,
+      key: 'failed slots',
+      value: fields.has('cluster_slots_fail') ? fields.get('cluster_slots_fail') !== '0' : null,
+    })),
+    ...allOf(found, 'pod').map(({ line, pod }) => ({ line, key: pod.name, value: pod.state === 'stopped' })),
+  ].filter(({ value }) => value !== null);
+  const before = new Map(states.filter(({ line }) => line < firstLine).map(({ key, value }) => [key, value]));
+  if (hasFailedOwner) before.set('failed slots', true);
+  return states.some(({ line, key, value }) => line >= firstLine && (before.get(key) ?? value) !== value);
+}

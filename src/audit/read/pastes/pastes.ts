@@ -1,0 +1,94 @@
+// A text that was pasted in parts has a line between them. What stands above it may no longer be true.
+// Boundary: reads these lines. supersede.ts writes them, and audit/earlier.ts states what is assumed.
+import { CHANGED, isBreak } from './breaks';
+import type { Line } from '../text/lines';
+import { podFinder } from '../hosts/placement';
+import { blocksIn } from '../text/scan';
+import { allOf, isIp } from '../sighting';
+import type { Scanned, Pod, Sighting } from '../sighting';
+import type { Earlier, SourceName } from '../topology';
+
+/** Settings and placement outlast a failover. */
+export const isLasting = (source: SourceName): boolean =>
+  source === 'CONFIG GET' || /^kubectl|\.conf$/.test(source);
+
+/** What later parts say about servers. */
+function seenAfter(found: readonly Scanned[], lines: readonly Line[]): (line: number) => readonly Sighting[] {
+  const breaks = lines.filter(({ text }) => isBreak(text)).map(({ number }) => number);
+  const all = allOf(found, 'server').flatMap(({ seen }) => (seen.role === null || seen.isSaved ? [] : seen));
+  const after = new Map<number, readonly Sighting[]>();
+  return (line) => {
+    const next = breaks.find((number) => number > line) ?? Infinity;
+    const later = after.get(next) ?? all.filter((seen) => seen.line > next);
+    after.set(next, later);
+    return later;
+  };
+}
+
+/** Pods and nodes that are down in a table, and whose servers run by a later output, count as ready. Their placement stays. */
+export function withLaterHealth(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
+  if (!lines.some(({ text }) => isBreak(text))) return found;
+  const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
+  const later = seenAfter(found, lines);
+  const answered = allOf(found, 'info').map(({ info }) => info);
+  const runningAfter = (line: number): readonly (Pod | undefined)[] => {
+    const next = lines.find(({ number, text }) => number > line && isBreak(text))?.number ?? Infinity;
+    return [
+      ...later(line).flatMap(({ state, host, hostname }) => (state === 'ok' ? findPod(host, hostname) : [])),
+      ...answered.flatMap((info) => (info.line > next ? findPod(info.owner?.host ?? null) : [])),
+    ];
+  };
+  return found.map((one) => {
+    if (one.type === 'kubeNode' && !one.node.isReady)
+      return runningAfter(one.line).some((pod) => pod?.node === one.node.name)
+        ? { ...one, node: { ...one.node, isReady: true } }
+        : one;
+    // A pod that only is not ready, or has a container left, is no contradiction to a server that runs.
+    if (one.type !== 'pod' || one.pod.state !== 'stopped' || one.pod.isPartlyUp) return one;
+    return runningAfter(one.line).includes(one.pod) ? { ...one, pod: { ...one.pod, state: 'ready' } } : one;
+  });
+}
+
+/** Nothing if the text was pasted at once. `recalled`: outputs that are gone, and whose replicas still count. */
+export function earlierIn(
+  found: readonly Scanned[],
+  lines: readonly Line[],
+  recalled: readonly SourceName[],
+): { readonly earlier?: Earlier } {
+  const last = lines.findLast(({ text }) => isBreak(text));
+  if (!last) return {};
+  const blocks = blocksIn(lines);
+  const between = (first: number, end: number): readonly SourceName[] => {
+    const some = blocks.filter(({ lines: [line] }) => line && line.number > first && line.number < end);
+    return [...new Set(some.flatMap((block) => allOf(block.found, 'source').map(({ source }) => source)))];
+  };
+  const pods = allOf(found, 'pod');
+  const findPod = podFinder(pods.map(({ pod }) => pod));
+  const later = seenAfter(found, lines);
+  const hasMovedPods = [...new Set(pods.map(({ line }) => line))].some((line) =>
+    later(line).some(({ host, hostname }) => {
+      const named = findPod(hostname);
+      return isIp(host) && pods.some((one) => one.line === line && one.pod === named && named.ip !== host);
+    }),
+  );
+  const change = lines.findLast(({ text }) => text === CHANGED)?.number ?? 0;
+  const doubted = [...new Set([...between(0, change), ...recalled])].filter((source) => !isLasting(source));
+  const sources = [...new Set([...between(0, last.number), ...recalled])];
+  const renewed = between(change, Infinity).filter((source) => doubted.includes(source));
+  const hasRecalledReplicas = recalled.length > 0;
+  return sources.length > 0
+    ? { earlier: { sources, doubted, renewed, hasMovedPods, hasRecalledReplicas } }
+    : {};
+}
+
+/** Of lines between pastes that have nothing left between them, one stays. */
+export function withoutEmptyParts(lines: readonly string[]): readonly string[] {
+  const kept: string[] = [];
+  for (const line of lines) {
+    const at = isBreak(line) ? kept.findLastIndex((text) => text.trim() !== '') : null;
+    if (at === -1) kept.length = 0;
+    else if (at === null || !isBreak(kept[at] ?? '')) kept.push(line);
+    else if (line === CHANGED) kept[at] = line;
+  }
+  return kept;
+}

@@ -1,0 +1,269 @@
+// Adds a later text to an earlier one about the same deployment, and takes out the outputs that it outdates.
+// Boundary: text in, text out. Within one text the order of outputs says little; between two pastes it is known.
+import { changesIn } from './changes';
+import { viewsIn } from '../cluster/clusterViews';
+import type { ClusterView } from '../cluster/clusterViews';
+import { isAside } from '../text/headings';
+import { cleanLines } from '../text/lines';
+import type { Line } from '../text/lines';
+import { outdatedRows, rowsIn } from './outdatedRows';
+import { CHANGED, isBreak, LATER } from './breaks';
+import { isLasting, withoutEmptyParts } from './pastes';
+import { recalledLines } from './recalled';
+import { blocksIn } from '../text/scan';
+import type { LineBlock } from '../text/scan';
+import { allOf, isLocal } from '../sighting';
+import type { Scanned, Info } from '../sighting';
+import { hasStaleImport } from '../cluster/staleViews';
+import { ownerIn } from '../text/title';
+import { readTopology } from '../readTopology';
+import type { Server, SourceName } from '../topology';
+
+interface Output extends LineBlock {
+  readonly sources: readonly SourceName[];
+  /** The prompt or title above. */
+  readonly heading: LineBlock | null;
+  /** The address in it; '' if it has none, or one that every server has. */
+  readonly owner: string;
+}
+
+const clusterLists: ReadonlySet<SourceName> = new Set([
+  'CLUSTER NODES',
+  'CLUSTER SHARDS',
+  'CLUSTER SLOTS',
+  'cluster check',
+  'redis-cli --cluster info',
+]);
+
+function addressIn(heading: LineBlock | null): string {
+  const owner = heading && ownerIn(heading.lines[0]?.text ?? '');
+  if (!owner || (isLocal(owner.host) && [null, 6379, 26_379].includes(owner.port))) return '';
+  return `${owner.host} ${owner.port ?? 6379}`;
+}
+
+function outputsIn(text: string): readonly Output[] {
+  const outputs: Output[] = [];
+  let heading: LineBlock | null = null;
+  let asides: readonly Line[] = [];
+  for (const block of blocksIn(cleanLines(text) ?? [])) {
+    const { found, lines } = block;
+    if (found[0]?.type === 'heading') {
+      if (isAside(found[0].text)) asides = [...asides, ...lines];
+      else [heading, asides] = [block, []];
+    }
+    const sources = allOf(found, 'source').map(({ source }) => source);
+    if (sources.length === 0) continue;
+    // A second output below one heading may be of any server.
+    const owner = outputs.at(-1)?.heading === heading ? '' : addressIn(heading);
+    outputs.push({ found, lines: [...asides, ...lines], sources, heading, owner });
+    asides = [];
+  }
+  return outputs;
+}
+
+const foundIn = (outputs: readonly LineBlock[]): readonly Scanned[] => outputs.flatMap(({ found }) => found);
+
+const textOf = (outputs: readonly Output[]): string =>
+  outputs
+    .flatMap(({ heading, lines }) => [...(heading?.lines ?? []), ...lines].map(({ text }) => text))
+    .join('\n');
+
+const slotsIn = (found: readonly Scanned[]): number =>
+  [...new Map(allOf(found, 'server').flatMap(({ seen }) => seen.slots ?? []))].reduce(
+    (sum, [first, last]) => sum + last - first + 1,
+    0,
+  );
+
+/** A script asks one node after the other within this time. */
+const SAME_INSTANT_MS = 3000;
+
+const clockOf = (views: readonly ClusterView[]): number =>
+  views.flatMap(({ nodes }) => nodes).reduce((most, { heardAtMs = 0 }) => Math.max(most, heardAtMs), 0);
+
+/** The view of another node at the same instant. Or one suspects the other, and both are needed to tell a partition from a death. */
+function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[]): boolean {
+  const [before, after] = [viewsIn(earlier), viewsIn(later)];
+  if (before.some(({ own }) => after.some((view) => view.own.id === own.id))) return false;
+  if (clockOf(before) > 0 && Math.abs(clockOf(after) - clockOf(before)) < SAME_INSTANT_MS) return true;
+  if (hasStaleImport([...earlier, ...later])) return true;
+  const views = [...before, ...after];
+  const asked = new Set(views.map(({ own }) => own.id));
+  return views.some(({ nodes }) => nodes.some(({ id, state }) => state === 'fail?' && asked.has(id)));
+}
+
+/** These fields come and go with the role and the link. */
+const ofReplication = /^(?:master_|slave|repl|second_|min_slaves)/;
+
+function outdatesInfo({ fields: later }: Info, { fields: earlier }: Info, isSameOwner: boolean): boolean {
+  const isEqual = (name: string): boolean => earlier.has(name) && earlier.get(name) === later.get(name);
+  const isSameMaster = later.get('role') === 'master' && isEqual('role') && isEqual('master_replid');
+  return (
+    (isSameOwner || isSameMaster || isEqual('run_id')) &&
+    [...earlier.keys()].every((name) => later.has(name) || (later.has('role') && ofReplication.test(name)))
+  );
+}
+
+/** The masters that a sentinel's reply lists, or else the one that it was asked about. */
+function mastersIn({ found, heading }: Output): readonly string[] {
+  const listed = allOf(found, 'watched').map(({ watched }) => watched.name);
+  const asked = /sentinel (?:replicas|slaves|sentinels) "?([^\s"]+)/i.exec(heading?.lines[0]?.text ?? '');
+  return listed.length > 0 ? listed : (asked?.slice(1) ?? []);
+}
+
+/** Sentinels may differ, so the reply of another one stays. So does one about another master. */
+function outdatesReply(later: Output, earlier: Output): boolean {
+  const masters = mastersIn(later);
+  return (
+    (later.owner === earlier.owner || later.owner === '' || earlier.owner === '') &&
+    (masters.length === 0 || mastersIn(earlier).every((name) => masters.includes(name)))
+  );
+}
+
+function isOutdated(old: Output, source: SourceName, later: readonly Output[]): boolean {
+  const alike = later.filter(({ sources }) => sources.includes(source));
+  if (clusterLists.has(source)) {
+    const found = foundIn(alike);
+    const isWhole =
+      alike.length > 0 && allOf(found, 'server').length !== 1 && slotsIn(found) >= slotsIn(old.found);
+    return isWhole && !isSecondOpinion(old.found, found);
+  }
+  if (source.startsWith('SENTINEL')) return alike.some((one) => outdatesReply(one, old));
+  const own = alike.filter(({ owner }) => owner === old.owner);
+  if (source === 'CONFIG GET') {
+    const namesIn = (found: readonly Scanned[]) =>
+      allOf(found, 'settings').flatMap(({ settings }) => Object.keys(settings));
+    const names = new Set(namesIn(foundIn(own)));
+    return names.size > 0 && namesIn(old.found).every((name) => names.has(name));
+  }
+  const infos = allOf(old.found, 'info');
+  if (infos.length === 0) return !source.startsWith('kubectl') && old.owner !== '' && own.length > 0;
+  return infos.every(({ info }) =>
+    alike.some((one) =>
+      allOf(one.found, 'info').some((next) =>
+        outdatesInfo(
+          next.info,
+          info,
+          one.owner === old.owner && (old.owner !== '' || source === 'CLUSTER INFO'),
+        ),
+      ),
+    ),
+  );
+}
+
+function serversIn(text: string): readonly Server[] {
+  const topology = readTopology(text);
+  return 'why' in topology ? [] : topology.servers;
+}
+
+/** Role, master and health of each server, by its address. */
+function statesIn(text: string): ReadonlyMap<string, string> {
+  const servers = serversIn(text);
+  const addresses = new Map(
+    servers.map(({ name, ip, hostname, port }) => [name, `${ip || hostname} ${port}`]),
+  );
+  return new Map(
+    servers.map(({ name, role, master, state }) => [
+      addresses.get(name) ?? '',
+      `${role} ${addresses.get(master ?? '')} ${state}`,
+    ]),
+  );
+}
+
+/** After a failover or a repair, what servers said before it would outweigh the later list. */
+function contradicted(
+  outdated: readonly Output[],
+  others: readonly Output[],
+  later: string,
+): readonly Output[] {
+  const now = statesIn(later);
+  const differs = (states: ReadonlyMap<string, string>): boolean =>
+    [...now].some(([address, state]) => (states.get(address) ?? state) !== state);
+  if (outdated.length === 0 || !differs(statesIn(textOf(outdated)))) return [];
+  return others.filter((one) => {
+    if (one.sources.some(isLasting)) return false;
+    const isSummary = one.sources.every((source) => source === 'CLUSTER INFO');
+    return isSummary || differs(statesIn(`${textOf([one])}\n\n${later}`));
+  });
+}
+
+const isList = ({ sources }: Output): boolean =>
+  sources.some((source) => clusterLists.has(source) || source.startsWith('SENTINEL'));
+
+/** The first reply about a master names a former replica, which answers as a master. Beside another reply, it may be a second opinion. */
+function showsFailover(old: readonly Output[], added: readonly Output[]): boolean {
+  const found = foundIn(added.filter(({ sources }) => sources.includes('SENTINEL masters')));
+  const watches = allOf(found, 'watched');
+  if (watches.length === 0 || watches.some(({ reportsReplica }) => reportsReplica)) return false;
+  if (old.some(({ sources }) => sources.includes('SENTINEL masters'))) return false;
+  const replicas = serversIn(textOf(old)).filter(({ role }) => role === 'replica');
+  return allOf(found, 'server').some(
+    ({ seen: { role, state, host, port } }) =>
+      role === 'master' &&
+      state === 'ok' &&
+      replicas.some((one) => one.port === port && [one.ip, one.hostname].includes(host)),
+  );
+}
+
+/** The first list of a sentinel's replicas has the former master, and lacks a former replica that another one follows. */
+function listsFormerMaster(old: readonly Output[], added: readonly Output[]): boolean {
+  const now = serversIn(textOf(added.filter(({ sources }) => sources.includes('SENTINEL replicas'))));
+  if (now.length === 0) return false;
+  const before = serversIn(textOf(old));
+  const was = ({ ip, hostname, port }: Server) =>
+    before.find((one) => one.port === port && one.ip === ip && one.hostname === hostname)?.role;
+  return (['master', 'replica'] as const).every((role) =>
+    now.some((one) => one.role === role && (was(one) ?? role) !== role),
+  );
+}
+
+/** The outputs that a later one of their kind replaces, and with them those that contradict it. */
+function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
+  const added = outputsIn(later);
+  const outdated = old.filter((one) => one.sources.every((source) => isOutdated(one, source, added)));
+  // The INFO of one server cannot stand in for a list of all.
+  const others = old.filter((one) => !outdated.includes(one) && (!isList(one) || added.some(isList)));
+  const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
+  const isOvertaken =
+    outdated.some(hasOtherRoles) || showsFailover(old, added) || listsFormerMaster(old, added);
+  const overtaken = others.filter((one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(isLasting));
+  return new Set([...outdated, ...overtaken, ...contradicted(outdated, others, later)]);
+}
+
+/** `hasSuperseded`: something of the earlier text has been taken out. */
+export function withLaterText(
+  earlier: string,
+  later: string,
+): { readonly text: string; readonly hasSuperseded: boolean } {
+  const all = earlier.split(earlier.includes('\n') ? '\n' : '\r');
+  const both = blocksIn(cleanLines([...all, '', LATER, later].join('\n')) ?? []);
+  const { hasChanged, otherRoles } = changesIn(foundIn(both), all.length + 1);
+  const [old, added] = [outputsIn(earlier), foundIn(outputsIn(later))];
+  const gone = goneOf(old, later, new Set(otherRoles));
+  const numbers = new Set([
+    ...[...gone].flatMap(({ lines }) => lines.map(({ number }) => number)),
+    ...old.flatMap((one) => outdatedRows(one, added)),
+  ]);
+  const staying = old.filter(({ lines }) => lines.some(({ number }) => !numbers.has(number)));
+  const headings = new Set(staying.map(({ heading }) => heading));
+  for (const { heading } of old)
+    if (!headings.has(heading))
+      for (const { number, text } of heading?.lines ?? []) if (!isBreak(text)) numbers.add(number);
+  // One line may hold several outputs.
+  for (const one of old)
+    if (!gone.has(one) && rowsIn(one.found).length === 0)
+      for (const { number } of one.lines) numbers.delete(number);
+  const kept = all.filter((_, at) => !numbers.has(at + 1));
+  const isOfSentinels = [...gone].some(({ sources }) => sources.includes('SENTINEL replicas'));
+  const recalled =
+    gone.size > 0 && hasChanged
+      ? recalledLines(isOfSentinels ? 'SENTINEL replicas' : 'INFO', {
+          before: serversIn(earlier),
+          left: serversIn(kept.join('\n')),
+          later: serversIn(later),
+        })
+      : [];
+  const rest = withoutEmptyParts([...kept, '', ...recalled, hasChanged ? CHANGED : LATER])
+    .join('\n')
+    .trimEnd();
+  return { text: rest === '' ? later : `${rest}\n${later}`, hasSuperseded: numbers.size > 0 };
+}

@@ -1,0 +1,124 @@
+// SENTINEL masters, master, replicas, slaves and sentinels: records of names and values that begin with `name`.
+// Boundary: from the words of a reply. watched.ts chooses among several masters.
+import { readPairs } from '../text/pairs';
+import { isDashed, isSentinelName, isRelevantParameter } from '../parsers/replyNames';
+import { isHost, sighting, toCount, toPort } from '../sighting';
+import type { Scanned, Sighting, Taken } from '../sighting';
+import type { Server, Settings } from '../topology';
+import type { Word } from '../text/words';
+
+/** A sentinel sends a hello message every 2 s, and is pinged every second. */
+const RECENT_HELLO_MS = 4000;
+const PING_GAP_MS = 1500;
+
+const isName = (word: string): boolean =>
+  isSentinelName(word) || (isDashed(word) && !isRelevantParameter(word));
+
+export function readSentinel(words: readonly Word[], at: number): Taken | null {
+  if (words[at]?.text !== 'name') return null;
+  const { next, line, fields } = readPairs(words, at, isName, isSentinelName);
+  const host = fields.get('ip') ?? '';
+  const port = toPort(fields.get('port'));
+  if (!fields.has('ip') || !fields.has('port')) return null;
+  if (!isHost(host) || port === null) return { next, found: [{ type: 'unread', line, why: 'address' }] };
+  const flags = fields.get('flags')?.split(',');
+  if (!flags) return { next, found: [{ type: 'unread', line, why: 'cut' }] };
+  return { next, found: findingsOf({ line, fields, flags, host, port }) };
+}
+
+interface Record {
+  readonly line: number;
+  readonly fields: ReadonlyMap<string, string>;
+  readonly flags: readonly string[];
+  readonly host: string;
+  readonly port: number;
+}
+
+function findingsOf({ line, fields, flags, host, port }: Record): readonly Scanned[] {
+  const runId = fields.get('runid') || null;
+  if (flags.includes('sentinel')) {
+    const isDown = flags.includes('s_down') || flags.includes('o_down');
+    const helloMs = toCount(fields.get('last-hello-message'));
+    const silentMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
+    const isHeard = helloMs !== null && helloMs < RECENT_HELLO_MS && silentMs > helloMs + PING_GAP_MS;
+    return [
+      { type: 'source', source: 'SENTINEL sentinels' },
+      { type: 'sentinel', line, host, port, runId, isDown, helloMs, isHeard, group: null },
+    ];
+  }
+  const known = { host, port, runId, state: stateOf(flags), ...errorsIn(fields) };
+  if (flags.includes('master') || flags.includes('primary')) {
+    const others = toCount(fields.get('num-other-sentinels'));
+    const watched = watchedOf(fields);
+    const epoch = toCount(fields.get('config-epoch'));
+    const downForMs = toCount(fields.get('s-down-time'));
+    const silentMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
+    const answers =
+      !flags.includes('disconnected') && silentMs <= Math.max(2000, watched.downAfterMs ?? 30_000);
+    const sentinels = others === null ? null : others + 1;
+    return [
+      { type: 'source', source: 'SENTINEL masters' },
+      {
+        type: 'watched',
+        watched,
+        master: { host, port },
+        sentinels,
+        epoch,
+        owner: null,
+        self: null,
+        downForMs,
+        ...(flags.includes('failover_in_progress') && { failoverState: fields.get('failover-state') ?? '' }),
+        reportsReplica: answers && /^(?:slave|replica)$/.test(fields.get('role-reported') ?? ''),
+      },
+      { type: 'server', seen: sighting(line, { ...known, role: 'master', group: watched.name }) },
+    ];
+  }
+  const masterHost = fields.get('master-host') ?? '';
+  const masterPort = toPort(fields.get('master-port'));
+  // A replica that the sentinel has never reached has `?` and 0 here.
+  const master = isHost(masterHost) && masterPort ? { host: masterHost, port: masterPort } : null;
+  const offset = toCount(fields.get('slave-repl-offset') ?? fields.get('replica-repl-offset'));
+  const status = fields.get('master-link-status');
+  const link = status === undefined ? null : status === 'ok' ? 'up' : 'down';
+  const priority = fields.get('slave-priority') ?? fields.get('replica-priority');
+  const settings: Settings = priority === undefined ? {} : { 'replica-priority': priority };
+  const downTime = fields.get('master-link-down-time');
+  // -1000 is the -1 of a replica whose link has never been up.
+  const linkDownMs = link !== 'down' ? null : downTime === '-1000' ? -1000 : toCount(downTime);
+  const own = { master, offset, link, settings, ...(linkDownMs ? { linkDownMs } : {}) } as const;
+  const found: Scanned[] = [
+    { type: 'source', source: 'SENTINEL replicas' },
+    { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own, ...failoverFlagOf(flags) }) },
+  ];
+  return master ? [...found, { type: 'server', seen: sighting(line, master) }] : found;
+}
+
+/** A sentinel pings once a second, and dates any reply apart from a valid one. */
+function errorsIn(fields: Record['fields']): Pick<Sighting, 'answersErrors'> {
+  const anyMs = toCount(fields.get('last-ping-reply')) ?? Infinity;
+  const validMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
+  return anyMs < 2000 && validMs > anyMs ? { answersErrors: true } : {};
+}
+
+function failoverFlagOf(flags: readonly string[]): Pick<Sighting, 'failoverFlag'> {
+  if (flags.includes('promoted')) return { failoverFlag: 'promoted' };
+  return flags.includes('reconf_sent') || flags.includes('reconf_inprog')
+    ? { failoverFlag: 'attaching' }
+    : {};
+}
+
+function stateOf(flags: readonly string[]): Server['state'] {
+  if (flags.includes('o_down')) return 'fail';
+  if (flags.includes('s_down')) return 'fail?';
+  return flags.includes('disconnected') ? 'unreachable' : 'ok';
+}
+
+const watchedOf = (fields: ReadonlyMap<string, string>) => ({
+  name: fields.get('name') ?? '',
+  master: null,
+  replicas: toCount(fields.get('num-slaves') ?? fields.get('num-replicas')),
+  quorum: toCount(fields.get('quorum')),
+  downAfterMs: toCount(fields.get('down-after-milliseconds')),
+  failoverTimeoutMs: toCount(fields.get('failover-timeout')),
+  parallelSyncs: toCount(fields.get('parallel-syncs')),
+});

@@ -1,0 +1,155 @@
+// The sentinels of the chosen master: those that a text lists, and those that it only counts.
+// Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
+import { usableIn } from '../parsers/errors';
+import type { Line } from '../text/lines';
+import { sharingIn } from './sharedIds';
+import { allOf, firstLabel, isIp, isLocal, isMask, keyOf } from '../sighting';
+import type { Scanned, HostAndPort } from '../sighting';
+import { failedConnections } from '../symptoms';
+import type { Sentinel, Symptom, Topology } from '../topology';
+import type { ServerGroup } from './watched';
+
+const MOST_UNLISTED = 99;
+
+export function sentinelsOf(
+  found: readonly Scanned[],
+  group: ServerGroup,
+  lines: readonly Line[],
+): readonly Sentinel[] {
+  const { watched, watches } = group;
+  const all = allOf(found, 'sentinel').filter(
+    (one) => !watched || (one.group ?? watched.name) === watched.name,
+  );
+  const listed = eachOnce(all);
+  // Without a count, a list in which none comes twice is that of one sentinel.
+  const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
+  const sharing = sharingIn(found, lines).length;
+  const printed = watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast;
+  const count =
+    loneIn(group).length > 0
+      ? Math.max(askedIn(group).length, ...askedIn(group).map((one) => one.sentinels ?? 0))
+      : Math.max(sharing, printed);
+  const missing = count > MOST_UNLISTED ? 0 : Math.max(0, count - listed.size);
+  const isAllLocal = [...listed.values(), ...watches.flatMap(({ master }) => master ?? [])].every(
+    ({ host }) => isLocal(host),
+  );
+  const asked = new Map(
+    watches
+      .map(({ owner, self }) => ({
+        host: self?.host || (owner?.host ?? ''),
+        port: self?.port ?? owner?.port ?? 0,
+      }))
+      .map((place) =>
+        isAllLocal && place.host === '' && place.port > 0 ? { ...place, host: '127.0.0.1' } : place,
+      )
+      .filter(
+        (place) =>
+          place.port > 0 &&
+          (isIp(place.host) || [...listed.values()].some(({ host }) => host === place.host)) &&
+          (isAllLocal || !isLocal(place.host)) &&
+          !listed.has(keyOf(place)),
+      )
+      .map((place) => [keyOf(place), place]),
+  );
+  const places = [...asked.values()];
+  // The one that a list leaves out has printed it, and so runs.
+  const silent = listed.size > 0 ? 0 : missing - Math.max(1, places.length, askedIn(group).length);
+  const dead = refusingIn(lines, group)
+    .filter(({ host }) => isAllLocal || !isLocal(host))
+    .slice(0, Math.max(0, silent));
+  const unlisted = [
+    ...dead.map((place) => ({ ...place, isDown: true })),
+    ...Array.from({ length: missing - dead.length }, (_, i) => ({
+      host: '',
+      port: 0,
+      ...places[i],
+      isDown: false,
+    })),
+  ];
+  // With a quorum of 1 each fails over on its own, and some that share an id still vote with the others.
+  const isShared = sharing >= listed.size + missing && watched?.quorum !== 1;
+  return [...listed.values(), ...unlisted].map(({ host, port, isDown, ...own }) => {
+    const why = isShared ? { abstains: 'sharedId' as const } : own;
+    return { ip: isMask(host) ? '' : host, port, isDown, host: null, zone: null, ...(!isDown && why) };
+  });
+}
+
+function eachOnce(all: readonly Extract<Scanned, { type: 'sentinel' }>[]) {
+  const listed = new Map<string, HostAndPort & Pick<Sentinel, 'isDown' | 'abstains'>>();
+  for (const { host, port, runId, line, isDown, isHeard } of all) {
+    const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
+    const before = listed.get(key) ?? { host, port, isDown: false };
+    listed.set(key, { ...before, ...(isDown && (isHeard ? { abstains: 'unreached' } : { isDown })) });
+  }
+  return listed;
+}
+
+/** A shared myid whose effect the model does not have. */
+export function sharedIds(
+  found: readonly Scanned[],
+  lines: readonly Line[],
+  sentinels: readonly Sentinel[],
+): readonly Symptom[] {
+  const [, line] = sharingIn(found, lines);
+  const isModelled = sentinels.some(({ abstains }) => abstains === 'sharedId');
+  return line === undefined || isModelled ? [] : [{ kind: 'sharedId', line, sign: '', name: '' }];
+}
+
+const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;
+const LOOKED_AT = 500;
+
+/** The addresses that a command for sentinels could not connect to, and that have answered nothing. */
+function refusingIn(lines: readonly Line[], { watches }: ServerGroup): readonly HostAndPort[] {
+  const hasAnswered = ({ host, port }: HostAndPort): boolean =>
+    watches.some(({ owner }) => owner?.host === host && (owner.port ?? port) === port);
+  const replies = lines.filter((_, at) =>
+    sentinelCommand.test(lines[at - 1]?.text.slice(0, LOOKED_AT) ?? ''),
+  );
+  const places = new Map(failedConnections(replies).map((place) => [keyOf(place), place]));
+  return [...places.values()].filter((place) => !hasAnswered(place));
+}
+
+type Watches = ServerGroup['watches'];
+
+/** One reply of each sentinel that a prompt tells from the others. A name, an IP and 127.0.0.1 may be the same one. */
+function askedIn({ watches }: ServerGroup): Watches {
+  const kinds = new Map<string, Map<string, Watches[number]>>();
+  for (const watch of watches) {
+    const { owner, self, sentinels } = watch;
+    if (!owner || self || sentinels === null) continue;
+    const host = owner.host === 'localhost' ? '127.0.0.1' : firstLabel(owner.host);
+    const kind = `${isIp(host)} ${isLocal(host)}`;
+    const asked = kinds.get(kind) ?? new Map<string, Watches[number]>();
+    kinds.set(kind, asked.set(keyOf({ host, port: owner.port ?? 26_379 }), watch));
+  }
+  return [...([...kinds.values()].toSorted((a, b) => b.size - a.size)[0]?.values() ?? [])].slice(
+    0,
+    MOST_UNLISTED,
+  );
+}
+
+/** The replies of sentinels that know no other one, although another one has answered. */
+export function loneIn(group: ServerGroup): Watches {
+  const asked = askedIn(group);
+  return asked.length > 1 ? asked.filter(({ sentinels }) => sentinels === 1) : [];
+}
+
+/** With a quorum of 1, each of them is its own majority, and may promote another replica. */
+export const loneLeaders = (group: ServerGroup): readonly Symptom[] =>
+  group.watched?.quorum === 1 && loneIn(group).length > 0
+    ? [{ kind: 'loneSentinels', line: 1, sign: '', name: '' }]
+    : [];
+
+/** A sentinel goes on counting dead ones, so its count alone does not show that the others run. Nor does an empty list. */
+export function whetherHeard(
+  { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Scanned[] },
+  group: ServerGroup,
+  sentinels: readonly Sentinel[],
+): Pick<Topology, 'areSentinelsHeard'> {
+  const count = sentinels.filter(({ isDown }) => !isDown).length;
+  const replies = Math.max(askedIn(group).length, Number(group.watches.some(({ self }) => !self)));
+  if (count > 0 && (replies >= count || usableIn(lines, group.watched) >= count))
+    return { areSentinelsHeard: true };
+  const hasList = allOf(found, 'source').some(({ source }) => source === 'SENTINEL sentinels');
+  return hasList && allOf(found, 'sentinel').length === 0 ? { areSentinelsHeard: false } : {};
+}

@@ -1,0 +1,170 @@
+// Each sentinel has its own settings and its own view. This keeps where they differ, and finds those that do not vote.
+// Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are; audit/verdict says what follows.
+import { isOfSentinel } from '../parsers/infoFacts';
+import type { Line } from '../text/lines';
+import type { Merged } from '../servers/merge';
+import { loneIn } from './sentinelList';
+import { allOf, isIp, isLocal, toCount } from '../sighting';
+import type { Scanned, Info, Owner, Taken } from '../sighting';
+import type { Abstention, Sentinel, Server, Topology } from '../topology';
+import type { ServerGroup } from './watched';
+
+type Views = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
+type Watch = ServerGroup['watches'][number];
+
+/** Five of the hello messages that a sentinel sends every 2 s for each master that it watches. */
+const SILENT_MS = 10_000;
+
+/** An empty reply to SENTINEL masters says the same as sentinel_masters:0, and one to SENTINEL sentinels as num-other-sentinels 0. */
+export function readEmptyList(lines: readonly Line[], at: number): Taken | null {
+  const line = lines[at];
+  if (!line || !/^\(empty (?:array|list or set)\)$/.test(line.text)) return null;
+  const asked = lines[at - 1]?.text ?? '';
+  const name = /sentinel sentinels "?([^\s"]+)"?$/i.exec(asked)?.[1];
+  if (name !== undefined) return { next: at + 1, found: knowsNoOther(name) };
+  if (!/sentinel (?:masters|primaries)$/i.test(asked)) return null;
+  const info = { line: line.number, owner: null, fields: new Map([['sentinel_masters', '0']]) };
+  return { next: at + 1, found: [{ type: 'info', info }] };
+}
+
+function knowsNoOther(name: string): readonly Scanned[] {
+  const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null, parallelSyncs: null };
+  const watched = { name, master: null, replicas: null, ...settings };
+  return [
+    { type: 'source', source: 'SENTINEL sentinels' },
+    { type: 'watched', watched, master: null, sentinels: 1, epoch: null, owner: null, self: null },
+  ];
+}
+
+export function withViews(read: Views, found: readonly Scanned[], group: ServerGroup, merged: Merged): Views {
+  const { servers, sentinels, watched } = read;
+  if (!watched) return read;
+  const whose = ({ self, owner }: Watch): number => indexOf(sentinels, self?.host ? self : owner);
+  const masterIn = ({ master, self }: Watch): string | null =>
+    master && !self ? (servers[merged.find(master) ?? -1]?.name ?? null) : null;
+  const quorums = valuesOf(group.watches, whose, (one) => one.watched.quorum);
+  const timeouts = valuesOf(group.watches, whose, (one) => one.watched.downAfterMs);
+  const masters = valuesOf(group.watches, whose, masterIn);
+  const counts = valuesOf(group.watches, whose, (one) => one.sentinels);
+  const differing = {
+    quorums: quorums.all.toSorted((a, b) => a - b),
+    downAfterMs: timeouts.all.toSorted((a, b) => a - b),
+    masters: masters.all,
+  };
+  const abstentions = abstentionsIn(found, sentinels, watched.name, new Set(group.watches.map(whose)));
+  for (const [index, name] of masters.own) if (name !== watched.master) abstentions.set(index, 'otherMaster');
+  for (const own of watched.quorum === 1 ? [] : loneIn(group).map(whose)) {
+    const index = own >= 0 ? own : sentinels.findIndex(({ ip }, i) => !isIp(ip) && !abstentions.has(i));
+    abstentions.set(index, 'alone');
+  }
+  const downForMs = group.watches
+    .filter((one) => masterIn(one) === watched.master)
+    .reduce((most, one) => Math.max(most, one.downForMs ?? 0), 0);
+  const isUnreached = isMasterUnreached(read, merged);
+  const missing = isUnreached ? group.watches.filter((one) => one.downForMs).map(whose) : [];
+  const runs = ({ name, master, link }: Server): boolean =>
+    name === watched.master || (master === watched.master && link === 'up');
+  return {
+    servers: servers.map((one) => (isUnreached && runs(one) ? { ...one, state: 'ok' } : one)),
+    sentinels: sentinels.map((one, index) => {
+      const quorum = quorums.all.length > 1 ? quorums.own.get(index) : undefined;
+      const downAfterMs = timeouts.all.length > 1 ? timeouts.own.get(index) : undefined;
+      const known = sentinels.some(({ isDown }) => isDown) ? counts.own.get(index) : undefined;
+      const abstains = one.isDown ? undefined : (one.abstains ?? abstentions.get(index));
+      return {
+        ...one,
+        ...(quorum !== undefined && { quorum }),
+        ...(downAfterMs !== undefined && { downAfterMs }),
+        ...(known !== undefined && { known }),
+        ...(abstains && { abstains }),
+        ...(missing.includes(index) && !missing.includes(-1) && { missesMaster: true }),
+      };
+    }),
+    watched: {
+      ...watched,
+      downAfterMs: differing.downAfterMs.at(-1) ?? null,
+      ...(downForMs > 0 && { downForMs }),
+      ...(isUnreached && { isUnreached }),
+      ...(Object.values(differing).some(({ length }) => length > 1) && { differing }),
+    },
+  };
+}
+
+/** -1 unless exactly one fits. */
+function indexOf(sentinels: readonly Sentinel[], owner: Owner | null): number {
+  const fitting = sentinels.flatMap(({ ip, port }, index) =>
+    owner && ip !== '' && ip === owner.host && (owner.port ?? port) === port ? index : [],
+  );
+  return fitting.length === 1 ? (fitting[0] ?? -1) : -1;
+}
+
+/** Of one sentinel, only its latest word counts. */
+function valuesOf<Value>(
+  watches: readonly Watch[],
+  whose: (watch: Watch) => number,
+  valueIn: (watch: Watch) => Value | null,
+) {
+  const own = new Map<number, Value>();
+  const all = new Set<Value>();
+  for (const watch of watches) {
+    const [index, value] = [whose(watch), valueIn(watch)];
+    if (value === null || own.has(index)) continue;
+    if (index >= 0) own.set(index, value);
+    all.add(value);
+  }
+  return { own, all: [...all] };
+}
+
+function abstentionIn({ fields }: Info, name: string): Abstention | null {
+  const listed = [...fields].filter(([field]) => /^master\d+$/.test(field));
+  const isWhole = toCount(fields.get('sentinel_masters')) === listed.length;
+  if (isWhole && !listed.some(([, value]) => value.startsWith(`name=${name},`))) return 'unaware';
+  return fields.get('sentinel_tilt') === '1' ? 'tilt' : null;
+}
+
+/** By the index of the sentinel. `watching` have printed this master. */
+function abstentionsIn(
+  found: readonly Scanned[],
+  sentinels: readonly Sentinel[],
+  name: string,
+  watching: ReadonlySet<number>,
+): Map<number, Abstention> {
+  const all = new Map<number, Abstention>();
+  for (const one of allOf(found, 'sentinel'))
+    if ((one.group ?? name) === name && (one.helloMs ?? 0) > SILENT_MS && !one.isDown)
+      all.set(indexOf(sentinels, one), 'silent');
+  for (const { owner, isOfAll } of allOf(found, 'watched'))
+    if (isOfAll) all.set(indexOf(sentinels, owner), all.get(indexOf(sentinels, owner)) ?? 'unaware');
+  for (const index of [-1, ...watching]) all.delete(index);
+  const indexes = sentinels.flatMap(({ isDown }, index) => (isDown ? [] : index));
+  for (const { info } of allOf(found, 'info')) {
+    const why = isOfSentinel(info) ? abstentionIn(info, name) : null;
+    if (why === null) continue;
+    const { owner } = info;
+    const own = indexOf(sentinels, owner);
+    const isStranger = owner && isIp(owner.host) && !isLocal(owner.host) && why === 'unaware';
+    // Without an address it is still one vote fewer. The sentinel that was asked for the lists comes last.
+    const likely =
+      why === 'tilt'
+        ? indexes.findLast((index) => !all.has(index))
+        : (indexes.find((index) => all.get(index) === 'silent') ??
+          indexes.find((index) => !all.has(index) && !watching.has(index)));
+    const index = own >= 0 ? own : isStranger && sentinels.every(({ ip }) => ip) ? undefined : likely;
+    if (index !== undefined) all.set(index, why);
+  }
+  return all;
+}
+
+/** If all its replicas have lost it too, its INFO is from before its end, or it is cut off and will be replaced. */
+function isMasterUnreached({ servers, watched }: Views, { sightings }: Merged): boolean {
+  const about = sightings.filter(({ index }) => servers[index]?.name === watched?.master);
+  const views = about.flatMap(({ seen }) =>
+    seen.role === 'master' && seen.group !== null && !seen.isSaved && !seen.isOwn ? seen.state : [],
+  );
+  const isFlagged = views.includes('fail') || (views.includes('fail?') && !views.includes('ok'));
+  const replicas = servers.filter(({ master }) => master === watched?.master);
+  const hasInfo =
+    about.some(({ seen }) => seen.isOwn && !seen.isSaved && seen.role === 'master') &&
+    (replicas.length === 0 || replicas.some(({ link }) => link !== 'down'));
+  return isFlagged && (hasInfo || about.some(({ seen }) => seen.answersErrors));
+}

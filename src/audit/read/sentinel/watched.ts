@@ -1,0 +1,131 @@
+// Sentinels may watch many masters. This chooses the one that the texts say most about, and leaves out the others.
+// Boundary: findings in, findings out. sentinelList.ts counts the sentinels.
+import { merge } from '../servers/merge';
+import type { Merged } from '../servers/merge';
+import { failoverIn } from './sentinelFailover';
+import { allOf } from '../sighting';
+import type { Scanned, HostAndPort, Sighting } from '../sighting';
+import type { IgnoredFact, Symptom, Topology, Watched } from '../topology';
+
+type Watch = Extract<Scanned, { type: 'watched' }>;
+
+export interface ServerGroup {
+  /** Without the name of its master, which is not known yet. */
+  readonly watched: Watched | null;
+  readonly master: HostAndPort | null;
+  /** What the sentinels say about this master, the latest word first. */
+  readonly watches: readonly Watch[];
+  readonly sightings: readonly Sighting[];
+  /** That master says that it is a replica. */
+  readonly isReplica?: true;
+  readonly ignored: readonly IgnoredFact[];
+}
+
+/** A reply is newer than a file, and of two replies the one with the greater epoch is. */
+const latestFirst = (one: Watch, other: Watch): number =>
+  Number(one.self !== null) - Number(other.self !== null) || (other.epoch ?? 0) - (one.epoch ?? 0);
+
+export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[]): ServerGroup {
+  const byName = new Map<string, Watch[]>();
+  for (const watch of allOf(found, 'watched').toSorted(latestFirst)) {
+    const watches = byName.get(watch.watched.name) ?? [];
+    byName.set(watch.watched.name, watches);
+    watches.push(watch);
+  }
+  const masters = new Map(
+    [...byName].map(([name, watches]) => [name, watches.find(({ master }) => master)?.master ?? null]),
+  );
+  // A replica that the sentinel has never reached does not name its master.
+  const sightings = all.map((seen) =>
+    seen.role === 'replica' && !seen.master
+      ? { ...seen, master: masters.get(seen.group ?? '') ?? null }
+      : seen,
+  );
+  const groups = masters.size > 1 ? groupsOf(sightings, masters) : [];
+  // Among equals, the one that is down is what the person asks about.
+  const down = new Set(
+    all.filter(({ role, state }) => role === 'master' && state !== 'ok').map(({ group }) => group),
+  );
+  const weights = new Map([...masters.keys()].map((name) => [name, down.has(name) ? 0.5 : 0]));
+  for (const name of [...groups, ...allOf(found, 'sentinel').map(({ group }) => group)])
+    if (name !== null && weights.has(name)) weights.set(name, (weights.get(name) ?? 0) + 1);
+  const [chosen = ''] = [...weights].toSorted(([, many], [, more]) => more - many)[0] ?? [];
+  const isForeign = (_: Sighting, i: number): boolean => (groups[i] ?? chosen) !== chosen;
+  const watches = byName.get(chosen) ?? [];
+  return {
+    watched: watches.length > 0 ? joinWatches(chosen, watches) : null,
+    master: masters.get(chosen) ?? null,
+    watches,
+    sightings: sightings.filter((seen, i) => !isForeign(seen, i)),
+    ignored: [
+      ...[...masters.keys()]
+        .filter((name) => name !== chosen)
+        .map((name) => ({ what: 'master', name }) as const),
+      ...sightings
+        .filter((seen, i) => isForeign(seen, i) && seen.host !== '')
+        .map(({ host, port }) => ({ what: 'server', name: `${host}:${port}` }) as const),
+    ],
+  };
+}
+
+const LONGEST_CHAIN = 10;
+
+/** For each sighting, the name under which the sentinels watch its server or that one's master. */
+function groupsOf(
+  all: readonly Sighting[],
+  masters: ReadonlyMap<string, HostAndPort | null>,
+): readonly (string | null)[] {
+  const { servers, sightings, find } = merge(all);
+  const named = new Map([...masters].map(([name, place]) => [place ? find(place) : undefined, name]));
+  named.delete(undefined);
+  const groupAt = (index: number | undefined, depth: number): string | null => {
+    const server = servers[index ?? -1];
+    if (!server || depth > LONGEST_CHAIN) return null;
+    return named.get(index) ?? server.group ?? (server.master && groupAt(find(server.master), depth + 1));
+  };
+  return sightings.map(({ index }) => groupAt(index, 0));
+}
+
+function joinWatches(name: string, watches: readonly Watch[]): Watched {
+  const first = (
+    key: 'replicas' | 'quorum' | 'downAfterMs' | 'failoverTimeoutMs' | 'parallelSyncs',
+  ): number | null => watches.find(({ watched }) => watched[key] !== null)?.watched[key] ?? null;
+  return {
+    name,
+    master: null,
+    replicas: first('replicas'),
+    quorum: first('quorum'),
+    downAfterMs: first('downAfterMs'),
+    failoverTimeoutMs: first('failoverTimeoutMs'),
+    parallelSyncs: first('parallelSyncs'),
+    ...(watches.some(({ watched }) => watched.isReconfiguring) && { isReconfiguring: true }),
+  };
+}
+
+/** During a failover, a replica that has become a master is the work of the sentinels. */
+export function failoverOrPromotion(
+  group: ServerGroup,
+  known: Pick<Topology, 'servers' | 'watched'>,
+  merged: Merged,
+): readonly Symptom[] {
+  const failover = failoverIn(group);
+  return failover.length > 0 ? failover : promotedIn(known, merged);
+}
+
+/** The sentinels' master is dead, and one of its replicas, or a server that has replicas, says that it is a master. */
+function promotedIn(
+  { servers, watched }: Pick<Topology, 'servers' | 'watched'>,
+  { sightings }: Merged,
+): readonly Symptom[] {
+  const old = servers.find(({ name }) => name === watched?.master);
+  if (!old || old.state === 'ok') return [];
+  return sightings.flatMap(({ seen, index }): readonly Symptom[] => {
+    const server = servers[index];
+    if (!seen.isOwn || seen.isSaved || server?.role !== 'master' || server.state !== 'ok') return [];
+    const wasReplica = sightings.some((one) => one.index === index && one.seen.role === 'replica');
+    const isFollowed = servers.some(({ master }) => master === server.name);
+    return wasReplica || isFollowed
+      ? [{ kind: 'promoted', line: seen.line, sign: '', name: server.name }]
+      : [];
+  });
+}

@@ -1,0 +1,35 @@
+// Sentinels may watch a replica as their master. They flag it as down after a while, but it runs and answers READONLY.
+// Source: sentinelCheckSubjectivelyDown in sentinel.c 7.0.15. Boundary: only if all replies name that server.
+import { merge } from '../servers/merge';
+import type { Topology } from '../topology';
+import type { ServerGroup } from './watched';
+
+/** The sentinels' word on its role and state gives way to its own. */
+export function withReportedRole(group: ServerGroup): ServerGroup {
+  const replies = group.watches.filter(({ self }) => self === null);
+  if (!group.master || replies.length === 0) return group;
+  const { sightings, find } = merge(group.sightings);
+  const watched = find(group.master);
+  if (replies.some(({ master }) => master && find(master) !== watched)) return group;
+  const own = sightings.find(({ seen, index }) => index === watched && seen.isOwn && !seen.isSaved)?.seen;
+  if (own ? own.role !== 'replica' : !replies.some(({ reportsReplica }) => reportsReplica)) return group;
+  return {
+    ...group,
+    isReplica: true,
+    sightings: sightings.map(({ seen, index }) =>
+      index === watched && seen.role === 'master' ? { ...seen, role: 'replica', state: 'ok' } : seen,
+    ),
+  };
+}
+
+/** A master in a FAILOVER is a replica only until that ends. */
+export const withReadOnly = (
+  servers: Topology['servers'],
+  name: string | null,
+  { isReplica }: ServerGroup,
+): Topology['servers'] =>
+  servers.map((one) =>
+    isReplica && one.name === name && one.refusal !== 'handover'
+      ? { ...one, refusal: 'watchedReplica' }
+      : one,
+  );

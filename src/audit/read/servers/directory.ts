@@ -1,0 +1,39 @@
+// Finds the server that a prompt or title means: by its address, its host name or the first part of that, or its pod.
+// Boundary: an answer only if exactly one server fits.
+import type { FindPod } from '../hosts/placement';
+import { firstLabel, isLocal, isMask } from '../sighting';
+import type { Owner, Sighting } from '../sighting';
+
+/** The index of the server. */
+export type Locate = (owner: Owner | null) => number | undefined;
+
+const keyOf = (host: string): string =>
+  isLocal(host) && !/^127\.\d+\.\d+\.(?!1$)/.test(host) ? 'localhost' : host.toLowerCase();
+
+export function directoryOf(servers: readonly Sighting[], findPod: FindPod): Locate {
+  const byKey = new Map<string, Set<number>>();
+  const add = (key: string, index: number) =>
+    byKey.set(key, (byKey.get(key) ?? new Set<number>()).add(index));
+  for (const [index, { host, hostname, port }] of servers.entries()) {
+    const pod = findPod(host, hostname);
+    const names = [host, hostname, pod?.name, pod?.ip].flatMap((name) =>
+      name ? [name, firstLabel(name)] : [],
+    );
+    for (const name of names) for (const end of ['', port]) add(`${keyOf(name)} ${end}`, index);
+    add(`port ${port}`, index);
+  }
+  const only = (key: string): number | undefined => {
+    const all = [...(byKey.get(key) ?? [])];
+    // A failed server may have had the address of one that runs.
+    const found = all.length > 1 ? all.filter((index) => servers[index]?.state === 'ok') : all;
+    return found.length === 1 && (all.length === 1 || !key.startsWith('port ')) ? found[0] : undefined;
+  };
+  return (owner) => {
+    if (!owner || isMask(owner.host)) return undefined;
+    const { host, port } = owner;
+    const named = only(`${keyOf(host)} ${port ?? ''}`) ?? only(`${keyOf(firstLabel(host))} ${port ?? ''}`);
+    // 127.0.0.1:7003> on the machine of the only server with that port.
+    const isByPort = isLocal(host) && port !== 6379 && servers.length > 1;
+    return named ?? (isByPort ? only(`port ${port}`) : undefined);
+  };
+}

@@ -1,0 +1,104 @@
+// Replicas that hold the last copy of the data: their link is down, and their master runs without it. A full sync would delete it.
+// Boundary: only by the key counts of both servers, from INFO keyspace or DBSIZE.
+import type { ServerFacts } from './facts';
+import { keysIn } from '../settings/memory';
+import { allOf, toCount } from '../sighting';
+import type { Scanned, Info } from '../sighting';
+import type { Server, Symptom, Topology } from '../topology';
+
+/** The master may have been asked this much later than its replica. */
+const SLACK_SECONDS = 60;
+
+const promotions = {
+  sentinel: 'SENTINEL FAILOVER',
+  cluster: 'CLUSTER FAILOVER FORCE',
+  replication: 'REPLICAOF NO ONE',
+} as const;
+
+/** What a server says about its data. */
+interface Data {
+  readonly line: number;
+  readonly fields: Info['fields'];
+  /** By database. */
+  readonly keys: ReadonlyMap<number, number>;
+  /** The other databases are empty. DBSIZE does not tell that. */
+  readonly isWhole: boolean;
+}
+
+type Placed = Pick<ServerFacts, 'infos' | 'ofOwner'>;
+
+/** One symptom names them all. Its sign is the command that promotes one. */
+export function lastCopiesIn(
+  { deployment, servers, watched }: Pick<Topology, 'deployment' | 'servers' | 'watched'>,
+  placed: Placed,
+  found: readonly Scanned[],
+): readonly Symptom[] {
+  const data = dataIn(placed, found);
+  const own = new Map(servers.map(({ name }, index) => [name, data.get(index)]));
+  // A master that has answered may be unreachable for its replicas alone.
+  const runs = ({ state, role }: Server): boolean =>
+    role === 'master' && (state === 'ok' || state === 'unreachable' || watched?.isUnreached === true);
+  const masters = new Map(servers.filter(runs).map(({ name }) => [name, own.get(name)]));
+  const holders = servers.filter((server) => {
+    const [copy, source] = [own.get(server.name), masters.get(server.master ?? '')];
+    return server.link === 'down' && copy && source && hasLostData(source, copy, server);
+  });
+  if (holders.length === 0) return [];
+  const line = own.get(holders[0]?.name ?? '')?.line ?? 1;
+  const name = holders.map((one) => one.name).join(', ');
+  return [{ kind: 'lastCopy', line, sign: promotions[deployment], name }];
+}
+
+/** Outside a cluster, a DBSIZE of 0 says nothing of the other databases. */
+export function withKeyCounts(
+  { deployment, servers }: Pick<Topology, 'deployment' | 'servers'>,
+  placed: Placed,
+  found: readonly Scanned[],
+): readonly Server[] {
+  const data = dataIn(placed, found);
+  const hasRivals = servers.filter(({ role }) => role === 'master').length > 1;
+  return servers.map((server, index) => {
+    const own = data.get(index);
+    const isWanted = server.role === 'replica' || deployment !== 'replication' || hasRivals;
+    if (!own || !isWanted || own.fields.get('loading') === '1') return server;
+    const keys = [...own.keys.values()].reduce((sum, count) => sum + count, 0);
+    const isCounted = keys > 0 || own.isWhole || (deployment === 'cluster' && own.keys.has(0));
+    return isCounted ? { ...server, usage: { ...server.usage, keys } } : server;
+  });
+}
+
+/** By the index of the server. Of two counts, the later one holds. */
+function dataIn({ infos, ofOwner }: Placed, found: readonly Scanned[]): ReadonlyMap<number, Data> {
+  const data = new Map<number, Data>();
+  const outputs = [...allOf(found, 'info').map(({ info }) => info), ...allOf(found, 'keyCount')];
+  for (const output of outputs.toSorted((a, b) => a.line - b.line)) {
+    const { line } = output;
+    const index = 'fields' in output ? infos.get(output) : ofOwner(output.owner);
+    if (index === undefined) continue;
+    const known: Data = data.get(index) ?? { line, fields: new Map(), keys: new Map(), isWhole: false };
+    if ('fields' in output) {
+      const keys = keysIn(output);
+      const fields = new Map([...known.fields, ...output.fields]);
+      data.set(index, { ...known, line, fields, ...(keys && { keys, isWhole: true }) });
+    } else data.set(index, { ...known, keys: new Map(known.keys).set(output.database, output.keys) });
+  }
+  return data;
+}
+
+function hasLostData(master: Data, replica: Data, { linkDownSeconds }: Server): boolean {
+  const isCounted = (database: number): boolean =>
+    [master, replica].every(({ keys, isWhole }) => isWhole || keys.has(database));
+  const sumOf = ({ keys }: Data): number =>
+    [...keys].reduce((sum, [database, count]) => sum + (isCounted(database) ? count : 0), 0);
+  const [left, held] = [sumOf(master), sumOf(replica)];
+  if (held === 0 || master.fields.get('loading') === '1') return false;
+  if (left === 0) return true;
+  // INFO replication has no uptime. There, another history alone shows the restart.
+  const uptime = toCount(master.fields.get('uptime_in_seconds')) ?? 0;
+  const downFor = linkDownSeconds ?? -1;
+  const hasRestarted = downFor >= 0 && uptime <= downFor + SLACK_SECONDS;
+  const history = replica.fields.get('master_replid');
+  const known = ['master_replid', 'master_replid2'].map((name) => master.fields.get(name));
+  const isForeign = history !== undefined && known[0] !== undefined && !known.includes(history);
+  return hasRestarted && isForeign && 2 * left < held;
+}

@@ -1,0 +1,134 @@
+// Puts together what several texts say about the same server. It is known by its id, else by its address.
+// Boundary: no names yet, and masters are still references. topology.ts makes the servers of it.
+import { isIp } from '../sighting';
+import type { Reference, SeenOpenSlot, Sighting } from '../sighting';
+import { settleSlots } from '../cluster/slotOwners';
+import type { Server } from '../topology';
+
+export interface Merged {
+  readonly servers: readonly Sighting[];
+  /** Each with the index of its server. */
+  readonly sightings: readonly { readonly seen: Sighting; readonly index: number }[];
+  /** Lines that say something else than an earlier one. */
+  readonly contrary: readonly number[];
+  /** The index of a server. */
+  readonly find: (reference: Reference) => number | undefined;
+}
+
+export function merge(sightings: readonly Sighting[]): Merged {
+  const servers: Sighting[] = [];
+  const contrary = new Set<number>();
+  const indexes = new Map<string, number>();
+  const find = (reference: Reference) => indexes.get(keyOf(reference));
+  const placed = sightings.map((seen) => {
+    const index = indexOf(seen, servers, find) ?? servers.length;
+    const known = servers[index];
+    if (known && isContrary(known, seen)) contrary.add(seen.line);
+    servers[index] = known ? join(known, seen) : seen;
+    for (const reference of referencesTo(seen)) {
+      const key = keyOf(reference);
+      // A new server may have the address of one that failed. Who names the address means the one that runs.
+      const other = servers[indexes.get(key) ?? index];
+      if (!indexes.has(key) || (other && seen.id !== null && isGone(other) && !isGone(seen)))
+        indexes.set(key, index);
+    }
+    return { seen, index };
+  });
+  return {
+    servers: contrary.size > 0 ? settleSlots(servers) : servers,
+    sightings: placed,
+    contrary: [...contrary],
+    find,
+  };
+}
+
+const isGone = ({ state }: Sighting): boolean => state !== 'ok';
+
+function keyOf(reference: Reference): string {
+  if ('id' in reference) return `id ${reference.id}`;
+  if ('runId' in reference) return `run ${reference.runId}`;
+  return `at ${reference.host.toLowerCase()} ${reference.port}`;
+}
+
+function referencesTo({ id, runId, host, hostname, port }: Sighting): readonly Reference[] {
+  const hosts = port > 0 ? [host, hostname ?? ''].filter((one) => one !== '') : [];
+  return [
+    ...(id === null ? [] : [{ id }]),
+    ...(runId === null ? [] : [{ runId }]),
+    ...hosts.map((one) => ({ host: one, port })),
+  ];
+}
+
+function indexOf(seen: Sighting, servers: readonly Sighting[], find: Merged['find']): number | undefined {
+  const isOther = (index: number): boolean => {
+    const id = servers[index]?.id ?? null;
+    return id !== null && seen.id !== null && id !== seen.id;
+  };
+  return referencesTo(seen)
+    .map(find)
+    .find((index) => index !== undefined && !isOther(index));
+}
+
+const severity: readonly Server['state'][] = ['ok', 'unreachable', 'fail?', 'handshake', 'noaddr', 'fail'];
+
+function join(known: Sighting, seen: Sighting): Sighting {
+  const isBetter = outweighs(seen, known);
+  const [first, second] = isBetter ? [seen, known] : [known, seen];
+  const worse = severity.indexOf(seen.state) > severity.indexOf(known.state) ? seen.state : known.state;
+  const hasAnswered = [known, seen].some(({ isOwn, isSaved }) => isOwn && !isSaved);
+  return {
+    line: known.line,
+    id: known.id ?? seen.id,
+    runId: known.runId ?? seen.runId,
+    host: [known.host, seen.host].find(isIp) ?? (known.host || seen.host),
+    port: known.port || seen.port,
+    busPort: known.busPort ?? seen.busPort,
+    hostname: known.hostname ?? seen.hostname,
+    role: first.role ?? second.role,
+    master: first.role === 'master' ? null : (first.master ?? second.master),
+    slots: first.slots ?? second.slots,
+    ...((first.slots ? first : second).isOwnerGuessed && { isOwnerGuessed: true }),
+    epoch: first.epoch ?? second.epoch,
+    // A server that has printed one of the texts runs, whoever cannot reach it.
+    state: hasAnswered && (worse === 'unreachable' || worse === 'fail?') ? 'ok' : worse,
+    ...((known.hasNoAddress ?? seen.hasNoAddress) && { hasNoAddress: true }),
+    ...((known.isMasterForgotten ?? seen.isMasterForgotten) && { isMasterForgotten: true }),
+    migrating: union(known.migrating, seen.migrating),
+    importing: union(known.importing, seen.importing),
+    offset: known.offset ?? seen.offset,
+    isOwn: first.isOwn,
+    isSaved: first.isSaved,
+    link: first.isOwn || second.link !== 'down' ? (first.link ?? second.link) : 'down',
+    settings: { ...second.settings, ...first.settings },
+    zone: first.zone ?? second.zone,
+    group: known.group ?? seen.group,
+    askedAs: null,
+  };
+}
+
+/** A reply is newer than a file, and a server knows best about itself. Of others, the one with the later epoch is right. */
+function outweighs(seen: Sighting, known: Sighting): boolean {
+  if (seen.isSaved !== known.isSaved) return known.isSaved;
+  if (seen.isOwn === known.isOwn && seen.isOwnerGuessed !== known.isOwnerGuessed) return !seen.isOwnerGuessed;
+  return seen.isOwn === known.isOwn ? (seen.epoch ?? 0) > (known.epoch ?? Infinity) : seen.isOwn;
+}
+
+/** A master's own mark counts before its replica's. */
+function union(known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): readonly SeenOpenSlot[] {
+  if (seen.length === 0) return known;
+  const all = [...seen, ...known];
+  const own = all.filter(({ isAtReplica }) => !isAtReplica);
+  return [...new Map([...all, ...own].map((open) => [open.slot, open])).values()];
+}
+
+function isContrary(known: Sighting, seen: Sighting): boolean {
+  const isOtherRole = known.role !== null && seen.role !== null && known.role !== seen.role;
+  if (known.isOwnerGuessed ?? seen.isOwnerGuessed) return isOtherRole;
+  const isOtherRange =
+    known.slots !== null && seen.slots !== null && known.slots.join() !== seen.slots.join();
+  const [one, other] = [known.master, seen.master];
+  const isOtherMaster = one !== null && other !== null && 'id' in one && 'id' in other && one.id !== other.id;
+  const isSuspected = (known.isOwn && seen.state === 'fail?') || (seen.isOwn && known.state === 'fail?');
+  // Between two replies, a suspicion is no contradiction: partition.ts reads it.
+  return (isSuspected && (known.isSaved || seen.isSaved)) || isOtherRole || isOtherRange || isOtherMaster;
+}

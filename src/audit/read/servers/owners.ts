@@ -1,0 +1,207 @@
+// Turns each INFO into what it says about its server, the replicas that it lists and the master that it names.
+// Boundary: says whose an INFO is only if a title or the other texts tell. Otherwise its server has no address.
+import { directoryOf } from './directory';
+import { replicasIn } from '../parsers/info';
+import { isOfMaster, linkIn } from '../parsers/infoFacts';
+import { merge } from './merge';
+import type { FindPod } from '../hosts/placement';
+import { allOf, isIp, isLocal, isSame, keyOf, sighting, toCount, toPort } from '../sighting';
+import type { Scanned, Info, HostAndPort, Reference, Sighting } from '../sighting';
+import type { IgnoredFact } from '../topology';
+import { placesOfUntitled } from '../cluster/untitled';
+
+/** All sightings. `strangers`: addresses in an INFO that the table of its cluster does not have. */
+export function withInfos(
+  found: readonly Scanned[],
+  findPod: FindPod,
+): { readonly sightings: readonly Sighting[]; readonly strangers: readonly IgnoredFact[] } {
+  const others = allOf(found, 'server').map(({ seen }) => seen);
+  const infos = allOf(found, 'info').flatMap(({ info }) => (info.fields.has('role') ? [info] : []));
+  if (infos.length === 0) return { sightings: others, strangers: [] };
+  const known = knownOf(infos, others, findPod);
+  if (!known.hasIds)
+    return { sightings: [...others, ...infos.flatMap((info) => ofServer(info, known))], strangers: [] };
+  const table = merge(others);
+  const { find, servers } = table;
+  const inferred = placesOfUntitled(infos, titledIn(infos, known), table);
+  const placeOf = (info: Info) => known.placeOf(info) ?? inferred.get(info) ?? null;
+  const seen = infos.flatMap((info) => ofServer(info, { ...known, placeOf }));
+  // The INFO of a replica still has the address that its master has lost.
+  const withListedMaster = (one: Sighting): Sighting => {
+    const master = servers[find({ host: one.host, port: one.port }) ?? -1]?.master;
+    return master && servers[find(master) ?? -1]?.state === 'noaddr' ? { ...one, master: null } : one;
+  };
+  const isMember = (one: Sighting): boolean => find({ host: one.host, port: one.port }) !== undefined;
+  return {
+    sightings: [...others, ...seen.filter(isMember).map(withListedMaster)],
+    strangers: seen.flatMap((one) =>
+      isMember(one) ? [] : [{ what: 'server', name: `${one.host}:${one.port}` }],
+    ),
+  };
+}
+
+/** A title with the IP address of another machine counts even if no node has it. */
+const titledIn = (infos: readonly Info[], known: Known): ReadonlyMap<Info, HostAndPort> =>
+  new Map(
+    infos.flatMap((info) => {
+      const title = titleOf(info, known);
+      const place = known.placeOf(info) ?? (title && isIp(title.host) && !isLocal(title.host) ? title : null);
+      return place ? [[info, place] as const] : [];
+    }),
+  );
+
+function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: FindPod): Known {
+  const named = infos.flatMap((info) => [...replicasIn(info), ...masterOf(info)]);
+  const { servers } = merge([...others, ...named.map(({ host, port }) => sighting(0, { host, port }))]);
+  const locate = directoryOf(servers, findPod);
+  const masters = others.filter(
+    ({ role, state, isSaved }) => role === 'master' && state === 'ok' && !isSaved,
+  );
+  const [first] = masters;
+  const serving = infos.filter(({ fields }) => fields.get('master_link_status') === 'up').flatMap(masterOf);
+  return {
+    histories: historiesOf(infos),
+    mastersOf: new Map(
+      others.flatMap((seen) => (seen.master && 'host' in seen.master ? [[keyOf(seen), seen.master]] : [])),
+    ),
+    onlyMaster:
+      first && masters.every((other) => isSame(first, other)) ? { host: first.host, port: first.port } : null,
+    running: new Set([...masters, ...serving].map(keyOf)),
+    links: new Set(others.filter(({ role }) => role === 'replica').map(({ link }) => link)),
+    hasSyncedIp: others.some(({ link, host }) => link === 'up' && isIp(host)),
+    hasIds: others.some(({ id }) => id !== null),
+    isAllLocal: servers.every(({ host }) => host === '' || isLocal(host)),
+    placeOf({ owner, fields }) {
+      const port = owner?.port ?? toPort(fields.get('tcp_port'));
+      const server = servers[locate(owner && { ...owner, port }) ?? -1];
+      const ip = findPod(owner?.host ?? null)?.ip;
+      if (server?.host) return { host: server.host, port: server.port };
+      return ip ? { host: ip, port: port ?? 6379 } : null;
+    },
+  };
+}
+
+/** What the INFOs of one replication history name: a master and its replicas share master_replid. */
+interface History {
+  readonly masters: HostAndPort[];
+  replicas: readonly HostAndPort[];
+}
+
+function historiesOf(infos: readonly Info[]): ReadonlyMap<string, History> {
+  const histories = new Map<string, History>();
+  // Redis 3 has no such id, and people cut it off. With one master, those without it belong together.
+  const hasOneMaster = infos.filter(isOfMaster).length === 1;
+  for (const info of infos) {
+    const id = info.fields.get('master_replid') ?? '';
+    if (id === '' && !hasOneMaster) continue;
+    const history = histories.get(id) ?? { masters: [], replicas: [] };
+    if (history.masters.length < MOST_MASTERS) history.masters.push(...masterOf(info));
+    if (history.replicas.length === 0) history.replicas = replicasIn(info);
+    histories.set(id, history);
+  }
+  return histories;
+}
+
+const MOST_MASTERS = 10;
+
+interface Known {
+  readonly histories: ReadonlyMap<string, History>;
+  /** By the address of a replica that another text lists. */
+  readonly mastersOf: ReadonlyMap<string, HostAndPort>;
+  readonly onlyMaster: HostAndPort | null;
+  /** Addresses of masters that a sentinel or a replica reaches. */
+  readonly running: ReadonlySet<string>;
+  /** Of the replicas that other texts list. */
+  readonly links: ReadonlySet<Sighting['link']>;
+  readonly hasSyncedIp: boolean;
+  readonly hasIds: boolean;
+  /** The address under which other texts know the server of a title. */
+  readonly placeOf: (info: Info) => HostAndPort | null;
+  /** Every address is of this machine. If not, a prompt such as 127.0.0.1:6379> may be anywhere. */
+  readonly isAllLocal: boolean;
+}
+
+function ofServer(info: Info, known: Known): readonly Sighting[] {
+  const { line, fields } = info;
+  const isReplica = !isOfMaster(info);
+  const [master] = masterOf(info);
+  const title = titleOf(info, known);
+  const found = isReplica ? placeOfReplica(info, known) : placeOfMaster(info, known);
+  const located = known.placeOf(info);
+  const place = located ?? (title && isIp(title.host) ? title : (found ?? title));
+  const runId = markOf(info);
+  const own = sighting(line, {
+    host: place?.host ?? '',
+    port: place?.port ?? toPort(fields.get('tcp_port')) ?? 0,
+    hostname: title && !located && !isIp(title.host) ? title.host : null,
+    runId,
+    role: isReplica ? 'replica' : 'master',
+    master: master ?? null,
+    offset: toCount(fields.get(isReplica ? 'slave_repl_offset' : 'master_repl_offset')),
+    link: linkIn(info),
+    isOwn: true,
+  });
+  const isLost = fields.get('master_link_status') === 'down' && fields.get('master_sync_in_progress') !== '1';
+  const state = isLost && master && !known.running.has(keyOf(master)) ? 'unreachable' : 'ok';
+  const isListed = !located && !isIp(place?.host ?? '') && isKnownElsewhere(info, known);
+  const reference: Reference | null = isListed ? null : (place ?? { runId });
+  return [
+    ...(isListed ? [] : [own]),
+    ...(master ? [sighting(line, { ...master, state })] : []),
+    ...replicasIn(info).map(({ host, port, offset, link }) =>
+      sighting(line, { host, port, offset, link, role: 'replica', master: reference }),
+    ),
+  ];
+}
+
+/** Two masters never share a history, so the same one is the same server. Of a replica nothing is known. */
+export function markOf(info: Info): string {
+  const { line, fields } = info;
+  const runId = fields.get('run_id');
+  if (runId) return runId;
+  const history = isOfMaster(info) ? fields.get('master_replid') : undefined;
+  return history === undefined ? `line ${line}` : `history ${history}`;
+}
+
+function masterOf({ fields }: Info): readonly HostAndPort[] {
+  const port = toPort(fields.get('master_port'));
+  const host = fields.get('master_host') ?? '';
+  return port !== null && host !== '' ? [{ host, port }] : [];
+}
+
+function titleOf({ owner, fields }: Info, { isAllLocal }: Known): HostAndPort | null {
+  if (!owner || (isLocal(owner.host) && !isAllLocal)) return null;
+  return { host: owner.host, port: owner.port ?? toPort(fields.get('tcp_port')) ?? 6379 };
+}
+
+/** A master's replicas name it: in an INFO of the same history, or in another text about a replica that it lists. */
+function placeOfMaster(
+  info: Info,
+  { histories, mastersOf, onlyMaster, hasSyncedIp }: Known,
+): HostAndPort | null {
+  const history = histories.get(info.fields.get('master_replid') ?? '');
+  const listed = replicasIn(info);
+  const named = history?.masters.find((place) => !listed.some((replica) => isSame(replica, place)));
+  const [told] = listed.flatMap((replica) => mastersOf.get(keyOf(replica)) ?? []);
+  // A sentinel's only master has replicas. One without any may be a second master.
+  // So is one that lists other addresses than those of the replicas in sync.
+  const isForeign = hasSyncedIp && listed.every(({ host }) => isIp(host));
+  return named ?? told ?? (listed.length > 0 && !isForeign ? onlyMaster : null);
+}
+
+/** The master of its history lists one replica with its port, so this is it. */
+function placeOfReplica({ fields }: Info, { histories }: Known): HostAndPort | null {
+  const all = histories.get(fields.get('master_replid') ?? '')?.replicas ?? [];
+  const listed = all.length > 1 ? all.filter(({ port }) => port === toPort(fields.get('tcp_port'))) : all;
+  const [only] = listed.length === 1 && fields.get('master_link_status') !== 'down' ? listed : [];
+  return only ? { host: only.host, port: only.port } : null;
+}
+
+/** Another text lists the server already, by its address. This one would double it. */
+function isKnownElsewhere(info: Info, { histories, links, hasIds }: Known): boolean {
+  if (hasIds) return true;
+  if (isOfMaster(info)) return false;
+  if (info.fields.get('master_link_status') === 'down') return links.has('down') || links.has(null);
+  const history = histories.get(info.fields.get('master_replid') ?? '');
+  return (history?.replicas.length ?? 0) > 0 || links.size > 0;
+}

@@ -1,0 +1,112 @@
+// Outside a cluster, one text may name a replica where another has its IP address. Counted twice, it would be a spare copy.
+// Boundary: where the texts do not prove two servers, it takes them for one and says that this is a guess. identity.ts has the masters.
+import { replicasIn } from '../parsers/info';
+import { merge } from './merge';
+import type { Merged } from './merge';
+import type { FindPod } from '../hosts/placement';
+import { allOf, firstLabel, isIp, isMask } from '../sighting';
+import type { Scanned, Sighting } from '../sighting';
+import type { Symptom } from '../topology';
+import type { ServerGroup } from '../sentinel/watched';
+
+interface Replica {
+  readonly index: number;
+  readonly server: Sighting;
+  readonly master: number | undefined;
+  /** The replica's own IP, or that of its pod. */
+  readonly ip: string | undefined;
+  readonly runId: string | undefined;
+  /** The INFOs that have it, by their first line, and the sentinels' list. No list has a server twice. */
+  readonly lists: readonly (number | 'sentinels')[];
+}
+
+type Pair = readonly [alias: Replica, other: Replica];
+
+/** More are not compared, since each is compared with all others. */
+const MOST_REPLICAS = 100;
+
+export function withReplicasOnce(
+  found: readonly Scanned[],
+  group: ServerGroup,
+  findPod: FindPod,
+): { readonly group: ServerGroup; readonly guesses: readonly Symptom[] } {
+  if (found.some(({ type }) => type === 'cluster')) return { group, guesses: [] };
+  const merged = merge(group.sightings);
+  const replicas = replicasOf(merged, findPod);
+  const pairs = replicas
+    .filter(({ server: { host } }) => !isIp(host))
+    .flatMap((alias) =>
+      replicas.flatMap((other) => (mayBeOne(alias, other) ? [[alias, other] as const] : [])),
+    );
+  const proven = disjoint(pairs.filter(isProven));
+  const open = pairs.filter((pair) => isOpen(pair) && pair.every((one) => !proven.flat().includes(one)));
+  const counted = countIn(found, group);
+  const surplus = Math.max(0, replicas.length - proven.length - (counted ?? 0));
+  const likely = disjoint(open).slice(0, surplus);
+  const isGuess = counted === null || open.length > likely.length;
+  const others = new Map([...proven, ...likely].map(([alias, other]) => [alias.index, other.server]));
+  if (others.size === 0) return { group, guesses: [] };
+  const sightings = merged.sightings.map(({ seen, index }) => {
+    const [own, master] = [others.get(index), others.get((seen.master && merged.find(seen.master)) ?? -1)];
+    return {
+      ...seen,
+      ...(own && { host: own.host, hostname: seen.hostname ?? (seen.host || null) }),
+      ...(master && { master: { host: master.host, port: master.port } }),
+    };
+  });
+  const line = isGuess ? likely[0]?.[0].server.line : undefined;
+  return {
+    group: { ...group, sightings },
+    guesses: line === undefined ? [] : [{ kind: 'sameReplica', line, sign: '', name: '' }],
+  };
+}
+
+function replicasOf({ servers, sightings, find }: Merged, findPod: FindPod): readonly Replica[] {
+  const all = [...servers.entries()].filter(([, { role }]) => role === 'replica');
+  return all.slice(0, MOST_REPLICAS).map(([index, server]) => {
+    const about = sightings.flatMap((one) => (one.index === index ? one.seen : []));
+    return {
+      index,
+      server,
+      master: server.master ? find(server.master) : undefined,
+      ip: [server.host, findPod(server.host)?.ip ?? ''].find(isIp),
+      runId: about.map(({ runId }) => runId ?? '').find((runId) => /^\S+$/.test(runId)),
+      lists: about.map(({ group, isSaved, line }) => (group === null || isSaved ? line : 'sentinels')),
+    };
+  });
+}
+
+const differ = (one: string | undefined, other: string | undefined): boolean =>
+  one !== undefined && other !== undefined && one !== other;
+
+const mayBeOne = (alias: Replica, other: Replica): boolean =>
+  alias !== other &&
+  [alias, other].every(({ server: { host } }) => host !== '' && !isMask(host)) &&
+  alias.server.port === other.server.port &&
+  alias.master === other.master &&
+  !differ(alias.ip, other.ip) &&
+  !differ(alias.runId, other.runId);
+
+/** By its pod, or as a short and a long name. */
+const isProven = ([alias, other]: Pair): boolean =>
+  isIp(other.server.host) ? alias.ip === other.ip : alias.server.host === firstLabel(other.server.host);
+
+const isFit = ({ server: { state, link } }: Replica): boolean => state === 'ok' && link !== 'down';
+
+/** One that is down and one that runs are left as two, which adds no copy. */
+const isOpen = ([alias, other]: Pair): boolean =>
+  isIp(other.server.host) &&
+  other.server.hostname === null &&
+  isFit(alias) === isFit(other) &&
+  !alias.lists.some((list) => other.lists.includes(list));
+
+function disjoint(pairs: readonly Pair[]): readonly Pair[] {
+  const taken = new Set<Replica>();
+  return pairs.filter(([one, other]) => !taken.has(one) && !taken.has(other) && taken.add(one).add(other));
+}
+
+/** The most replicas that one text counts. */
+function countIn(found: readonly Scanned[], { watched }: ServerGroup): number | null {
+  const listed = allOf(found, 'info').map(({ info }) => replicasIn(info).length);
+  return listed.reduce((most, count) => Math.max(most, count), watched?.replicas ?? 0) || null;
+}

@@ -1,0 +1,113 @@
+// Short names for the servers: from host names, ports or addresses, by what tells them apart.
+// Boundary: [A-Za-z0-9._-], at most 40 characters, unique, and none that the simulation gives to something else.
+import { isIp } from '../sighting';
+import type { Pod, Sighting } from '../sighting';
+
+const LONGEST = 40;
+const USUAL_PORT = 6379;
+const isTaken = (name: string): boolean => /^(?:[cpswz]\d+|op|clients|outside)$/.test(name);
+
+/** `pods`: that of each server, if it is known. */
+export function nameServers(
+  servers: readonly Sighting[],
+  pods: readonly (Pod | undefined)[],
+): readonly string[] {
+  const byHost = hostNamesOf(servers);
+  const byAddress = addressNamesOf(servers);
+  const running = pods.filter((pod, i) => pod && servers[i]?.state !== 'fail');
+  const byPod = isUnique(running) ? pods.map((pod) => pod?.name) : [];
+  const used = new Set<string>();
+  const names = servers.map(() => '');
+  // Of two with one address, the one that runs has the plain name.
+  const inOrder = [...servers.entries()].toSorted(
+    ([, a], [, b]) => Number(b.state === 'ok') - Number(a.state === 'ok'),
+  );
+  for (const [i, server] of inOrder) {
+    const name = byPod[i] || byHost[i] || byAddress[i] || server.id?.slice(0, 8) || (server.role ?? 'master');
+    const unique = uniqueName(legal(name), used);
+    used.add(unique);
+    names[i] = unique;
+  }
+  return names;
+}
+
+function legal(name: string): string {
+  const plain = name
+    .replace(/[^\w.-]/g, '-')
+    .slice(-LONGEST)
+    .replace(/^[._-]+/, '');
+  return isTaken(plain) || plain === '' ? `node-${plain}` : plain;
+}
+
+function uniqueName(name: string, used: ReadonlySet<string>): string {
+  for (let number = 1; ; number++) {
+    const end = number === 1 ? '' : `-${number}`;
+    const tried = name.slice(0, LONGEST - end.length) + end;
+    if (!used.has(tried)) return tried;
+  }
+}
+
+const isSame = (values: readonly unknown[]): boolean => new Set(values).size <= 1;
+const isUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
+
+/**
+ * The first part of the host names if that tells them apart: cache-0 of cache-0.cache-headless.shop.svc. Otherwise all parts that
+ * differ. '' where there is none.
+ */
+function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
+  const names = servers.map(({ host, hostname }) => hostname ?? (isIp(host) ? '' : host));
+  const labels = names.filter((name) => name !== '').map((name) => name.split('.'));
+  const shortest = labels.reduce((least, { length }) => Math.min(least, length), labels[0]?.length ?? 0);
+  const isShared = (at: number): boolean => isSame(labels.map((label) => label.at(at)));
+  let first = 0;
+  while (first < shortest - 1 && isShared(first)) first++;
+  let last = 0;
+  while (last < shortest - 1 - first && isShared(-1 - last)) last++;
+  const heads = labels.map(([head = '']) => head);
+  if (isUnique(heads)) return names.map((name) => name.split('.', 1)[0] ?? '');
+  const short = names.map((name) =>
+    name
+      .split('.')
+      .slice(first, last > 0 ? -last : undefined)
+      .join('.'),
+  );
+  // Several servers of one machine: the port tells them apart.
+  if (isSame(names)) return names.map((name) => (names.length === 1 ? (name.split('.')[0] ?? '') : ''));
+  return short.map((name, i) => {
+    const isAlone = short.filter((other) => other === name).length === 1;
+    return name === '' || isAlone ? name : `${name}-${servers[i]?.port ?? 0}`;
+  });
+}
+
+/** '' where neither ip nor port is known. */
+function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
+  const placed = servers.filter(({ host }) => isIp(host));
+  const hosts = [...new Set(placed.map(({ host }) => host))];
+  const isOneMachine =
+    hosts.length === 0 ? isUnique(servers.map(({ port }) => port)) : hosts.length === 1 && placed.length > 1;
+  const needsPort = !isUnique(placed.map(({ host }) => host)) && !isSame(placed.map(({ port }) => port));
+  const ends = shortEnds(hosts);
+  return servers.map(({ id, host, port }) => {
+    if (!isIp(host) && ((id === null && host === '') || !isOneMachine)) return '';
+    if (isOneMachine) return port > 0 ? `${port}` : '';
+    const isShort = needsPort || host.includes(':');
+    const end = isShort ? (ends.get(host) ?? host) : host;
+    // A lone server may have neighbours on its machine that the text does not show.
+    const isOneOfSeveral = servers.length === 1 && port > 0 && port !== USUAL_PORT;
+    return needsPort || isOneOfSeveral ? `${end}-${port}` : end;
+  });
+}
+
+/** 10.0.0.1 ends with 1, 0.1, 0.0.1 and itself. In names a colon is written as a dash. */
+function endsOf(host: string): readonly string[] {
+  const parts = host.split(/[:.]/).filter((part) => part !== '');
+  const sign = host.includes(':') ? '-' : '.';
+  return parts.map((_, i) => parts.slice(-1 - i).join(sign));
+}
+
+/** By address: its shortest end that no other one has. */
+function shortEnds(hosts: readonly string[]): ReadonlyMap<string, string> {
+  const uses = new Map<string, number>();
+  for (const end of hosts.flatMap(endsOf)) uses.set(end, (uses.get(end) ?? 0) + 1);
+  return new Map(hosts.map((host) => [host, endsOf(host).find((end) => uses.get(end) === 1) ?? host]));
+}

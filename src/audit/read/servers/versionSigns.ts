@@ -1,0 +1,114 @@
+// What tells the version where no INFO does: an image, a program's own line, Valkey's words, newer parameters and fields, shard ids.
+// Source: the images of Docker Hub and Bitnami, `--version` and the first lines of a log. Boundary: audit/versions.ts picks the rules.
+import { versionsWith } from '../../../engine';
+import { DEFAULT_VERSION, traitsOf } from '../../../engine/versions';
+import type { Locate } from './directory';
+import { isOfSentinel, versionIn } from '../parsers/infoFacts';
+import type { Line } from '../text/lines';
+import { allOf } from '../sighting';
+import type { Scanned } from '../sighting';
+import type { Server, SourceName, Topology, UnreadLine, VersionSign } from '../topology';
+
+const LONGEST = 400;
+const MOST = 1000;
+/** redis:7.4-alpine, valkey/valkey:8, docker.io/bitnami/redis-cluster:7.2.4-debian-12. Not redis:6379, which is an address. */
+const tagged =
+  /(?:^|[\s"'/=])(redis|valkey)(?:-cluster|-sentinel|-bundle|-stack|-stack-server)?:v?(\d{1,2}(?:\.\d{1,3}){0,2})(?![\d.])/;
+const untagged = /\bimage: *["']?(?:\S*\/)?(redis|valkey)(?:-cluster|-sentinel)?(?::[a-z][\w.-]*)?["']?$/i;
+const program = /\b(Redis|Valkey) (?:server v|version)=(\d{1,2}\.\d{1,3}\.\d{1,3})\b/;
+const valkeyWords = /\bvalkey|,availability-zone=|^\[OK\] \d+ keys in \d+ primaries/i;
+/** Fields of CLUSTER INFO, and open slots on a replica's own line (M8). */
+const valkeyFields = /^cluster_voting_nodes_p?fail:| myself,slave\b.* \[\d{1,5}-[<>]-/;
+const redisFields = /^cluster_slot_migration_\w+:/;
+const unreadable = /Can't handle RDB format version (\d{1,3})\b/;
+
+interface Named extends VersionSign {
+  readonly line: number;
+  /** The index of its server, if the service of a compose file is named like one. */
+  readonly server: number | undefined;
+}
+
+function signIn(text: string): VersionSign | null {
+  const said = program.exec(text);
+  const [, name, number] = said ?? tagged.exec(text) ?? untagged.exec(text) ?? [];
+  if (name === undefined) return null;
+  const product = name.charAt(0).toUpperCase() + name.slice(1).toLowerCase();
+  return { by: said ? 'program' : 'image', release: number ? `${product} ${number}` : product };
+}
+
+export function namedVersions(lines: readonly Line[], locate: Locate): readonly Named[] {
+  const named: Named[] = [];
+  let server: number | undefined;
+  for (const { number, text } of lines.filter((line) => line.text.length <= LONGEST)) {
+    const [, host] = /^([\w.-]+):$/.exec(text) ?? [];
+    if (host !== undefined) server = locate({ host, port: null }) ?? server;
+    const sign = signIn(text);
+    if (!sign || named.length >= MOST) continue;
+    named.push({ ...sign, line: number, server: text.startsWith('image:') ? server : undefined });
+    server = undefined;
+  }
+  return named;
+}
+
+export const withImages = (servers: readonly Server[], named: readonly Named[]): readonly Server[] =>
+  servers.map((server, index) => ({
+    ...server,
+    version: server.version ?? named.find((one) => one.server === index)?.release ?? null,
+  }));
+
+export const isUsed = ({ line, why }: UnreadLine, named: readonly Named[]): boolean =>
+  why === 'unknown' && named.some((one) => one.line === line);
+
+/** A parameter that 7.0 lacks. Its product is known if only one has it. */
+function signOfSettings(found: readonly Scanned[]): VersionSign | null {
+  const names = new Set(allOf(found, 'settings').flatMap(({ settings }) => Object.keys(settings)));
+  const newer = [...names]
+    .map(versionsWith)
+    .filter((known) => known.length > 0 && !known.includes(DEFAULT_VERSION));
+  const [version] = newer.find(({ length }) => length === 1) ?? [];
+  if (version) return { by: 'settings', release: traitsOf({ version }).product };
+  return newer.length > 0 ? { by: 'settings', release: '' } : null;
+}
+
+/** INFOs that neither a run id nor a prompt tells apart count as one. */
+function releasesOfSentinels(found: readonly Scanned[]): readonly string[] {
+  const told = allOf(found, 'info').flatMap(({ info }) => {
+    const release = isOfSentinel(info) && versionIn(info);
+    return release
+      ? [[`${info.fields.get('run_id') ?? JSON.stringify(info.owner)} ${release}`, release] as const]
+      : [];
+  });
+  return [...new Map(told).values()];
+}
+
+/** For the servers whose own version is unknown. The surest sign wins, and of several images the first. */
+export function versionSignIn(
+  lines: readonly Line[],
+  found: readonly Scanned[],
+  named: readonly Named[],
+): Pick<Topology, 'versionSign' | 'sentinelReleases' | 'unreadFormat'> {
+  const has = (pattern: RegExp): boolean => lines.some(({ text }) => pattern.test(text.slice(0, LONGEST)));
+  const hasRead = (wanted: SourceName): boolean =>
+    allOf(found, 'source').some(({ source }) => source === wanted);
+  const first = named.find(({ server }) => server === undefined);
+  const settings = signOfSettings(found);
+  const sentinelReleases = releasesOfSentinels(found);
+  const [ofSentinel] = sentinelReleases;
+  const signs: readonly (VersionSign | false | null | undefined)[] = [
+    ofSentinel !== undefined && { by: 'program', release: ofSentinel },
+    first && { by: first.by, release: first.release },
+    settings?.release !== '' && settings,
+    (has(valkeyFields) || hasRead('CLUSTER GETSLOTMIGRATIONS')) && { by: 'fields', release: 'Valkey' },
+    (has(redisFields) || hasRead('CLUSTER MIGRATION STATUS')) && { by: 'fields', release: 'Redis' },
+    has(valkeyWords) && { by: 'words', release: 'Valkey' },
+    settings,
+    has(/,shard-id=/) && { by: 'shardIds', release: '' },
+  ];
+  const versionSign = signs.find(Boolean);
+  const format = lines.flatMap(({ text }) => unreadable.exec(text.slice(0, LONGEST))?.[1] ?? []).at(-1);
+  return {
+    ...(versionSign && { versionSign }),
+    ...(ofSentinel !== undefined && { sentinelReleases }),
+    ...(format !== undefined && { unreadFormat: Number(format) }),
+  };
+}

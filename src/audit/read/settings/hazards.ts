@@ -1,0 +1,114 @@
+// What the settings outside the model mean for a topology: replicas that cannot be promoted, and symptoms.
+// Boundary: puts blockedCommands.ts and riskySettings.ts together. verdict/symptoms.ts says what each kind does to the verdict.
+import { blockedCommands, isUnpromotable } from './blockedCommands';
+import type { Access } from './blockedCommands';
+import type { Locate } from '../servers/directory';
+import type { Line } from '../text/lines';
+import { configuredIn, isOfSentinelPort, sentinelFilesIn } from './ownSettings';
+import { riskySentinelSettings, riskyServerSettings } from './riskySettings';
+import { allOf } from '../sighting';
+import type { Scanned, Info } from '../sighting';
+import type { Symptom, Topology } from '../topology';
+
+interface Evidence {
+  readonly lines: readonly Line[];
+  readonly found: readonly Scanned[];
+  readonly locate: Locate;
+  /** The index of the server of each INFO. */
+  readonly infos: ReadonlyMap<Info, number>;
+}
+
+export function withHazards(topology: Topology, evidence: Evidence): Topology {
+  const { deployment, managed } = topology;
+  const { found, locate } = evidence;
+  // Providers rename commands, and do not need them.
+  if (managed) return topology;
+  const refused = allOf(found, 'unknownCommand').map((one) => ({ ...one, index: locate(one.owner) }));
+  const all = configuredIn(topology, found, locate).map((one, index): Access => {
+    const own = refused.filter((reply) => reply.index === index);
+    return { ...one, unknown: own.map(({ command }) => command), line: own[0]?.line ?? one.line };
+  });
+  const files = sentinelFilesIn(topology, found);
+  const isWatched = deployment === 'sentinel';
+  const barred = new Set(all.flatMap((one) => (isWatched && isUnpromotable(one, files) ? one.server : [])));
+  const isProven = firstChoices(all).some(({ server }) => barred.has(server));
+  // A sentinel has no CONFIG either, so the reply of an unknown process proves nothing.
+  const unplaced = refused
+    .filter(
+      ({ index, owner, command }) =>
+        index === undefined && command === 'config' && !isOfSentinelPort(topology, owner),
+    )
+    .map(({ line }): Symptom => ({
+      kind: 'riskySetting',
+      line,
+      sign: 'ERR unknown command CONFIG',
+      name: '',
+    }));
+  const symptoms = [
+    ...endpoints(topology, all, evidence.lines),
+    // A doubt would take the headline from the failure that is proven.
+    ...blockedCommands(deployment, all, files).filter(({ kind }) => !isProven || kind !== 'blockedCommand'),
+    ...riskyServerSettings(deployment, all),
+    ...files.flatMap((file) => riskySentinelSettings(file, all)),
+    ...(isWatched && !isProven ? [...unplaced, ...abortedTransactions(topology, evidence)] : []),
+  ];
+  const once = new Map(symptoms.toReversed().map((one) => [`${one.kind} ${one.sign}`, one]));
+  return {
+    ...topology,
+    servers: topology.servers.map((one) => (barred.has(one) ? { ...one, refusal: 'noPromotion' } : one)),
+    symptoms: [
+      ...topology.symptoms,
+      ...symptoms.filter((one) => once.get(`${one.kind} ${one.sign}`) === one),
+    ],
+  };
+}
+
+/** The running replicas with the lowest priority above 0. */
+function firstChoices(all: readonly Access[]): readonly Access[] {
+  const rankOf = ({ settings }: Access): number => Number(settings['replica-priority'] ?? 100);
+  const able = all.filter(
+    (one) =>
+      one.server.role === 'replica' &&
+      one.server.state === 'ok' &&
+      one.server.link !== 'down' &&
+      rankOf(one) > 0,
+  );
+  const best = Math.min(...able.map(rankOf));
+  return able.filter((one) => rankOf(one) === best);
+}
+
+/** A client that writes to a replica in a MULTI counts here, too. */
+const abortedTransactions = ({ servers }: Topology, { infos }: Evidence): readonly Symptom[] =>
+  [...infos].flatMap(([{ line, fields }, index]): readonly Symptom[] =>
+    servers[index]?.role === 'replica' && fields.has('errorstat_EXECABORT')
+      ? [{ kind: 'riskySetting', line, sign: 'errorstat_EXECABORT', name: servers[index].name }]
+      : [],
+  );
+
+const ENDPOINT = 'cluster-preferred-endpoint-type';
+
+/** A node that prefers host names gives `?` as the address of each node that announces none. */
+function endpoints(
+  { deployment, read }: Topology,
+  all: readonly Access[],
+  lines: readonly Line[],
+): readonly Symptom[] {
+  if (deployment !== 'cluster') return [];
+  const lineWith = (pattern: RegExp) => lines.find(({ text }) => pattern.test(text.slice(0, 500)))?.number;
+  const preferring = all.find(({ settings }) => settings[ENDPOINT] === 'hostname');
+  const showsNames = read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS');
+  const nameless = all.filter(
+    ({ server, own }) =>
+      server.state === 'ok' &&
+      !server.hostname &&
+      (own['cluster-announce-hostname'] ?? (showsNames ? '' : '?')) === '',
+  );
+  const isNow = nameless.some(({ server }) => server.slots.length > 0);
+  const line = lineWith(/\b(?:MOVED|ASK) \d+ \?:\d/) ?? (isNow ? preferring?.line : undefined);
+  if (line !== undefined) return [{ kind: 'noEndpoint', line, sign: ENDPOINT, name: '' }];
+  const isListed = read.includes('CLUSTER SLOTS') || read.includes('CLUSTER SHARDS');
+  const later =
+    (nameless.length > 0 ? preferring?.line : undefined) ??
+    (isListed ? lineWith(/^(?:\d+\) +)*"?\?"?$/) : undefined);
+  return later === undefined ? [] : [{ kind: 'badSetting', line: later, sign: ENDPOINT, name: '' }];
+}

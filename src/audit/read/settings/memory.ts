@@ -1,0 +1,60 @@
+// Whether a server at maxmemory can evict. A volatile policy evicts only keys with a TTL, and only INFO keyspace counts those.
+// Source: evict.c 7.0.15. Boundary: infoFacts.ts says which servers refuse writes; this finds those that may.
+import { toCount } from '../sighting';
+import type { Info } from '../sighting';
+
+/** A server that evicts, or is about to refuse, stays just below its limit. */
+const FULL = 0.99;
+
+const databasesIn = (fields: Info['fields']) => [...fields].filter(([name]) => /^db\d+$/.test(name));
+
+/** By the number of each database that has any. Null if the text does not show them. */
+export function keysIn({ fields, hasKeyspace }: Info): ReadonlyMap<number, number> | null {
+  const counts = new Map<number, number>();
+  for (const [name, text] of databasesIn(fields)) {
+    const keys = toCount(/\bkeys=(\d+)/.exec(text)?.[1]);
+    if (keys === null) return null;
+    counts.set(Number(name.slice('db'.length)), keys);
+  }
+  return counts.size > 0 || hasKeyspace ? counts : null;
+}
+
+/** The share of maxmemory that is used; 0 without a limit. */
+export function fullness({ fields }: Info): number {
+  const count = (name: string): number => toCount(fields.get(name)) ?? 0;
+  return (
+    count('maxmemory') && (count('used_memory') - count('mem_not_counted_for_evict')) / count('maxmemory')
+  );
+}
+
+const isVolatile = ({ fields }: Info): boolean =>
+  fields.get('maxmemory_policy')?.startsWith('volatile-') === true;
+
+/** Without a line of a database, the keyspace may be empty or not pasted. */
+export function evictsNothing(info: Info): boolean {
+  const { fields } = info;
+  if (!isVolatile(info)) return fields.get('maxmemory_policy') === 'noeviction';
+  const databases = databasesIn(fields);
+  return databases.length > 0
+    ? databases.every(([, counts]) => /\bexpires=0\b/.test(counts))
+    : Number(fields.get('current_eviction_exceeded_time')) > 0;
+}
+
+/** The server is full, does not refuse writes for sure, and no text shows a key that it could evict. */
+export const mayEvictNothing = (info: Info): boolean =>
+  isVolatile(info) &&
+  fullness(info) >= FULL &&
+  (evictsNothing(info) ? fullness(info) <= 1 : databasesIn(info.fields).length === 0);
+
+/** Adds to an INFO the keyspace that was pasted apart from it: under the same prompt, or anywhere if only one INFO has a memory. */
+export function keyspaceJoiner(infos: readonly Info[]): (info: Info) => Info {
+  const keyOf = ({ owner }: Info): string => `${owner?.host} ${owner?.port}`;
+  const memories = infos.filter(({ fields }) => fields.has('used_memory'));
+  const apart = infos.filter(({ fields }) => !fields.has('used_memory') && databasesIn(fields).length > 0);
+  const byOwner = new Map(apart.filter(({ owner }) => owner).map((info) => [keyOf(info), info]));
+  const only = memories.length === 1 && apart.length === 1 ? apart[0] : undefined;
+  return (info) => {
+    const keyspace = byOwner.get(keyOf(info)) ?? (info.owner && only?.owner ? undefined : only);
+    return keyspace ? { ...info, fields: new Map([...databasesIn(keyspace.fields), ...info.fields]) } : info;
+  };
+}

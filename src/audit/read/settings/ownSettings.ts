@@ -1,0 +1,84 @@
+// The settings of each server for the checks that compare them with its address, its master or its sentinels.
+// Boundary: facts.ts gives the model its settings. Here a file without a title is also placed by its `port` and `bind`.
+import type { Locate } from '../servers/directory';
+import { allOf, toPort } from '../sighting';
+import type { Directive, Scanned, Owner } from '../sighting';
+import type { Server, Settings, Topology } from '../topology';
+
+export interface Configured {
+  readonly server: Server;
+  /** The server's own settings, above those of which no text says whose they are. */
+  readonly settings: Settings;
+  readonly own: Settings;
+  /** A redis.conf is known to be its own. */
+  readonly hasFile: boolean;
+  /** The first line of its settings. */
+  readonly line: number;
+}
+
+type Members = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
+
+export const isOfSentinelPort = ({ sentinels }: Members, owner: Owner | null): boolean =>
+  owner?.port === 26_379 || sentinels.some(({ port }) => port === owner?.port);
+
+function byAddress({ servers }: Members, { port, bind = '' }: Settings): number | undefined {
+  const onPort = servers.filter((server) => server.port === toPort(port));
+  const bound = servers.filter(({ ip }) => ip !== '' && bind.split(' ').includes(ip));
+  const [only, second] = onPort.length === 1 ? onPort : bound.filter((one) => !port || onPort.includes(one));
+  return only && !second ? servers.indexOf(only) : undefined;
+}
+
+export function configuredIn(
+  known: Members,
+  found: readonly Scanned[],
+  locate: Locate,
+): readonly Configured[] {
+  const texts = allOf(found, 'settings').flatMap((text) => {
+    const index = locate(text.owner) ?? byAddress(known, text.settings);
+    return index === undefined && isOfSentinelPort(known, text.owner) ? [] : { ...text, index };
+  });
+  // A file may be older than what the running server says.
+  const placed = new Map<number | undefined, typeof texts>();
+  for (const text of texts.toSorted((a, b) => Number(b.isFile) - Number(a.isFile))) {
+    const earlier = placed.get(text.index);
+    if (earlier) earlier.push(text);
+    else placed.set(text.index, [text]);
+  }
+  const settingsOf = (index?: number): Settings =>
+    Object.fromEntries((placed.get(index) ?? []).flatMap(({ settings }) => Object.entries(settings)));
+  const shared = settingsOf();
+  return known.servers.map((server, index) => {
+    const own = { ...settingsOf(index), ...server.settings };
+    const hasFile = placed.get(index)?.some(({ isFile }) => isFile) ?? false;
+    const line = (placed.get(index) ?? placed.get(undefined))?.[0]?.line ?? 1;
+    return { server, own, settings: hasFile ? own : { ...shared, ...own }, hasFile, line };
+  });
+}
+
+const ofOneMaster = /^(?:monitor|auth-|rename-command|client-reconfig-script|master-reboot|primary-reboot)/;
+
+/** The master's name is hidden with the password. One of the lines is for this master if each has one, or if the sentinels reach it. */
+function hasOwnPassword(
+  file: readonly Directive[],
+  watched: Members['watched'],
+  found: readonly Scanned[],
+): boolean {
+  const count = (option: string): number => file.filter(({ name }) => name === option).length;
+  const replies = allOf(found, 'watched').filter(
+    (one) => one.self === null && one.watched.name === watched?.name,
+  );
+  const isReached =
+    replies.length > 0 && !watched?.isUnreached && replies.every(({ downForMs }) => !downForMs);
+  return isReached || count('auth-pass') >= count('monitor');
+}
+
+/** For each sentinel.conf, its directives without those about other masters, and without the master's name. */
+export const sentinelFilesIn = ({ watched }: Members, found: readonly Scanned[]) =>
+  allOf(found, 'sentinelFile').map(({ directives }) =>
+    directives.flatMap(({ line, name, args }): readonly Directive[] => {
+      if (!ofOneMaster.test(name)) return [{ line, name, args }];
+      if (name === 'auth-pass')
+        return hasOwnPassword(directives, watched, found) ? [{ line, name, args }] : [];
+      return !watched || args[0] === watched.name ? [{ line, name, args: args.slice(1) }] : [];
+    }),
+  );

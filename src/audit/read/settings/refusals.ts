@@ -1,0 +1,46 @@
+// Which servers refuse writes, and which replicas would once they are promoted and get the clients of their master.
+// Boundary: infoFacts.ts reads one INFO; here it meets the server's settings, and those of its master.
+import type { ServerFacts } from '../servers/facts';
+import { refusalIn, usageIn } from '../parsers/infoFacts';
+import { keyspaceJoiner } from './memory';
+import { isLocal, toCount } from '../sighting';
+import type { Info } from '../sighting';
+import type { Refusal, Server, Settings } from '../topology';
+
+export function withRefusals(
+  servers: readonly Server[],
+  { infos, shared }: ServerFacts,
+  allInfos: readonly Info[],
+): readonly Server[] {
+  const withKeyspace = keyspaceJoiner(allInfos);
+  const all = [...servers];
+  for (const [info, index] of infos) {
+    const server = all[index];
+    if (!server) continue;
+    const refusal = server.refusal ?? refusalIn(withKeyspace(info), { ...shared, ...server.settings });
+    all[index] = { ...server, refusal, usage: { ...server.usage, ...usageIn(info) } };
+  }
+  const byName = new Map(all.map((server) => [server.name, server]));
+  return all.map((server) => {
+    const master = byName.get(server.master ?? '');
+    // A failed save may be only a guess, so it gives way.
+    const isOpen = master && (server.refusal === null || server.refusal === 'saveFailed');
+    return isOpen ? { ...server, refusal: asHeir(server, master) ?? server.refusal } : server;
+  });
+}
+
+/** Only by the replica's own settings: those that all may share cannot differ from its master's. */
+function asHeir({ settings, usage, ip }: Server, master: Server): Refusal | null {
+  const limit = (name: string): number => toCount(settings[name]) || Infinity;
+  const memory = usage?.memory ?? master.usage?.memory ?? 0;
+  if (settings['maxmemory-policy'] === 'noeviction' && memory > limit('maxmemory')) return 'outOfMemory';
+  if ((master.usage?.clients ?? 0) > limit('maxclients')) return 'maxClients';
+  const [own, usual] = [hasPassword(settings), hasPassword(master.settings)];
+  if (own === undefined || usual === undefined) return null;
+  const isShut = settings['protected-mode'] === 'yes' && master.settings['protected-mode'] === 'no';
+  return own !== usual || (!own && isShut && !isLocal(ip)) ? 'login' : null;
+}
+
+/** Passwords are hidden before they are read, so two of them cannot be compared. */
+const hasPassword = ({ requirepass }: Settings): boolean | undefined =>
+  requirepass === undefined ? undefined : requirepass !== '';

@@ -1,0 +1,39 @@
+// Lines of redis.conf and sentinel.conf with which no server starts.
+// Source: Redis 7.0.15, Redis 8.8 and Valkey 9.1, started with each. Boundary: only what an excerpt or a mask cannot cause.
+import { isParameter } from '../parsers/replyNames';
+import type { Directive } from '../sighting';
+import type { Symptom } from '../topology';
+
+/** These take any number of words, so `#` is one more. */
+const takesComment = /^(?:bind|user|loadmodule)$/;
+const yesOrNo =
+  /^(?:appendonly|daemonize|protected-mode|cluster-enabled|cluster-require-full-coverage|sentinel (?:resolve|announce)-hostnames)$/;
+const ofMaster = /^sentinel (?:down-after-milliseconds|failover-timeout|parallel-syncs)$/;
+
+/** The sign is the directive, with `#` or with the error of the server. */
+export function refusedLinesIn(file: readonly Directive[]): readonly Symptom[] {
+  // CONFIG GET can look like a file, but has names without a value.
+  if (file.some(({ args }) => args.length === 0)) return [];
+  const directives = file.map((one) =>
+    one.name === 'sentinel' ? { ...one, name: `sentinel ${one.args[0]}`, args: one.args.slice(1) } : one,
+  );
+  const valuesOf = (wanted: string) =>
+    directives.flatMap(({ name, args }) => (name === wanted ? args[0] : []));
+  const masters = new Set(valuesOf('sentinel monitor'));
+  const isCluster = valuesOf('cluster-enabled').at(-1) === 'yes';
+  function errorOf({ name, args, hasComment }: Directive): string | null {
+    const isKnown = isParameter(name) || /^(?:sentinel |rename-command$)/.test(name);
+    if (hasComment && isKnown && !takesComment.test(name)) return ' #';
+    if (yesOrNo.test(name) && /^(?:true|false|on|off|0|1)$/i.test(args[0] ?? ''))
+      return ": argument must be 'yes' or 'no'";
+    if (name === 'sentinel monitor' && args[3] === '0') return ': Quorum must be 1 or greater';
+    if (ofMaster.test(name) && masters.size > 0 && !masters.has(args[0]))
+      return ': No such master with specified name';
+    const isReplica = /^(?:replica|slave)of$/.test(name) && /^\d+$/.test(args[1] ?? '');
+    return isCluster && isReplica ? ': directive not allowed in cluster mode' : null;
+  }
+  return directives.flatMap((one): readonly Symptom[] => {
+    const error = errorOf(one);
+    return error === null ? [] : [{ kind: 'noStart', line: one.line, sign: one.name + error, name: '' }];
+  });
+}

@@ -1,0 +1,45 @@
+// Lines that no reader took: does one look like a server's line that is damaged, or is it what people write around it?
+// Boundary: one line at a time, by its look.
+import type { UnreadReason } from '../topology';
+
+const LOOKED_AT = 1000;
+
+/** Null if the line does not look like one of CLUSTER NODES, or one of sentinel.conf with an address. */
+export function damageIn(text: string): UnreadReason | null {
+  if (/^sentinel (?:monitor|known-)/.test(text)) return 'unknown';
+  const words = text.slice(0, LOOKED_AT).split(' ');
+  const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
+  const hasId = has(/^[\da-f]{40}$/);
+  const hasAddress = has(/^[\w.:[\]-]*:\d{1,5}(?:@\d{1,5})?(?:,|$)/);
+  const hasFlags = has(/^(?:myself,)?(?:master|slave)(?:,|$)/);
+  const hasLink = has(/^(?:dis)?connected$/);
+  const hasHex = hasId || has(/^[\da-f]{16,80}$/);
+  if (/^[\da-f]{40}$/.test(words[0] ?? '') && words.length === 2) return 'cut';
+  if ([hasHex, hasAddress, hasFlags, hasLink].filter(Boolean).length < 3) return null;
+  if (!hasAddress) return 'address';
+  return /^[\da-f]{40}$/.test(words[0] ?? '') ? (hasLink ? 'unknown' : 'cut') : 'id';
+}
+
+/** Sentences, greetings, names, titles, prompts and remarks. */
+export function isProse(text: string): boolean {
+  const shown = text.slice(0, LOOKED_AT);
+  if (shown === '' || /^(?:#|\/\/|--|==|\*|<)/.test(shown) || isPrompt(shown)) return true;
+  if (/^\d+[)#] ?(?:["'(]|\d+[)#]|\S+$)|^["[{]|^\(integer\)/.test(shown)) return false;
+  // A path as a title, and the time that redis-cli prints below a slow reply.
+  if (/^[\w./~-]{1,200}:$|^\(\d+\.\d+s\)$/.test(shown)) return true;
+  const words = shown.replace(/^(?:\d{1,2}[.)]|[-*\u2022]) /, '').split(' ');
+  const plain = words.filter((word) => /^[("'*`]*\p{L}[\p{L}\d'’-]{0,30}[)"'*`]*[.,:;!?]*$/u.test(word));
+  return plain.length * 2 >= words.length;
+}
+
+/** `127.0.0.1:7000> cluster nodes`, `[root@cache-0 ~]# redis-cli …`, `$ redis-cli …`. */
+export const isPrompt = (text: string): boolean =>
+  /^(?:[\w.:[\]-]{1,255}:\d{1,5}(?:\[\d+\])?(?:\(TX\))?>|redis>|valkey>)/.test(text) ||
+  /^(?:[$%#]|\[[^\]]{1,100}\][$#%]|[\w.-]{1,64}@[\w.:~/-]{1,200} ?[$#%]) \S/.test(text) ||
+  /\b(?:redis|valkey)-cli\b/.test(text.slice(0, LOOKED_AT));
+
+/** `1:M 25 Dec 2026 18:00:00.123 * …`, as Redis 2.8 and Valkey's other formats write it, or an event of Sentinel. */
+export const isLogLine = (text: string): boolean =>
+  /(?:\b\d{1,7}:[MSCX]|\[\d{1,7}\]) (?:\d\d? \w{3} (?:\d{4} )?[\d:.]{8,12}|[\d:.T+-]{13,32}) [.*#-](?: |$)|^pid=\d+ role=\w+ timestamp=|^\{"pid":\d+,"role":|(?:^| )[+-](?:[so]down|switch-master|try-failover) \S+ \S/.test(
+    text.slice(0, 300),
+  );

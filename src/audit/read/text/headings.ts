@@ -1,0 +1,86 @@
+// Gives each output the prompt, command line or title above it: whose it is, and which master a sentinel was asked about.
+// Boundary: the order of the findings. title.ts reads one such line, and directory.ts finds the server that it names.
+import { isPrompt } from './damage';
+import { isSection } from '../parsers/info';
+import { isOfSentinel } from '../parsers/infoFacts';
+import { isLocal } from '../sighting';
+import type { Scanned, Owner } from '../sighting';
+import { ownerIn } from './title';
+
+interface Heading {
+  /** Of a title, or of a command line that opens a session. It lasts over prompts that name no server. */
+  readonly title: Owner | null;
+  readonly owner: Owner | null;
+  /** Empty below a title. */
+  readonly command: string;
+}
+
+const none: Heading = { title: null, owner: null, command: '' };
+const LOOKED_AT = 1000;
+const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|dbsize$|cat .*)/i;
+
+/** What redis-cli and kubectl print between a command line and its output. */
+const notice = /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
+
+/** Such a line stands between a heading and its output. */
+export const isAside = (text: string): boolean => isSection(text) || notice.test(text);
+
+function headingOf(text: string, above: Heading): Heading {
+  if (isAside(text)) return above;
+  const owner = ownerIn(text);
+  const command = commands.exec(text.slice(0, LOOKED_AT))?.[0] ?? '';
+  const isTitle = !isPrompt(text) || (text.startsWith('#') && !/-cli\b/.test(text));
+  if (isTitle && (owner || command === '')) return { title: owner, owner, command };
+  if (owner && !isLocal(owner.host)) return { title: command === '' ? owner : null, owner, command };
+  const { title } = above;
+  const isSamePort = !owner || [title?.port ?? 6379, title?.port ?? 26_379].includes(owner.port ?? 6379);
+  return { title, owner: title && isSamePort ? title : owner, command };
+}
+
+export function withHeadings(items: readonly Scanned[]): readonly Scanned[] {
+  let heading = none;
+  let hasRole = false;
+  const ownerOf = (wanted: RegExp): Owner | null =>
+    heading.command === '' || wanted.test(heading.command) ? heading.owner : null;
+  return items.flatMap((item): readonly Scanned[] => {
+    if (item.type === 'heading') {
+      const before = heading;
+      heading = headingOf(item.text, heading);
+      hasRole &&= heading.owner === before.owner;
+      return heading.owner ? [{ type: 'named', host: heading.owner.host }] : [];
+    }
+    // A reply may look like a file.
+    const isReply = /^config get/i.test(heading.command);
+    if (item.type === 'source' && item.source === 'redis.conf' && isReply)
+      return [{ type: 'source', source: 'CONFIG GET' }];
+    if (item.type === 'settings')
+      return [{ ...item, owner: ownerOf(/conf/i), isFile: item.isFile && !isReply }];
+    if (item.type === 'symptom' && isReply) return [];
+    if (item.type === 'unknownCommand' || item.type === 'keyCount' || item.type === 'sentinelFile')
+      return [{ ...item, owner: heading.owner }];
+    if (item.type === 'info') {
+      // A second server's INFO follows without a title of its own.
+      if (hasRole && item.info.fields.has('role')) heading = none;
+      hasRole ||= item.info.fields.has('role');
+      return [
+        {
+          type: 'info',
+          info: { ...item.info, owner: ownerOf(isOfSentinel(item.info) ? /info|sentinel/i : /info/i) },
+        },
+      ];
+    }
+    if (item.type === 'watched')
+      return [
+        {
+          ...item,
+          owner: ownerOf(/sentinel|info/i),
+          isOfAll: /^sentinel (?:masters|primaries)/i.test(heading.command),
+        },
+      ];
+    const group = /^sentinel (?:replicas|slaves|sentinels) "?([^\s"]+)/i.exec(heading.command)?.[1] ?? null;
+    if (item.type === 'sentinel') return [{ ...item, group: item.group ?? group }];
+    if (item.type !== 'server') return [item];
+    const { seen } = item;
+    return [{ type: 'server', seen: { ...seen, group: seen.group ?? group, askedAs: heading.owner } }];
+  });
+}

@@ -1,0 +1,66 @@
+// Whether a text is a log, and the text of a file that may be one. Boundary: audit/logs reads it, and loads on demand.
+import { readText, unfenced } from '../../../runs/transcript';
+import { BEGINNING, isTranscript } from './beginning';
+
+export const MOST_LOG_BYTES = 200 * 1024 * 1024;
+
+/** Its groups: pid and role, or the pid of Windows and Redis 2; time; mark; or else the pid of a signal handler. */
+export const STAMP =
+  /(?:(?:(\d{1,10}):([MSCX])|\[(\d{1,10})\]) (\d\d? \w{3} (?:\d{4} )?[\d:.]{8,12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) ([.*#-])|\[?(\d{1,10})(?::signal-handler| \| signal handler\]) \(\d{1,12}\))(?: |$)/;
+const ANY_STAMP = new RegExp(
+  `${STAMP.source}|\\{[\\\\"]{1,4}pid[\\\\"]{1,4}:\\d+,[\\\\"]{1,4}role|pid=\\d+ role=\\S{1,10} timestamp=`,
+);
+
+/** Where Redis's or Valkey's own line begins, or -1. */
+export const stampIn = (text: string): number => text.search(ANY_STAMP);
+export const hasStamp = (text: string): boolean => ANY_STAMP.test(text);
+
+/** The names under which it writes to syslog. */
+export const REDIS_PROGRAM =
+  /^(?!.*(?:export|cli|insight|commander|proxy|operator|agent|backup))(?:.*(?:redis|valkey)|sentinel\b)/i;
+/** How messages begin that no other program writes. */
+export const REDIS_WORDS =
+  'oO0OoO0OoO0Oo|(?:MASTER|PRIMARY) <-> |Connection with (?:master|primary|replica|slave) |Cluster state changed|Background saving |[+-](?:sdown|switch-master|tilt) ';
+const WITHOUT_STAMP = new RegExp(
+  `(?:redis|valkey)[\\w.@-]{0,40}(?:\\[\\d+\\]:| \\d+ - -) |(?:\\d\\]: | - - |["\\t,;])(?:${REDIS_WORDS})|"SYSLOG_IDENTIFIER" ?: ?"(?:redis|valkey)|\\*\\*\\* FATAL CONFIG FILE ERROR`,
+);
+const SAVED_RUN = /^\s*\{[^]*"format": ?"hashslot /;
+
+/** Whether audit/logs is worth loading for this text. */
+export function isLog(text: string): boolean {
+  const beginning = text.slice(0, BEGINNING);
+  if (SAVED_RUN.test(beginning) || isTranscript(unfenced(beginning))) return false;
+  return [beginning.replaceAll('\u00a0', ' '), text].some(
+    (part) => hasStamp(part) || WITHOUT_STAMP.test(part),
+  );
+}
+
+export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+
+/** tar, bzip2, xz and zstd. */
+// oxlint-disable-next-line no-control-regex -- the first bytes of files
+const ARCHIVE = /^(?:[^]{257}ustar[\0 ]|BZh\d1AY|\xfd7zXZ|\(\xb5\/\xfd)/;
+/** Guessing the encoding of more takes too much memory, and only a log may be larger. */
+const MOST_GUESSED = 16 * 1024 * 1024;
+
+/** A log is read even if some of its bytes are no UTF-8, as after a crash. */
+export function readLogOrText(
+  bytes: Uint8Array,
+  encoding: string | null = null,
+): ReturnType<typeof readText> {
+  if (ARCHIVE.test(String.fromCharCode(...bytes.subarray(0, 300))))
+    return { why: 'notText', likely: 'an archive' };
+  if (encoding !== null) return readText(bytes, encoding);
+  // After logrotate's copytruncate, a file may begin with zeros.
+  const start =
+    bytes[1] === 0
+      ? Math.max(
+          0,
+          bytes.findIndex((byte) => byte !== 0),
+        )
+      : 0;
+  const isWide = bytes.subarray(start, start + 100).includes(0);
+  if (isWide) return readText(bytes);
+  const text = new TextDecoder().decode(bytes.subarray(start));
+  return bytes.length > MOST_GUESSED || isLog(text) ? text : readText(bytes);
+}

@@ -1,0 +1,101 @@
+// Addresses that a person has masked. <host-0> and x.x.x.11 still tell machines apart, and become host names.
+// Boundary: where one mask stands for several servers, each gets a mask of its own. No Topology shows a mask.
+import { isMask } from '../sighting';
+import type { Scanned, Info, HostAndPort, Sighting } from '../sighting';
+
+const listedHost = /(?<=^ip=|^(?!ip=))[^,]*/;
+const isListing = (name: string): boolean => /^slave\d+$/.test(name);
+
+/** Something that two servers at one address cannot have in common. */
+type Claim = readonly [place: HostAndPort, kind: string, value: string | null];
+
+function claimsIn(item: Scanned): readonly Claim[] {
+  if (item.type === 'sentinel') return [[item, 'sentinel', item.runId]];
+  if (item.type === 'server') {
+    const { seen } = item;
+    const kind = seen.id ? 'id' : seen.runId ? 'run' : 'line';
+    const identity = seen.id ?? seen.runId ?? (seen.role === 'replica' ? String(seen.line) : null);
+    return [
+      [seen, kind, identity],
+      [seen, 'role', seen.role],
+    ];
+  }
+  if (item.type !== 'info') return [];
+  const { fields } = item.info;
+  const master = { host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) };
+  const listed = [...fields].flatMap(([name, value]): readonly Claim[] => {
+    if (!isListing(name)) return [];
+    const place = {
+      host: listedHost.exec(value)?.[0] ?? '',
+      port: Number(/,(?:port=)?(\d+)/.exec(value)?.[1]),
+    };
+    return [
+      [place, 'listed', name],
+      [place, 'role', 'replica'],
+    ];
+  });
+  return [[master, 'role', 'master'], ...listed];
+}
+
+/** The host to use for a mask. `who` tells its server from the others, should the mask not. */
+type Rename = (host: string, who: string) => string;
+
+function renamerOf(claims: readonly Claim[]): Rename {
+  const values = new Map<string, string>();
+  const shared = new Set<string>();
+  for (const [{ host, port }, kind, value] of claims) {
+    if (value === null) continue;
+    const key = `${host} ${port} ${kind}`;
+    if ((values.get(key) ?? value) !== value) shared.add(host);
+    values.set(key, value);
+  }
+  const hasSeveral = new Set(claims.map(([{ host }]) => host)).size > 1;
+  return (host, who) => {
+    if (!isMask(host)) return host;
+    if (shared.has(host)) return `*${who}`;
+    const plain = host.replace(/[<>[\]{}$]/g, '');
+    const isTelling = hasSeveral && /(?:\d|[-_][a-wyz])$/i.test(plain);
+    return isTelling ? plain.replace(/^(?:[\dx*]+\.){3}(?=\d+$)/i, 'host-').replaceAll('*', 'x') : host;
+  };
+}
+
+export function withoutMasks(found: readonly Scanned[]): readonly Scanned[] {
+  const claims = found.flatMap(claimsIn).filter(([{ host }]) => isMask(host));
+  if (claims.length === 0) return found;
+  const rename = renamerOf(claims);
+  const first = found.find((item) => item.type === 'watched')?.watched.name;
+  const masterOf = (group: string | null): string => (group === null || group === first ? 'master' : group);
+  const numbers = new Map<string, number>();
+  const whoIs = ({ id, role, runId, line, group }: Sighting): string => {
+    if (id !== null || role !== 'replica') return id ?? masterOf(group);
+    const key = runId ?? String(line);
+    numbers.set(key, numbers.get(key) ?? numbers.size);
+    return `slave${numbers.get(key)}`;
+  };
+  const moved = <T extends HostAndPort>(place: T, who: string): T => ({
+    ...place,
+    host: rename(place.host, who),
+  });
+  return found.map((item): Scanned => {
+    if (item.type === 'info') return { type: 'info', info: infoWithout(item.info, rename) };
+    if (item.type === 'sentinel') return moved(item, 'sentinel');
+    if (item.type === 'pod') return { ...item, pod: { ...item.pod, ip: rename(item.pod.ip, 'pod') } };
+    if (item.type === 'watched')
+      return { ...item, master: item.master && moved(item.master, masterOf(item.watched.name)) };
+    if (item.type !== 'server') return item;
+    const { seen } = item;
+    const master =
+      seen.master && 'host' in seen.master ? moved(seen.master, masterOf(seen.group)) : seen.master;
+    const hostname = isMask(seen.hostname ?? '') ? null : seen.hostname;
+    return { type: 'server', seen: { ...moved(seen, whoIs(seen)), master, hostname } };
+  });
+}
+
+function infoWithout(info: Info, rename: Rename): Info {
+  const fields = [...info.fields].map(([name, value]): [string, string] => {
+    if (name === 'master_host') return [name, rename(value, 'master')];
+    return [name, isListing(name) ? value.replace(listedHost, (host) => rename(host, name)) : value];
+  });
+  const owner = info.owner && { ...info.owner, host: rename(info.owner.host, '') };
+  return { ...info, owner: owner && !isMask(owner.host) ? owner : null, fields: new Map(fields) };
+}

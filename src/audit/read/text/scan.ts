@@ -1,0 +1,69 @@
+// Goes through the lines once, and lets each reader take the output that it knows.
+// Boundary: findings in the order of the text. topology.ts puts them together.
+import { readCheck } from '../parsers/check';
+import { withLatestViews } from '../cluster/clusterViews';
+import { readConfFile } from '../parsers/confFile';
+import { isLogLine, isPrompt } from './damage';
+import { readDbsize } from '../parsers/dbsize';
+import { withHeadings } from './headings';
+import { readInfo } from '../parsers/info';
+import { readKubeNodes } from '../hosts/kubeNodes';
+import type { Line } from './lines';
+import { withoutMasks } from './masks';
+import { readMigrations } from '../parsers/migrations';
+import { readNodes } from '../parsers/nodes';
+import { readPods } from '../hosts/pods';
+import { readReplies } from '../parsers/replies';
+import { withPromotedMasters } from '../sentinel/sentinelFailover';
+import { readEmptyList } from '../sentinel/sentinelViews';
+import type { Scanned, Taken } from '../sighting';
+import { withSilentMasters } from '../cluster/silentMasters';
+
+/** Lines that one reader has taken together. */
+export interface LineBlock {
+  readonly lines: readonly Line[];
+  readonly found: readonly Scanned[];
+}
+
+export function scanLines(lines: readonly Line[]): readonly Scanned[] {
+  const found = blocksIn(lines).flatMap((block) => block.found);
+  return withPromotedMasters(withoutMasks(withLatestViews(withSilentMasters(withHeadings(found)))));
+}
+
+export function blocksIn(lines: readonly Line[]): readonly LineBlock[] {
+  const blocks: LineBlock[] = [];
+  let others: Line[] = [];
+  let prompt = '';
+  const endList = (): void => {
+    if (others.length > 0) blocks.push({ lines: others, found: readReplies(others, prompt) });
+    others = [];
+  };
+  for (let at = 0, line = lines[at]; line; line = lines[at]) {
+    const taken = line.text === '' ? null : readAt(lines, at, line);
+    if (taken) {
+      endList();
+      prompt = taken.found[0]?.type === 'heading' ? line.text : '';
+      blocks.push({ lines: lines.slice(at, taken.next), found: taken.found });
+    } else others.push(line);
+    at = taken?.next ?? at + 1;
+  }
+  endList();
+  return blocks;
+}
+
+function readAt(lines: readonly Line[], at: number, { number, text }: Line): Taken | null {
+  const taken =
+    readDbsize(lines, at) ??
+    readMigrations(lines, at) ??
+    readNodes(lines, at) ??
+    readCheck(lines, at) ??
+    readInfo(lines, at) ??
+    readKubeNodes(lines, at) ??
+    readEmptyList(lines, at) ??
+    readPods(lines, at) ??
+    readConfFile(lines, at);
+  if (taken) return taken;
+  if (isLogLine(text))
+    return { next: at + 1, found: [{ type: 'log' }, { type: 'unread', line: number, why: 'log' }] };
+  return isPrompt(text) ? { next: at + 1, found: [{ type: 'heading', text }] } : null;
+}

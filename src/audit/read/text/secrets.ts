@@ -1,0 +1,77 @@
+// Takes passwords out of the lines before anything reads them, since what is read may be shown and shared.
+// Boundary: by the name of the setting or option in front. A password that stands alone cannot be known.
+import { publicRules } from '../settings/acl';
+import { cleanLines } from './lines';
+import type { Line } from './lines';
+import { mayBeParameter } from '../parsers/replyNames';
+
+const HIDDEN = '***';
+const hint = /pass|auth|user|:\/\/| -a/i;
+/** No more than these: a master or a pod may be called user-token. */
+const names = String.raw`(?:requirepass|(?:master|primary)auth|(?:auth|sentinel|file)-pass|[._-]password)`;
+const nameAlone = new RegExp(String.raw`^(?:\d{1,6}\) ){0,3}["']?[\w.-]{0,60}${names}["']?[,:]?$`, 'i');
+const quoted = String.raw`"(?:[^"\\]|\\.){1,2000}"|'[^']{1,2000}'`;
+
+const inline: readonly (readonly [secret: RegExp, shown: string])[] = [
+  // The sign of a comment stays, since no server starts with it.
+  [
+    new RegExp(
+      String.raw`^(?:(requirepass|masterauth|primaryauth)|(sentinel auth-pass) \S+) +(?:${quoted}|[^\s"']\S*) +#.*`,
+    ),
+    `$1$2 ${HIDDEN} #`,
+  ],
+  [new RegExp(String.raw`(${names}["'] {0,9}(?:=>|[:,])? {0,9})(?:${quoted})`, 'gi'), `$1"${HIDDEN}"`],
+  [new RegExp(String.raw`((?:^| )(?:-a|--pass) {1,9})(?:${quoted}|\S+)`, 'g'), `$1${HIDDEN}`],
+  [/(-cli (?:\S{1,200} ){0,20}?-a)\S+/, `$1 ${HIDDEN}`],
+  [/(:\/\/)\S{1,2000}@/g, `$1${HIDDEN}@`],
+  [new RegExp(String.raw`((?:_auth|password)=)(?:${quoted}|\S+)`, 'gi'), `$1${HIDDEN}`],
+  [
+    new RegExp(String.raw`(${names}(?: ?[:=]>? {0,9}| {1,99}))(?!["']{2}$|\*\*\*)[^\s=>].*`, 'i'),
+    `$1${HIDDEN}`,
+  ],
+  [
+    /(["']?(?:requirepass|(?:master|primary)auth|-pass)["'] ?(?:=>|[:,]) ?)(?! |""|''|"\*\*\*").+/,
+    `$1"${HIDDEN}"`,
+  ],
+  [
+    /((?:^(?=\S+ \S+(?: \S+)?$|acl)|> |-cli (?:.{0,200}? )?(?<! -[hn] ))(?:auth|acl setuser|hello \d auth) ).+/i,
+    `$1${HIDDEN}`,
+  ],
+];
+
+const userLine = /^(?:\d{1,6}\) )?["']?user (\S+) ((?:.{0,200} )?(?:on\b|off\b|[>#~+]).*)/;
+
+/** A line of a file or of ACL LIST keeps only the rules that decide a failover. What selectors allow is not worked out. */
+const hideUser = (text: string): string =>
+  text.replace(userLine, (_, name: string, rules: string) => {
+    const kept = / \(/.test(rules) ? ['on', '+@all'] : publicRules(rules.replace(/["'],?$/, ''));
+    return ['user', ...(name === 'default' ? [name] : []), HIDDEN, ...kept].join(' ');
+  });
+
+/** Where an empty value has no line, the next name follows at once, with its own value beside or below it. */
+function isNextSetting(text: string, below: string): boolean {
+  const [name = '', value] = text.split(' ', 2);
+  return mayBeParameter(name) && (value !== undefined || /^(?:yes|no|\d+)$/.test(below));
+}
+
+export function hideSecrets(lines: readonly Line[]): readonly Line[] {
+  let isValue = false;
+  return lines.map((line, i) => {
+    const { number, text } = line;
+    const isEmpty = /^(?:\d+\) ?)?(?:""|'')?,?$/.test(text);
+    const isSecret = isValue && !isEmpty && !isNextSetting(text, lines[i + 1]?.text ?? '');
+    isValue = !isSecret && text.length < 100 && hint.test(text) && nameAlone.test(text);
+    if (isSecret) return { number, text: `${/^\d{1,6}\) /.exec(text)?.[0] ?? ''}"${HIDDEN}"` };
+    if (!hint.test(text)) return line;
+    return {
+      number,
+      text: inline.reduce((shown, [secret, by]) => shown.replace(secret, by), hideUser(text)),
+    };
+  });
+}
+
+/** A text that reads as the same deployment, to be stored. */
+export const withoutSecrets = (text: string): string =>
+  hideSecrets(cleanLines(text) ?? [])
+    .map((line) => line.text)
+    .join('\n');
