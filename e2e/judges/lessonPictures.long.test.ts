@@ -1,5 +1,5 @@
 // The picture at the end of each step of each lesson shows what the step's English text, its answer and the headline say.
-// Boundary: reads words, and the nodes as they are drawn. src/lessons/check.ts judges the facts that an author has written down.
+// Boundary: reads words, and the nodes as they are drawn. src/lessons/play/check.ts judges the facts that an author has written down.
 import { expect, test } from 'vitest';
 import { saidAt } from '../../src/export/figure/moment';
 import { catalogue as en } from '../../src/i18n/en';

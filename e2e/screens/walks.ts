@@ -2,7 +2,7 @@
 import { builtInLessons } from '../../src/lessons/known';
 import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson';
 import { lessonGroups } from '../../src/lessons/order';
-import { answerOrder } from '../../src/lessons/shuffle';
+import { answerOrder } from '../../src/lessons/play/shuffle';
 import { presetNamed, scenarioNames } from '../../src/runs/share/presets';
 import { isAboutLoad } from '../../src/runs/share/traffic';
 import { galleryWalks } from './gallery';

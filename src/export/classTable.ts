@@ -1,11 +1,11 @@
 // What a class has handed in, who is missing and how each question went, as tables: for the page, a spreadsheet and the command line.
 // Boundary: words come from i18n.
 import type { ClassTexts } from '../i18n';
-import type { Unlinked } from '../lessons/owners';
-import { matchOf, missingIn } from '../lessons/roster';
-import type { Roster, Student } from '../lessons/roster';
-import type { LessonTally } from '../lessons/tally';
-import type { Judged, Row } from '../lessons/verdict';
+import type { Unlinked } from '../lessons/class/owners';
+import { matchOf, missingIn } from '../lessons/class/roster';
+import type { Roster, Student } from '../lessons/class/roster';
+import type { LessonTally } from '../lessons/class/tally';
+import type { Judged, Row } from '../lessons/class/verdict';
 import { toCsv } from '../runs/share/csv';
 
 const allColumns = ['row', 'beside', 'lesson', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;

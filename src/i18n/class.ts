@@ -1,5 +1,5 @@
 // The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
-import type { Judged, Remark, WorkVerdict } from '../lessons/verdict';
+import type { Judged, Remark, WorkVerdict } from '../lessons/class/verdict';
 
 export type Unjudged = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
 

@@ -2,7 +2,7 @@
 import type { Language } from '../runs/share/languages';
 import { describeMistake, isMistake } from '../runs/transcript';
 import type { Lesson } from './lesson';
-import { parseLesson } from './parse';
+import { parseLesson } from './format/parse';
 
 /** `texts` are by path, such as ./en/tour.md. */
 export function lessonReader(texts: Readonly<Record<string, string>>) {

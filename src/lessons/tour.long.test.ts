@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { create } from '../engine';
 import type { Note, Simulation } from '../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../runs/transcript';
-import { isTrue } from './check';
-import { parseFact } from './facts';
+import { isTrue } from './play/check';
+import { parseFact } from './format/facts';
 import { builtInLessons } from './known';
-import { plainText } from './markdown';
-import { tableIn } from './table';
+import { plainText } from './format/markdown';
+import { tableIn } from './format/table';
 
 /** How the sentence begins, its facts, and what happens before they are read. */
 type Claim = readonly [begins: string, facts: string, then?: string];

@@ -4,10 +4,10 @@ import { languageCodes } from '../runs/share/languages';
 import { parseQuery } from '../runs/share/query';
 import { builtInLessons } from './known';
 import { versionsOf } from './versions';
-import { plainText } from './markdown';
-import { parseLesson } from './parse';
+import { plainText } from './format/markdown';
+import { parseLesson } from './format/parse';
 import { stepsIn } from './rubric';
-import { tableIn } from './table';
+import { tableIn } from './format/table';
 
 const lesson = (...lines: readonly string[]) =>
   parseLesson(['# Mine (1 minute)', '```world', 'standalone', '```', ...lines].join('\n'));

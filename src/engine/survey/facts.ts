@@ -1,5 +1,5 @@
 // Facts about a run, such as `n1 dead` or `lost > 0`. Source: docs/reference/lessons.md lists them. Boundary: words, types and comparisons.
-// src/lessons/facts.ts reads their text, and insight/facts.ts says whether they hold.
+// src/lessons/format/facts.ts reads their text, and insight/facts.ts says whether they hold.
 export type Comparison = '=' | '!=' | '<' | '>' | '<=' | '>=';
 
 /**

@@ -1,10 +1,10 @@
 // `hashslot lesson`: checks a lesson for its author. Each complaint is a line that editors can follow: FILE:line:column.
 // Boundary: files and streams only; src/lessons reads a lesson and runs it.
-import { checkLesson } from '../../lessons/check';
-import { shortcutsIn } from '../../lessons/fewest';
+import { checkLesson } from '../../lessons/play/check';
+import { shortcutsIn } from '../../lessons/play/fewest';
 import type { Lesson } from '../../lessons/lesson';
-import { parseLesson } from '../../lessons/parse';
-import { scriptOf } from '../../lessons/script';
+import { parseLesson } from '../../lessons/format/parse';
+import { scriptOf } from '../../lessons/play/script';
 import { describeHint, isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { textIn } from './input';

@@ -1,7 +1,7 @@
 // What `run`, `study` and `figure` are given: a transcript, a saved run or a link.
 // Boundary: mistakes are thrown, warnings go to standard error.
 import { english } from '../../i18n';
-import { linksIn } from '../../lessons/pasted';
+import { linksIn } from '../../lessons/class/pasted';
 import { readLink } from '../../runs/share/codec';
 import { parseQuery } from '../../runs/share/query';
 import type { View } from '../../runs/share/query';

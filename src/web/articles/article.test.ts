@@ -1,8 +1,8 @@
 // A written lesson as text: what a reader without JavaScript gets.
 import { expect, test } from 'vitest';
-import { parseLesson } from '../../lessons/parse';
+import { parseLesson } from '../../lessons/format/parse';
 import { isMistake } from '../../runs/transcript';
-import { blocksHtml } from '../../lessons/markupHtml';
+import { blocksHtml } from '../../lessons/format/markupHtml';
 import { articlePage } from './article';
 import type { Article, Figure } from './article';
 import { contentsPage } from './contents';

@@ -1,14 +1,14 @@
 // A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
 // Pure: values in, HTML out. Everything can be read without JavaScript.
 import type { ArticleTexts, Language } from '../../i18n';
-import { blocksHtml, lineHtml } from '../../lessons/markupHtml';
+import { blocksHtml, lineHtml } from '../../lessons/format/markupHtml';
 import { versionsOf } from '../../lessons/versions';
 import { storedStep } from '../../lessons/places';
 import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../../lessons/lesson';
-import { answerOrder } from '../../lessons/shuffle';
-import type { QuestionPlace } from '../../lessons/shuffle';
-import { plainText } from '../../lessons/markdown';
-import type { Links } from '../../lessons/markdown';
+import { answerOrder } from '../../lessons/play/shuffle';
+import type { QuestionPlace } from '../../lessons/play/shuffle';
+import { plainText } from '../../lessons/format/markdown';
+import type { Links } from '../../lessons/format/markdown';
 import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';
 import { wideSize } from './picture';

@@ -1,7 +1,7 @@
 // The table of contents: the groups, and every lesson with its title, length and summary. Pure.
 import type { Article } from './article';
-import { blocksHtml } from '../../lessons/markupHtml';
-import { plainText } from '../../lessons/markdown';
+import { blocksHtml } from '../../lessons/format/markupHtml';
+import { plainText } from '../../lessons/format/markdown';
 import { grouped, lessonGroups } from '../../lessons/order';
 import { folderOf, framed, pathTo } from './frame';
 import type { Site } from './frame';

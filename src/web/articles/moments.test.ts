@@ -1,7 +1,7 @@
 // The picture of a step and the live figure in its place are the same moment of the same run.
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
-import { parseLesson } from '../../lessons/parse';
+import { parseLesson } from '../../lessons/format/parse';
 import { isMistake } from '../../runs/transcript';
 import { momentsOf } from './moments';
 

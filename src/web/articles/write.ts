@@ -4,7 +4,7 @@ import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
-import type { Move } from '../../lessons/solution';
+import type { Move } from '../../lessons/play/solution';
 import { moveText } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';

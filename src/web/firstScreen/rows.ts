@@ -3,7 +3,7 @@
 import { create } from '../../engine';
 import type { TimedAction } from '../../engine';
 import type { FigureRun } from '../../export/figure';
-import { scriptOf } from '../../lessons/script';
+import { scriptOf } from '../../lessons/play/script';
 import { tourIn } from '../../lessons/tour';
 import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
 import { TOUR, parseQuery } from '../../runs/share/query';

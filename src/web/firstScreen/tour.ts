@@ -1,8 +1,8 @@
 // The tour's first step as HTML, with the boxes of panels/learn/Lesson.tsx. Boundary: runs in the build.
 import { inputFrom } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
-import { plainText } from '../../lessons/markdown';
-import { blocksHtml } from '../../lessons/markupHtml';
+import { plainText } from '../../lessons/format/markdown';
+import { blocksHtml } from '../../lessons/format/markupHtml';
 import { tourIn } from '../../lessons/tour';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { plainWords } from '../../scene/plain/words';

@@ -1,7 +1,7 @@
 // A lesson, a figure or a scenario as something to link to. Pure.
 import type { Catalogue, PresetName } from '../../i18n';
 import { builtInLessons } from '../../lessons/known';
-import { plainText } from '../../lessons/markdown';
+import { plainText } from '../../lessons/format/markdown';
 import { isWritten } from '../articles/contents';
 import { folderOf } from '../articles/frame';
 import { editorPath } from '../gallery/addresses';

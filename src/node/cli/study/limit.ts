@@ -1,7 +1,7 @@
 // `--fail "lost > 0"`: which runs it means, and the worst of them as a transcript.
 // Source: the facts of docs/reference/lessons.md, and three words of our own. Boundary: results of runs, no runs.
 import { compare } from '../../../engine/survey/facts';
-import { plainFact } from '../../../lessons/facts';
+import { plainFact } from '../../../lessons/format/facts';
 import { parseInteger, parseTime } from '../../../runs/transcript';
 import { withSeed } from '../../../runs/transcript/world';
 import { UsageError } from '../options';

@@ -2,9 +2,9 @@
 // Boundary: presses.ts decides which buttons there are.
 import { useEffect, useRef } from 'react';
 import { useStore as useValue } from 'zustand';
-import { plainText } from '../../../lessons/markdown';
+import { plainText } from '../../../lessons/format/markdown';
 import { lessonNames, puzzleNames } from '../../../lessons/order';
-import { actionsOf } from '../../../lessons/solution';
+import { actionsOf } from '../../../lessons/play/solution';
 import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';

@@ -1,7 +1,7 @@
 // A step of a tour without a picture: its table and its text.
 import type { Lesson } from '../../../lessons/lesson';
-import { parseBlocks, parseLines } from '../../../lessons/markdown';
-import { tableIn } from '../../../lessons/table';
+import { parseBlocks, parseLines } from '../../../lessons/format/markdown';
+import { tableIn } from '../../../lessons/format/table';
 import { useWords } from '../../ui/words';
 import { render } from './Prose';
 

@@ -2,7 +2,7 @@
 import { useMemo, useRef } from 'react';
 import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
-import { actionsOf, buttonsOf, hasTerminal } from '../../../lessons/solution';
+import { actionsOf, buttonsOf, hasTerminal } from '../../../lessons/play/solution';
 import { useWords } from '../../ui/words';
 import { isCommand } from '../terminal/screens';
 import type { Input } from '../terminal/TerminalScreen';

@@ -1,7 +1,7 @@
 // The row above a step: back, how far one is, the same run in the playground, a menu, and the way out.
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
-import { plainText } from '../../../lessons/markdown';
+import { plainText } from '../../../lessons/format/markdown';
 import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { MenuItem } from '../../ui/MenuItem';

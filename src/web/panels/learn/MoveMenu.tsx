@@ -1,6 +1,6 @@
 // A tap on a server in a puzzle: it makes that server's move, or lists its moves beside it.
 import { useMemo } from 'react';
-import { actionsOf } from '../../../lessons/solution';
+import { actionsOf } from '../../../lessons/play/solution';
 import type { Layout } from '../../../scene/diagram/layout';
 import { controls } from '../../store';
 import { focusStage } from '../../ui/focus';

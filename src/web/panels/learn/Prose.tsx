@@ -2,8 +2,8 @@
 import { Fragment, createContext, createElement, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n';
-import { parseBlocks, parseLines } from '../../../lessons/markdown';
-import type { Markup } from '../../../lessons/markdown';
+import { parseBlocks, parseLines } from '../../../lessons/format/markdown';
+import type { Markup } from '../../../lessons/format/markdown';
 import { Words } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { markTerms, termsOf } from './terms';

@@ -1,8 +1,8 @@
 // The words of a puzzle: its goal, what the last move has come to, and the moves that have no place in the picture.
 // Boundary: puzzleMoves.ts plays the moves.
 import type { Puzzle as Rules } from '../../../lessons/lesson';
-import { MOST_MOVES, couldSolve } from '../../../lessons/puzzle';
-import { standingOf } from '../../../lessons/standing';
+import { MOST_MOVES, couldSolve } from '../../../lessons/format/puzzle';
+import { standingOf } from '../../../lessons/play/standing';
 import { useStore } from '../../store';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';

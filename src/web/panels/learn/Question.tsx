@@ -1,6 +1,6 @@
 // The prediction: answers to choose from.
 import type { Question as Asked } from '../../../lessons/lesson';
-import { answerOrder } from '../../../lessons/shuffle';
+import { answerOrder } from '../../../lessons/play/shuffle';
 import type { StepProps } from './lessons';
 import { Line } from './Prose';
 import { updateStepState } from './stepState';

@@ -1,6 +1,6 @@
 // One way to the goal: what to type and what to press.
 import { useCallback } from 'react';
-import { movesOf } from '../../../lessons/solution';
+import { movesOf } from '../../../lessons/play/solution';
 import { isMistake } from '../../../runs/transcript';
 import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';

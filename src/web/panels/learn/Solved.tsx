@@ -1,6 +1,6 @@
 // The end of a puzzle: the win, why the solution works, and a link that challenges a friend.
 import { useEffect, useRef, useState } from 'react';
-import { lessonAddress } from '../../../lessons/handedIn';
+import { lessonAddress } from '../../../lessons/class/handedIn';
 import type { Puzzle } from '../../../lessons/lesson';
 import { printQuery } from '../../../runs/share/query';
 import type { LessonPlace } from '../../store';

@@ -2,7 +2,7 @@
 import { useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { isClientName } from '../../../engine/names';
-import { withIds } from '../../../lessons/solution';
+import { withIds } from '../../../lessons/play/solution';
 import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { controls, frames, useStore } from '../../store';

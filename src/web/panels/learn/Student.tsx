@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { FormEvent, MouseEvent } from 'react';
 import { useStore as useValue } from 'zustand';
 import { MAX_SEED } from '../../../engine/config';
-import { NUMBERED } from '../../../lessons/handedIn';
+import { NUMBERED } from '../../../lessons/class/handedIn';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { typedNumber } from '../../ui/typedNumber';

@@ -1,7 +1,7 @@
 // The one title of a step: the lesson's own words, or the story's headline while something happens. Its height never changes.
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
-import { plainText } from '../../../lessons/markdown';
+import { plainText } from '../../../lessons/format/markdown';
 import { front, useStore } from '../../store';
 import { useSubject } from '../story/subjects';
 import { useHeadline } from '../story/Sentence';

@@ -2,8 +2,8 @@
 import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
 import type { Part, Puzzle } from '../../../lessons/lesson';
-import { actionsOf } from '../../../lessons/solution';
-import type { Move, TaskButton } from '../../../lessons/solution';
+import { actionsOf } from '../../../lessons/play/solution';
+import type { Move, TaskButton } from '../../../lessons/play/solution';
 import { actionText } from '../time/actionText';
 
 function actionLabel(words: Catalogue, action: Action, nodes: readonly { name: string }[]): string {

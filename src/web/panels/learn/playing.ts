@@ -1,9 +1,9 @@
 // Carries out the transcript of a part once, in a worker of its own, and says at which instants its steps begin and end.
 import type { Config } from '../../../engine/config';
-import { beginnings, lengthOf, lineOf, scriptOf } from '../../../lessons/script';
-import type { Upto } from '../../../lessons/script';
+import { beginnings, lengthOf, lineOf, scriptOf } from '../../../lessons/play/script';
+import type { Upto } from '../../../lessons/play/script';
 import type { Part } from '../../../lessons/lesson';
-import { lengthsFrom } from '../../../lessons/solution';
+import { lengthsFrom } from '../../../lessons/play/solution';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake, Script } from '../../../runs/transcript';
 import { later, sayMissing } from '../../store';

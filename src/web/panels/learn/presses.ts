@@ -1,5 +1,5 @@
 // What the buttons below a step do now. The first is the main button, which a clicker presses. Pure.
-import { MOST_MOVES } from '../../../lessons/puzzle';
+import { MOST_MOVES } from '../../../lessons/format/puzzle';
 import type { Challenge, Puzzle } from '../../../lessons/lesson';
 import { isInvestigation } from './lessons';
 import type { LocatedStep } from './lessons';

@@ -1,5 +1,5 @@
 // What a player does in a puzzle. The run is always made anew from the list of moves, so no other action can count.
-import { MOST_MOVES } from '../../../lessons/puzzle';
+import { MOST_MOVES } from '../../../lessons/format/puzzle';
 import { isMistake } from '../../../runs/transcript';
 import { controls, front } from '../../store';
 import type { LessonPlace } from '../../store';

@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { Lesson } from '../../../lessons/lesson';
-import { parseLesson } from '../../../lessons/parse';
-import { linksIn } from '../../../lessons/pasted';
+import { parseLesson } from '../../../lessons/format/parse';
+import { linksIn } from '../../../lessons/class/pasted';
 import { doneUpTo, findStep, nearestStep, stepsDone, storedStep } from '../../../lessons/places';
-import { engineOver } from '../../../lessons/replay';
+import { engineOver } from '../../../lessons/play/replay';
 import { rubricOf } from '../../../lessons/rubric';
 import reworked from '../../../lessons/testdata/reworked.txt?raw';
-import { judge } from '../../../lessons/verdict';
+import { judge } from '../../../lessons/class/verdict';
 import recorded from '../../../lessons/versions.jsonl?raw';
 import { createOnPage } from '../../../worker/onPage';
 

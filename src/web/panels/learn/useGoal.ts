@@ -1,7 +1,7 @@
 // Watches the goal of a task in the open run, and notes in the step's state whether it is reached or cannot be any more.
 import { useEffect, useLayoutEffect } from 'react';
 import type { Challenge } from '../../../lessons/lesson';
-import { isMissedForGood } from '../../../lessons/missed';
+import { isMissedForGood } from '../../../lessons/play/missed';
 import { useStore } from '../../store';
 import { useLook } from '../../ui/look';
 import { useIsInterrupted } from './interrupted';

@@ -1,6 +1,6 @@
 // Sets up the scene for the step of a lesson: its headline, the followed key, and what must stay hidden.
 import { useEffect, useLayoutEffect } from 'react';
-import { plainText } from '../../../lessons/markdown';
+import { plainText } from '../../../lessons/format/markdown';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { controls, useLive, useStore } from '../../store';
 import type { LessonPlace } from '../../store';

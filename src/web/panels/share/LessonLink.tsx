@@ -1,6 +1,6 @@
 // The link that a teacher gives to a class: it opens a lesson at its first step, and contains an own lesson whole.
 import { useState } from 'react';
-import { lessonAddress } from '../../../lessons/handedIn';
+import { lessonAddress } from '../../../lessons/class/handedIn';
 import { limits } from '../../../runs/share/refusal';
 import { isLocal } from '../../../runs/share/snippet';
 import { useWords } from '../../ui/words';

@@ -1,8 +1,8 @@
 // The folded parts of the teacher's dialog: the list of the class, an own lesson, and the link to give out.
 import { useId, useState } from 'react';
 import { builtInLessons } from '../../../../lessons/known';
-import { plainText } from '../../../../lessons/markdown';
-import type { NumberRange } from '../../../../lessons/roster';
+import { plainText } from '../../../../lessons/format/markdown';
+import type { NumberRange } from '../../../../lessons/class/roster';
 import { isMistake } from '../../../../runs/transcript';
 import { useWords } from '../../../ui/words';
 import { Part } from '../../share/controls';

@@ -1,9 +1,9 @@
 // Where a student hands in, on any step: what the link will say, the number, and the link. It has no name, and goes to no server.
 import { useCallback, useState } from 'react';
 import { useStore as useValue } from 'zustand';
-import { handedInAddress } from '../../../../lessons/handedIn';
+import { handedInAddress } from '../../../../lessons/class/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
-import { lessonFor } from '../../../../lessons/rotate';
+import { lessonFor } from '../../../../lessons/play/rotate';
 import { isRefusal } from '../../../../runs/share/refusal';
 import { controls, useStore } from '../../../store';
 import type { LessonPlace } from '../../../store';

@@ -1,8 +1,8 @@
 // Where a teacher pastes the links of a class, and sees what has become of each task. Address: ?class
 import { useCallback, useMemo, useState } from 'react';
-import { tableOfExport } from '../../../../lessons/chats';
-import { readStudents } from '../../../../lessons/classList';
-import { readList } from '../../../../lessons/pasted';
+import { tableOfExport } from '../../../../lessons/class/chats';
+import { readStudents } from '../../../../lessons/class/classList';
+import { readList } from '../../../../lessons/class/pasted';
 import type { ShareRefusal } from '../../../../runs/share/refusal';
 import { DialogFrame } from '../../../ui/DialogFrame';
 import { useWords } from '../../../ui/words';

@@ -14,11 +14,11 @@ import type { Cells, Column, Table } from '../../../../export/classTable';
 import { builtInLessons } from '../../../../lessons/known';
 import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
-import type { PastedList } from '../../../../lessons/pasted';
-import type { Roster } from '../../../../lessons/roster';
-import { lessonTitle, tally } from '../../../../lessons/tally';
-import { checkNumber } from '../../../../lessons/verdict';
-import type { Judged, Row } from '../../../../lessons/verdict';
+import type { PastedList } from '../../../../lessons/class/pasted';
+import type { Roster } from '../../../../lessons/class/roster';
+import { lessonTitle, tally } from '../../../../lessons/class/tally';
+import { checkNumber } from '../../../../lessons/class/verdict';
+import type { Judged, Row } from '../../../../lessons/class/verdict';
 import { copy } from '../../../ui/clipboard';
 import { useWords } from '../../../ui/words';
 

@@ -1,10 +1,10 @@
 // What a teacher brings to the table of a class, besides pasted links: own lessons, and files that are dropped or chosen.
 import { useCallback, useEffect, useState } from 'react';
-import { tableOfExport } from '../../../../lessons/chats';
-import { readClassFile, readStudents } from '../../../../lessons/classList';
+import { tableOfExport } from '../../../../lessons/class/chats';
+import { readClassFile, readStudents } from '../../../../lessons/class/classList';
 import type { Lesson } from '../../../../lessons/lesson';
-import { ownLessonsIn } from '../../../../lessons/ownLessons';
-import { linksIn } from '../../../../lessons/pasted';
+import { ownLessonsIn } from '../../../../lessons/class/ownLessons';
+import { linksIn } from '../../../../lessons/class/pasted';
 import { printLessonLink } from '../../../../runs/share/codec';
 import { isLessonLink } from '../../../../runs/share/query';
 import { isRefusal, limits } from '../../../../runs/share/refusal';

@@ -2,11 +2,11 @@
 import { useEffect, useState } from 'react';
 import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
-import type { Pasted } from '../../../../lessons/pasted';
-import { engineOver } from '../../../../lessons/replay';
-import type { Engine } from '../../../../lessons/replay';
-import { judge } from '../../../../lessons/verdict';
-import type { Row } from '../../../../lessons/verdict';
+import type { Pasted } from '../../../../lessons/class/pasted';
+import { engineOver } from '../../../../lessons/play/replay';
+import type { Engine } from '../../../../lessons/play/replay';
+import { judge } from '../../../../lessons/class/verdict';
+import type { Row } from '../../../../lessons/class/verdict';
 import { startEngine } from '../../../../worker/start';
 
 export interface Judging {

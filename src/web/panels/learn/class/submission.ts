@@ -1,6 +1,6 @@
 // What goes into a student's link, from any step: the first answers, and the best run of a task. Source: docs/class.md.
-import { fingerprintOf } from '../../../../lessons/fingerprint';
-import type { Task } from '../../../../lessons/handedIn';
+import { fingerprintOf } from '../../../../lessons/class/fingerprint';
+import type { Task } from '../../../../lessons/class/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
 import { isLessonLink } from '../../../../runs/share/query';
 import type { LessonPlace } from '../../../store';

@@ -1,0 +1,77 @@
+// What a submission has in common with earlier ones: the student, the run, the number, the browser or the name. Source: docs/class.md.
+import type { TimedAction } from '../../engine/record';
+import { nameWordsIn } from './beside';
+
+/** Whose work a link says it is. */
+export interface Author {
+  readonly beside: string;
+  readonly number: number | null;
+  /** A random mark of the student's browser. Older links have none. */
+  readonly by?: string | undefined;
+}
+
+export interface Submitted extends Author {
+  readonly row: number;
+  readonly lesson: string;
+  readonly seed: number;
+  readonly at: number;
+  /** The student's actions. */
+  readonly own: readonly TimedAction[];
+}
+
+export interface Likeness {
+  readonly kind: 'copied' | 'again' | 'sameSeed' | 'sameBrowser' | 'sameName';
+  /** The earlier row, from 1. */
+  readonly row: number;
+}
+
+/** Digits tell "Student 1" from "Student 2", but not those of a time or a date. */
+const nameOf = ({ beside }: Author): string =>
+  [...nameWordsIn(beside), ...(beside.match(/(?<=\p{L} ?)\d+(?![\d:./년월일-])/gu) ?? [])].join(' ');
+
+const isSameNumber = (a: Author, b: Author): boolean => a.number !== null && a.number === b.number;
+const isSameBrowser = (a: Author, b: Author): boolean => a.by !== undefined && a.by === b.by;
+const isSameName = (a: Author, b: Author): boolean => nameOf(a) !== '' && nameOf(a) === nameOf(b);
+
+/** In a chat, the sender comes first, and what she has written follows. */
+function mayBeSameName(a: Author, b: Author): boolean {
+  const [ours = '', theirs = ''] = [a, b].map((one) =>
+    nameOf({ ...one, beside: one.beside.split(',')[0] ?? '' }),
+  );
+  return (
+    ours === '' || theirs === '' || `${ours} `.startsWith(`${theirs} `) || `${theirs} `.startsWith(`${ours} `)
+  );
+}
+
+/** Two signs must agree, since each alone may be a mistake or a shared tablet. */
+export function isSameStudent(a: Author, b: Author): boolean {
+  if (a.number !== b.number && !isSameBrowser(a, b)) return false;
+  if (isSameBrowser(a, b) && a.number === b.number && nameOf(a) === '' && nameOf(b) === '') return true;
+  if (isSameBrowser(a, b) && isSameNumber(a, b) && mayBeSameName(a, b)) return true;
+  const isOld = a.by === undefined && b.by === undefined;
+  return isSameName(a, b) && (isSameBrowser(a, b) || isSameNumber(a, b) || isOld);
+}
+
+/** Time stands still until a student does something, so first actions come at the same instant. Later ones do so only in a copy. */
+function isCopy(a: Submitted, b: Submitted): boolean {
+  if (a.own.length === 0 || JSON.stringify(a.own) !== JSON.stringify(b.own)) return false;
+  return new Set(a.own.map(({ at }) => at)).size > 1 || (a.seed === b.seed && a.at === b.at && a.by === b.by);
+}
+
+const tests = [
+  ['copied', isCopy],
+  ['again', isSameStudent],
+  ['sameSeed', isSameNumber],
+  ['sameBrowser', isSameBrowser],
+  ['sameName', isSameName],
+] as const;
+
+/** The strongest one, if any. */
+export function likenessOf(work: Submitted, earlier: readonly Submitted[]): readonly Likeness[] {
+  for (const [kind, isAlike] of tests) {
+    const alike = earlier.filter((each) => isAlike(work, each));
+    const other = alike.find(({ lesson }) => lesson === work.lesson) ?? alike[0];
+    if (other) return [{ kind, row: other.row }];
+  }
+  return [];
+}

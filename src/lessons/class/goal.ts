@@ -1,0 +1,137 @@
+// Whether a handed-in run reaches the goal of its task. A run that comes to its hash is the student's own, and gets its mark.
+// Any other is only similar to it, so missing the goal there proves nothing. Source: docs/lessons.md.
+import type { Fact, Instant } from '../../engine';
+import type { TimedAction } from '../../engine/record';
+import { UNSERVED_BY_MASTERS } from '../../engine/survey/facts';
+import { isSameWorld } from '../../runs/share/address';
+import { asBegunIn } from '../../runs/share/oldLines';
+import { RULES, SERVICE_BY_CLIENTS_SINCE, isSameRun } from '../../runs/share/rules';
+import type { SharedRun } from '../../runs/share/run';
+import { isMistake, parseTranscript } from '../../runs/transcript';
+import type { Triple } from '../../runs/transcript';
+import { parseFact } from '../format/facts';
+import type { Engine } from '../play/replay';
+import type { RubricPart } from '../rubric';
+
+export interface GoalRemark {
+  readonly kind:
+    /** The run does not begin as the part does: another world, or its own actions are missing. */
+    | 'otherWorld'
+    | 'otherBeginning'
+    /** The run comes to another hash than it says, under the same rules or under those of another release. */
+    | 'otherHash'
+    | 'otherRules'
+    /** The goal has a number that was counted differently then. */
+    | 'otherMeaning';
+}
+
+export interface Played {
+  readonly goal: 'reached' | 'missed' | 'unknown' | 'none';
+  /** The student's actions. */
+  readonly own: readonly TimedAction[];
+  readonly remarks: readonly GoalRemark[];
+}
+
+/** `step` is the name of the task's step, if the link has it. */
+export async function play(
+  part: RubricPart,
+  step: string | null,
+  run: SharedRun,
+  engine: Engine,
+): Promise<Played> {
+  const done = run.timeline.filter(({ at }) => at <= run.at);
+  const tasks = await tasksIn(part, step, run, engine);
+  const allFacts = tasks.flatMap(({ facts }) => facts);
+  const replayed = await engine.replay(run, allFacts);
+  const isSame = run.hash !== null && isSameRun(replayed.hash, run.hash);
+  // A lesson waits for events, so under other rules its own actions come at other instants.
+  const { start, facts } = tasks.reduce((before, task) =>
+    firstOther(task.start, done, isSame) < 0 ? task : before,
+  );
+  const other = firstOther(start, done, isSame);
+  const own = done.slice(other < 0 ? start.timeline.length : other);
+  const isWorld = isSameWorld(onlyConfig(run), onlyConfig(start));
+  const holds =
+    other < 0 && firstOther(start, done, true) >= 0
+      ? (await engine.replay(rebased(run, start, own), facts)).holds
+      : facts.map((fact) => replayed.holds[allFacts.indexOf(fact)]);
+  const missing = facts.filter((_, i) => !holds[i]);
+  const isRedefined = (fact: Fact): boolean =>
+    run.rules < SERVICE_BY_CLIENTS_SINCE && fact.kind === 'count' && redefined.has(fact.count);
+  const hangsOnMeaning = facts.some(isRedefined) && missing.every(isRedefined);
+
+  function goal(): Played['goal'] {
+    if (facts.length === 0) return 'none';
+    if (!isWorld) return 'missed';
+    if (other >= 0) return isSame || run.rules === RULES ? 'missed' : 'unknown';
+    if (missing.length === 0) return 'reached';
+    return own.length > 0 && (!isSame || hangsOnMeaning) ? 'unknown' : 'missed';
+  }
+  const kinds = [
+    !isWorld && 'otherWorld',
+    other >= 0 && 'otherBeginning',
+    !isSame && (run.rules === RULES ? 'otherHash' : 'otherRules'),
+    hangsOnMeaning && 'otherMeaning',
+  ] as const;
+  return { goal: goal(), own, remarks: kinds.flatMap((kind) => (kind ? [{ kind }] : [])) };
+}
+
+/** These cannot be computed any more as they were before service was judged by clients. `unserved` can. */
+const redefined: ReadonlySet<string> = new Set(['outage', 'at-risk']);
+
+const asMeantBy = ({ rules }: SharedRun, fact: Fact): Fact =>
+  rules < SERVICE_BY_CLIENTS_SINCE && fact.kind === 'count' && fact.count === 'unserved'
+    ? { ...fact, count: UNSERVED_BY_MASTERS }
+    : fact;
+
+interface Begun {
+  /** The run in which the task begins, under today's rules. */
+  readonly start: Triple;
+  readonly facts: readonly Fact[];
+}
+
+/** The tasks that the link may mean. A part without any counts as one without facts. */
+async function tasksIn(
+  { world, steps }: RubricPart,
+  step: string | null,
+  run: SharedRun,
+  engine: Engine,
+): Promise<readonly Begun[]> {
+  const ends = steps.flatMap(({ name, goal }, i) =>
+    goal && (step === null || step === name) ? [i + 1] : [],
+  );
+  const tasks: Begun[] = [];
+  for (const end of ends.length > 0 ? ends : [0]) {
+    const script = parseTranscript(
+      [...world, ...steps.slice(0, end).flatMap(({ does }) => does ?? [])].join('\n'),
+    );
+    if (isMistake(script)) throw new Error(script.message);
+    const done = await engine.carryOut(asBegunIn(run, script));
+    if ('mistake' in done) throw new Error(done.mistake.message);
+    const facts = (steps[end - 1]?.goal ?? []).map((text) => asMeantBy(run, parseFact(text)));
+    tasks.push({ start: done.triple, facts });
+  }
+  return tasks;
+}
+
+/** The index of the first action of the lesson that the run does not have, or -1. */
+const firstOther = ({ timeline }: Triple, done: readonly TimedAction[], timesCount: boolean): number =>
+  timeline.findIndex(
+    ({ at, action }, i) =>
+      JSON.stringify(action) !== JSON.stringify(done[i]?.action) || (timesCount && at !== done[i]?.at),
+  );
+
+/** The student's actions after today's beginning, as long after its last action as they were. */
+function rebased(run: SharedRun, { timeline }: Triple, own: readonly TimedAction[]): SharedRun {
+  const shift = (timeline.at(-1)?.at ?? 0) - (run.timeline[timeline.length - 1]?.at ?? 0);
+  const moved = own.map(({ at, action }) => ({ at: (at + shift) as Instant, action }));
+  return { ...run, timeline: [...timeline, ...moved], at: run.at + shift };
+}
+
+const onlyConfig = ({ config }: Pick<Triple, 'config'>) => ({
+  config,
+  seed: 0,
+  preset: null,
+  timeline: [],
+  from: 0,
+});

@@ -1,0 +1,104 @@
+// What a student hands in: a link to the run, with the lesson, the part and the predictions in its query:
+// ?handed=lost.task&v=2&said=gone.stays.-&no=12&by=k3x9q1#d1:… Positions stand for missing names, as in lost.4 and 1.1.-.
+// Boundary: addresses only; the run has its hash in it, and verdict.ts judges it.
+import { printLink } from '../../runs/share/codec';
+import { isLessonLink } from '../../runs/share/query';
+import type { SharedRun } from '../../runs/share/run';
+import { isName } from '../format/names';
+
+export interface Task {
+  /** The name of a lesson of the page; OWN for one from a link or a file. */
+  readonly lesson: string;
+  readonly version: number;
+  /** The name of the task's step, or the position of its part, from 1. */
+  readonly part: string | number;
+  /** The answer (its name, or from 0) that was chosen for each question of the lesson, in order; null: none. */
+  readonly said: readonly (string | number | null)[];
+  /** Of an own lesson. */
+  readonly fingerprint?: string;
+  /** A random mark of the student's browser. Links of earlier releases have none, and their number is the seed of their run. */
+  readonly by?: string;
+  /** The number that the student has entered. */
+  readonly number?: number;
+  /** Another number, under which this browser gave some of the answers. */
+  readonly formerNumber?: number;
+  /** The step, from 1, at which work without a run of a task was handed in. */
+  readonly leftAt?: number;
+  /** The student has looked at the solution. */
+  readonly hasSeen?: boolean;
+  /** Work on this lesson was erased in this browser, to begin as a new student. */
+  readonly isAnew?: boolean;
+}
+
+export const OWN = 'own';
+/** With this parameter in its address, a lesson begins only when the student has entered a number. */
+export const NUMBERED = 'numbered';
+const NAME = /^[a-z][a-z0-9_-]{0,40}$/i;
+const MOST_QUESTIONS = 99;
+
+/** The address of the page at which a class begins a lesson. `id` is its name, or its link. A language in `page` stays. */
+export function lessonAddress(page: string, id: string, isNumbered: boolean): string {
+  const isOwn = isLessonLink(id);
+  const language = /(?<=[?&])lang=[\w-]+/.exec(page.split('#')[0] ?? '') ?? [];
+  const query = [...(isOwn ? [] : [`lesson=${id}`]), ...language, ...(isNumbered ? [NUMBERED] : [])].join(
+    '&',
+  );
+  return `${page.split(/[?#]/)[0]}${query && `?${query}`}${isOwn ? `#${id}` : ''}`;
+}
+
+/** `page` is the address of the page. Null when the run is too large for a link. */
+export async function printHandedIn(page: string, task: Task, run: SharedRun): Promise<string | null> {
+  const link = await printLink(run);
+  return link && handedInAddress(page, task, link);
+}
+
+/** `link` is the run, as codec.ts prints it. */
+export function handedInAddress(page: string, task: Task, link: string): string {
+  const { lesson, version, part, said } = task;
+  const fields = {
+    handed: `${NAME.test(lesson) ? lesson : OWN}.${part}`,
+    v: version > 1 ? version : undefined,
+    said: said.map((answer) => answer ?? '-').join('.') || undefined,
+    of: task.fingerprint,
+    no: task.number,
+    was: task.formerNumber,
+    left: task.leftAt,
+    seen: task.hasSeen ? 1 : undefined,
+    anew: task.isAnew ? 1 : undefined,
+    by: task.by,
+  };
+  const query = Object.entries(fields).flatMap(([name, value]) =>
+    value === undefined ? [] : [`${name}=${value}`],
+  );
+  return `${page.split(/[?#]/)[0]}?${query.join('&')}#${link}`;
+}
+
+/** `query` is that of a link. Null when it names no task. */
+export function readTask(query: string): Task | null {
+  const input = new URLSearchParams(query);
+  const [, lesson = '', word = ''] = /^([\w-]+)\.([\w-]+)$/.exec(input.get('handed') ?? '') ?? [];
+  const part = nameOrNumber(word);
+  const version = nameOrNumber(input.get('v') ?? '1');
+  if (!NAME.test(lesson) || !part || typeof version !== 'number') return null;
+  const said = (input.get('said') ?? '').split('.').slice(0, MOST_QUESTIONS);
+  return { lesson, version, part, said: input.get('said') ? said.map(nameOrNumber) : [], ...notesIn(input) };
+}
+
+function notesIn(input: URLSearchParams): Partial<Task> {
+  const [fingerprint, by] = ['of', 'by'].map((name) => /^[0-9a-z]{1,12}$/.exec(input.get(name) ?? '')?.[0]);
+  const [number, formerNumber, leftAt] = ['no', 'was', 'left'].map(
+    (name) => /^\d{1,10}$/.exec(input.get(name) ?? '')?.[0],
+  );
+  return {
+    ...(fingerprint && { fingerprint }),
+    ...(by && { by }),
+    ...(number && { number: Number(number) }),
+    ...(formerNumber && { formerNumber: Number(formerNumber) }),
+    ...(leftAt && { leftAt: Number(leftAt) }),
+    ...(input.has('seen') && { hasSeen: true }),
+    ...(input.has('anew') && { isAnew: true }),
+  };
+}
+
+const nameOrNumber = (word: string): string | number | null =>
+  /^\d{1,3}$/.test(word) ? Number(word) : isName(word) ? word : null;

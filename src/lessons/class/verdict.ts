@@ -1,0 +1,296 @@
+// Judges what a class has handed in: replays each run, and compares it with the lesson and with the runs before it. The page and the
+// command line call the same function. Boundary: verdicts are data; src/i18n has the words.
+import { readLink } from '../../runs/share/codec';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { isRefusal } from '../../runs/share/refusal';
+import type { SharedRun } from '../../runs/share/run';
+import { likenessOf } from './classmates';
+import type { Author, Likeness, Submitted } from './classmates';
+import { fingerprintOf } from './fingerprint';
+import { play } from './goal';
+import type { GoalRemark, Played } from './goal';
+import { OWN } from './handedIn';
+import type { Task } from './handedIn';
+import type { Lesson } from '../lesson';
+import type { Pasted } from './pasted';
+import type { Engine } from '../play/replay';
+import { isGivenOut } from './roster';
+import type { Roster } from './roster';
+import { hasFixedSeed, partFor, rubricOf, stepsIn } from '../rubric';
+import type { Rubric, RubricPart } from '../rubric';
+
+export type WorkVerdict =
+  /** The link cannot be read: it was cut short, or changed. */
+  | { readonly kind: 'refused'; readonly refusal: ShareRefusal }
+  /** A shared run that was not handed in from a lesson. */
+  | { readonly kind: 'noLesson' }
+  /** None of the lessons that count here. */
+  | { readonly kind: 'unknownLesson'; readonly lesson: string; readonly part: Task['part'] }
+  /** The lesson is known, but not in the version with which the work was made. */
+  | { readonly kind: 'unknownVersion'; readonly lesson: string; readonly version: number }
+  /** Work for an own lesson, but not for the one that was given; or, in an older link, not surely so. */
+  | { readonly kind: 'otherLesson' }
+  /** Longer than an hour of virtual time. */
+  | { readonly kind: 'tooLong'; readonly at: number }
+  /** The engine cannot replay it. */
+  | { readonly kind: 'broken' }
+  | Judged;
+
+export interface Judged {
+  readonly kind: 'judged';
+  readonly lesson: string;
+  readonly version: number;
+  /** Of the own lesson by which it was judged. */
+  readonly fingerprint?: string;
+  /** Its position in that version, from 1. */
+  readonly part: number;
+  readonly seed: number;
+  /** Whether the goal is reached at the end of the run. Null: the part has no task, or it cannot be judged. */
+  readonly reached: boolean | null;
+  readonly goal: Played['goal'];
+  readonly predictions: readonly ('right' | 'wrong' | 'none')[];
+  /** The position of each chosen answer in the lesson's text, from 0. */
+  readonly answers: readonly (number | null)[];
+  readonly solutionSeen: boolean;
+  /** How many actions the student has carried out. */
+  readonly actions: number;
+  readonly remarks: readonly Remark[];
+}
+
+export type Remark =
+  | GoalRemark
+  /** The number is not one of those that were given out; or the student has entered none. */
+  | { readonly kind: 'notOnList' | 'noNumber' }
+  /** Most of the class have handed in something else. */
+  | { readonly kind: 'otherTask' }
+  /** The student has looked at the solution; or has begun as a new student where there was work on this lesson. */
+  | { readonly kind: 'solutionSeen' | 'anew' }
+  /** The task was done before the student entered this number. */
+  | { readonly kind: 'otherSeed' }
+  | { readonly kind: 'formerNumber'; readonly number: number }
+  | { readonly kind: 'unfinished'; readonly step: number; readonly steps: number }
+  | Likeness;
+
+export interface Row extends Pick<Pasted, 'line' | 'beside' | 'near' | 'link'>, Author {
+  /** From 1. */
+  readonly row: number;
+  readonly verdict: WorkVerdict;
+}
+
+export interface Course extends Roster {
+  readonly engine: Engine;
+  readonly versionsOf: (lesson: string) => readonly Rubric[];
+  /** The teacher's own lessons. */
+  readonly own?: readonly Lesson[];
+}
+
+export const LONGEST_US = 3_600_000_000;
+
+/** One row for each link, as soon as it has been replayed. */
+export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGenerator<Row> {
+  const isUsual = usualIn(pasted, course);
+  const engine = memoized(course.engine);
+  const earlier: Submitted[] = [];
+  for (const [i, { line, beside, near, task, link }] of pasted.entries()) {
+    const run = await readLink(link);
+    const number = task && numberOf(task, isRefusal(run) ? null : run, course);
+    const author = {
+      row: i + 1,
+      line,
+      beside,
+      ...(near && { near }),
+      number,
+      ...(task?.by && { by: task.by }),
+    };
+    const verdict = isRefusal(run)
+      ? ({ kind: 'refused', refusal: run } as const)
+      : await judgeRun({ author, run, task, earlier, isUsual }, { ...course, engine });
+    yield checkNumber({ ...author, link, verdict }, course);
+  }
+}
+
+/** Adds a remark if the row's number was not given out. This needs no replay. */
+export function checkNumber(row: Row, roster: Roster): Row {
+  const { verdict } = row;
+  if (verdict.kind !== 'judged' || isGivenOut(row.number, roster)) return row;
+  const kind = row.number === null && (row.by || isGivenOut(verdict.seed, roster)) ? 'noNumber' : 'notOnList';
+  return { ...row, verdict: { ...verdict, remarks: [...verdict.remarks, { kind }] } };
+}
+
+/** In an older link it is the seed, but the lesson's own seed is also that of every student without a number. */
+function numberOf(task: Task, run: SharedRun | null, course: Course): number | null {
+  if (task.by !== undefined || !run) return task.number ?? null;
+  const { part } = locate(task, course);
+  return part && !part.world.some((line) => new RegExp(`\\bseed=${run.seed}\\b`).test(line))
+    ? run.seed
+    : null;
+}
+
+/** Many runs of a class may begin in the same way. */
+function memoized(engine: Engine): Engine {
+  const known = new Map<string, ReturnType<Engine['carryOut']>>();
+  return {
+    ...engine,
+    carryOut(script) {
+      const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
+      const done = known.get(key) ?? engine.carryOut(script);
+      known.set(key, done);
+      return done;
+    },
+  };
+}
+
+/** The version and the part that a link names; or why there is none. */
+function locate(
+  task: Task,
+  course: Course,
+): Located | { readonly part?: never; readonly verdict: WorkVerdict } {
+  const { lesson, version, part: named } = task;
+  const own = lesson === OWN ? (course.own ?? []) : [];
+  const versions =
+    own.length > 0
+      ? own.map((each) => ({ rubric: rubricOf(each), fingerprint: fingerprintOf(each) }))
+      : course.versionsOf(lesson).map((rubric) => ({ rubric, fingerprint: undefined }));
+  const sameVersion = versions.filter(({ rubric }) => rubric.version === version);
+  if (versions.length > 0 && sameVersion.length === 0)
+    return { verdict: { kind: 'unknownVersion', lesson, version } };
+  const fitting = sameVersion.filter(({ fingerprint }) => (task.fingerprint ?? fingerprint) === fingerprint);
+  if (versions.length > 0 && new Set(fitting.map(({ fingerprint }) => fingerprint)).size !== 1)
+    return { verdict: { kind: 'otherLesson' } };
+  const [found] = fitting;
+  const part = found?.rubric.parts.find(
+    ({ steps }, i) => named === i + 1 || steps.some(({ name }) => name === named),
+  );
+  return found && part ? { ...found, part } : { verdict: { kind: 'unknownLesson', lesson, part: named } };
+}
+
+interface Located {
+  readonly rubric: Rubric;
+  readonly fingerprint: string | undefined;
+  readonly part: RubricPart;
+}
+
+/** Of several, the first. */
+function mostFrequent(names: readonly string[]): string | undefined {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0];
+}
+
+/** Whether a link names the lesson that most links name, and their task if it has one. A task is the same in all versions. */
+function usualIn(pasted: readonly Pasted[], course: Course): (task: Task) => boolean {
+  const lessonOf = (task: Task): string => {
+    const located = locate(task, course);
+    return `${task.lesson} ${located.part ? located.fingerprint : task.fingerprint}`;
+  };
+  const nameOf = (task: Task) =>
+    `${locate(task, course).part?.steps.findLast(({ goal }) => goal)?.name ?? task.part}`;
+  const tasks = pasted.flatMap(({ task }) => task ?? []);
+  const lesson = mostFrequent(tasks.map(lessonOf));
+  const name = mostFrequent(tasks.filter((task) => !task.leftAt && lessonOf(task) === lesson).map(nameOf));
+  return (task) => lessonOf(task) === lesson && (task.leftAt !== undefined || nameOf(task) === name);
+}
+
+interface Submission {
+  readonly author: Author & { readonly row: number };
+  readonly run: SharedRun;
+  readonly task: Task | null;
+  readonly earlier: Submitted[];
+  readonly isUsual: (task: Task) => boolean;
+}
+
+async function judgeRun(
+  { author, run, task, earlier, isUsual }: Submission,
+  course: Course,
+): Promise<WorkVerdict> {
+  if (!task) return { kind: 'noLesson' };
+  const located = locate(task, course);
+  if (!located.part) return located.verdict;
+  const { rubric, fingerprint, part } = located;
+  if (task.leftAt === undefined && run.at > LONGEST_US) return { kind: 'tooLong', at: run.at };
+  const played = await playTask(task, located, run, course.engine).catch(() => null);
+  if (!played) return { kind: 'broken' };
+  const { goal, own, remarks } = played;
+  const isForeign = remarks.some(({ kind }) => kind === 'otherWorld' || kind === 'otherBeginning');
+  if (task.lesson === OWN && task.fingerprint === undefined && isForeign) return { kind: 'otherLesson' };
+  // Under a fixed seed, the same moves make the same run, so they prove nothing.
+  const work = {
+    ...author,
+    lesson: task.lesson,
+    seed: run.seed,
+    at: run.at,
+    own: hasFixedSeed(part) ? [] : own,
+  };
+  const likeness = likenessOf(work, earlier);
+  earlier.push(work);
+  const chosen = chosenIn(rubric, task);
+  return {
+    kind: 'judged',
+    lesson: task.lesson,
+    version: task.version,
+    ...(fingerprint && { fingerprint }),
+    part: rubric.parts.indexOf(part) + 1,
+    seed: run.seed,
+    reached: { reached: true, missed: false, unknown: null, none: null }[goal],
+    goal,
+    predictions: chosen.map((answer) => (answer ? (answer.isRight ? 'right' : 'wrong') : 'none')),
+    answers: chosen.map((answer) => answer?.position ?? null),
+    solutionSeen: task.hasSeen ?? false,
+    actions: own.length,
+    remarks: [
+      ...(isUsual(task) ? [] : [{ kind: 'otherTask' } as const]),
+      ...remarks,
+      ...notesOf(
+        task,
+        numberOfRun(task, part, run),
+        stepsIn(rubric).length,
+        goal === 'none' && !chosen.includes(null),
+      ),
+      ...likeness,
+    ],
+  };
+}
+
+/** The number under which the task was done. A puzzle's run does not show it. */
+const numberOfRun = ({ number }: Task, part: RubricPart, { seed }: SharedRun): number =>
+  hasFixedSeed(part) ? (number ?? seed) : seed;
+
+/** The run of work that was handed in away from the task is the lesson's own, and is not replayed. */
+async function playTask(
+  task: Task,
+  { rubric, part }: Located,
+  run: SharedRun,
+  engine: Engine,
+): Promise<Played> {
+  if (task.leftAt === undefined)
+    return play(
+      partFor(rubric, part, numberOfRun(task, part, run)),
+      typeof task.part === 'string' ? task.part : null,
+      run,
+      engine,
+    );
+  return { goal: stepsIn(rubric).some(({ goal }) => goal) ? 'missed' : 'none', own: [], remarks: [] };
+}
+
+/** What the student's page has noted in the link. */
+function notesOf(task: Task, doneAs: number, steps: number, isComplete: boolean): readonly Remark[] {
+  const { leftAt, number, formerNumber } = task;
+  const notes: readonly (Remark | false)[] = [
+    leftAt !== undefined && !isComplete && { kind: 'unfinished', step: leftAt, steps },
+    task.hasSeen === true && { kind: 'solutionSeen' },
+    leftAt === undefined && number !== undefined && number !== doneAs && { kind: 'otherSeed' },
+    formerNumber !== undefined && { kind: 'formerNumber', number: formerNumber },
+    task.isAnew === true && { kind: 'anew' },
+  ];
+  return notes.filter((note) => note !== false);
+}
+
+function chosenIn(rubric: Rubric, { said }: Task) {
+  const questions = stepsIn(rubric).flatMap(({ answers }) => (answers ? [answers] : []));
+  return questions.map((answers, i) => {
+    const position = answers.findIndex(
+      ([name], at) => said[i] === at || (name !== null && said.includes(name)),
+    );
+    return position < 0 ? null : { position, isRight: answers[position]?.[1] === true };
+  });
+}

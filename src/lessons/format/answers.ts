@@ -1,0 +1,88 @@
+// Reads the answers of a question, and the facts that answers and goals state. Source: docs/lessons.md.
+import type { Mistake } from '../../runs/transcript';
+import { Wrong } from '../../runs/transcript/script';
+import { parseFact, plainFact } from './facts';
+import type { Answer, DeadEnd, Step, WrittenFact } from '../lesson';
+import { takeName } from './names';
+import { positionOf } from './outline';
+import type { Segment } from './outline';
+
+export interface OpenQuestion {
+  text: string;
+  readonly answers: Answer[];
+}
+
+type Asking = Pick<Step, 'does'> & { readonly question: OpenQuestion | null };
+
+/** Editors turn the star into another bullet, or into a checkbox. */
+const RIGHT = /^(?:\\?[-*+]|\\?\[[xX]\\?\])\s+/;
+
+export function answer({ question, does }: Asking, segment: Segment, names: Set<string>): void {
+  if (!question) throw new Wrong(1, 'expected a question before its answers: a line that begins with ?');
+  if (does) throw new Wrong(1, 'answers come before the do block');
+  const { begin } = segment;
+  const { text, name } = takeName(segment.text, names);
+  const mark = RIGHT.exec(text.slice(begin))?.[0] ?? '';
+  const isRight = mark !== '';
+  const fact = /\{([^{}]*)\}$/.exec(text);
+  if (isRight && question.answers.some((other) => other.isRight))
+    throw new Wrong(begin + 1, 'a question has one right answer');
+  const words = text.slice(begin + mark.length, fact?.index).replace(/^\[ \]\s+/, '');
+  question.answers.push({
+    name,
+    text: words.trimEnd(),
+    isRight,
+    facts: fact ? factsOfAnswer(fact[1] ?? '', fact.index + 1, (column) => positionOf(segment, column)) : [],
+  });
+}
+
+/** A single fact may have a comma in its value. */
+const factsOfAnswer: typeof factsIn = (text, before, place) => {
+  try {
+    return [writtenFact(text, before, place)];
+  } catch (wrong) {
+    if (!text.includes(',')) throw wrong;
+    return factsIn(text, before, place);
+  }
+};
+
+/** A `why:` line belongs to the answer above it. Before the first answer, it is the rest of a wrapped question. */
+export function explain(question: OpenQuestion | null, line: string, why: string): void {
+  const last = question?.answers.at(-1);
+  if (last?.why !== undefined) throw new Wrong(1, 'an answer has one why:');
+  if (last) question?.answers.splice(-1, 1, { ...last, why });
+  else if (question) question.text += ` ${line}`;
+}
+
+/** Facts are on lines of their own, or with commas between them; a comma may also be in a number. */
+export const factsIn = (
+  text: string,
+  before: number,
+  place: (column: number) => Pick<Mistake, 'line' | 'column'>,
+): readonly WrittenFact[] =>
+  [...text.matchAll(/(?:[^,]|,(?=\d{3}))+/g)].flatMap((match) =>
+    match[0].trim() === '' ? [] : [writtenFact(match[0], before + match.index, place)],
+  );
+
+export function deadEnd(segment: Segment): DeadEnd {
+  const { text, begin } = segment;
+  const found = /\{([^{}]*)\}$/.exec(text);
+  const facts = found ? factsIn(found[1] ?? '', found.index + 1, (at) => positionOf(segment, at)) : [];
+  if (facts.length === 0)
+    throw new Wrong(text.length + 1, 'expected when it is shown, such as {masters < 2}');
+  return { text: text.slice(begin, found?.index).trimEnd(), facts };
+}
+
+/** `before` is how many characters come before the fact. */
+export function writtenFact(
+  text: string,
+  before: number,
+  place: (column: number) => Pick<Mistake, 'line' | 'column'>,
+): WrittenFact {
+  try {
+    const begin = Math.max(text.search(/\S/), 0);
+    return { text: plainFact(text), fact: parseFact(text), ...place(before + begin + 1) };
+  } catch (wrong) {
+    throw wrong instanceof Wrong ? new Wrong(before + wrong.column, wrong.message) : wrong;
+  }
+}

@@ -1,0 +1,127 @@
+// A lesson while it is read, and what must hold of it at the end. Source: docs/lessons.md. Boundary: parse.ts fills it.
+import { isMistake } from '../../runs/transcript';
+import type { OpenQuestion } from './answers';
+import type { Block, Button, Challenge, DeadEnd, Lesson, Part, Step, WrittenFact } from '../lesson';
+import { WrongLine } from './outline';
+import { bestOf } from './puzzle';
+import type { OpenPuzzle } from './puzzle';
+import type { Rotation } from '../play/rotate';
+import { scriptOfBlocks } from '../play/script';
+
+type Open<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
+export type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
+  question: OpenQuestion | null;
+  goal: WrittenFact[];
+  hints: string[];
+  solution: Block | null;
+  buttons: Button[];
+  deadEnds: DeadEnd[];
+  puzzle: OpenPuzzle | null;
+  /** A do block is still to come, or has come. */
+  hasEvent: boolean;
+};
+export interface OpenPart {
+  readonly title: string | null;
+  readonly line: number;
+  world: Block | null;
+  readonly steps: OpenStep[];
+}
+
+export interface Draft {
+  title: string;
+  minutes: number;
+  version: number;
+  rotation?: Rotation;
+  isTour?: true;
+  /** Each part begins in Shards. */
+  isShards?: boolean;
+  readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
+  readonly summary: string[];
+  readonly parts: OpenPart[];
+  /** The passages to which the next prose belongs. */
+  into: string[];
+  /** The passage that the previous segment left open: the last one of `into`. */
+  open: Passage | null;
+}
+
+export interface Passage {
+  readonly into: string[];
+  /** Of its first line. */
+  readonly indent: number;
+  readonly nextLine: number;
+}
+
+/** Stays before the text that follows a comment on its line. Such a line alone makes no step. */
+export const COMMENT = '<!---->';
+
+export function finish(
+  { title, minutes, version, rotation, isTour, summary, parts }: Draft,
+  definitions: string,
+): Lesson {
+  if (title === '') throw wrongAt(1, 'expected a title: # Acknowledged, then lost (8 minutes)');
+  let world: Block | null = null;
+  const read: Part[] = [];
+  for (const part of parts) {
+    world = part.world ?? world;
+    if (world === null) throw wrongAt(part.line, 'expected a world: a block that begins with ```world');
+    read.push({ title: part.title, world, steps: part.steps.filter(hasContent).map(finishStep) });
+    if (part.world) check(part.world, []);
+  }
+  if (read.length === 0) throw wrongAt(1, 'expected a world: a block that begins with ```world');
+  for (const { line, question, does, challenge } of read.flatMap(({ steps }) => steps)) {
+    if (isTour && (question || challenge)) throw wrongAt(line, 'a tour has no questions and no tasks');
+    if (does) check(does);
+    if (challenge) check(challenge.solution);
+  }
+  return {
+    title,
+    minutes,
+    version,
+    summary: summary.join('\n\n'),
+    definitions,
+    ...(rotation && { rotation }),
+    ...(isTour && { isTour }),
+    parts: read,
+  };
+}
+
+const wrongAt = (line: number, message: string): WrongLine => new WrongLine(line, 1, message);
+
+const hasContent = ({ text, question, does, goal, hints, solution }: OpenStep): boolean =>
+  text.some((each) => !each.startsWith(COMMENT)) ||
+  goal.length + hints.length > 0 ||
+  question !== null ||
+  does !== null ||
+  solution !== null;
+
+function finishStep(open: OpenStep): Step {
+  const { goal, hints, solution, buttons, deadEnds, puzzle, hasEvent: _, ...step } = open;
+  const { line, question, does } = step;
+  if (question && !question.answers.some(({ isRight }) => isRight))
+    throw wrongAt(line, 'the question of this step has no right answer: mark it with *');
+  if (question && !does && goal.length > 0)
+    throw wrongAt(line, 'a step has a question or a task; --- begins another step');
+  if (goal.length > 0 && !solution)
+    throw wrongAt(line, 'a goal needs a solution, which shows that it can be reached');
+  if (goal.length === 0 && (solution || puzzle || hints.length + buttons.length + deadEnds.length > 0))
+    throw wrongAt(line, 'hints and a solution need a goal: a block that begins with ```goal');
+  if (puzzle && step.hasSlider) throw wrongAt(line, 'a puzzle has only its moves, and no slider');
+  for (const button of buttons) for (const text of button.lines) check({ line: button.line, lines: [text] });
+  const challenge: Challenge | null = solution && {
+    goal,
+    hints,
+    solution,
+    ...(buttons.length > 0 && { buttons }),
+    ...(deadEnds.length > 0 && { deadEnds }),
+    ...(puzzle && { puzzle: { ...puzzle, best: bestOf(puzzle.moves, solution) } }),
+  };
+  return { ...step, challenge };
+}
+
+/** Any world: a line reads the same in each of them. */
+const SOME_WORLD: readonly Block[] = [{ line: 1, lines: ['cluster', ''] }];
+
+function check(block: Block, before = SOME_WORLD): void {
+  const script = scriptOfBlocks([...before, block]);
+  if (isMistake(script)) throw new WrongLine(script.line, script.column, script.message);
+}

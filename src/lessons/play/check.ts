@@ -1,0 +1,92 @@
+// Runs a lesson and says where it does not hold: an answer whose fact is wrong, or a goal that the solution misses.
+// Source: docs/lessons.md. Boundary: for tests and the command line; the page plays a lesson in its worker.
+import { answer, create } from '../../engine';
+import type { Fact, Simulation } from '../../engine';
+import type { Note } from '../../engine/record';
+import { isMistake, runTranscript } from '../../runs/transcript';
+import type { Mistake } from '../../runs/transcript';
+import type { Lesson, Part, Step, WrittenFact } from '../lesson';
+import { lessonFor } from './rotate';
+import { beginnings, lengthOf, lineOf, scriptOf } from './script';
+import type { Upto } from './script';
+
+export interface Complaint extends Mistake {
+  readonly seed: number;
+}
+
+/** What does not hold under this seed. */
+export function checkLesson(lesson: Lesson, seed: number): readonly Complaint[] {
+  const { parts } = lessonFor(lesson, seed);
+  const found = parts.flatMap((part) => runsOf(part).flatMap((steps) => checkSteps(part, steps, seed)));
+  return found.map((mistake) => ({ ...mistake, seed }));
+}
+
+/** How many steps to run: all of them, and before that up to each challenge, whose solution no later step knows. */
+const runsOf = ({ steps }: Part): readonly number[] => [
+  ...steps.slice(0, -1).flatMap(({ challenge }, i) => (challenge ? [i + 1] : [])),
+  steps.length,
+];
+
+const complaint = ({ line, column }: WrittenFact, message: string): Mistake => ({ line, column, message });
+
+/** Checks the answers of these steps, and the goal of the last one. */
+function checkSteps(part: Part, count: number, seed: number): readonly Mistake[] {
+  const steps = part.steps.slice(0, count);
+  const ends = beginnings(part).slice(1);
+  const last = steps.at(-1);
+  const found: Mistake[] = [];
+  const refusal = runPart(part, { steps: count, solved: true, seed }, (lines, holds, isOver) => {
+    if (last?.challenge && isOver) {
+      const missing = last.challenge.goal.filter((fact) => !holds(fact));
+      found.push(...missing.map((fact) => complaint(fact, `the solution does not reach ${fact.text}`)));
+      return;
+    }
+    found.push(...steps.filter((_, i) => ends[i] === lines).flatMap((step) => wrongAnswers(step, holds)));
+    const [first] = last?.challenge?.goal ?? [];
+    if (first && ends[count - 1] === lines && last?.challenge?.goal.every(holds))
+      found.push(complaint(first, 'the goal is reached before anything has been done'));
+  });
+  return refusal ? [refusal] : found;
+}
+
+const wrongAnswers = (step: Step, holds: Holds): readonly Mistake[] =>
+  (step.question?.answers ?? []).flatMap(({ text, isRight, facts }) => {
+    const missed = facts.filter((fact) => !holds(fact));
+    if (isRight)
+      return missed.map((fact) => complaint(fact, `"${text}" is right, but ${fact.text} does not hold`));
+    const all = facts.map((fact) => fact.text).join(', ');
+    return facts[0] && missed.length === 0 ? complaint(facts[0], `"${text}" is wrong, but ${all} holds`) : [];
+  });
+
+type Holds = (fact: WrittenFact) => boolean;
+
+/** Carries out a part, and calls `look` before each line with the number of lines done, and at the end. */
+function runPart(
+  part: Part,
+  upto: Upto,
+  look: (lines: number, holds: Holds, isOver: boolean) => void,
+): Mistake | null {
+  const script = scriptOf(part, upto);
+  if (isMistake(script)) return script;
+  const notes: Note[] = [];
+  const held: { simulation: Simulation | null } = { simulation: null };
+  const holds: Holds = ({ fact }) => held.simulation !== null && isTrue(held.simulation, notes, fact);
+  const finished = runTranscript(script, {
+    create: ({ config, seed }, listener) => (held.simulation = create(config, seed, { listener })),
+    onNote: (note) => notes.push(note),
+    onLine(line) {
+      look(line.number - 1, holds, false);
+      return line;
+    },
+  });
+  if (isMistake(finished)) return { ...finished, line: lineOf(part, upto, finished.line) };
+  look(lengthOf(part, upto), holds, true);
+  return null;
+}
+
+/** Whether a fact holds at the present instant of a run, with all notes so far. */
+export function isTrue(simulation: Simulation, notes: readonly Note[], fact: Fact): boolean {
+  simulation.runUntil(simulation.now);
+  const seen = simulation.read((read) => answer({ kind: 'facts', facts: [fact] }, { ...read, notes }));
+  return seen?.kind === 'facts' && seen.facts[0]?.holds === true;
+}

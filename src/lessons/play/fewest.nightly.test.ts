@@ -1,0 +1,15 @@
+// The page says that no solution of a puzzle is shorter than the written one. lessons.test.ts checks that the written one works.
+import { expect, test } from 'vitest';
+import { findSolution, shortcutsIn } from './fewest';
+import { builtInLessons } from '../known';
+import { puzzleOf } from '../format/puzzle';
+
+test.for([...builtInLessons('en')].filter(([, lesson]) => puzzleOf(lesson)))(
+  'no shorter sequence of moves solves %s',
+  ([, lesson]) => {
+    expect(shortcutsIn(lesson)).toEqual([]);
+    // With one move more, the same search succeeds.
+    const fewest = puzzleOf(lesson)?.best.length ?? 0;
+    expect(lesson.parts.map((part) => findSolution(part, 0, fewest)?.length)).toEqual([fewest]);
+  },
+);

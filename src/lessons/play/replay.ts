@@ -1,0 +1,60 @@
+// An engine that carries out transcripts and replays shared runs: in a worker for the page, on the same thread in Node.
+// Boundary: speaks the worker's protocol; verdict.ts knows what the answers mean.
+import type { Fact } from '../../engine';
+import type { SharedRun } from '../../runs/share/run';
+import type { Script } from '../../runs/transcript';
+import type { CarriedOut, FromWorker, ToWorker } from '../../worker/protocol';
+import type { Remote } from '../../worker/remote';
+
+export interface Replayed {
+  readonly hash: string;
+  /** In the order in which they were asked. */
+  readonly holds: readonly boolean[];
+}
+
+export interface Engine {
+  carryOut(script: Script): Promise<CarriedOut>;
+  /** The run at its instant. */
+  replay(run: SharedRun, facts: readonly Fact[]): Promise<Replayed>;
+  close(): void;
+}
+
+type Answer<T extends FromWorker['type']> = Extract<FromWorker, { type: T }>;
+
+/** One question at a time. A panic of the engine is thrown. */
+export function engineOver(remote: Remote): Engine {
+  let onMessage: (message: FromWorker) => void = () => undefined;
+  let runs = 0;
+  remote.listen((message) => onMessage(message));
+
+  const ask = <T extends FromWorker['type']>(message: ToWorker, type: T): Promise<Answer<T>> =>
+    new Promise((resolve, reject) => {
+      onMessage = (reply) => {
+        if (reply.type === type) resolve(reply as Answer<T>);
+        else if (reply.type === 'panic') reject(new Error(reply.error));
+      };
+      remote.send(message);
+    });
+
+  /** A tick brings the run as far as it gets in a second. */
+  async function arrive(run: number, at: number): Promise<void> {
+    const { frame } = await ask({ type: 'tick', run, elapsed: 1000 }, 'frame');
+    if (frame.at < at || frame.behind) await arrive(run, at);
+  }
+
+  return {
+    carryOut: async (script) => (await ask({ type: 'script', run: 0, script }, 'scripted')).done,
+    async replay({ config, seed, timeline, at }, facts) {
+      const run = ++runs;
+      const actions = timeline.filter((action) => action.at <= at);
+      await ask({ type: 'open', run, config, seed, timeline: actions, from: at }, 'opened');
+      remote.send({ type: 'pause', run });
+      await arrive(run, at);
+      const { hash } = await ask({ type: 'hash', run }, 'hash');
+      const { answer } = await ask({ type: 'look', run, question: { kind: 'facts', facts } }, 'seen');
+      if (answer?.kind !== 'facts') throw new Error('the engine did not answer with facts');
+      return { hash, holds: answer.facts.map(({ holds }) => holds) };
+    },
+    close: () => remote.close(),
+  };
+}

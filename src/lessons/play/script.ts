@@ -1,0 +1,71 @@
+// The transcript of a part of a lesson, up to one of its steps. Boundary: makes the transcript; check.ts and the worker carry it out.
+import { isMistake, parseTranscript, printTime } from '../../runs/transcript';
+import type { Mistake, Script } from '../../runs/transcript';
+import type { Block, Part, Puzzle } from '../lesson';
+
+export interface Upto {
+  /** How many steps have been done. */
+  readonly steps: number;
+  /** With the solution of the last of them, if that is a challenge. */
+  readonly solved?: boolean;
+  /** With these moves, if the last of them is a puzzle. */
+  readonly moves?: readonly number[];
+  /** Replaces the seed in the lesson, except in a puzzle: in a class, each student may have one. */
+  readonly seed?: number;
+}
+
+const blocksOfMoves = ({ moves, waitUs }: Puzzle, made: readonly number[]): readonly Block[] =>
+  made
+    .flatMap((move) => moves[move] ?? [])
+    .flatMap(({ line, lines }) =>
+      [...lines, `run for=${printTime(waitUs)}`].map((text) => ({ line, lines: [text] })),
+    );
+
+function blocksOf({ world, steps }: Part, { steps: count, solved, moves = [] }: Upto): readonly Block[] {
+  const done = steps.slice(0, count);
+  const blocks = [world, ...done.flatMap(({ does }) => does ?? [])];
+  const { solution, puzzle } = done.at(-1)?.challenge ?? {};
+  if (puzzle) return [...blocks, ...blocksOfMoves(puzzle, solved ? puzzle.best : moves)];
+  return solved && solution ? [...blocks, solution] : blocks;
+}
+
+/** A mistake has the line of the lesson's file. */
+export function scriptOf(part: Part, upto: Upto): Script | Mistake {
+  const script = scriptOfBlocks(blocksOf(part, upto));
+  const hasPuzzle = part.steps.some(({ challenge }) => challenge?.puzzle);
+  if (isMistake(script) || upto.seed === undefined || hasPuzzle) return script;
+  return { ...script, world: { ...script.world, seed: upto.seed } };
+}
+
+/** Mistakes and hints have their lines in the file; the lines themselves are numbered as in the transcript. */
+export function scriptOfBlocks(blocks: readonly Block[]): Script | Mistake {
+  const script = parseTranscript(blocks.flatMap(({ lines }) => lines).join('\n'));
+  if (isMistake(script)) return { ...script, line: lineInFile(blocks, script.line) };
+  const hints = script.hints.map((hint) => ({ ...hint, line: lineInFile(blocks, hint.line) }));
+  return { ...script, hints };
+}
+
+/** How many lines the transcript has, with results and blank lines. */
+export const lengthOf = (part: Part, upto: Upto): number =>
+  sum(blocksOf(part, upto).map(({ lines }) => lines.length));
+
+/** The line of the file for a line of the transcript: a mistake may come only when it is carried out. */
+export const lineOf = (part: Part, upto: Upto, line: number): number =>
+  lineInFile(blocksOf(part, upto), line);
+
+function lineInFile(blocks: readonly Block[], line: number): number {
+  let before = 0;
+  for (const block of blocks) {
+    if (line <= before + block.lines.length) return block.line + line - before - 1;
+    before += block.lines.length;
+  }
+  return blocks[0]?.line ?? 1;
+}
+
+/** How many lines of the transcript come before each step, and in all: `instants` of a finished run say when these are. */
+export function beginnings(part: Part): readonly number[] {
+  const lengths = part.steps.map(({ does }) => does?.lines.length ?? 0);
+  return [0, ...lengths].map((_, i) => part.world.lines.length + sum(lengths.slice(0, i)));
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
