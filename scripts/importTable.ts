@@ -67,13 +67,13 @@ const inOrder = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, index) => [name, [...publicFiles, ...names.slice(0, index)]]));
 
 const viewParts = [
-  'type:engine/survey/relationsView',
-  'type:engine/survey/dataView',
-  'type:engine/survey/placementView',
-  'type:engine/survey/loadView',
-  'type:engine/survey/serviceView',
-  'type:engine/survey/clientView',
-  'type:engine/survey/timerView',
+  'type:engine/survey/views/relationsView',
+  'type:engine/survey/views/dataView',
+  'type:engine/survey/views/placementView',
+  'type:engine/survey/views/loadView',
+  'type:engine/survey/views/serviceView',
+  'type:engine/survey/views/clientView',
+  'type:engine/survey/views/timerView',
 ];
 
 /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
@@ -104,13 +104,16 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/record': [...processes, 'type:engine/actions/fields', 'type:engine/checkers'],
   'engine/checkers': [...processes, 'type:engine/record'],
   'engine/survey/facts': [],
-  'engine/survey/relationsView': ['type:engine/versions'],
-  'engine/survey/placementView': [],
-  'engine/survey/loadView': ['type:engine/actions/ranges'],
-  'engine/survey/serviceView': [],
-  'engine/survey/dataView': ['type:engine/survey/placementView', 'type:engine/survey/loadView'],
-  'engine/survey/clientView': ['type:engine/survey/loadView'],
-  'engine/survey/timerView': [],
+  'engine/survey/views/relationsView': ['type:engine/versions'],
+  'engine/survey/views/placementView': [],
+  'engine/survey/views/loadView': ['type:engine/actions/ranges'],
+  'engine/survey/views/serviceView': [],
+  'engine/survey/views/dataView': [
+    'type:engine/survey/views/placementView',
+    'type:engine/survey/views/loadView',
+  ],
+  'engine/survey/views/clientView': ['type:engine/survey/views/loadView'],
+  'engine/survey/views/timerView': [],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
   'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],

@@ -30,7 +30,7 @@ import {
 import type { Observers, Service } from './survey/observers';
 import type { Action, Flight, Listener, Note } from './record';
 import { dataOf } from './survey/data';
-import { withContext } from './survey/noteContext';
+import { withContext } from './survey/context/noteContext';
 import { flightsIn } from './survey/pending';
 import { survey } from './survey/survey';
 import type { DataView, LedgerRow, LedgerTotals, RowsWanted, Survey } from './survey/view';

@@ -7,11 +7,11 @@ import { iAmMaster, quorum } from '../cluster/cluster';
 import { FAIL, PFAIL, eachNode, hasFlag, isMaster, isVoter, masterOf } from '../cluster/table';
 import { eachRun } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
-import { rangesByOwner } from '../survey/ring';
+import { rangesByOwner } from '../survey/slots/ring';
 import { nameOfId, survey } from '../survey/survey';
 import type { Range, Segment, SentinelView, ServerView, Survey } from '../survey/view';
 import { noRelations } from '../survey/noRelations';
-import { withoutSlots } from '../survey/withoutSlots';
+import { withoutSlots } from '../survey/slotless/withoutSlots';
 import type { Looked } from './looked';
 
 export interface BeliefsQuestion {

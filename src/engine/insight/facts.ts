@@ -3,7 +3,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import { serverNamed } from '../checkers/world';
 import type { RunState } from '../kernel/state';
-import { failureRate } from '../survey/load';
+import { failureRate } from '../survey/load/load';
 import { ledgerOf, meterOf } from '../survey/observers';
 import { survey } from '../survey/survey';
 import { ANY_MASTER, UNSERVED_BY_MASTERS, compare, isGauge, quantities } from '../survey/facts';

@@ -3,7 +3,7 @@
 import { nodesOf } from '../checkers/world';
 import type { SeenNode } from '../checkers/world';
 import { NOBODY } from '../cluster/slots';
-import { highestClaims } from '../survey/ring';
+import { highestClaims } from '../survey/slots/ring';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { nameOfId } from '../survey/survey';
 import type { Looked } from './looked';

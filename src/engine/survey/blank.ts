@@ -1,6 +1,6 @@
 // The view of a server before anything is read. Boundary: survey.ts fills it in.
 import { DEFAULT_VERSION } from '../versions';
-import { idle } from './load';
+import { idle } from './load/load';
 import { noRelations } from './noRelations';
 import type { ServerView } from './view';
 

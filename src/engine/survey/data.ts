@@ -13,8 +13,8 @@ import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
 import { atRiskOf, ledgerOf } from './observers';
-import { isHeavy } from './traffic';
-import { unreplicatedWrites } from './unreplicated';
+import { isHeavy } from './load/traffic';
+import { unreplicatedWrites } from './replication/unreplicated';
 import type { DataView, DiskView, HotKey, ServerView } from './view';
 import { openAt } from '../cluster/cluster';
 

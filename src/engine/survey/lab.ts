@@ -11,7 +11,7 @@ import { endpointAt, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { currentAddress } from '../sentinel/addresses';
 import { placesInLab } from '../world/known';
-import type { Roles } from './roles';
+import type { Roles } from './slotless/roles';
 
 const hasClientsIn = ({ processes }: RunState): boolean =>
   processes.some(({ kind }) => ['client', 'workload', 'sockets'].includes(kind));

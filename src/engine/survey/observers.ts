@@ -32,8 +32,8 @@ import { firstAfter, totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
 import { turns } from '../availability/turns';
 import { EVERYBODY, namesOf } from '../world/zones';
-import { followCopies } from './copyLoops';
-import type { CopyLoops } from './copyLoops';
+import { followCopies } from './replication/copyLoops';
+import type { CopyLoops } from './replication/copyLoops';
 import {
   countBlockage,
   createIncident,
@@ -43,12 +43,12 @@ import {
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
-import { createMeter, followLoadChange, keysEvictedIn, takeSample } from './load';
-import type { Meter } from './load';
+import { createMeter, followLoadChange, keysEvictedIn, takeSample } from './load/load';
+import type { Meter } from './load/load';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
-import { actingMaster, createRoles, followRoles } from './roles';
-import type { Roles } from './roles';
+import { actingMaster, createRoles, followRoles } from './slotless/roles';
+import type { Roles } from './slotless/roles';
 import { createPast, followPast, isWrite } from './past';
 import type { Past } from './past';
 import { followPause, pastPauses } from './pauses';
@@ -59,8 +59,8 @@ import { createRows, followRow } from './rows';
 import type { Rows } from './rows';
 import { createShards, followShard } from './shards';
 import type { Shards } from './shards';
-import { createStrains, followChange, followStrains } from './strains';
-import type { Strains } from './strains';
+import { createStrains, followChange, followStrains } from './load/strains';
+import type { Strains } from './load/strains';
 import { followResyncs } from './tiles/resyncs';
 import type { Resyncs } from './tiles/resyncs';
 import { cutsIn } from './cuts';

@@ -19,15 +19,15 @@ import { countClients } from '../server/clients/client';
 import { pausedNow } from '../server/clients/pause';
 import type { Request } from '../server/messages';
 import { traitsOf } from '../versions';
-import { awaitedWritesIn, lackedWritesIn, rewritesLastCopy } from './holdings';
-import { membershipIn } from './membership';
+import { awaitedWritesIn, lackedWritesIn, rewritesLastCopy } from './replication/holdings';
+import { membershipIn } from './slots/membership';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { noRelations } from './noRelations';
 import { willScriptIntervene } from './scripts';
 import type { NodeView, Relations, ServerView, Survey } from './view';
-import { writersIn } from './writers';
-import { barredVersions, neededVersion } from './neededVersion';
-import { strandedIn } from './strandedKeys';
+import { writersIn } from './slotless/writers';
+import { barredVersions, neededVersion } from './replication/neededVersion';
+import { strandedIn } from './slots/strandedKeys';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
 

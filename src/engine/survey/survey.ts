@@ -17,16 +17,16 @@ import { sentinelViews } from '../world/sentinels';
 import { isOperating } from '../actions/operator';
 import { countHidden } from '../server/keyspace/imports';
 import { clients } from './clients';
-import { newLinkView } from './firstCopy';
+import { newLinkView } from './replication/firstCopy';
 import { keyLossesOf } from './data';
-import { hotKeyOf } from './hotKey';
+import { hotKeyOf } from './load/hotKey';
 import { sentinelOutlook } from '../checkers/sentinelOutlook';
-import { copyLoopOf } from './copyLoops';
-import { prospectsOf } from './prospects';
-import { actingMaster, lastRole } from './roles';
+import { copyLoopOf } from './replication/copyLoops';
+import { prospectsOf } from './slotless/prospects';
+import { actingMaster, lastRole } from './slotless/roles';
 import { rowIn } from './rows';
-import { behindOf, lagOf, whyUnmeasured } from './lag';
-import { loadOf } from './load';
+import { behindOf, lagOf, whyUnmeasured } from './replication/lag';
+import { loadOf } from './load/load';
 import { endingOf } from './ending';
 import {
   copyLoopsOf,
@@ -41,13 +41,13 @@ import {
   totals,
   strainsOf,
 } from './observers';
-import { isNearlyFull } from './strains';
-import { nodeTimeoutUs } from './bus';
-import { downBecause, slotMoves } from './duties';
-import { toInstant } from './candidacy';
-import { outlook } from './outlook';
-import { highestClaims, rangesByOwner } from './ring';
-import type { Claims } from './ring';
+import { isNearlyFull } from './load/strains';
+import { nodeTimeoutUs } from './failover/bus';
+import { downBecause, slotMoves } from './slots/duties';
+import { toInstant } from './failover/candidacy';
+import { outlook } from './failover/outlook';
+import { highestClaims, rangesByOwner } from './slots/ring';
+import type { Claims } from './slots/ring';
 import {
   copyProgress,
   isReplica,
@@ -59,16 +59,16 @@ import {
 } from '../server';
 import { placementOf } from '../world/zones';
 import type { ElectionView, Range, Segment, ServerView, Survey } from './view';
-import { withoutSlots } from './withoutSlots';
-import type { ServerAlone } from './withoutSlots';
+import { withoutSlots } from './slotless/withoutSlots';
+import type { ServerAlone } from './slotless/withoutSlots';
 import { isOutOfMemory } from '../server/reports/memory';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
-import { withCountdowns } from './countdowns';
+import { withCountdowns } from './failover/countdowns';
 import { blank } from './blank';
-import { copiedBy, holdersOf } from './sharedIds';
-import { withService } from './served';
-import { migrationsOf } from './migrations';
+import { copiedBy, holdersOf } from './slots/sharedIds';
+import { withService } from './slots/served';
+import { migrationsOf } from './slots/migrations';
 
 export const survey = (run: RunState, config: Config): Survey =>
   withCountdowns(run, withRelations(run, observe(run, config)), config.deployment === 'cluster');

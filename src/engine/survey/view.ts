@@ -1,22 +1,22 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
-import type { ClientView, ProgramView } from './clientView';
+import type { ClientView, ProgramView } from './views/clientView';
 import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
-import type { MigrationView, Range, Relations } from './relationsView';
-import type { LoadView, Strain } from './loadView';
-import type { Blocker, Ending, PastCondition, ServerCondition } from './serviceView';
-import type { Countdown, ElectionView } from './timerView';
+import type { MigrationView, Range, Relations } from './views/relationsView';
+import type { LoadView, Strain } from './views/loadView';
+import type { Blocker, Ending, PastCondition, ServerCondition } from './views/serviceView';
+import type { Countdown, ElectionView } from './views/timerView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
-export type { ClientTotals } from './clientView';
-export type * from './dataView';
-export type * from './loadView';
-export type * from './placementView';
-export type * from './serviceView';
+export type { ClientTotals } from './views/clientView';
+export type * from './views/dataView';
+export type * from './views/loadView';
+export type * from './views/placementView';
+export type * from './views/serviceView';
 export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
 
 /** A server or a sentinel; `role` tells which. */

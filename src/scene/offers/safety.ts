@@ -1,6 +1,6 @@
 // Whether an offer is known to keep all acknowledged writes and initial keys. offerText.ts warns of one that is not. Pure.
 // The rule: each server whose data may prevail after the offer has all writes of each server that would give way to it.
-// Boundary: engine/survey/holdings.ts says where the writes are.
+// Boundary: engine/survey/replication/holdings.ts says where the writes are.
 import type { OfferKind } from '../../i18n/offers';
 import { hasSlots } from '../diagram/servers';
 import { isUp } from '../run';

@@ -1,6 +1,6 @@
 // Which key is on which server. Source: SPEC V6. Boundary: reads only, on request; wall time is handed in.
 import type { RunState } from '../../kernel/state';
-import { reshardedSlots } from '../duties';
+import { reshardedSlots } from '../slots/duties';
 import { trailsOf } from '../observers';
 import type { PlacementView, PlacementWanted } from '../view';
 import { keysOn } from './keys';

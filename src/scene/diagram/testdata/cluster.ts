@@ -1,6 +1,6 @@
 // Clusters at rest and what may be said of them, as the stage is handed them. For tests and for moments.ts.
 // Slots as `redis-cli --cluster create` rounds them; the figures are invented.
-import { idle } from '../../../engine/survey/load';
+import { idle } from '../../../engine/survey/load/load';
 import { create } from '../../../engine';
 import { flightStride, kindsByNumber } from '../flights';
 import { metricStride } from '../metrics';

@@ -1,0 +1,23 @@
+// The key behind an ASK, whose note names only the slot. Boundary: reads only.
+import { firstKey, isRead } from '../../client/keys';
+import type { ClientState } from '../../client/state';
+import type { RunState } from '../../kernel/state';
+import type { Note, NoteContext } from '../../record';
+import { holdsKey } from '../../server/keyspace/lookup';
+import type { ServerProcess } from '../../server/state';
+
+/** A key that exists nowhere gets ASK, too, and a write may delete its key. Neither is named. */
+export function askedKey(
+  { processes }: RunState,
+  { how, to, causes, at }: Note & { readonly type: 'redirected' },
+): NoteContext {
+  if (how !== 'ASK' || causes.length === 0) return {};
+  const argv = processes
+    .flatMap(({ kind, state }) => (kind === 'client' ? (state as ClientState).exchanges : []))
+    .find(({ request }) => causes.includes(request.aside.cause))?.request.argv;
+  const key = argv && isRead(argv) ? firstKey(argv) : null;
+  const target = processes.find(({ name, status }) => name === to && status === 'up');
+  return key !== null && target && holdsKey((target.state as ServerProcess).server, key, at)
+    ? { keys: [key] }
+    : {};
+}

@@ -1,0 +1,407 @@
+// What was true when a note was made. The story tells the past, and a survey shows only the present.
+// Boundary: reads only, in the middle of a handler: most notes come just before the change that they report.
+import { hasPrograms } from '../../availability/monitor';
+import { firstKey, keysOf } from '../../client/keys';
+import type { ClientState, Link } from '../../client/state';
+import { iAmMaster, myMaster } from '../../cluster/cluster';
+import type { ClusterState, NodeState } from '../../cluster/cluster';
+import { failUndoTime } from '../../cluster/failure';
+import { peerAddress } from '../../cluster/links';
+import { FAIL, hasFlag, isVoter, knows } from '../../cluster/table';
+import { hasCut, isCut, isWhole } from '../../kernel/paths';
+import { addressText, listenerAt } from '../../kernel/state';
+import type { RunState } from '../../kernel/state';
+import { toMs } from '../../kernel/time';
+import { hasSeat } from '../../names';
+import type { Note, NoteContext, NoteType, UnfitReplica } from '../../record';
+import type { SentinelProcess } from '../../sentinel';
+import { promotedOf } from '../../sentinel/addresses';
+import { linkOf } from '../../sentinel/links';
+import { unfitness } from '../../sentinel/select';
+import type { AnyInstance, Master } from '../../sentinel/state';
+import { holdsKey } from '../../server/keyspace/lookup';
+import { keySlot } from '../../server/keyspace/slot';
+import type { ServerProcess } from '../../server/state';
+import { isOperating } from '../../actions/operator';
+import { agreementAt, inheritance, slowRetryAt } from './failureContext';
+import {
+  cutOffAnswerer,
+  isCreating,
+  isFollowed,
+  isRefusedByReplica,
+  isTooEarly,
+  unevenIn,
+} from '../redisCli';
+import { keysEvictedIn } from '../load/load';
+import { ledgerOf, monitorOf, pastOf } from '../observers';
+import { fullResync, partialResync } from './resyncContext';
+import { shortageAt } from '../load/shortage';
+import { whySilent } from '../failover/silence';
+import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
+import { strandedSlots } from '../failover/stranded';
+import { askedKey } from './askedKey';
+import { census } from './census';
+import { isIdleBesideWorkload, isOnlooker } from '../slotless/writers';
+
+/** `previous` is the note before this one. */
+type Reader<K extends NoteType> = (
+  run: RunState,
+  note: Note & { readonly type: K },
+  previous: Note | null,
+) => NoteContext;
+
+/** n7 is usually the seventh process. A partition of a large cluster makes too many notes to search for each. */
+function stateOf({ processes }: RunState, name: string): unknown {
+  const likely = processes[Number(name.slice(1)) - 1];
+  return (likely?.name === name ? likely : processes.find((each) => each.name === name))?.state;
+}
+const clusterOf = (run: RunState, { process }: Note): ClusterState =>
+  (stateOf(run, process) as NodeState).cluster;
+const nameOf = (run: RunState, id: number): string => run.processes[run.claims.get(id) ?? -1]?.name ?? '';
+const votersIn = ({ table }: ClusterState): number[] =>
+  [...table.members.ids].filter((id) => isVoter(table, id));
+
+function barredAmong({ processes, paths }: RunState, names: readonly string[]): readonly string[] {
+  if (paths.cuts.size === 0) return [];
+  const workloads = processes.flatMap(({ kind }, index) => (kind === 'workload' ? index : []));
+  return processes.flatMap(({ name }, index) =>
+    workloads.some((from) => isCut(paths, from, index) || isCut(paths, index, from)) && names.includes(name)
+      ? name
+      : [],
+  );
+}
+
+function isCutFromClients({ processes, paths }: RunState, name: string): boolean {
+  const node = paths.cuts.size > 0 ? processes.findIndex((each) => each.name === name) : -1;
+  const isApart = (from: number): boolean => hasCut(paths, from, node) || hasCut(paths, node, from);
+  return (
+    node >= 0 &&
+    hasSeat(name) &&
+    processes.some(({ kind }, from) => (kind === 'client' || kind === 'workload') && isApart(from))
+  );
+}
+
+const refusingAmong = (run: RunState, names: readonly string[]): readonly string[] =>
+  names.filter((name) => (stateOf(run, name) as Partial<NodeState> | undefined)?.cluster?.state === 'fail');
+
+/** A server that leaves a request unanswered for so long counts as silent, µs. */
+const SILENT_AFTER = 500_000;
+
+/** A workload waits for a silent server, or its slot table will send the next request to one. */
+function waitsInVain(run: RunState): boolean {
+  const mayBeSilent = !isWhole(run.paths) || run.processes.some(({ status }) => status === 'frozen');
+  return run.processes.some(({ kind, state }, from) => {
+    if (kind !== 'workload') return false;
+    const { exchanges, nodes, table } = state as ClientState;
+    function isSilent(link: Link): boolean {
+      if (link.waiting.length > 0 && run.now - link.heardAt > SILENT_AFTER) return true;
+      const to = mayBeSilent ? listenerAt(run, link) : -1;
+      const server = run.processes[to];
+      return (
+        !!server && (server.status === 'frozen' || isCut(run.paths, from, to) || isCut(run.paths, to, from))
+      );
+    }
+    return nodes.some(
+      (link, index) =>
+        isSilent(link) && (exchanges.some(({ node }) => node === index) || table.includes(index)),
+    );
+  });
+}
+
+/** A peer has restarted at another address than the one in this node's table. */
+function hasMoved(run: RunState, { table }: ClusterState, id: number): boolean {
+  const index = run.claims.get(id) ?? -1;
+  const peer = run.processes[index];
+  if (peer?.kind !== 'node' || peer.status !== 'up' || peer.life === 0) return false;
+  const { cport, ip } = peerAddress(table, id, { textOf: (text) => run.texts[text] ?? '' });
+  return cport > 0 && listenerAt(run, { ip, port: cport }) !== index;
+}
+
+const replacement = (run: RunState, name: string): NoteContext =>
+  pastOf(run).replaced.has(name) ? { isReplaced: true } : {};
+
+const suspicion: Reader<'pfail'> = (run, note) => {
+  const cluster = clusterOf(run, note);
+  const symptom = hasMoved(run, cluster, cluster.table.suspects.at(-1) ?? 0) ? 'oldAddress' : 'silence';
+  const slowRetry = slowRetryAt(stateOf(run, note.process) as NodeState, note.at);
+  return { isMaster: iAmMaster(cluster), symptom, ...slowRetry, ...replacement(run, note.about) };
+};
+
+function candidacy(run: RunState, note: Note): NoteContext {
+  const cluster = clusterOf(run, note);
+  const owners = votersIn(cluster).map((id) => nameOf(run, id));
+  return { master: nameOf(run, myMaster(cluster)), isManual: cluster.attempt !== null, owners };
+}
+
+/** A master ignores the request of a node that it does not know. */
+function voteRequest(run: RunState, note: Note): NoteContext {
+  const cluster = clusterOf(run, note);
+  const strangers = votersIn(cluster).flatMap((id) => {
+    const voter = run.processes[run.claims.get(id) ?? -1];
+    const own = voter?.status === 'up' ? (voter.state as Partial<NodeState>).cluster : undefined;
+    return voter && own?.id === id && !knows(own.table, cluster.id) ? voter.name : [];
+  });
+  return { ...candidacy(run, note), ...(strangers.length > 0 && { strangers }) };
+}
+
+function promotion(run: RunState, { process, at }: Note): NoteContext {
+  const { server } = stateOf(run, process) as ServerProcess;
+  const index = server.master ? listenerAt(run, server.master.at) : -1;
+  const key = monitorOf(run).histories[index]?.periods.findLast(({ deletes }) => deletes !== null)?.deletes;
+  const old = run.processes[index]?.state as ServerProcess | undefined;
+  return old && key && holdsKey(server, key, at) && !holdsKey(old.server, key, at) ? { undeleted: key } : {};
+}
+
+const demotion: Reader<'demoted'> = (run, note, previous) => {
+  const { attempt, migrating, migrations } = clusterOf(run, note);
+  const ended = migrations?.past.filter(
+    ({ phase, changedAt }) => phase === 'completed' && changedAt === run.now,
+  );
+  const isTarget = [...migrating.values(), ...(ended ?? [])].some(
+    ({ peer }) => nameOf(run, peer) === note.master,
+  );
+  // A master that thaws also pauses for an old request, after the replica has been elected without it.
+  const isAwaited = attempt !== null && nameOf(run, attempt.replica) === note.master;
+  return {
+    isManual: isAwaited && pastOf(run).caughtUp.has(note.master),
+    isDrained: isTarget || (previous?.type === 'slotsAssigned' && note.causes.includes(previous.n)),
+  };
+};
+
+const assignment: Reader<'slotsAssigned'> = (run, note) => {
+  if (note.owner !== note.process) return {};
+  const slot = Number.parseInt(note.slots, 10);
+  const previousOwner = sourceOf(run, clusterOf(run, note), slot);
+  return {
+    previousOwner,
+    isOperating: isOperating(run),
+    ...rivalOf(run, note.process, previousOwner, slot),
+  };
+};
+
+const nameAt = (run: RunState, { address }: AnyInstance): string =>
+  run.processes[listenerAt(run, address)]?.name ?? addressText(address);
+
+/** The sentinel's state and clock, and the group whose master the note is about. */
+function watcher(run: RunState, { process, about, at }: Note & { readonly about: string }) {
+  const { sentinel, server } = stateOf(run, process) as SentinelProcess;
+  const master = [...sentinel.masters.values()].find((each) => nameAt(run, each) === about);
+  return { sentinel, master, now: server.startTimeMs + toMs(at) };
+}
+
+const instancesOf = (master: Master): AnyInstance[] => [
+  master,
+  ...master.replicas.values(),
+  ...master.sentinels.values(),
+];
+
+function quorums({ processes }: RunState, master: Master | undefined): NoteContext {
+  const differs = ({ sentinel }: SentinelProcess): boolean =>
+    (sentinel.masters.get(master?.name ?? '')?.quorum ?? master?.quorum) !== master?.quorum;
+  return processes.some(({ kind, state }) => kind === 'sentinel' && differs(state as SentinelProcess))
+    ? { quorumsDiffer: true }
+    : {};
+}
+
+function otherVerdicts(run: RunState, about: string): NoteContext {
+  const agrees = ({ sentinel }: SentinelProcess): boolean =>
+    [...sentinel.masters.values()].some((each) => each.sdown && nameAt(run, each) === about);
+  return run.processes.some(
+    ({ kind, status, state }) => kind === 'sentinel' && status === 'up' && agrees(state as SentinelProcess),
+  )
+    ? { othersAgree: true }
+    : {};
+}
+
+const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
+  const { sentinel, master, now } = watcher(run, note);
+  const instance = [...sentinel.masters.values()]
+    .flatMap(instancesOf)
+    .find((each) => !each.sdown && nameAt(run, each) === note.about);
+  if (!instance) return {};
+  // In the lab no server moves, so none has been started there.
+  if (listenerAt(run, instance.address) < 0) return { symptom: run.machine ? 'silence' : 'oldAddress' };
+  const { pongAt } = linkOf(sentinel, instance);
+  const answers = now - pongAt <= instance.downAfter;
+  const isReplica = master?.roleReported === 'slave';
+  return {
+    ...(answers
+      ? { symptom: isReplica ? 'isReplica' : 'error' }
+      : whySilent(run, note.process, listenerAt(run, instance.address))),
+    ...(instance.role !== 'master' && instance.role !== 'sentinel' && { isListedAsReplica: true }),
+    ...(master && { quorum: master.quorum, ...quorums(run, master), ...otherVerdicts(run, note.about) }),
+  };
+};
+
+/** SDOWN also ends without an answer, when down-after-milliseconds is raised. */
+const noLongerDown: Reader<'-sdown'> = (run, note) => {
+  const { sentinel } = watcher(run, note);
+  const instance = [...sentinel.masters.values()]
+    .flatMap(instancesOf)
+    .find(({ sdownNote }) => note.causes.includes(sdownNote));
+  return instance && linkOf(sentinel, instance).pongAt < instance.sdownSince ? { symptom: 'silence' } : {};
+};
+
+const unfitReplicas: Reader<'-failover-abort-no-good-slave'> = (run, note) => {
+  const { sentinel, master, now } = watcher(run, note);
+  if (!master) return {};
+  const unfit = [...master.replicas.values()].map((replica): UnfitReplica => {
+    const why = unfitness(sentinel, master, replica, now);
+    return { node: nameAt(run, replica), why: why === 'priority' || why === 'linkDown' ? why : 'silent' };
+  });
+  return { unfit };
+};
+
+/** The master of a running replica. */
+function copiedMaster(run: RunState, name: string): NoteContext {
+  const replica = run.processes.find((each) => each.name === name && each.status === 'up');
+  const link = (replica?.state as Partial<ServerProcess> | undefined)?.server?.master;
+  const master = link && run.processes[listenerAt(run, link.at)];
+  return master ? { master: master.name } : {};
+}
+
+const readers: { readonly [K in NoteType]?: Reader<K> } = {
+  cut: census,
+  unplugged: census,
+  staleRead: (run) => (keysEvictedIn(run) > 0 ? { hasEvicted: true } : {}),
+  answered: (run, note) => ({ cutOffServer: cutOffAnswerer(run, note), isTooEarly: isTooEarly(run, note) }),
+  operatorDone: (run, { ok }, previous) =>
+    !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
+  healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
+  pfail: suspicion,
+  fail: (run, note) => ({
+    ...(note.by === 'quorum' && agreementAt(stateOf(run, note.process) as NodeState)),
+    ...replacement(run, note.about),
+    keptUntil: run.now + failUndoTime(stateOf(run, note.process) as NodeState) * 1000,
+  }),
+  failCleared: (run, note) => ({
+    hasSlots: votersIn(clusterOf(run, note)).some((id) => nameOf(run, id) === note.about),
+  }),
+  electionScheduled: candidacy,
+  electionStarted: voteRequest,
+  manualFailoverTimedOut(run, note) {
+    const cluster = clusterOf(run, note);
+    return { isMasterFailed: !iAmMaster(cluster) && hasFlag(cluster.table, myMaster(cluster), FAIL) };
+  },
+  writeLost: (run, note) => ({ lostBefore: ledgerOf(run).lost - 1, ...copiedMaster(run, note.process) }),
+  promoted: (run, note) => ({
+    ...promotion(run, note),
+    ...inheritance(run, stateOf(run, note.process) as NodeState),
+  }),
+  becameMaster: promotion,
+  demoted: demotion,
+  becameReplica: (run, { process }) => ({
+    isMaster: (stateOf(run, process) as ServerProcess).server.master === null,
+  }),
+  replicates: (run, { why }) => (why === 'told' && isCreating(run) ? { isCreating: true } : {}),
+  slotsAssigned: assignment,
+  slotsUpdated(run, { process, owner, slots, epoch }) {
+    const [node, heir] = [process, owner].map((name) => stateOf(run, name) as NodeState | undefined);
+    return node && heir?.cluster
+      ? {
+          ...strandedSlots(run, node, heir, Number.parseInt(slots, 10)),
+          ...outranked(node.cluster, slots, epoch),
+        }
+      : {};
+  },
+  '+sdown': subjectivelyDown,
+  '+odown': (run, note) => quorums(run, watcher(run, note).master),
+  '-sdown': noLongerDown,
+  '+try-failover': (run, note) => {
+    const { master } = watcher(run, note);
+    return { isManual: master?.coordinated === false && !note.causes.includes(master.odownNote) };
+  },
+  '+elected-leader': (run, note) => ({ isManual: watcher(run, note).master?.forced === true }),
+  '+failover-state-reconf-slaves'(run, note) {
+    const { master } = watcher(run, note);
+    const promoted = master && promotedOf(master);
+    return promoted ? { ...census(run), master: nameAt(run, promoted) } : {};
+  },
+  '-failover-abort-no-good-slave': unfitReplicas,
+  '+switch-master': census,
+  clusterDown(run, { process }) {
+    const { server, cluster } = stateOf(run, process) as NodeState;
+    return { masters: cluster.size, allowsReads: server.parameters['cluster-allow-reads-when-down'] };
+  },
+  clusterUp(run, note) {
+    const { table, id } = clusterOf(run, note);
+    return { isMaster: isVoter(table, id) };
+  },
+  fullResync,
+  partialResync,
+  met(run, note) {
+    const { table, id } = clusterOf(run, note);
+    return { isNewcomer: table.slots[id] === 0 && table.members.ids.length === 2 };
+  },
+  command(run, { argv, process }) {
+    const key = firstKey(argv);
+    return {
+      ...(key === null
+        ? { isKeyless: true }
+        : monitorOf(run).isCluster && { slot: keySlot(key), keys: keysOf(argv) }),
+      ...(isCutFromClients(run, process) && { isCutOff: true }),
+    };
+  },
+  redirected(run, note) {
+    const { to, slot } = note;
+    const cluster = (stateOf(run, to) as Partial<NodeState> | undefined)?.cluster;
+    const retries = ({ exchanges, nodes, table }: ClientState): boolean =>
+      nodes[table[slot] ?? -1]?.name === to && exchanges.some((one) => one.slot === slot && one.attempts > 1);
+    return {
+      ...askedKey(run, note),
+      barred: barredAmong(run, [to]),
+      refusing: refusingAmong(run, [to]),
+      isWaiting: waitsInVain(run),
+      ...(isFollowed(run, note) && { isFollowed: true }),
+      ...(note.causes.length > 0 && hasPrograms(run) && { isProgram: true }),
+      isRetry:
+        note.how === 'MOVED' &&
+        run.processes.some(({ kind, state }) => kind === 'workload' && retries(state as ClientState)),
+      isOwner:
+        cluster !== undefined &&
+        isSettledOwner(run, cluster, slot) &&
+        !hasMoved(run, clusterOf(run, note), cluster.id),
+    };
+  },
+  slotTableUpdated(run, { process }) {
+    const client = stateOf(run, process) as ClientState;
+    const { table, nodes } = client;
+    const owners = new Set(table.filter((owner, slot) => owner !== table[slot - 1]));
+    const names = nodes
+      .filter((_, index) => owners.has(index))
+      .flatMap((link) => run.processes[listenerAt(run, link)]?.name ?? []);
+    return {
+      ...(isOnlooker(run, client) && { isOnlooker: true }),
+      owners: names,
+      barred: barredAmong(run, names),
+      refusing: refusingAmong(run, names),
+      isWaiting: waitsInVain(run),
+    };
+  },
+  foundMaster: (run, { master, process }) => ({
+    ...(isOnlooker(run, stateOf(run, process) as ClientState) && { isOnlooker: true }),
+    ...(isIdleBesideWorkload(run, stateOf(run, process) as ClientState) && { isIdle: true }),
+    isWaiting: waitsInVain(run) || barredAmong(run, [master]).length > 0,
+  }),
+  gaveUp(_, { after, causes }, previous) {
+    if (after > 1 || !previous || !causes.includes(previous.n)) return {};
+    if (previous.type === 'clientRefused') return { connection: 'refused' };
+    return previous.type === 'clientDisconnected' ? { connection: 'closed' } : {};
+  },
+};
+
+/** A client that MOVED has sent to a server knows only its address at first. The story calls it by its name. */
+function replierOf(run: RunState, from: string): string {
+  const [ip = '', port] = from.split(':');
+  if (port === undefined) return from;
+  return run.processes[listenerAt(run, { ip, port: Number(port) })]?.name ?? from;
+}
+
+/** The compiler cannot follow that each type of note meets its own reader. */
+export function withContext(run: RunState, note: Note, previous: Note | null): Note {
+  if (note.type === 'reply') return { ...note, from: replierOf(run, note.from) };
+  const read = readers[note.type] as Reader<NoteType> | undefined;
+  const shortage = shortageAt(run, note);
+  if (shortage) return { ...note, context: { ...read?.(run, note, previous), shortage } };
+  return read ? { ...note, context: read(run, note, previous) } : note;
+}

@@ -1,0 +1,136 @@
+// The timeout that runs for each server, read from the timers of the processes that wait. Source: SPEC F1, E3, E5, Q5, Q7, Q10, R12.
+// Boundary: reads only. A ping to a healthy server also starts a timer, so the outlook says which of them matter.
+import { toInstant as bySentinelClock, watchersIn } from '../../checkers/sentinelReach';
+import type { Watcher } from '../../checkers/sentinelReach';
+import { nodesOf, serverAt } from '../../checkers/world';
+import type { SeenNode } from '../../checkers/world';
+import { myMaster } from '../../cluster/cluster';
+import { FAILING, hasFlag, isVoter, knows } from '../../cluster/table';
+import { isCut } from '../../kernel/paths';
+import { listenerAt } from '../../kernel/state';
+import type { RunState } from '../../kernel/state';
+import { linkOf } from '../../sentinel/links';
+import { replicaLink } from '../../server';
+import { nodeTimeoutUs } from './bus';
+import { toInstant } from './candidacy';
+import type { Countdown, Outlook, ServerView, Survey } from '../view';
+
+/** A younger ping may just be on its way, µs. */
+const UNANSWERED = 100_000;
+/** E3. The longest delay of an election for each rank, with one cron, µs. */
+const DELAY_PER_RANK = 1_100_000;
+
+const earliest = (all: readonly Countdown[]): Countdown | null =>
+  all.reduce<Countdown | null>((first, each) => (first && first.until <= each.until ? first : each), null);
+
+/** An observer that does not wait yet may begin now. With a shorter timeout, it could still be the first. */
+const silence = (from: number, length: number): Countdown[] => [
+  { kind: 'silence', from, until: from + length },
+];
+
+function firstSilence({ now }: RunState, all: readonly Countdown[]): Countdown | null {
+  const first = earliest(all);
+  return first && now - first.from >= UNANSWERED ? first : null;
+}
+
+/** F1. Only the suspicions of masters with slots count. */
+function nodeTimeout(run: RunState, { cluster: { id } }: SeenNode, nodes: readonly SeenNode[]): Countdown[] {
+  return nodes.flatMap((observer) => {
+    const { table, id: own } = observer.cluster;
+    if (observer.status !== 'up' || !isVoter(table, own) || !knows(table, id)) return [];
+    const [ping = 0, data = 0] = [table.pingSent[id], table.dataReceived[id]];
+    if (hasFlag(table, id, FAILING)) return [];
+    return silence(ping === 0 ? run.now : toInstant(Math.max(ping, data)), nodeTimeoutUs(observer));
+  });
+}
+
+function inCluster(run: RunState, { outlook }: Survey): (view: ServerView) => Countdown | null {
+  const nodes = nodesOf(run);
+  const byIndex = new Map(nodes.map((node) => [node.index, node]));
+  const missed = new Set(outlook.flatMap(({ master, willSuspect }) => (willSuspect ? master : [])));
+  const retries = new Map(
+    outlook.flatMap(({ state, replica, due }) => (state === 'retry' ? [[replica, due]] : [])),
+  );
+  return ({ index, name, process, suspicions, failed, election }) => {
+    const seen = byIndex.get(index);
+    if (!seen) return null;
+    const { cluster } = seen;
+    if (election?.phase === 'waitingDelay') {
+      const { startsAt: until, rank } = election;
+      const failedAt = toInstant(cluster.table.failedAt.get(myMaster(cluster)) ?? 0);
+      return { kind: 'election', from: Math.max(failedAt, until - (rank + 1) * DELAY_PER_RANK), until };
+    }
+    const due = retries.get(name);
+    if (due && !election) return { kind: 'retry', from: toInstant(cluster.election.startsAt), until: due };
+    const isUnnoticed = suspicions === 0 && !failed && (process !== 'up' || missed.has(name));
+    return isUnnoticed ? firstSilence(run, nodeTimeout(run, seen, nodes)) : null;
+  };
+}
+
+/** Q5. */
+function downAfter(run: RunState, index: number, watcher: Watcher): Countdown[] {
+  const { sentinel, group } = watcher;
+  const instance = [group, ...group.replicas.values()].find(
+    ({ address }) => listenerAt(run, address) === index,
+  );
+  if (!instance) return [];
+  const { waitingSince } = linkOf(sentinel, instance);
+  // After a closed link, the ping of the next attempt starts the count.
+  const from = waitingSince === 0 ? run.now : bySentinelClock(watcher, waitingSince);
+  return silence(from, Number(instance.downAfter) * 1000);
+}
+
+/** Q10. A sentinel acts at the first INFO after the server has called itself a master for four hello periods. */
+function demotion(run: RunState, index: number, watcher: Watcher): Countdown[] {
+  const { sentinel, group } = watcher;
+  const rival = [...group.replicas.values()].find(({ address }) => listenerAt(run, address) === index);
+  if (rival?.roleReported !== 'master' || rival.sdown || rival.masterLinkDown !== 0 || group.sdown) return [];
+  const { info, publish } = sentinel.periods;
+  const since = Math.max(rival.roleReportedAt, rival.sdownSince);
+  const rounds = Math.max(1, Math.ceil((since + 4 * Number(publish) - rival.infoAt) / Number(info)));
+  const [from, until] = [since, rival.infoAt + rounds * Number(info)];
+  return [{ kind: 'demotion', from: bySentinelClock(watcher, from), until: bySentinelClock(watcher, until) }];
+}
+
+function bySentinels(run: RunState): (view: ServerView) => Countdown | null {
+  const watchers = watchersIn(run).filter(({ status, sentinel }) => status === 'up' && !sentinel.tilt);
+  return ({ index, process, suspicions, prospects, sentinelOutlook: outlook }) => {
+    if (prospects?.willFollow) return earliest(watchers.flatMap((each) => demotion(run, index, each)));
+    if (suspicions === 0 && (process !== 'up' || (outlook && outlook.obstacle?.type !== 'answers')))
+      return firstSilence(
+        run,
+        watchers.flatMap((each) => downAfter(run, index, each)),
+      );
+    if (outlook?.delay?.why !== 'retry' || outlook.step !== 'odown') return null;
+    const { until } = outlook.delay;
+    const began = watchers.map((each) => bySentinelClock(each, each.group.failoverStartAt));
+    return { kind: 'retry', from: Math.min(run.now, Math.max(...began)), until };
+  };
+}
+
+/** R12. Where a failover is in question, that is the wait that matters. */
+function replTimeout(
+  run: RunState,
+  { index, process, linkUp }: ServerView,
+  master: ServerView | undefined,
+  outlook: readonly Outlook[],
+): Countdown | null {
+  if (process !== 'up' || !linkUp || !master || master.sentinelOutlook) return null;
+  if (master.process !== 'frozen' && !master.relations.dark && !isCut(run.paths, master.index, index))
+    return null;
+  const server = serverAt(run, index)?.server;
+  const from = server ? replicaLink(server).lastInteraction : null;
+  if (!server || from === null || outlook.some((each) => each.master === master.name)) return null;
+  return { kind: 'link', from, until: from + server.parameters['repl-timeout'] * 1_000_000 };
+}
+
+export function withCountdowns(run: RunState, survey: Survey, isCluster: boolean): Survey {
+  const ofFailover = isCluster ? inCluster(run, survey) : bySentinels(run);
+  const byName = new Map(survey.nodes.map((view) => [view.name, view]));
+  const nodes = survey.nodes.map((view) => {
+    const countdown =
+      ofFailover(view) ?? replTimeout(run, view, byName.get(view.master ?? ''), survey.outlook);
+    return countdown && countdown.from < countdown.until ? { ...view, countdown } : view;
+  });
+  return { ...survey, nodes };
+}

@@ -1,0 +1,102 @@
+// Whether the nodes will suspect a master and agree that it has failed, if nothing changes. Source: SPEC F1 to F4.
+// Boundary: reads only; outlook.ts says what follows.
+import type { SeenNode } from '../../checkers/world';
+import { myMaster, quorum } from '../../cluster/cluster';
+import { countsOwnSuspicion } from '../../cluster/failure';
+import { FAILING, NOADDR, hasFlag, isVoter, knows } from '../../cluster/table';
+import { processAtIndex } from '../../kernel/state';
+import type { RunState } from '../../kernel/state';
+import { traitsOf } from '../../versions';
+import { nodeTimeoutUs } from './bus';
+import type { Bus } from './bus';
+import { monitorOf } from '../observers';
+import type { Outlook } from '../view';
+
+export interface Cluster {
+  readonly run: RunState;
+  readonly bus: Bus;
+  /** The nodes that run; the masters among them; and those that have slots. */
+  readonly running: readonly SeenNode[];
+  readonly masters: readonly SeenNode[];
+  readonly voters: readonly SeenNode[];
+  readonly need: number;
+  /** The number of masters that a node can talk to. */
+  reachOf(node: SeenNode): number;
+  /** Also those behind a slow link, and those that gossip may introduce. */
+  mayHear(node: SeenNode): readonly SeenNode[];
+}
+
+export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'willFail'> {
+  /** The node gets no answer from the master, for long enough to suspect it. */
+  readonly misses: (node: SeenNode) => boolean;
+  /** How many masters miss it. */
+  readonly accusers: number;
+  /** Some node may collect enough reports after all: by the majority in its own table, or over slow links. */
+  mayFail(): boolean;
+}
+
+/** E3. The longest time from FAIL to the first request for votes, with two crons, µs. */
+export const ELECTION_DELAY = 1_200_000;
+const FOUR_CRONS = 400_000;
+
+/** Detection takes up to two node timeouts of the observer. F6. A FAIL then stays for two more, in which the election must begin. */
+function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode): boolean {
+  const { busyUntil } = processAtIndex(run, owner.index);
+  const since = monitorOf(run).episodes[owner.index]?.from ?? run.now;
+  const twice = 2 * nodeTimeoutUs(observer);
+  return (
+    busyUntil > run.now &&
+    busyUntil - since > twice + FOUR_CRONS + (twice < ELECTION_DELAY ? ELECTION_DELAY : 0)
+  );
+}
+
+/** F3. Whether the report of that master counts there. */
+const counts = (node: SeenNode, { cluster }: SeenNode): boolean =>
+  traitsOf(node.server).reporters === 'masters' || isVoter(cluster.table, cluster.id);
+
+/** In a large cluster, so many nodes are asked whether they would hear enough reports. */
+const SAMPLE = 24;
+
+export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean): Detection {
+  const { run, bus, running, masters, need } = cluster;
+  const { id } = owner.cluster;
+  const isSilentTo = (node: SeenNode): boolean =>
+    owner.status !== 'up' || (isBusy && isBusyTooLong(run, owner, node));
+  const misses = (node: SeenNode): boolean => {
+    const barrier = isSilentTo(node) ? 'stopped' : bus(node, owner);
+    if (barrier === null || node === owner) return false;
+    const { table } = node.cluster;
+    return (
+      knows(table, id) &&
+      (hasFlag(table, id, FAILING) || (barrier !== 'slowLink' && !hasFlag(table, id, NOADDR)))
+    );
+  };
+  const accusers = masters.filter(misses);
+  const step = Math.ceil(running.length / SAMPLE);
+  const isAsked = (node: SeenNode, i: number): boolean => i % step === 0 || myMaster(node.cluster) === id;
+  const mayMiss = (node: SeenNode): boolean =>
+    node !== owner && (isSilentTo(node) || bus(node, owner) !== null);
+  const mayAgree = (node: SeenNode, i: number): boolean =>
+    isAsked(node, i) &&
+    mayMiss(node) &&
+    cluster.mayHear(node).length >= quorum(node.cluster) &&
+    cluster.mayHear(node).filter(mayMiss).length >= quorum(node.cluster);
+  const agrees = (node: SeenNode, i: number): boolean =>
+    isAsked(node, i) &&
+    misses(node) &&
+    cluster.reachOf(node) >= need &&
+    accusers.filter((other) => bus(node, other) === null && counts(node, other)).length >=
+      Math.max(need, quorum(node.cluster)) &&
+    // F4. On 7.0 a node counts only when a report arrives, so its own suspicion is never enough.
+    (countsOwnSuspicion(node.node) || accusers.some((other) => other !== node && bus(node, other) === null));
+  const barrier = accusers[0] ? bus(accusers[0], owner) : null;
+  const network = barrier === 'stopped' || barrier === 'unknown' ? null : barrier;
+  return {
+    silence: owner.status === 'up' ? (isBusy ? 'busy' : network) : owner.status,
+    willSuspect: accusers.length > 0 || running.some(misses),
+    willFail: accusers.length >= need && running.some(agrees),
+    misses,
+    accusers: accusers.length,
+    mayFail: () => running.some(mayAgree),
+  };
+}

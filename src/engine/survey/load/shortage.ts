@@ -1,0 +1,49 @@
+// What the servers lack: when a person changes the workload or tries a remedy, and so far. Source: SPEC V10. Boundary: reads only.
+import { serverOf } from '../../availability/condition';
+import { serversOf } from '../../checkers/world';
+import { workloadIn } from '../../client/observe';
+import type { RunState } from '../../kernel/state';
+import type { Note, Shortage } from '../../record';
+import { keyCount } from '../../server';
+import { monitorOf, strainsOf } from '../observers';
+import { openStrains } from './strains';
+
+const SECOND = 1_000_000;
+
+const mayBeRemedy = (note: Note): boolean =>
+  note.type === 'workloadChanged' ||
+  note.type === 'cpuChanged' ||
+  (note.type === 'command' && /^(?:scale-out|config set maxmemory )/i.test(note.argv.join(' ')));
+
+/** Null for other notes, and while a world without a pool lacks nothing. */
+export function shortageAt(run: RunState, note: Note): Shortage | null {
+  if (!mayBeRemedy(note)) return null;
+  const [log, client] = [strainsOf(run), workloadIn(run)];
+  const conditions = new Set(monitorOf(run).episodes.map((episode) => episode?.condition));
+  const overloads = openStrains(log, 'overload');
+  const isOverloaded = client?.pool ? overloads.length > 0 : conditions.has('overloaded');
+  const isFull = openStrains(log, 'eviction').length > 0 || conditions.has('outOfMemory');
+  if (!client?.pool && !isOverloaded && !isFull) return null;
+  const masters = serversOf(run).filter(({ server }) => server.master === null && keyCount(server) > 0);
+  const capacity = masters.reduce((sum, { server }) => sum + SECOND / server.serviceTime.command, 0);
+  const { rate = 0, reads = 0 } = client?.workload ?? {};
+  const about = run.processes.find(
+    ({ name, kind }) => name === note.process && /^(?:node|server)$/.test(kind),
+  );
+  return {
+    isOverloaded,
+    isFull,
+    hotKey: overloads.find(({ hotKey }) => hotKey !== null)?.hotKey ?? null,
+    isWriteBound: rate * (1 - reads) > capacity,
+    maxmemory: about ? serverOf(about).parameters.maxmemory : 0,
+  };
+}
+
+/** The strains of all servers so far, without the cost of a survey. */
+export function strainsIn(run: RunState) {
+  const servers = [...strainsOf(run).servers].map(([index, { strains }]) => ({
+    name: run.processes[index]?.name ?? '',
+    strains,
+  }));
+  return { hasPool: Boolean(workloadIn(run)?.pool), servers };
+}

@@ -1,0 +1,153 @@
+// Follows lasting overload and eviction. They begin and end later than a queue does, so that they do not flicker. Source: SPEC V10.
+// Boundary: an observer's memory, of bounded size. It makes no notes and touches no process.
+import { serverOf } from '../../availability/condition';
+import type { Monitor } from '../../availability/monitor';
+import { isServer } from '../../checkers/world';
+import { waitingFor, workloadIn } from '../../client/observe';
+import type { NoteBody } from '../../kernel/process';
+import type { ProcessRecord, RunState } from '../../kernel/state';
+import { mayEvict, memoryUse } from '../../server/reports/memory';
+import type { ServerState } from '../../server/state';
+import { hotKeyOf } from './hotKey';
+import type { Strain } from '../view';
+
+const SECOND = 1_000_000;
+const MOST_STRAINS = 20;
+/** An overload begins with so many waiting requests, or with fewer beside another overload. */
+const QUEUE = { long: 30, beside: 8 } as const;
+/** It also begins when a shorter queue has lasted so long. It ends after so long without a queue. */
+const LASTING = 3 * SECOND;
+/** After a change, it ends sooner. */
+const RELIEF = SECOND / 2;
+/** A server is no longer full below this share of maxmemory. */
+const FULL = 0.95;
+/** The time in which a change shows its effect: in a calm world, on a queue, and on a full server. */
+const SETTLES = { calm: 5 * SECOND, queue: 3 * SECOND, memory: 2 * SECOND } as const;
+
+interface Watched {
+  /** Replaced when it changes, since surveys share it. */
+  strains: readonly Strain[];
+  /** The last samples with a queue and without one, and the last in which the queue fitted the overload's `hotKey`. */
+  queuedAt: number;
+  freeAt: number;
+  sameKeyAt: number;
+  evicted: number;
+}
+
+export interface Strains {
+  /** By process. Only servers that have had a queue or an eviction. */
+  readonly servers: Map<number, Watched>;
+  changedAt: number;
+  /** Until then the effect of the last change is awaited. */
+  settlesAt: number;
+}
+
+export const createStrains = (): Strains => ({ servers: new Map(), changedAt: -Infinity, settlesAt: 0 });
+
+const openIn = ({ strains }: Watched, kind?: Strain['kind']): Strain | undefined =>
+  strains.findLast((strain) => strain.to === null && (kind ?? strain.kind) === strain.kind);
+
+export const openStrains = ({ servers }: Strains, kind?: Strain['kind']): Strain[] =>
+  [...servers.values()].flatMap((watched) => openIn(watched, kind) ?? []);
+
+function begin(watched: Watched, kind: Strain['kind'], from: number, hotKey: string | null = null): void {
+  watched.strains = [
+    ...watched.strains.slice(-MOST_STRAINS),
+    { kind, from, to: null, isCured: false, hotKey },
+  ];
+  if (kind === 'overload') watched.sameKeyAt = from;
+}
+
+function end(watched: Watched, open: Strain, to: number, isCured: boolean): void {
+  watched.strains = watched.strains.map((strain) => (strain === open ? { ...open, to, isCured } : strain));
+}
+
+export function isNearlyFull(server: ServerState): boolean {
+  const { maxmemory } = server.parameters;
+  return maxmemory > 0 && memoryUse(server).total >= FULL * maxmemory;
+}
+
+function followEviction(watched: Watched, process: ProcessRecord, now: number): void {
+  const server = serverOf(process);
+  const hasEvicted = server.statistics.evictedKeys > watched.evicted;
+  watched.evicted = server.statistics.evictedKeys;
+  const open = openIn(watched, 'eviction');
+  if (!open && !hasEvicted) return;
+  const runs = process.status === 'up' && server.master === null;
+  const isFull = isNearlyFull(server);
+  if (!open && runs && isFull && mayEvict(server)) begin(watched, 'eviction', now);
+  if (open && !(runs && isFull && mayEvict(server))) end(watched, open, now, runs && !isFull);
+}
+
+/** The overloads of several servers begin together, if they nearly do. */
+function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunState): void {
+  const { now } = run;
+  const all = [...servers].flatMap(([index, watched]) => {
+    const process = run.processes[index];
+    if (!process) return [];
+    const waiting = waitingFor(workloadIn(run), process.addresses.client);
+    return { watched, process, waiting, open: openIn(watched, 'overload') };
+  });
+  const isLong = ({ watched, waiting }: (typeof all)[number]): boolean =>
+    watched.queuedAt === now && (waiting >= QUEUE.long || now - watched.freeAt >= LASTING);
+  const isAnyLong = all.some(isLong);
+  // A remedy moves the waiting requests to another server, which is no new overload yet.
+  const isDraining = now < settlesAt && all.some(({ open }) => open);
+  const isRecent = now - changedAt < 2 * SETTLES.calm;
+  for (const one of all) {
+    const { watched, process, waiting, open } = one;
+    const isQueued = watched.queuedAt === now;
+    if (!open) {
+      if (!isDraining && (isLong(one) || (isAnyLong && isQueued && waiting >= QUEUE.beside)))
+        begin(watched, 'overload', now, hotKeyOf(run, process));
+    } else if (process.status !== 'up') end(watched, open, now, false);
+    else if (now - watched.queuedAt >= (isRecent && open.from <= changedAt ? RELIEF : LASTING))
+      end(watched, open, now, true);
+    else if (waiting < QUEUE.long || hotKeyOf(run, process) === open.hotKey) watched.sameKeyAt = now;
+    else if (now - watched.sameKeyAt >= SECOND) {
+      end(watched, open, now, false);
+      begin(watched, 'overload', now, hotKeyOf(run, process));
+    }
+  }
+}
+
+/** With each sample of the load. */
+export function followStrains(log: Strains, run: RunState, { episodes }: Monitor): void {
+  const { now } = run;
+  const hasPool = Boolean(workloadIn(run)?.pool);
+  const wasCalm = openStrains(log).length === 0;
+  run.processes.forEach((process, index) => {
+    if (process.busyTime === 0 || !isServer(process.kind)) return;
+    const isQueued = hasPool && process.status === 'up' && episodes[index]?.condition === 'overloaded';
+    if (!log.servers.has(index) && (isQueued || serverOf(process).statistics.evictedKeys > 0))
+      log.servers.set(index, { strains: [], queuedAt: -1, freeAt: now, sameKeyAt: now, evicted: 0 });
+    const watched = log.servers.get(index);
+    if (!watched) return;
+    watched[isQueued ? 'queuedAt' : 'freeAt'] = now;
+    followEviction(watched, process, now);
+  });
+  if (hasPool) followOverloads(log, run);
+  if (wasCalm !== (openStrains(log).length === 0)) log.settlesAt = 0;
+}
+
+const changes: ReadonlySet<string> = new Set([
+  'workloadChanged',
+  'cpuChanged',
+  'slotsTakenOver',
+  'operatorDone',
+]);
+
+/** In a world with a pool: a change of the workload, or a remedy. More traffic is no remedy, so nothing is awaited from it. */
+export function followChange(log: Strains, run: RunState, note: NoteBody): void {
+  const { type } = note;
+  const isMemory = type === 'command' && 'argv' in note && /^config,set,maxmemory,/i.test(String(note.argv));
+  if ((!changes.has(type) && !isMemory) || !workloadIn(run)?.pool) return;
+  log.changedAt = run.now;
+  const isCalm = openStrains(log).length === 0;
+  if (type === 'workloadChanged' && !isCalm && !('readFrom' in note)) return;
+  const overloads = openStrains(log, 'overload');
+  // Moving slots does not help with a hot key.
+  const isMove = type === 'slotsTakenOver' || type === 'operatorDone';
+  if (isMove && overloads.some(({ hotKey }) => hotKey !== null)) return;
+  log.settlesAt = run.now + SETTLES[isCalm ? 'calm' : overloads.length > 0 ? 'queue' : 'memory'];
+}

@@ -1,0 +1,44 @@
+// Tells a replica that waits for its first copy from one whose link is broken. Source: SPEC R10.
+// Boundary: reads only. INFO says master_link_status:down of both.
+import type { SeenServer } from '../../checkers/world';
+import { isCut, pathBetween } from '../../kernel/paths';
+import { listenerAt } from '../../kernel/state';
+import type { RunState } from '../../kernel/state';
+import { replicationOffset } from '../../server';
+
+const isClear = ({ paths }: RunState, from: number, to: number): boolean =>
+  !isCut(paths, from, to) && pathBetween(paths, from, to).loss === 0;
+
+/** A handshake that fails begins again and again, so it only counts if the master has no reason to refuse it. */
+function willBeAccepted({ server }: SeenServer, { server: source }: SeenServer): boolean {
+  const { requirepass, maxclients } = source.parameters;
+  return (
+    requirepass === server.parameters.masterauth &&
+    source.clients.size < maxclients &&
+    !source.persistence.loading &&
+    (source.master === null || source.master.state === 'connected')
+  );
+}
+
+/** A link that has never been up, and has nothing in its way: still at its handshake, or accepted by the master. */
+function newLinkOf(
+  run: RunState,
+  replica: SeenServer,
+  master: SeenServer | null,
+): 'handshake' | 'accepted' | null {
+  const link = replica.server.master;
+  if (!link || link.state === 'connected' || link.downSince !== null || link.transfer !== null) return null;
+  if (replica.status !== 'up' || master?.status !== 'up' || listenerAt(run, link.at) !== master.index)
+    return null;
+  if (!isClear(run, replica.index, master.index) || !isClear(run, master.index, replica.index)) return null;
+  const known = link.connection === null ? null : master.server.clients.get(link.connection)?.replica;
+  if (known && known.state !== 'handshake') return 'accepted';
+  return willBeAccepted(replica, master) ? 'handshake' : null;
+}
+
+/** A replica with a history of its own may go on without a copy, so it only connects. */
+export function newLinkView(run: RunState, replica: SeenServer, master: SeenServer | null) {
+  const link = newLinkOf(run, replica, master);
+  const connects = link === 'handshake' && replicationOffset(replica.server) !== 0;
+  return { awaitsCopy: link !== null && !connects, connects };
+}

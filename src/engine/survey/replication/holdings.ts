@@ -1,0 +1,94 @@
+// Where the acknowledged writes are: which servers have some that another server of their shard lacks. Source: SPEC W2, W5.
+// Boundary: reads only. A running or frozen server counts with its memory, a dead one with its disk.
+import { serverOf } from '../../availability/condition';
+import { holds } from '../../checkers/histories';
+import { hasLastCopy } from '../../checkers/lastCopy';
+import { isInMemory } from '../../checkers/ledger';
+import { underWay } from '../../checkers/underWay';
+import { serverAt, serversOf } from '../../checkers/world';
+import type { Write } from '../../checkers/write';
+import { isCut } from '../../kernel/paths';
+import { processAtIndex } from '../../kernel/state';
+import type { RunState } from '../../kernel/state';
+import { hasLocalWrites } from '../../server/replication/localWrites';
+import type { ServerState } from '../../server/state';
+import { ledgerOf } from '../observers';
+import type { NodeView, ServerView, Survey } from '../view';
+
+/** By process index: the writes that have outlived their last copy, and are still on their way to that replica. */
+export type Awaited = ReadonlyMap<number, readonly Write[]>;
+
+export function awaitedWritesIn(run: RunState): Awaited {
+  const ledger = ledgerOf(run);
+  const awaited = new Map<number, readonly Write[]>();
+  if (ledger.adrift.size === 0) return awaited;
+  const adrift = [...ledger.adrift.values()].map(({ write }) => write);
+  for (const [index, extent] of underWay(run).extents) {
+    const replica = serverAt(run, index);
+    const writes = adrift.filter(
+      (write) => replica && holds(ledger.histories, extent, write) && !isInMemory(ledger, replica, write),
+    );
+    if (writes.length > 0) awaited.set(index, writes);
+  }
+  return awaited;
+}
+
+const awaitsRewrite = ({ master, persistence }: ServerState): boolean =>
+  master !== null && persistence.aof.state === 'waitRewrite';
+
+/** After a full copy, a replica's append-only file has the old data until it is rewritten. */
+export function rewritesLastCopy(run: RunState, index: number): boolean {
+  const server = serverAt(run, index)?.server;
+  if (!server || !awaitsRewrite(server)) return false;
+  const others = serversOf(run).flatMap((seen) => (awaitsRewrite(seen.server) ? [] : seen.server));
+  return hasLastCopy(ledgerOf(run), server, others);
+}
+
+/**
+ * For each server, the names of those that have acknowledged writes that it lacks, or are about to get some.
+ * A replica that receives its master's stream counts as behind that master, so the answer does not change with each write.
+ */
+export function lackedWritesIn(
+  run: RunState,
+  { nodes }: Survey,
+  awaited: Awaited,
+): (view: NodeView) => readonly string[] {
+  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const stateOf = ({ index }: ServerView) => serverOf(processAtIndex(run, index));
+  function streamOf(node: ServerView): ServerView | undefined {
+    const master = node.linkUp && node.process === 'up' ? byName.get(node.master ?? '') : undefined;
+    const isFed =
+      master?.process === 'up' &&
+      !isCut(run.paths, master.index, node.index) &&
+      stateOf(master).replid === stateOf(node).replid;
+    return isFed ? master : undefined;
+  }
+  /** Replicas that copy each other in a circle get nothing new, so each counts with its own data. */
+  function feederOf(node: ServerView): ServerView | undefined {
+    const above = new Set<ServerView>();
+    for (let next = streamOf(node); next && !above.has(next); next = streamOf(next)) above.add(next);
+    return above.has(node) ? undefined : [...above][0];
+  }
+  /** By shard, the servers that may have more than any other. */
+  const sources = new Map<number, ServerView[]>();
+  for (const node of nodes)
+    if (!feederOf(node) || hasLocalWrites(stateOf(node)))
+      sources.set(node.shard, [...(sources.get(node.shard) ?? []), node]);
+  function getsMore(other: ServerView, node: ServerView): boolean {
+    const theirs = awaited.get(other.index);
+    const server = theirs && serverAt(run, node.index);
+    if (!theirs || !server) return false;
+    const own = new Set(awaited.get(node.index));
+    return theirs.some((write) => !own.has(write) && !isInMemory(ledgerOf(run), server, write));
+  }
+  const hasMore = (other: ServerView, node: ServerView): boolean =>
+    hasLastCopy(ledgerOf(run), stateOf(other), [stateOf(node)]) || getsMore(other, node);
+  function lacked(node: ServerView): readonly string[] {
+    const feeder = feederOf(node);
+    if (feeder) return [feeder.name, ...lacked(feeder)];
+    return (sources.get(node.shard) ?? [])
+      .filter((other) => other !== node && hasMore(other, node))
+      .map(({ name }) => name);
+  }
+  return (view) => (view.role === 'sentinel' ? [] : lacked(view).filter((name) => name !== view.name));
+}

@@ -1,0 +1,61 @@
+// How far a replica is behind, in bytes and in time. Source: SPEC W9. Boundary: reads only.
+import { lacksLastWrite, lacksLocalWrites } from '../../checkers/staleness';
+import type { Leaders } from '../../checkers/staleness';
+import { mastersIn, serversOf } from '../../checkers/world';
+import type { SeenServer } from '../../checkers/world';
+import type { RunState } from '../../kernel/state';
+import { copyProgress, isReplica, replicaLink, replicationOffset } from '../../server';
+import { hasLocalWrites } from '../../server/replication/localWrites';
+import { ledgerOf, pastOf, staleness } from '../observers';
+import type { ServerView } from '../view';
+
+export function lagOf({ status, server }: SeenServer, master: SeenServer | null): number | null {
+  if (status !== 'up' || master?.status !== 'up' || !isReplica(server) || !replicaLink(server).up)
+    return null;
+  // A link can seem up after the master has restarted or changed its history. Then the offsets cannot be compared.
+  const lag = replicationOffset(master.server) - replicationOffset(server);
+  return master.server.replid === server.replid && lag >= 0 ? lag : null;
+}
+
+/** A replica that has all bytes of the acting master has all writes. */
+export function behindOf(
+  run: RunState,
+  seen: SeenServer,
+  leaders: Leaders,
+  lag: number | null,
+): number | null {
+  const { status, server } = seen;
+  if (status === 'dead' || !isReplica(server) || copyProgress(server) !== null) return null;
+  return lag === 0 ? 0 : staleness(run, seen, leaders);
+}
+
+/** The master that a chain leads to, also through dead replicas. Null if it leads to none. */
+function masterAbove(run: RunState, head: SeenServer | null): SeenServer | null {
+  if (head === null || !isReplica(head.server)) return head;
+  if (head.cluster !== null) return null;
+  const masterOf = mastersIn(serversOf(run));
+  const chain = new Set([head.name]);
+  let above = masterOf(head);
+  while (above && isReplica(above.server) && !chain.has(above.name)) {
+    chain.add(above.name);
+    above = masterOf(above);
+  }
+  return above && !isReplica(above.server) ? above : null;
+}
+
+/** A chain that is broken at a replica still has its lag, since the acting master goes on. */
+export function whyUnmeasured(
+  run: RunState,
+  seen: SeenServer,
+  { head, acting }: Leaders,
+): NonNullable<ServerView['unmeasured']> | null {
+  if (seen.status === 'dead' || !isReplica(seen.server)) return null;
+  if (hasLocalWrites(seen.server)) return 'ownWrites';
+  const master = masterAbove(run, head) ?? acting;
+  if (master === null) return 'unled';
+  const isActing = master.name === acting?.name;
+  if (!isActing && pastOf(run).replaced.has(master.name)) return 'followsOld';
+  if (master.status === 'dead') return lacksLastWrite(ledgerOf(run), seen, master) ? 'lacksWrites' : 'unled';
+  if (!isActing || isReplica(master.server)) return 'unled';
+  return lacksLocalWrites(ledgerOf(run), seen, master) ? 'lacksWrites' : null;
+}

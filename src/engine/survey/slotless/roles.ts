@@ -1,0 +1,83 @@
+// Which server is the master of a world without a cluster. Source: SPEC R14, Q4.
+// Boundary: an observer's memory holds what the servers cannot: a dead one has only the role in its redis.conf.
+import { newestOf, watchersIn } from '../../checkers/sentinelReach';
+import type { Choices } from '../../checkers/survivors';
+import { mastersIn, serversOf } from '../../checkers/world';
+import type { SeenServer } from '../../checkers/world';
+import type { NoteBody } from '../../kernel/process';
+import { listenerAt } from '../../kernel/state';
+import type { RunState } from '../../kernel/state';
+import { currentAddress } from '../../sentinel/addresses';
+import type { ServerNote } from '../../server/notes';
+import type { Monitor } from '../../availability/monitor';
+import type { ServerView } from '../view';
+
+export interface Roles extends Choices {
+  /** The master that each server was last told to copy since its start, or null for none. */
+  readonly told: Map<string, string | null>;
+  /** The server that a sentinel promoted last. */
+  promoted: string | null;
+  /** L4. The servers of a lab that have had a replica. */
+  readonly copied: Set<string>;
+}
+
+export const createRoles = (): Roles => ({
+  told: new Map(),
+  promoted: null,
+  copied: new Set(),
+  preferred: [],
+  spares: new Set(),
+});
+
+export function followRoles(roles: Roles, process: string, body: NoteBody): void {
+  const { told, spares } = roles;
+  const note = body as ServerNote;
+  if (body.type === '+promoted-slave' && 'about' in body) roles.promoted = String(body.about);
+  if (body.type === 'added') spares.add(process);
+  if (body.type === 'repointed') spares.delete(process);
+  if (body.type === 'restarted') told.delete(process);
+  if (note.type === 'becameMaster' || note.type === 'failoverAborted') told.set(process, null);
+  if (note.type === 'becameMaster' || body.type === 'repointed')
+    roles.preferred = [...roles.preferred.filter((name) => name !== process), process];
+  if (note.type !== 'becameReplica') return;
+  told.set(process, note.master);
+  spares.delete(process);
+  spares.delete(note.master);
+}
+
+/** A dead server counts as what it was when it died. */
+export function lastRole(
+  { told }: Roles,
+  { name, status }: SeenServer,
+): Pick<ServerView, 'role' | 'master'> | null {
+  const master = status === 'dead' ? told.get(name) : undefined;
+  return master === undefined ? null : { role: master === null ? 'master' : 'replica', master };
+}
+
+const isMasterIn = (roles: Roles, seen: SeenServer): boolean =>
+  (lastRole(roles, seen) ?? seen.server).master === null;
+
+/**
+ * 1) The master in the sentinels' newest configuration, or the one that it copies. 2) The running master that clients are given.
+ * 3) The master that was promoted last, a running one first.
+ */
+export function actingMaster(run: RunState, roles: Roles, monitor: Monitor): SeenServer | undefined {
+  const servers = serversOf(run);
+  const newest = newestOf(watchersIn(run));
+  const at = newest ? listenerAt(run, currentAddress(newest.group)) : -1;
+  // If nobody is at that address, its server has moved. A configuration with an epoch comes from a promotion.
+  const moved = newest && newest.group.configEpoch > 0 ? roles.promoted : null;
+  const watched = servers.find(({ index, name }) => (at === -1 ? name === moved : index === at));
+  if (watched) {
+    const source = isMasterIn(roles, watched) ? null : mastersIn(servers)(watched);
+    return source && isMasterIn(roles, source) ? source : watched;
+  }
+  const given = servers.find(({ name }) => name === (run.endpoint ?? monitor.master).name);
+  const masters = servers.filter((seen) => isMasterIn(roles, seen) && !roles.spares.has(seen.name));
+  // Clients of sentinels have left their first address at a failover, even if no sentinel runs now.
+  const isInUse = roles.promoted === null && monitor.blocker?.cause !== 'oldAddress';
+  if (given?.status === 'up' && masters.includes(given) && isInUse) return given;
+  const rank = ({ name, status }: SeenServer): number =>
+    roles.preferred.indexOf(name) + (status === 'up' ? servers.length + 1 : 0);
+  return masters.toSorted((a, b) => rank(b) - rank(a))[0] ?? given ?? servers[0];
+}
