@@ -19,6 +19,7 @@ const onPage = [
   'engine/{actions,client,server,survey,terminal,versions}',
   'e2e/redis', // the totals of the recordings
   'worker/*',
+  'worker/{director,frames,messages,page,time}',
   'runs/{timeline,transcript,share,rediscli}',
   'i18n',
   'scene/*',

@@ -5,7 +5,7 @@ import { catalogue } from '../../src/i18n/en';
 import { plain } from '../../src/i18n/text';
 import type { Text } from '../../src/i18n/text';
 import { printNote } from '../../src/runs/transcript';
-import { weightOf } from '../../src/worker/weights';
+import { weightOf } from '../../src/worker/director/weights';
 import { code, codes, entries, table } from './markdown';
 import type { Regions } from './markdown';
 import { examples, groups } from './noteExamples';

@@ -6,8 +6,8 @@ import { onVersion } from '../../src/runs/share/compared';
 import { presetNamed } from '../../src/runs/share/presets';
 import type { Compared } from '../../src/scene/story/difference';
 import { eyes } from '../../src/scene/story/eyes';
-import { isShown } from '../../src/worker/story';
-import { createStrip } from '../../src/worker/strip';
+import { isShown } from '../../src/worker/frames/story';
+import { createStrip } from '../../src/worker/frames/strip';
 import type { Screen } from './screens';
 
 /** Seconds, and what a person does then. The run ends at the last one. */

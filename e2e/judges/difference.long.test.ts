@@ -7,7 +7,7 @@ import type { Difference } from '../../src/i18n/compare';
 import { compare as en } from '../../src/i18n/en/compare';
 import { compare as ko } from '../../src/i18n/ko/compare';
 import { differenceOf, isSameFailover } from '../../src/scene/story/difference';
-import { isShown } from '../../src/worker/story';
+import { isShown } from '../../src/worker/frames/story';
 import { screenAfter } from './claims/labels/screenAfter';
 import { comparedOf } from './comparedWorlds';
 

@@ -1,9 +1,9 @@
 // The messages of a run: all that were sent, for claims, and what the worker makes of them for the stage.
 import type { Flight } from '../../src/engine';
 import type { Exchange } from '../../src/scene/run';
-import { playingRequest, reportRequest } from '../../src/worker/exchanges';
-import { createTraffic, onFlight, onNote, printTraffic } from '../../src/worker/traffic';
-import { inWords } from '../../src/worker/wording';
+import { playingRequest, reportRequest } from '../../src/worker/messages/exchanges';
+import { createTraffic, onFlight, onNote, printTraffic } from '../../src/worker/messages/traffic';
+import { inWords } from '../../src/worker/messages/wording';
 import type { RandomRun } from './randomRun';
 
 export interface Wire {

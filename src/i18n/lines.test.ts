@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Reply } from '../runs/rediscli';
 import { toBytes } from '../runs/transcript/bytes';
-import { commandLine, inWords, replyLine } from '../worker/wording';
+import { commandLine, inWords, replyLine } from '../worker/messages/wording';
 import { commandText, printable, replyText } from './wire';
 
 test('an answer has the letters of any script, and escapes for binary data', () => {

@@ -1,6 +1,6 @@
 // The shape of a language's texts for time: the track, its marks, branches, saved runs.
 // Boundary: types only.
-import type { Saying } from '../worker/marks';
+import type { Saying } from '../worker/frames/marks';
 
 type Step = 'note' | 'message' | 'cron';
 

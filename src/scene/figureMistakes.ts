@@ -7,7 +7,7 @@ import { parseQuery } from '../runs/share/query';
 import { isMistake, isNoteType, orMarks, parseActionLine, processesIn } from '../runs/transcript';
 import type { Mark, Mistake } from '../runs/transcript';
 import { isMasterOf } from '../runs/transcript/processes';
-import { weightOf } from '../worker/weights';
+import { weightOf } from '../worker/director/weights';
 
 export const checkedFields = ['from', 'until', 'actions', 'selected', 'only'] as const;
 

@@ -28,7 +28,7 @@ export type {
   WriteState,
 } from '../engine/survey/view';
 export type { FlightKind } from '../worker/protocol';
-export type { Exchange, Hop } from '../worker/wording';
+export type { Exchange, Hop } from '../worker/messages/wording';
 
 export interface RunInfo {
   /** Counts the runs opened on this page, from 1. */

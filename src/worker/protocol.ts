@@ -20,7 +20,7 @@ import type {
   DataWanted,
   Totals,
 } from '../engine/survey/view';
-import type { Saying } from './marks';
+import type { Saying } from './frames/marks';
 import type { Trace, TraceWanted } from './trace/types';
 import type { KeyView } from './key/keyView';
 

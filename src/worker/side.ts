@@ -26,17 +26,17 @@ import {
   undoOn,
 } from '../runs/timeline';
 import type { Branching, CreateSimulation, Outlasts, Player } from '../runs/timeline';
-import { createFraming, hearNote, lastSurvey, startOver, surveySoon } from './frames';
-import type { Framing } from './frames';
+import { createFraming, hearNote, lastSurvey, startOver, surveySoon } from './frames/frames';
+import type { Framing } from './frames/frames';
 import type { RunSoFar, ToWorker } from './protocol';
-import { outlastsIn } from './scheduled';
+import { outlastsIn } from './time/scheduled';
 import { createServed, isWorthKeeping } from './served';
 import type { Served } from './served';
-import { situationOf } from './situation';
-import type { Situation } from './situation';
-import { stripUpTo } from './strip';
-import type { StripLog } from './strip';
-import { onFlight, saveTraffic } from './traffic';
+import { situationOf } from './director/situation';
+import type { Situation } from './director/situation';
+import { stripUpTo } from './frames/strip';
+import type { StripLog } from './frames/strip';
+import { onFlight, saveTraffic } from './messages/traffic';
 import { hearFate, hearReply } from './key/ownWrites';
 
 export interface Side {

@@ -1,6 +1,6 @@
 // The worker's entry: messages in, frames out. The engine lives here, off the page's thread.
 import { create, promises } from '../engine';
-import { showLife } from './life';
+import { showLife } from './page/life';
 import { createHost } from './host';
 import type { FromWorker, ToWorker } from './protocol';
 

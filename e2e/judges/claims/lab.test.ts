@@ -5,7 +5,7 @@ import type { Instant, Note } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
-import { createStrip } from '../../../src/worker/strip';
+import { createStrip } from '../../../src/worker/frames/strip';
 import { labJudge } from './lab';
 import { slotlessJudge } from './slotless';
 

@@ -6,7 +6,7 @@ import { offerContextOf } from '../../../src/scene/offers/context';
 import { nextOffers } from '../../../src/scene/offers/next';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
-import { createStrip } from '../../../src/worker/strip';
+import { createStrip } from '../../../src/worker/frames/strip';
 import { clusterJudge } from './cluster';
 import { runOf } from './judged';
 import { labJudge } from './lab';

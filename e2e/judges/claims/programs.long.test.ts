@@ -21,7 +21,7 @@ import { hindrancesOf } from '../../../src/scene/story/hindrances';
 import { pageOf } from '../writes';
 import { beginningOf } from '../../../src/scene/story/retries';
 import { keyViewOf } from '../../../src/worker/key/keyView';
-import { sayingOf } from '../../../src/worker/marks';
+import { sayingOf } from '../../../src/worker/frames/marks';
 import { screenAfter } from './labels/screenAfter';
 
 const watched = 'sentinel down-after-milliseconds=2000 rate=0 seed=7; run until=2s';

@@ -7,7 +7,7 @@ import type { Known } from '../../scene/story/facts';
 import type { DataWanted } from '../../scene/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
-import { shownExchanges } from '../../worker/wording';
+import { shownExchanges } from '../../worker/messages/wording';
 import type { Message, Work } from './work';
 
 /** A shared run is one, and so is the triple of a transcript. */

@@ -3,7 +3,7 @@
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/remote';
+import type { Remote } from '../../worker/page/remote';
 import type { Trace } from '../../worker/trace/types';
 
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;

@@ -4,7 +4,7 @@ import type { Fact } from '../../engine';
 import type { SharedRun } from '../../runs/share/run';
 import type { Script } from '../../runs/transcript';
 import type { CarriedOut, FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/remote';
+import type { Remote } from '../../worker/page/remote';
 
 export interface Replayed {
   readonly hash: string;

@@ -30,7 +30,7 @@ import { judge } from '../../lessons/class/verdict';
 import type { Course, Row } from '../../lessons/class/verdict';
 import { isRefusal } from '../../runs/share/refusal';
 import { describeMistake, isMistake, isNotText, readText } from '../../runs/transcript';
-import { createOnPage } from '../../worker/onPage';
+import { createOnPage } from '../../worker/page/onPage';
 import { textIn } from './input';
 import type { Input } from './input';
 import { parseRange, UsageError } from './options';

@@ -1,8 +1,8 @@
 // The client's request in the middle, step by step: asked, answered, asked again elsewhere; each step long enough to be read.
 // Boundary: pure; the worker chooses the request, and the caller keeps the value and hands in wall milliseconds.
 import { CLIENTS, isTrafficName } from '../../engine/names';
-import { isOutdated } from '../../worker/exchanges';
-import { ARRIVING_US } from '../../worker/requests';
+import { isOutdated } from '../../worker/messages/exchanges';
+import { ARRIVING_US } from '../../worker/messages/requests';
 import type { Exchange, Hop, StageInput } from './stage';
 
 export interface Showcase {

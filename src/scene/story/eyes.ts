@@ -1,9 +1,9 @@
 // What the store would hold of a run at this instant, where there is no page: for judges and tests.
 // Boundary: the caller lets time pass, and marks and collects the notes.
 import type { Note, Simulation } from '../../engine';
-import { ofPresentDeployment } from '../../worker/story';
-import { markConditions, paint, printStrip } from '../../worker/strip';
-import type { StripLog } from '../../worker/strip';
+import { ofPresentDeployment } from '../../worker/frames/story';
+import { markConditions, paint, printStrip } from '../../worker/frames/strip';
+import type { StripLog } from '../../worker/frames/strip';
 import type { RunView } from '../run';
 import { figuresOf, justFrom, recentFrom } from './facts';
 import type { Known } from './facts';

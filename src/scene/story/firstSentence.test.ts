@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en';
 import { presets } from '../../runs/share/presets';
-import { CALM_PACE } from '../../worker/director';
+import { CALM_PACE } from '../../worker/director/director';
 import { isSentinel, isServer } from '../diagram/servers';
 import { justFrom, recentFrom } from './facts';
 import { headlineOf } from './headline';

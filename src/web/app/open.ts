@@ -9,8 +9,8 @@ import { atNextTry, controls, sayMissing, useStore, whenMissing } from '../store
 import { takeHandedOver } from '../store/handOver';
 import { reviveWhenLost } from '../store/reviving';
 import { presentEntry, wasYours } from '../store/yoursEntry';
-import { buffered } from '../../worker/remote';
-import { startEngine } from '../../worker/start';
+import { buffered } from '../../worker/page/remote';
+import { startEngine } from '../../worker/page/start';
 import { follow as followAddress } from '../panels/share/address';
 import { arrive } from '../panels/share/opening';
 import type { Arrival } from '../panels/share/opening';

@@ -8,7 +8,7 @@ import { isMistake, marksOf } from '../../runs/transcript';
 import type { LineHint, Mistake, Script } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import type { CarriedOut } from '../../worker/protocol';
-import type { Remote } from '../../worker/remote';
+import type { Remote } from '../../worker/page/remote';
 import type { Source } from '../panels/figure/options';
 
 export interface Compiled extends Source {

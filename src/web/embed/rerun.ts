@@ -1,9 +1,9 @@
 // The run at a notch of a slider. If the setting can change the timeline, one engine carries out the transcript again. It ends when the slider rests.
 import type { Script } from '../../runs/transcript';
 import { hasSameTimeline } from '../../runs/transcript/sameTimeline';
-import { carryOutOn } from '../../worker/background';
+import { carryOutOn } from '../../worker/page/background';
 import type { CarriedOut } from '../../worker/protocol';
-import { startEngine } from '../../worker/start';
+import { startEngine } from '../../worker/page/start';
 import { createEngineQueue } from '../panels/figure/engineQueue';
 
 const REST_MS = 20_000;

@@ -13,7 +13,7 @@ import { hashNamedIn } from '../../runs/share/storedHash';
 import { describeHint, isMistake, isNotText, linesOf, readText } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';
-import { carryOutScript } from '../../worker/background';
+import { carryOutScript } from '../../worker/page/background';
 import type { CarriedOut } from '../../worker/protocol';
 import type { Arrive } from '../app/open';
 import { onPage, presetOf } from '../panels/share/config';

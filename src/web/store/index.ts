@@ -30,7 +30,7 @@ export type {
   Totals,
 } from '../../engine/survey/view';
 export type { BranchList, FlightKind, StepBy, Strip } from '../../worker/protocol';
-export type { Exchange, Hop } from '../../worker/wording';
+export type { Exchange, Hop } from '../../worker/messages/wording';
 export type { Note, NoteType } from '../../engine/record';
 export type { Feed } from './frames';
 export type { RunStores } from './stores';

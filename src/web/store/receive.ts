@@ -2,7 +2,7 @@
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { Frame, FromWorker } from '../../worker/protocol';
-import { shownExchanges } from '../../worker/wording';
+import { shownExchanges } from '../../worker/messages/wording';
 import { reportOf } from './report';
 import { MAX_NOTES } from './state';
 import type { Live, State } from './state';

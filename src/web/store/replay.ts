@@ -6,7 +6,7 @@ import { hasNames, nameless } from '../../runs/share/nameless';
 import type { SharedRun } from '../../runs/share/run';
 import type { StageInput } from '../../scene/diagram/stage';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/remote';
+import type { Remote } from '../../worker/page/remote';
 import { receive } from './receive';
 import { stageInputOf } from './stageInput';
 import { createRunStores, useStore } from './stores';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { FromWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/remote';
+import type { Remote } from '../../worker/page/remote';
 import { beside, controls, frames, useStore } from '.';
 import type { State } from '.';
 import { revive, reviveWhenLost } from './reviving';

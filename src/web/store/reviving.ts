@@ -1,9 +1,9 @@
 // When the engine's worker is gone, another one opens the same runs at the instant that the page shows, with all their branches.
 // Runs keep their numbers, so what is sent meanwhile counts, too. Boundary: life.ts tells that the worker is gone.
 import { isConfigError } from '../../engine/config';
-import { watchLife } from '../../worker/life';
+import { watchLife } from '../../worker/page/life';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/remote';
+import type { Remote } from '../../worker/page/remote';
 import { forgetAllBut } from './look';
 import { checked, connect } from './opening';
 import { seeking, session } from './session';

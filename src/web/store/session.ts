@@ -2,9 +2,9 @@
 import type { Action, TimedAction } from '../../engine/record';
 import type { Authored } from '../../runs/share/authored';
 import type { ToWorker } from '../../worker/protocol';
-import { pageClock } from '../../worker/pump';
-import type { Pump } from '../../worker/pump';
-import { createSleeper } from '../../worker/sleep';
+import { pageClock } from '../../worker/page/pump';
+import type { Pump } from '../../worker/page/pump';
+import { createSleeper } from '../../worker/page/sleep';
 import { createSeeking } from './seeking';
 
 /** What opens a run: configuration, seed and timeline, and the instant (µs) to show first. */

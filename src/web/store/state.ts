@@ -9,7 +9,7 @@ import type { Idle } from '../../runs/share/idle';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
 import type { BranchList } from '../../worker/protocol';
-import type { Exchange } from '../../worker/wording';
+import type { Exchange } from '../../worker/messages/wording';
 import type { Opening } from './session';
 import type { Language } from '../../runs/share/languages';
 import type { StageViewName, Theme } from '../../runs/share/query';

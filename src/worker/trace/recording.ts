@@ -2,7 +2,7 @@
 // Boundary: changes nothing in the run. A message is forgotten unless a note, a person's command or a write refers to it.
 import { processStateOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
-import { isShown } from '../story';
+import { isShown } from '../frames/story';
 import { isPartOf, nextMove } from './moves';
 import type { Move } from './moves';
 import type { Change, Sent, Stamp } from './types';

@@ -2,7 +2,7 @@
 // Boundary: no language; commands and replies are as redis-cli prints them.
 import { redacted } from '../../engine';
 import type { Note, Opening, ServerMessage, SlotSync, SyncStep } from '../../engine';
-import { commandLine, replyLine } from '../wording';
+import { commandLine, replyLine } from '../messages/wording';
 import { isSearch } from './recording';
 import type { Says, Sent } from './types';
 

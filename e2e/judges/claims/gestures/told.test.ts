@@ -4,7 +4,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { groupAngles } from '../../../../src/scene/ring/seating';
 import { serverNamed } from '../../../../src/scene/offers/offer';
 import { replicaText } from '../../../../src/scene/offers/progress';
-import { situationOf } from '../../../../src/worker/situation';
+import { situationOf } from '../../../../src/worker/director/situation';
 import { cluster, judged } from '../judged';
 import { labels } from '../labels';
 import { screenAfter, watched } from '../labels/screenAfter';

@@ -1,7 +1,7 @@
 // The judge of the timeline's marks, whose words are also the slider's spoken value. A mark is checked once, when it appears.
 import type { Note, NoteType } from '../../../../src/engine';
 import type { PastCondition } from '../../../../src/engine/survey/view';
-import type { Saying } from '../../../../src/worker/marks';
+import type { Saying } from '../../../../src/worker/frames/marks';
 import type { Screen } from '../../screens';
 import { replayed } from '../chapters/replayed';
 import { hasCondition } from '../chapters/servers';

@@ -6,7 +6,7 @@ import { noMetrics, statusContextOf, statusOf } from '../../../../src/scene/diag
 import { offerText } from '../../../../src/scene/offers/offerText';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { offer as made } from '../../../../src/scene/offers/offer';
-import { changesIn, nothingSent } from '../../../../src/worker/changes';
+import { changesIn, nothingSent } from '../../../../src/worker/frames/changes';
 import { actionOf } from '../../randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';

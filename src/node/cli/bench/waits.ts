@@ -16,7 +16,7 @@ import type { Known } from '../../../scene/story/facts';
 import { sentenceOf } from '../../../scene/story/sentence';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
-import { weightOf } from '../../../worker/weights';
+import { weightOf } from '../../../worker/director/weights';
 
 type Preset = (typeof presets)[number];
 

@@ -3,7 +3,7 @@ import { isProcessEnd } from '../../../engine/actions/notes';
 import type { Note } from '../../run';
 import type { Chapter } from './chapter';
 
-/** The page gets the clusterUp of each clusterDown that it got (worker/story.ts). */
+/** The page gets the clusterUp of each clusterDown that it got (worker/frames/story.ts). */
 const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
   notes.find(
     (note) =>

@@ -1,5 +1,5 @@
 // What a new master waits for before it can take slots. It is promised only in a cluster that has no other trouble. Pure.
-import { newcomerIn } from '../../../worker/situation';
+import { newcomerIn } from '../../../worker/director/situation';
 import { isPrompt } from '../../offers/offer';
 import { isAllWritable } from '../../run';
 import type { ServerView } from '../../run';

@@ -1,6 +1,6 @@
 // The chapters about load and memory: a change of traffic, a strain, a remedy with all its steps, and the relief. Pure.
 import { inOrder } from '../../../engine/names';
-import { wavesOf } from '../../../worker/waves';
+import { wavesOf } from '../../../worker/frames/waves';
 import type { SummaryOf } from '../../../i18n/chapters';
 import type { Note, RunInfo, ServerView } from '../../run';
 import { remedyIn } from '../remedies';

@@ -1,5 +1,5 @@
 // What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
-// The page gets only some notes of a kind (worker/story.ts), so totals come from a note's context, never from counting.
+// The page gets only some notes of a kind (worker/frames/story.ts), so totals come from a note's context, never from counting.
 import { isRefusal } from '../../../runs/rediscli/scriptError';
 import { failureIn } from '../../../engine';
 import type { ChapterSummary } from '../../../i18n/chapters';

@@ -2,8 +2,8 @@
 import { create } from '../../../engine';
 import type { Action, Instant, Note } from '../../../engine';
 import type { Catalogue } from '../../../i18n';
-import { isShown } from '../../../worker/story';
-import { createStrip, markNote } from '../../../worker/strip';
+import { isShown } from '../../../worker/frames/story';
+import { createStrip, markNote } from '../../../worker/frames/strip';
 import { eyes } from '../eyes';
 import type { Look } from '../eyes';
 import { headlineOf } from '../headline';

@@ -4,7 +4,7 @@ import type { Action, Instant, Note } from '../../../engine/record';
 import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../../run';
 import { presetNamed } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
-import { isShown } from '../../../worker/story';
+import { isShown } from '../../../worker/frames/story';
 
 export interface Played {
   readonly run: Pick<RunInfo, 'config' | 'preset'>;

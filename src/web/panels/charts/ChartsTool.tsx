@@ -5,7 +5,7 @@ import type { ChartTexts } from '../../../i18n';
 import { controls, useLive, useStore } from '../../store';
 import type { Sample } from '../../../runs/study/series';
 import { drawLine } from '../../view/lines';
-import { samplesOf } from '../../../worker/background';
+import { samplesOf } from '../../../worker/page/background';
 import { useWords } from '../../ui/words';
 
 const kinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;

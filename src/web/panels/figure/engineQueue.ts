@@ -1,7 +1,7 @@
 // One engine for job after job, so that a small job does not wait for a worker to start.
 // Boundary: a job that is no longer wanted and does not end soon loses its worker.
 import type { FromWorker } from '../../../worker/protocol';
-import type { Remote } from '../../../worker/remote';
+import type { Remote } from '../../../worker/page/remote';
 
 export interface EngineQueue {
   /** Rejects with the signal's reason when that is aborted. */

@@ -1,6 +1,6 @@
 // An engine for the jobs of one component. It starts with the first job, and ends with the component.
 import { useEffect, useState } from 'react';
-import { startEngine } from '../../../worker/start';
+import { startEngine } from '../../../worker/page/start';
 import { createEngineQueue } from './engineQueue';
 import type { EngineQueue } from './engineQueue';
 

@@ -11,7 +11,7 @@ import type { LessonPlace, Opening } from '../../store';
 import { onPage, sceneOf } from '../share/config';
 import type { CarriedOut } from '../../../worker/protocol';
 import type { LocatedStep } from './lessons';
-import { carryOutScript } from '../../../worker/background';
+import { carryOutScript } from '../../../worker/page/background';
 
 type Played = Exclude<CarriedOut, { readonly mistake: Mistake }>;
 

@@ -10,7 +10,7 @@ import { rubricOf } from '../../../lessons/rubric';
 import reworked from '../../../lessons/testdata/reworked.txt?raw';
 import { judge } from '../../../lessons/class/verdict';
 import recorded from '../../../lessons/versions.jsonl?raw';
-import { createOnPage } from '../../../worker/onPage';
+import { createOnPage } from '../../../worker/page/onPage';
 
 // Test files share their modules, so these are loaded afresh and then forgotten.
 vi.resetModules();

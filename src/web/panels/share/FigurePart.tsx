@@ -7,7 +7,7 @@ import { mayFit } from '../../../runs/share/run';
 import type { SharedRun } from '../../../runs/share/run';
 import { EDITOR_META } from '../../../runs/share/siteFiles';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { editableTranscriptOf } from '../../../worker/background';
+import { editableTranscriptOf } from '../../../worker/page/background';
 import { metaContent } from '../../offline/register';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
-import { startEngine } from '../../../worker/start';
+import { startEngine } from '../../../worker/page/start';
 import { replayWithoutNames } from '../../store/replay';
 import { later, whenMissing } from '../../store';
 import { useWords } from '../../ui/words';

@@ -19,7 +19,7 @@ import type { Script } from '../../../runs/transcript';
 import type { Opening, RunRecord, Shared, Start } from '../../store';
 import { lessons } from '../../ui/lessons';
 import { onPage, presetOf } from './config';
-import { carryOutScript } from '../../../worker/background';
+import { carryOutScript } from '../../../worker/page/background';
 
 export interface Arrival {
   readonly start: Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };

@@ -14,7 +14,7 @@ import { readView } from '../../../runs/share/sharedView';
 import { parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
 import { createStill } from '../../../scene/draw/still';
-import { createOnPage } from '../../../worker/onPage';
+import { createOnPage } from '../../../worker/page/onPage';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
 import { ledgerOf, notesOf, transcriptOf } from './texts';
 

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { hasNames } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
-import { startEngine } from '../../../worker/start';
+import { startEngine } from '../../../worker/page/start';
 import { controls, front, useStore } from '../../store';
 import { replayWithoutNames } from '../../store/replay';
 import type { Replay } from '../../store/replay';

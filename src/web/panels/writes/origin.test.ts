@@ -4,7 +4,7 @@ import { create, parseConfig } from '../../../engine';
 import type { Config } from '../../../engine';
 import { answer } from '../../../engine/insight';
 import type { Action, Duration, Instant, Note } from '../../../engine/record';
-import { isShown } from '../../../worker/story';
+import { isShown } from '../../../worker/frames/story';
 import { originOf } from './origin';
 
 const set = (key: string): Action => ({ type: 'command', id: 'n1', argv: ['SET', `{b}${key}`, '1'] });

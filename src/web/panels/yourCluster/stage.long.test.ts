@@ -7,7 +7,7 @@ import { printLink } from '../../../runs/share/codec';
 import { parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { rowsOf, usualQuestion } from '../../../audit/trials/rows';
-import { createOnPage } from '../../../worker/onPage';
+import { createOnPage } from '../../../worker/page/onPage';
 import type { ToWorker } from '../../../worker/protocol';
 import { arrive } from '../share/opening';
 import { currentRun } from '../share/sharing';
@@ -19,7 +19,7 @@ const starts = vi.hoisted(() => {
   vi.stubGlobal('addEventListener', () => {});
   return [] as (() => void)[];
 });
-vi.mock('../../../worker/start', () => ({
+vi.mock('../../../worker/page/start', () => ({
   startEngine: () => new Promise((resolve) => starts.push(() => resolve(createOnPage()))),
 }));
 

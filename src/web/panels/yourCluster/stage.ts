@@ -8,7 +8,7 @@ import { isWaitForLoss, resultOf, verdictNow } from '../../../audit/trials/rows'
 import type { LossRow } from '../../../audit/trials/rows';
 import { describeMistake, isMistake, parseTranscript } from '../../../runs/transcript';
 import { printScenario } from '../../../audit/trials/printScenario';
-import { carryOutScript } from '../../../worker/background';
+import { carryOutScript } from '../../../worker/page/background';
 import * as controls from '../../store/controls';
 import { send, session } from '../../store/session';
 import type { Message, Opening } from '../../store/session';

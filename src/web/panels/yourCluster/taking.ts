@@ -15,7 +15,7 @@ import { readView } from '../../../runs/share/sharedView';
 import { printScenario } from '../../../audit/trials/printScenario';
 import type { StageInput } from '../../../scene/diagram/stage';
 import { createStill } from '../../../scene/draw/still';
-import { startEngine } from '../../../worker/start';
+import { startEngine } from '../../../worker/page/start';
 import { controls, front, useStore } from '../../store';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
 import { useYours } from './state';

@@ -7,7 +7,7 @@ import { engineOver } from '../../../../lessons/play/replay';
 import type { Engine } from '../../../../lessons/play/replay';
 import { judge } from '../../../../lessons/class/verdict';
 import type { Row } from '../../../../lessons/class/verdict';
-import { startEngine } from '../../../../worker/start';
+import { startEngine } from '../../../../worker/page/start';
 
 export interface Judging {
   readonly rows: readonly Row[];

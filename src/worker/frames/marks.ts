@@ -1,0 +1,83 @@
+// Which notes and conditions make a mark on the timeline, what the mark says, and its shape. Pure; e2e/judges/claims/marks checks the words.
+import type { Note } from '../../engine/record';
+
+export const shapes = {
+  died: 'fault',
+  shutDown: 'fault',
+  frozen: 'fault',
+  cut: 'fault',
+  restarted: 'mended',
+  thawed: 'mended',
+  healed: 'mended',
+  whole: 'mended',
+  suspected: 'pfail',
+  agreed: 'fail',
+  declared: 'fail',
+  election: 'election',
+  lead: 'election',
+  forced: 'election',
+  elected: 'election',
+  promoted: 'promoted',
+  lost: 'lost',
+  reset: 'action',
+  migrated: 'action',
+  released: 'fault',
+  // The conditions of a server, which make no notes.
+  busy: 'fault',
+  loading: 'fault',
+  diskStalled: 'fault',
+  overloaded: 'fault',
+  outOfMemory: 'fault',
+  evicting: 'fault',
+  noReplicas: 'fault',
+  paused: 'fault',
+  writesPaused: 'fault',
+  awaitsReplicas: 'fault',
+} as const;
+
+export type Saying = keyof typeof shapes;
+
+export function sayingOf(note: Note): Saying | null {
+  switch (note.type) {
+    case 'killed':
+    case 'unplugged':
+      return 'died';
+    case 'exited':
+      return note.how === 'shutdown' ? 'shutDown' : 'died';
+    case 'frozen':
+    case 'cut':
+    case 'restarted':
+    case 'thawed':
+      return note.type;
+    case 'healed':
+      if (note.idle) return null;
+      return note.from.length === 0 || note.context?.isWhole ? 'whole' : 'healed';
+    case 'pfail':
+    case '+sdown':
+      return 'suspected';
+    case 'fail':
+      if (note.by === 'message') return null; // the node was told of the failure, and decided nothing
+      return note.by === 'stranger' || note.context?.reports === 1 ? 'declared' : 'agreed';
+    case '+odown':
+      return note.count === 1 ? 'declared' : 'agreed';
+    case 'electionStarted':
+      return 'election';
+    case '+try-failover':
+      return note.context?.isManual ? 'forced' : 'lead';
+    case '+elected-leader':
+      return note.context?.isManual ? null : 'elected';
+    case 'promoted':
+    case 'becameMaster':
+      return 'promoted';
+    case 'writeLost':
+      return 'lost';
+    case 'replicaMigrated':
+      return 'migrated';
+    case 'nodeReset':
+      return 'reset';
+    case 'slotsReleased':
+      return 'released';
+    default:
+      return null;
+  }
+}

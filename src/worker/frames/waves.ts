@@ -1,0 +1,26 @@
+// Joins the strains that several servers get at about the same time, so that the story and the timeline tell them once. Pure.
+import { inOrder } from '../../engine/names';
+import type { Strain } from '../../engine/survey/view';
+
+export interface Wave extends Pick<Strain, 'kind' | 'from' | 'hotKey'> {
+  /** The first to be strained comes first. */
+  readonly nodes: string[];
+}
+
+/** A server that is strained so much later begins a wave of its own, µs. */
+const TOGETHER = 4_000_000;
+
+export function wavesOf(
+  servers: readonly { readonly name: string; readonly strains?: readonly Strain[] }[],
+): Wave[] {
+  const all = servers
+    .flatMap(({ name, strains = [] }) => strains.map((strain) => ({ ...strain, name })))
+    .toSorted((a, b) => a.from - b.from || inOrder(a.name, b.name));
+  const waves: Wave[] = [];
+  for (const { name, kind, from, hotKey } of all) {
+    const last = waves.findLast((wave) => wave.kind === kind && wave.hotKey === hotKey);
+    if (last && from - last.from <= TOGETHER && !last.nodes.includes(name)) last.nodes.push(name);
+    else waves.push({ kind, from, hotKey, nodes: [name] });
+  }
+  return waves;
+}

@@ -1,0 +1,63 @@
+// Whether the present has overtaken an answer or a failure: a role, a process or a cut has changed since.
+// Boundary: pure; it reads the record of requests.ts and the survey, and knows no wall time.
+import { firstKey } from '../../engine';
+import type { Survey } from '../../engine';
+import type { FollowedHop } from '../protocol';
+import { ARRIVING_US, NETWORK, isRedirect } from './requests';
+import type { Request, Requests } from './requests';
+
+const changedAt = ({ changedAt: all }: Requests, names: readonly string[]): number =>
+  Math.max(...names.map((name) => all.get(name) ?? -Infinity));
+
+const nodesOf = ({ nodes, sentinels }: Survey) => [...nodes, ...sentinels];
+
+export const isCutOff = ({ cuts }: Survey, client: string, server: string): boolean =>
+  cuts.some(
+    ({ from, to }) =>
+      (from.includes(server) && to.includes(client)) || (to.includes(server) && from.includes(client)),
+  );
+
+/** Whether a hop has failed at a server that has come back since. A refusal may have been on its way meanwhile. */
+export function isRepaired(hop: FollowedHop, client: string, all: Requests, survey: Survey): boolean {
+  const { to, reply, answeredAt } = hop;
+  if (reply !== null || answeredAt === null) return false;
+  // redis-cli names no server, and in the lab there may be none yet. So any start may have been the repair.
+  if (to === '') return answeredAt <= all.lastStartAt + ARRIVING_US;
+  if (answeredAt > changedAt(all, [NETWORK, to]) + ARRIVING_US) return false;
+  const isUp = nodesOf(survey).some(({ name, process }) => name === to && process === 'up');
+  return isUp && !isCutOff(survey, client, to);
+}
+
+/** The address to which a redirect or a sentinel sends the client. */
+function addressIn(hop: FollowedHop): string | undefined {
+  const { reply } = hop;
+  if (reply?.type === 'error' && isRedirect(hop)) return reply.text.split(' ')[2];
+  if (reply?.type !== 'array' || reply.items?.length !== 2) return undefined;
+  return reply.items.map((item) => (item.type === 'bulk' ? item.value : '')).join(':');
+}
+
+/** The OK to a command like CLUSTER FAILOVER announces the change. */
+const announces = ({ how, reply }: FollowedHop, { argv }: Request): boolean =>
+  how === 'ok' && reply?.type !== 'array' && reply?.type !== 'bulk' && firstKey(argv) === null;
+
+/** Whether the server that answered, or the one that its answer names, has changed its role or state since. */
+export function hasChangedSince(hop: FollowedHop, request: Request, all: Requests, survey: Survey): boolean {
+  const { to, answeredAt } = hop;
+  if (answeredAt === null || announces(hop, request)) return false;
+  const address = addressIn(hop);
+  const named = address ? nodesOf(survey).filter((node) => node.address === address) : [];
+  return answeredAt < changedAt(all, [to, ...named.map(({ name }) => name)]);
+}
+
+function isOvertaken(hop: FollowedHop, request: Request, all: Requests, survey: Survey): boolean {
+  const { reply, answeredAt } = hop;
+  if (reply === null || answeredAt === null) return isRepaired(hop, request.client, all, survey);
+  const isBeforeCut = answeredAt < changedAt(all, [NETWORK]) && !announces(hop, request);
+  return isBeforeCut || hasChangedSince(hop, request, all, survey);
+}
+
+/** The request without the hops up to the last one that is overtaken. */
+export function withoutOvertaken(request: Request, all: Requests, survey: Survey): Request {
+  const last = request.hops.findLastIndex((hop) => isOvertaken(hop, request, all, survey));
+  return last < 0 ? request : { ...request, hops: request.hops.slice(last + 1) };
+}

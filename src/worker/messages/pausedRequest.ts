@@ -1,0 +1,80 @@
+// The request in the middle of a paused picture: a person's last command, else one that is stuck, a redirect, or the latest one.
+// An answer that no longer holds is left out. Boundary: pure; it knows no wall time and nothing that was shown before.
+import { firstKey, isWrite, keySlot, stuckRequest } from '../../engine';
+import type { Simulation, Survey } from '../../engine';
+import { hasChangedSince, isCutOff, isRepaired } from './overtaken';
+import type { FollowedHop } from '../protocol';
+import { ARRIVING_US, OWN_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
+import type { Request, Requests } from './requests';
+
+type Run = Pick<Simulation, 'now' | 'read'>;
+
+/** How long a workload's request is shown after its last hop, µs. */
+const OTHER_US = 1_000_000;
+
+/** A real program may have gone, so its last command does not stay for ever, µs. */
+const PROGRAM_STAYS_US = 10_000_000;
+
+/** The last command of all, if a real program has sent it. */
+const lastOfProgram = ({ latest, own }: Requests): Request | null =>
+  latest?.program !== undefined && latest.at >= (own?.at ?? 0) ? latest : null;
+
+/** Whether the middle is empty, in a pause and in play. */
+export function haveProgramsLeft(all: Requests, now: number): boolean {
+  const last = lastOfProgram(all);
+  return last !== null && now - endOf(last) > PROGRAM_STAYS_US;
+}
+
+function stuckIn(simulation: Run, { ring }: Survey): Request | null {
+  const blocking = new Set(ring.flatMap(({ blocker }) => blocker?.node ?? []));
+  const stuck = blocking.size > 0 && simulation.read(({ run }) => stuckRequest(run, blocking));
+  if (!stuck) return null;
+  const { client, number, argv, askedAt, to, how } = stuck;
+  const hops = [{ to, how, askedAt, answeredAt: null, reply: null }];
+  return { id: 0, client, number, argv, hops, done: false, cause: 0, at: askedAt };
+}
+
+/** The last hop, after the redirect that led to it, as far as they hold at this instant. */
+function asOfNow(request: Request, requests: Requests, survey: Survey, now: number): Request {
+  const { client } = request;
+  const holds = (hop: FollowedHop): boolean => {
+    const { to: server, askedAt, reply } = hop;
+    const node = [...survey.nodes, ...survey.sentinels].find(({ name }) => name === server);
+    if (reply === null) return !isRepaired(hop, client, requests, survey);
+    if (hasChangedSince(hop, request, requests, survey)) return false;
+    const isCut = isCutOff(survey, client, server);
+    return node?.process === 'up' && !isCut && (requests.stoppedAt.get(server) ?? -1) < askedAt;
+  };
+  const { hops: all, done } = withoutEarlyAnswer(request, now);
+  const [before, last] = [all.at(-2), all.at(-1)];
+  if (!last) return request;
+  const hops = before && isRedirect(before) && holds(before) ? [before, last] : [last];
+  return { ...request, hops: holds(last) ? hops : [], done };
+}
+
+/** Whether a request that is over would end the same way now. */
+function isTypical(request: Request, { ring }: Survey, now: number): boolean {
+  const [key, last] = [firstKey(request.argv), request.hops.at(-1)];
+  if (!last) return false;
+  if (key === null || last.how === 'waiting' || endOf(request) >= now || isRedirect(last)) return true;
+  const slot = keySlot(key);
+  const segment = ring.find(({ first, last: end }) => first <= slot && slot <= end);
+  const isBlocked = (isWrite(request.argv) ? segment?.blocker : segment?.readBlocker) !== undefined;
+  return isBlocked !== (last.how === 'ok' || last.how === 'stale');
+}
+
+export function pausedRequest(all: Requests, simulation: Run, survey: Survey): Request | null {
+  const { now } = simulation;
+  const recent = (request: Request | null, within: number): Request | null =>
+    request && now - endOf(request) <= within ? asOfNow(request, all, survey, now) : null;
+  const own = recent(all.own, OWN_US);
+  if (own) return own;
+  const [notable, latest] = [recent(all.notable, OTHER_US), recent(all.latest, OTHER_US)];
+  // A redirect that led nowhere is no longer worth showing.
+  const isTold = notable && (notable.done || now - endOf(notable) <= ARRIVING_US);
+  const chosen =
+    stuckIn(simulation, survey) ??
+    [isTold ? notable : null, latest].find((each) => each && isTypical(each, survey, now));
+  const bare = haveProgramsLeft(all, now) ? null : (latest ?? lastOfProgram(all) ?? all.own);
+  return chosen ?? (bare && { ...bare, hops: [] });
+}

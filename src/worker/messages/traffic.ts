@@ -1,0 +1,104 @@
+// The messages and the request of a frame. While the run plays, they are samples that an eye can follow. When it stands still, they
+// follow from the run and the instant alone. Boundary: hears the run and changes nothing in it.
+import type { Flight, Note, Simulation, Survey } from '../../engine';
+import { createExchanges, offer, playingRequest, reportRequest } from './exchanges';
+import type { Exchanges } from './exchanges';
+import { createFlights, isPassing, printFlights, refill, showExactly, takeFlight, takeLost } from './flights';
+import type { Finder, Flights } from './flights';
+import { withoutOvertaken } from './overtaken';
+import { haveProgramsLeft, pausedRequest } from './pausedRequest';
+import type { Frame } from '../protocol';
+import { copyRequests, createRequests, followFlight, followNote } from './requests';
+import type { Request, Requests } from './requests';
+import { beginsDeployment } from '../frames/story';
+import { createPlaces, learnPlaces } from './watching';
+import type { Places } from './watching';
+
+export interface Traffic {
+  /** The present names of all processes. A client exists from its first mention. */
+  readonly names: () => readonly string[];
+  readonly places: Places;
+  readonly flights: Flights;
+  requests: Requests;
+  exchanges: Exchanges;
+  /** The run is on its way to another instant, so no samples are taken. */
+  jumping: boolean;
+}
+
+export function createTraffic(names: Traffic['names']): Traffic {
+  const places = createPlaces([]);
+  return {
+    names,
+    places,
+    flights: createFlights(places),
+    requests: createRequests(),
+    exchanges: createExchanges(),
+    jumping: true,
+  };
+}
+
+export function onFlight(traffic: Traffic, flight: Flight): void {
+  const { places, flights, jumping } = traffic;
+  if (Math.max(flight.from, flight.to) >= places.names.length) learnPlaces(places, traffic.names());
+  if (flight.arrivesAt === null) takeLost(flights, flight);
+  const request = followFlight(traffic.requests, flight, places);
+  if (jumping) return;
+  if (request) offer(traffic.exchanges, request);
+  else if (!isPassing(flights, flight)) takeFlight(flights, flight);
+}
+
+export function onNote(traffic: Traffic, note: Note): void {
+  if (beginsDeployment(note)) [traffic.requests, traffic.exchanges] = [createRequests(), createExchanges()];
+  const request = followNote(traffic.requests, note);
+  if (request && !traffic.jumping) offer(traffic.exchanges, request);
+}
+
+/** For a checkpoint: returns how to come back to it. */
+export function saveTraffic(traffic: Traffic): () => void {
+  const [requests, lost] = [copyRequests(traffic.requests), [...traffic.flights.lost]];
+  return () => {
+    traffic.requests = copyRequests(requests);
+    traffic.flights.lost = [...lost];
+    learnPlaces(traffic.places, traffic.names());
+  };
+}
+
+/** Wall time passes. */
+export function ageTraffic({ flights, exchanges }: Traffic, elapsedMs: number): void {
+  refill(flights, elapsedMs);
+  exchanges.age += elapsedMs;
+}
+
+/** The sample as far as it still holds. If nothing of it does, the next request takes its place. */
+function presentSample({ exchanges, requests }: Traffic, survey: Survey, now: number): Request | null {
+  if (haveProgramsLeft(requests, now)) exchanges.shown = null;
+  const sample = playingRequest(exchanges, now);
+  const present = sample && withoutOvertaken(sample, requests, survey);
+  if (present?.hops.length === 0 && (present !== sample || present.done)) exchanges.age = Infinity;
+  return present;
+}
+
+/** `exact`: the samples give way to what there is at this instant, and play goes on from that. */
+export function printTraffic(
+  traffic: Traffic,
+  simulation: Pick<Simulation, 'now' | 'read' | 'config' | 'flights'>,
+  { survey, exact }: { readonly survey: Survey; readonly exact: boolean },
+): Pick<Frame, 'flights' | 'exchanges'> {
+  const { now, config } = simulation;
+  if (exact) {
+    learnPlaces(traffic.places, traffic.names());
+    showExactly(traffic.flights, simulation.flights(), now);
+    traffic.exchanges = createExchanges(pausedRequest(traffic.requests, simulation, survey));
+  } else if (traffic.jumping) return { flights: new Float64Array(), exchanges: [] };
+  const request = exact ? traffic.exchanges.shown : presentSample(traffic, survey, now);
+  const change = exact ? {} : { changedAt: traffic.requests.lastChangeAt };
+  const find: Finder = (name) =>
+    (typeof name === 'number'
+      ? simulation.read(({ run }) => run.claims.get(name))
+      : [...survey.nodes, ...survey.sentinels].find(({ id, address }) => name === id || name === address)
+          ?.index) ?? -1;
+  return {
+    flights: printFlights(traffic.flights, now, find),
+    exchanges: request ? [{ ...reportRequest(request, config.deployment === 'cluster'), ...change }] : [],
+  };
+}

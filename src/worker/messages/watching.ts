@@ -1,0 +1,82 @@
+// Messages of sentinels as the stage draws them: requests to a server, and questions and votes among each other.
+// Source: what engine/sentinel sends; SENTINEL IS-MASTER-DOWN-BY-ADDR with a run id asks for a vote. Pure.
+import type { ServerMessage } from '../../engine';
+import type { FlightKind } from '../protocol';
+import { hasSeat, isSentinelName } from '../../engine/names';
+
+/** Indexes of the processes that have a place on the stage, and of the sentinels among them. */
+export interface Places {
+  names: readonly string[];
+  readonly servers: Set<number>;
+  readonly sentinels: Set<number>;
+}
+
+export function createPlaces(names: readonly string[]): Places {
+  const places: Places = { names, servers: new Set(), sentinels: new Set() };
+  learnPlaces(places, names);
+  return places;
+}
+
+export function learnPlaces(places: Places, names: readonly string[]): void {
+  const { servers, sentinels } = places;
+  places.names = names;
+  servers.clear();
+  sentinels.clear();
+  names.forEach((name, index) => {
+    if (isSentinelName(name)) sentinels.add(index);
+    if (hasSeat(name)) servers.add(index);
+  });
+}
+
+const ASK_ANY = '*'; // in place of a run id: no vote is asked for
+
+export interface Watching {
+  readonly kind: FlightKind;
+  readonly suspicion: boolean;
+  /** The run id that a vote is for, or the address of the master to follow. */
+  readonly names?: string;
+}
+
+/** How to draw a message that has a sentinel at one end and no client at the other; null when it is not drawn. */
+export function watchKind(message: ServerMessage): Watching | null {
+  switch (message.kind) {
+    case 'request':
+      return requestKind(message.argv);
+    case 'reply':
+      return replyKind(message.reply);
+    default:
+      return null; // a hello is drawn on its way to the server, which hands it on
+  }
+}
+
+function requestKind(argv: readonly string[]): Watching | null {
+  const [command = '', subcommand = ''] = argv.map((word) => word.toUpperCase());
+  switch (command) {
+    case 'PING':
+    case 'INFO':
+    case 'PUBLISH':
+      return { kind: 'ping', suspicion: false };
+    case 'SENTINEL':
+      if (subcommand !== 'IS-MASTER-DOWN-BY-ADDR') return null;
+      return argv[5] === ASK_ANY
+        ? { kind: 'ping', suspicion: true }
+        : { kind: 'voteRequest', suspicion: false };
+    case 'SLAVEOF':
+    case 'REPLICAOF':
+      return {
+        kind: 'update',
+        suspicion: false,
+        ...(subcommand !== 'NO' && { names: `${argv[1]}:${argv[2]}` }),
+      };
+    default:
+      return null;
+  }
+}
+
+function replyKind(reply: Extract<ServerMessage, { kind: 'reply' }>['reply']): Watching | null {
+  if (reply.type === 'simple') return reply.text === 'PONG' ? { kind: 'pong', suspicion: false } : null;
+  if (reply.type !== 'array' || reply.items?.length !== 3) return null;
+  const leader = reply.items[1];
+  const names = leader?.type === 'bulk' ? leader.value : null;
+  return names?.length === 40 ? { kind: 'vote', suspicion: false, names } : null;
+}

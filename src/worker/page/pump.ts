@@ -1,0 +1,103 @@
+// Asks the engine for time: one tick per animation frame (or at once, while the engine is behind), never a second before the
+// first is answered, and none while the page is hidden or nothing can move. Boundary: clock and animation frames are handed in.
+import type { FromWorker, RunNumber, ToWorker } from '../protocol';
+import type { Remote } from './remote';
+
+export interface PumpClock {
+  now(): number;
+  requestFrame(callback: () => void): void;
+  /** Calls back when the present script is done. */
+  soon(callback: () => void): void;
+  isHidden(): boolean;
+}
+
+export interface Pump {
+  /** Sends a message about the run that was opened last, and lets time go on if it may. */
+  send(message: ToWorker): void;
+}
+
+/** A tab that was hidden for a while does not catch up: a tick brings at most this much. */
+const LONGEST_TICK_MS = 100;
+
+export const pageClock: PumpClock = {
+  now: () => performance.now(),
+  requestFrame: (callback) => requestAnimationFrame(callback),
+  soon: (callback) => queueMicrotask(callback),
+  isHidden: () => document.hidden,
+};
+
+/** A person waits for that picture. */
+const isUrgent = ({ type }: ToWorker, { place }: Remote): boolean =>
+  type === 'open' || (type === 'seek' && place !== 'page');
+
+/** A paused picture stays as it is when its run grows. Totals are asked for after each frame. */
+const needsNoFrame = (message: ToWorker): boolean =>
+  message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
+
+export function createPump(remote: Remote, clock: PumpClock, listener: (message: FromWorker) => void): Pump {
+  let run: RunNumber = 0;
+  /** The run that was opened beside `run`. Its frames come with those of `run`. */
+  let beside: RunNumber = 0;
+  let scheduled = false;
+  let unanswered = false;
+  let lively = false;
+  /** A message was sent while a tick was unanswered, so the frame of that tick does not show its effect. */
+  let untold = false;
+  let last: number | null = null;
+
+  function tick(): void {
+    scheduled = false;
+    if (unanswered || run === 0) return;
+    if (clock.isHidden()) {
+      last = null; // requestAnimationFrame sleeps while hidden and wakes us when the page is seen again
+      schedule();
+      return;
+    }
+    const now = clock.now();
+    const elapsed = last === null ? 0 : Math.min(now - last, LONGEST_TICK_MS);
+    last = now;
+    unanswered = true;
+    untold = false;
+    remote.send({ type: 'tick', run, elapsed });
+  }
+
+  function schedule(when = clock.requestFrame): void {
+    if (scheduled || unanswered) return;
+    scheduled = true;
+    when(tick);
+  }
+
+  remote.listen((message) => {
+    if (message.type !== 'ready' && message.run === beside && message.type !== 'panic') {
+      listener(message);
+      return;
+    }
+    if (message.type === 'frame') {
+      unanswered = false;
+      lively = message.frame.playing || message.frame.behind;
+      if (message.run !== run) lively = true;
+      // An engine in a worker goes on at once, while the page draws. On the page itself it would leave no time to draw.
+      if (lively && message.frame.behind && remote.place !== 'page') tick();
+    } else if (message.type === 'panic') {
+      unanswered = false;
+      lively = false;
+    }
+    try {
+      listener(message);
+    } finally {
+      if (!lively) last = null;
+      if (lively || untold) schedule(); // also when the listener throws
+    }
+  });
+
+  return {
+    send(message) {
+      if (message.type === 'open' && message.beside !== undefined) beside = message.run;
+      else if (message.type === 'open') [run, beside] = [message.run, 0];
+      remote.send(message);
+      if (needsNoFrame(message)) return;
+      untold = unanswered;
+      schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
+    },
+  };
+}

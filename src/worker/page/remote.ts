@@ -1,0 +1,89 @@
+// The page's side of the engine's worker.
+import type { FromWorker, ToWorker } from '../protocol';
+
+export interface Remote {
+  /** Where the engine runs. */
+  readonly place: 'worker' | 'page';
+  /** The name of a lock that the browser frees when the worker ends: see life.ts. */
+  readonly lock?: Promise<string>;
+  send(message: ToWorker): void;
+  listen(listener: (message: FromWorker) => void): void;
+  close(): void;
+}
+
+/** The part of a Worker that is used, so that tests can stand in for it. */
+export type WorkerLike = Pick<Worker, 'postMessage' | 'terminate' | 'addEventListener'>;
+
+/**
+ * Resolves to null when the worker throws or reports an error, as under a content policy or in a sandbox. There is no time limit:
+ * a slow download is no failure. `past` are the events of a worker that was started earlier.
+ */
+export async function connectWorker(
+  start: () => WorkerLike,
+  past: readonly Event[] = [],
+): Promise<Remote | null> {
+  try {
+    const worker = start();
+    if (past[0] ? past[0].type === 'message' : await isReady(worker)) return remoteOver(worker, past);
+    worker.terminate();
+    return null;
+  } catch {
+    return null;
+  }
+}
+
+const isReady = (worker: WorkerLike): Promise<boolean> =>
+  new Promise((resolve) => {
+    worker.addEventListener('message', () => resolve(true), { once: true }); // its first word is `ready`
+    worker.addEventListener(
+      'error',
+      (event) => {
+        event.preventDefault(); // handled: the engine runs on the page
+        resolve(false);
+      },
+      { once: true },
+    );
+  });
+
+type Ready = Extract<FromWorker, { type: 'ready' }>;
+
+function remoteOver(worker: WorkerLike, past: readonly Event[]): Remote {
+  return {
+    place: 'worker',
+    lock: new Promise((resolve) => {
+      const hear = ({ data }: Partial<MessageEvent<Ready>>) => data?.lock && resolve(data.lock);
+      past.forEach(hear);
+      worker.addEventListener('message', hear);
+    }),
+    send: (message) => worker.postMessage(message, []),
+    listen(listener) {
+      worker.addEventListener('message', (event: MessageEvent<FromWorker>) => listener(event.data));
+      // An error that the host did not catch ends the run, like one that it reports.
+      worker.addEventListener('error', (event) =>
+        listener({ type: 'panic', run: 0, error: event.message, what: 'worker', triple: null }),
+      );
+    },
+    close: () => worker.terminate(),
+  };
+}
+
+/** An engine that takes messages before it has started, and gets them in order. The caller reports a failed start. */
+export function buffered(starting: Promise<Remote>): Remote {
+  let started: Remote | null = null;
+  const waiting: ((remote: Remote) => void)[] = [];
+  const whenStarted = (use: (remote: Remote) => void): void =>
+    started ? use(started) : void waiting.push(use);
+  const flush = (remote: Remote): void => {
+    started = remote;
+    for (const use of waiting.splice(0)) use(remote);
+  };
+  starting.then(flush, () => undefined);
+  return {
+    get place() {
+      return started?.place ?? 'worker';
+    },
+    send: (message) => whenStarted((remote) => remote.send(message)),
+    listen: (listener) => whenStarted((remote) => remote.listen(listener)),
+    close: () => whenStarted((remote) => remote.close()),
+  };
+}

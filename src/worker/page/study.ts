@@ -1,0 +1,67 @@
+// Runs trials for the page, divided among a few engines of their own. Boundary: turns.ts says which comes next.
+import type { Outcome } from '../../runs/study/outcome';
+import type { Remote } from './remote';
+import { startEngine } from './start';
+import type { Turn, Turns } from './turns';
+
+export interface Study {
+  /** Ends all runs that are under way. Outcomes that were reported stay. */
+  stop(): void;
+  /** Resolves when every transcript has had its runs, when the time is up, or after `stop`. Rejects if an engine fails. */
+  readonly done: Promise<void>;
+}
+
+const MOST_ENGINES = 4; // a phone has little memory, and a desk has other tabs
+/** After that long, only first runs begin. */
+const WITHIN_MS = 60_000;
+
+/** One core stays with the page, if there are more. */
+const engineCount = (): number =>
+  Math.min(MOST_ENGINES, Math.max(1, (navigator.hardwareConcurrency || 2) - 1));
+
+export function startStudy(
+  turns: Turns,
+  onOutcomes: (transcript: string, outcomes: readonly Outcome[]) => void,
+): Study {
+  const engines = new Set<Remote>();
+  const end = performance.now() + WITHIN_MS;
+  const held = { isStopped: false };
+  let resolveStop = (): void => {};
+  const stopped = new Promise<void>((resolve) => (resolveStop = resolve));
+  const next = (): Turn | null => (held.isStopped ? null : turns.next(performance.now() > end));
+  async function work(): Promise<void> {
+    const engine = await startEngine();
+    engines.add(engine);
+    const ask = asking(engine);
+    for (let turn = next(); turn; turn = next()) {
+      const began = performance.now();
+      const outcomes = await ask(turn);
+      turns.took(turn, performance.now() - began);
+      if (!held.isStopped) onOutcomes(turn.transcript, outcomes);
+    }
+    engine.close();
+  }
+  const stop = (): void => {
+    held.isStopped = true;
+    for (const engine of engines) engine.close();
+    resolveStop();
+  };
+  const all = async (): Promise<void> =>
+    void (await Promise.all(Array.from({ length: engineCount() }, work)));
+  return { stop, done: Promise.race([stopped, all()]) };
+}
+
+/** An engine has one question at a time. */
+function asking(engine: Remote): (turn: Turn) => Promise<readonly Outcome[]> {
+  let answer: ((outcomes: readonly Outcome[]) => void) | null = null;
+  let fail: ((error: Error) => void) | null = null;
+  engine.listen((message) => {
+    if (message.type === 'studied') answer?.(message.outcomes);
+    else if (message.type === 'panic') fail?.(new Error(message.error));
+  });
+  return (turn) =>
+    new Promise((resolve, reject) => {
+      [answer, fail] = [resolve, reject];
+      engine.send({ type: 'study', run: 0, ...turn });
+    });
+}

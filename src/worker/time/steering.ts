@@ -1,0 +1,208 @@
+// What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
+import { firstKey } from '../../engine';
+import { isFirstVote, messageBefore, noteBefore, stopBefore, turnBeside, voteAfter } from './backward';
+import type { Found } from './backward';
+import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
+import type { Clock } from './clock';
+import { LONGEST_RETURN_MS, reset } from '../director/director';
+import { briefFor } from '../director/haste';
+import type { StepBy, ToWorker } from '../protocol';
+import { leave, turn } from '../side';
+import type { Side, Turn } from '../side';
+
+type Steering = Extract<
+  ToWorker,
+  {
+    type:
+      | 'play'
+      | 'pause'
+      | 'pauseAt'
+      | 'speed'
+      | 'director'
+      | 'step'
+      | 'skip'
+      | 'seek'
+      | 'watchAgain'
+      | 'goLive';
+  }
+>;
+
+/** A step that finds no note to stop at ends after this much virtual time. */
+const STEP_AT_MOST_US = 60_000_000;
+/** Every node's cron runs ten times a second. */
+const CRON_EVERY_US = 100_000;
+/** "Just before": long enough to see the calm. */
+const LEAD_US = 300_000;
+
+const looksBack: ReadonlySet<Steering['type']> = new Set([
+  'pause',
+  'step',
+  'skip',
+  'seek',
+  'watchAgain',
+] as const);
+
+export function steer(clock: Clock, message: Steering): void {
+  const { moving } = clock;
+  if (looksBack.has(message.type)) moving.isLive = false;
+  switch (message.type) {
+    case 'goLive':
+      return goLive(clock);
+    case 'play':
+      moving.playing = true;
+      moving.steppedTo = 0;
+      letGo(moving);
+      return;
+    case 'pause':
+      moving.playing = false;
+      letGo(moving);
+      return;
+    case 'pauseAt':
+      moving.last = message.at;
+      return;
+    case 'speed':
+      moving.speed = message.speed;
+      return;
+    case 'director':
+      moving.directed = message.on;
+      reset(clock.director, nowOf(clock));
+      return;
+    case 'step':
+      return message.back ? stepBack(clock, message.by) : step(clock, message.by);
+    case 'skip':
+      return message.back ? skipBack(clock) : skip(clock);
+    case 'seek':
+      return goTo(clock, message.at);
+    case 'watchAgain': {
+      const [{ served, player }] = clock.sides;
+      const last = (served?.acted ?? player.actions).at(-1);
+      if (!last) return;
+      moving.playing = true;
+      return goTo(clock, Math.max(0, last.at - LEAD_US));
+    }
+  }
+}
+
+function goLive(clock: Clock): void {
+  const [{ served }] = clock.sides;
+  if (!served) return;
+  clock.moving.playing = clock.moving.isLive = true;
+  goTo(clock, served.until);
+}
+
+/** Gives up a step that has not found its end. */
+function letGo(moving: Clock['moving']): void {
+  if (moving.rush && moving.rush.to !== 'instant') moving.rush = null;
+}
+
+function step(clock: Clock, by: StepBy): void {
+  const { moving } = clock;
+  settle(clock);
+  moving.steppedTo = 0;
+  moving.stepWeight = -1;
+  if (by === 'event') return stepToEvent(clock);
+  const longest = by === 'cron' ? CRON_EVERY_US : STEP_AT_MOST_US;
+  moving.rush = { until: nowOf(clock) + longest, to: by };
+}
+
+function stepBack(clock: Clock, by: StepBy): void {
+  const { moving, sides } = clock;
+  settle(clock);
+  moving.playing = false;
+  const now = nowOf(clock);
+  switch (by) {
+    case 'cron':
+      return goTo(clock, Math.max(0, now - CRON_EVERY_US));
+    case 'message':
+      return goTo(clock, Math.max(0, ...sides.map((side) => messageBefore(side, now))));
+    case 'event':
+      return goToFound(clock, stopBefore(sides, now, clock.director.scriptEnd));
+    case 'note':
+      return goToFound(clock, noteBefore(sides, now));
+  }
+}
+
+/** To the next turning point that is known, or on for as long as one is coming. */
+function stepToEvent(clock: Clock): void {
+  const { moving, sides } = clock;
+  const now = nowOf(clock);
+  const known = turnBeside(sides, now, false);
+  if (known) {
+    moving.playing = false;
+    goToFound(clock, known);
+  } else if (isComing(clock)) {
+    const goesOn = (at: number): boolean => at < now + STEP_AT_MOST_US && isComing(clock);
+    moving.rush = { until: now + LOOK_EVERY_US, to: 'event', goesOn };
+  }
+}
+
+/** Long enough for a redirect on slow links. */
+const REPLY_WITHIN_US = 250_000;
+
+/** Unlike a step, it always moves time. */
+function skip(clock: Clock): void {
+  settle(clock);
+  const { moving, sides } = clock;
+  const now = nowOf(clock);
+  const due = Math.min(
+    ...sides.map(({ player }) => player.actions.find(({ at }) => at > now)?.at ?? Infinity),
+  );
+  const [known, vote] = [turnBeside(sides, now, false), voteAfter(sides, now)];
+  if (known?.n && known.at <= due) {
+    moving.playing = false;
+    return goToFound(clock, vote && vote.at < known.at ? vote : known);
+  }
+  const goesOn = (at: number): boolean => at < now + LONGEST_RETURN_MS * 1000 && isWaiting(clock);
+  const way = due === Infinity ? { until: now + LOOK_EVERY_US, goesOn } : { until: due };
+  moving.steppedTo = 0;
+  moving.stepWeight = -1;
+  const isAsked = sides[0].player.actions.some(
+    ({ at, action }) => at === due && action.type === 'command' && firstKey(action.argv) !== null,
+  );
+  // A command on a key is shown by its reply.
+  const toReply = isAsked && { until: due + REPLY_WITHIN_US, replies: sides.length };
+  moving.rush = { ...way, ...toReply, to: 'event', isSkip: true };
+}
+
+function skipBack(clock: Clock): void {
+  settle(clock);
+  const { moving, sides, director } = clock;
+  const now = nowOf(clock);
+  const [stop, vote] = [stopBefore(sides, now, director.scriptEnd), noteBefore(sides, now, isFirstVote)];
+  moving.playing = false;
+  goToFound(clock, vote && vote.at > (stop?.at ?? 0) ? vote : stop);
+}
+
+/** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
+export function turnTo(clock: Clock, side: Side, message: Turn): void {
+  if (side.served) {
+    // A served run has one branch, the servers' own. Its beginning can be watched again.
+    if (message.type !== 'restart') return;
+    [clock.moving.playing, clock.moving.isLive] = [true, false];
+    return goTo(clock, message.at);
+  }
+  settle(clock);
+  const at = turn(side, message);
+  if (at === null) return;
+  const until = message.type === 'replaceTimeline' ? message.until : Infinity;
+  if (message.type === 'restart' || message.type === 'replaceTimeline') clock.moving.playing = until !== null;
+  clock.moving.last = until ?? Infinity;
+  const isBrief = message.type === 'replaceTimeline' && message.isBrief;
+  clock.director.brief = isBrief ? briefFor(message.timeline, at) : null;
+  goTo(clock, at);
+}
+
+/** Goes to the note that was found; the picture holds at it on arrival. */
+function goToFound(clock: Clock, found: Found | null): void {
+  goTo(clock, found?.at ?? 0);
+  if (found?.n && clock.moving.rush) clock.moving.rush = { ...clock.moving.rush, hold: found };
+}
+
+function goTo(clock: Clock, at: number): void {
+  const { sides, director, moving } = clock;
+  for (const side of sides) leave(side, at);
+  reset(director, at);
+  moving.steppedTo = 0;
+  clock.answering.clear();
+  moving.rush = { until: at, to: 'instant' };
+}
