@@ -49,7 +49,7 @@ const site = (): UserConfig => ({
   build: {
     target,
     modulePreload: false, // WebKit remembers a preload that failed, even after a reload
-    chunkSizeWarningLimit: Infinity, // e2e/browser/download.spec.ts guards what a first visit loads
+    chunkSizeWarningLimit: Infinity, // e2e/browser/site/download.spec.ts guards what a first visit loads
     rolldownOptions: {
       input: { index: 'index.html', embed: 'embed.html', editor: EDITOR_PAGE },
       checks,

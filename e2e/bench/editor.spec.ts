@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { root } from '../../scripts/install.mjs';
-import { preview, shown } from '../browser/figureMaker';
+import { preview, shown } from '../browser/figures/figureMaker';
 import { expect, test } from '../browser/fixtures';
 import { quantile, report } from './measuring';
 

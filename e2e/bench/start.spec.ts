@@ -1,8 +1,8 @@
 // A first visit with an empty cache: its bytes, and the time from the address until the cluster is drawn. Medians of nine visits.
 import type { Browser } from '@playwright/test';
-import { blogPost } from '../browser/blogPost';
+import { blogPost } from '../browser/figures/blogPost';
 import { openPage, test } from '../browser/fixtures';
-import { slowLink } from '../browser/slowLink';
+import { slowLink } from '../browser/site/slowLink';
 import { quantile, report } from './measuring';
 
 const VISITS = 9;

@@ -5,7 +5,7 @@ import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { create } from '../../src/engine';
 import { readLink } from '../../src/runs/share/codec';
 import type { HashslotPlayer } from '../../src/web/player/element';
-import { blogPost } from '../browser/blogPost';
+import { blogPost } from '../browser/figures/blogPost';
 import * as inPage from './inPage';
 import { browsers, launch, whyMissing } from './launch';
 import { expectScriptedHash } from './scriptedRun';

@@ -1,4 +1,4 @@
-// `npm run docs`: rewrites the generated regions of the manual, and the README's figure. The other pictures come from e2e/browser/guide.spec.ts.
+// `npm run docs`: rewrites the generated regions of the manual, and the README's figure. The other pictures come from e2e/browser/site/guide.spec.ts.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { FIGURE, readmeFigure } from './readmeFigure';
 import { fillRegions } from './markdown';

@@ -1,4 +1,4 @@
-// Writes down which sources each built script contains, for the test of a first visit (e2e/browser/download.spec.ts).
+// Writes down which sources each built script contains, for the test of a first visit (e2e/browser/site/download.spec.ts).
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { Plugin } from 'vite';

@@ -23,7 +23,7 @@ interface Program {
   readonly ended: Promise<number | null>;
 }
 
-/** Only a checkout that is built has a page. e2e/browser/served.spec.ts follows this line. */
+/** Only a checkout that is built has a page. e2e/browser/tools/served.spec.ts follows this line. */
 const WATCH = /^hashslot: watch it at .*\n/;
 
 function hashslot(...words: readonly (string | number)[]): Program {

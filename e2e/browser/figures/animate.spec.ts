@@ -1,0 +1,63 @@
+// A code block with `animate`: it plays its picture, and the simulator comes only when a reader takes over.
+import type { Page } from '@playwright/test';
+import { blogPost } from './blogPost';
+import { expect, moving, node, seriousViolations, test as base } from '../fixtures';
+import { holdScripts } from '../holdScripts';
+
+const SHORT = 'replication replicas=1\nrun until=1s\nkill n1\nrun for=1s';
+
+const test = base.extend<{ asked: string[] }>({
+  asked: [
+    async ({ page, site }, use) => {
+      const asked: string[] = [];
+      const body = await blogPost(new URL(site).pathname, 'animate', SHORT);
+      page.on('request', (request) => asked.push(request.url().replace(site, '')));
+      await page.route(`${site}post`, (route) => route.fulfill({ body, contentType: 'text/html' }));
+      await page.goto('post');
+      await use(asked);
+    },
+    { auto: true },
+  ],
+});
+
+const picture = (page: Page) => page.locator('hashslot-player img');
+const takeOver = (page: Page) => page.getByRole('button', { name: /^Take control: n1 is dead/ });
+const isMoving = (page: Page) =>
+  expect.poll(() => picture(page).evaluate((img: HTMLImageElement) => img.currentSrc.includes('keyframes')));
+
+test.describe('where motion is allowed', () => {
+  test.use(moving);
+
+  test('an untouched figure plays, asks for nothing in assets/, and can be stopped', async ({
+    page,
+    asked,
+  }) => {
+    await isMoving(page).toBe(true);
+    await page.getByRole('button', { name: 'Stop the animation' }).click();
+    await isMoving(page).toBe(false);
+    await page.getByRole('button', { name: 'Play the animation' }).click();
+    await isMoving(page).toBe(true);
+    expect(await seriousViolations(page)).toEqual([]);
+    expect(asked.filter((url) => !url.startsWith('data:'))).toEqual(['post', 'hashslot.js']);
+    expect(page.workers()).toEqual([]);
+  });
+
+  test('after a press on it, the picture stays until the live figure is ready', async ({ page }) => {
+    const arrive = await holdScripts(page);
+    await expect(takeOver(page)).toBeVisible();
+    await picture(page).click();
+    await expect(page.getByRole('button', { name: /^Loading the simulator/ })).toBeVisible();
+    await expect(picture(page)).toBeVisible();
+    arrive();
+    await expect(picture(page)).toBeHidden();
+    await expect(node(page.frameLocator('iframe'), 'n1')).toHaveAttribute('data-process', 'dead');
+    await expect(page.getByRole('button')).toHaveCount(0);
+  });
+});
+
+test('under reduced motion it is a still, and the keyboard takes over', async ({ page }) => {
+  await isMoving(page).toBe(false);
+  await expect(page.getByRole('button')).toHaveCount(1);
+  await takeOver(page).press('Enter');
+  await expect(page.locator('iframe')).toBeFocused();
+});

@@ -1,0 +1,114 @@
+// The embedded page in somebody else's frame: another origin, a narrow column, a sandbox; and the page's own code for it.
+import { expect, firstFrame, node, test } from '../fixtures';
+
+const framed = (site: string, query: string): string => encodeURIComponent(`${site}embed.html${query}`);
+
+test('in a frame of another origin a failover can be made and watched @quick', async ({
+  page,
+  site,
+  host,
+}) => {
+  await page.goto(`${host}?src=${framed(site, '?scenario=three-masters&seed=7&speed=10')}`);
+  const frame = page.frameLocator('iframe');
+  await firstFrame(frame);
+  await node(frame, 'n1').click();
+  await frame.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(node(frame, 'n4')).toHaveAttribute('data-role', 'master');
+  await expect(node(frame, 'n1')).toHaveAttribute('data-state', 'failed');
+});
+
+test('at 320 px nothing is cut off', async ({ page, site, host }) => {
+  await page.goto(`${host}?width=320&height=420&src=${framed(site, '?seed=7&autoplay=0')}`);
+  const frame = page.frameLocator('iframe');
+  await firstFrame(frame);
+  const overflow = await frame
+    .locator('html')
+    .evaluate((element) => [
+      element.scrollWidth - element.clientWidth,
+      element.scrollHeight - element.clientHeight,
+    ]);
+  expect(overflow).toEqual([0, 0]);
+  await expect(frame.getByRole('button', { name: /play/i }).first()).toBeVisible();
+});
+
+for (const [width, height] of [
+  [320, 200],
+  [700, 240],
+] as const) {
+  test(`in a frame of ${width} x ${height} the ring is whole, and the red button stands beside its node @nightly`, async ({
+    page,
+    site,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(`${site}embed.html?scenario=sentinel&autoplay=0`);
+    await firstFrame(page);
+    const kill = await page.getByRole('button', { name: 'Kill n1' }).boundingBox();
+    const road = await page.locator('.hs-road').boundingBox();
+    const body = await page.locator('[data-node="n1"] .hs-body').boundingBox();
+    if (!kill || !road || !body) throw new Error('not drawn');
+    const isBeside = kill.x >= body.x + body.width || kill.x + kill.width <= body.x;
+    expect(isBeside || kill.y >= body.y + body.height || kill.y + kill.height <= body.y).toBe(true);
+    expect(road.y).toBeGreaterThanOrEqual(0);
+    expect(road.y + road.height).toBeLessThanOrEqual(height);
+    expect(road.height).toBeGreaterThan(height * 0.38);
+  });
+}
+
+test('values of its query are obeyed; unknown ones are ignored; bad ones fall back and say so', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}embed.html?seed=abc&theme=dark&lang=ko&t=3s&colour=blue&autoplay=0`);
+  await firstFrame(page);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(page.getByText(/seed/).first()).toBeVisible();
+  await expect(page.getByText('colour')).toHaveCount(0);
+});
+
+test('a figure plays until its author’s moment, stands still there, and offers what its author allows', async ({
+  page,
+  site,
+}) => {
+  const wants = 'seed=7&speed=20&until=promoted&controls=play&actions=kill+n1;restart+n1&selected=n4';
+  await page.goto(`${site}embed.html?scenario=three-masters&${wants}`);
+  await firstFrame(page);
+  await expect(node(page, 'n4')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('.track')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await page.getByRole('button', { name: 'Bring n1 back' }).click();
+  await expect(page.getByRole('button', { name: 'Bring n1 back' })).toHaveCount(0);
+});
+
+test('a frame in which no script can start says why, and what works there', async ({
+  page,
+  site,
+  host,
+  complaints,
+}) => {
+  await page.goto(`${host}?sandbox=allow-scripts&src=${framed(site, '')}`);
+  const frame = page.frameLocator('iframe');
+  await expect(frame.getByText('This figure could not start')).toBeVisible();
+  await expect(frame.getByRole('link', { name: 'single/embed.html' })).toBeVisible();
+  complaints.splice(0); // the browser logs what it refused to load
+});
+
+test('a figure can be for watching only @nightly', async ({ page, site }) => {
+  await page.goto(`${site}embed.html?seed=7&t=2s&autoplay=no&controls=none&actions=`);
+  await firstFrame(page);
+  await node(page, 'n1').click();
+  await expect(page.getByRole('button', { name: /Kill/ })).toHaveCount(0);
+  await expect(page.locator('.transport, .run-version')).toHaveCount(0);
+  await page.goto(`${site}embed.html?autoplay=no&controls=none&version=valkey`);
+  await expect(page.locator('.run-version')).toHaveText('Valkey 9.1');
+  await expect(page.locator('.run-version')).toBeInViewport({ ratio: 1 });
+});
+
+test('a mistake in the allowed actions is shown on the stage @nightly', async ({ page, site }) => {
+  await page.goto(`${site}embed.html?autoplay=0&actions=kil+n1`);
+  const notice = page.locator('.notice', { hasText: /line 1, column 1: .* not kil/ });
+  await expect(notice).toBeInViewport({ ratio: 1 });
+  await notice.click({ trial: true }); // nothing covers it
+});

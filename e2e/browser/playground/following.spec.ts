@@ -1,0 +1,38 @@
+// The story follows its end, whatever kind of chapter stands there.
+import { expect, openPage, test } from '../fixtures';
+
+for (const [width, height] of [
+  [390, 720],
+  [1366, 768],
+] as const) {
+  test(`at ${width} x ${height} the story follows a key that moves to a new node and back @nightly`, async ({
+    page,
+  }) => {
+    test.slow();
+    await page.setViewportSize({ width, height });
+    await openPage(page, '?scenario=three-masters&seed=7&speed=20');
+    const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+    await field.fill('SET name Ada');
+    await field.press('Enter');
+    await page.getByRole('button', { name: 'Add a server' }).click();
+    const acts = page.locator('.next-acts > button');
+    const done = page.getByRole('region', { name: 'Progress' }).locator('strong', { hasText: 'Done' });
+    await acts.getByText('Add n7 to the cluster').click();
+    await acts.getByText('Give n7 a share').click();
+    await expect(page.locator('[data-fate="moved"]')).toBeAttached();
+    await expect(done).toBeVisible({ timeout: 40_000 }); // it computes the move of 4,096 slots
+    await expect(acts.first()).toBeInViewport({ ratio: 1 });
+    for (const name of [/slots/, /Remove n7/, /Shut.* down/]) await acts.getByText(name).click();
+    await expect(page.locator('.headline')).toContainText('n7 has stopped');
+    await expect(acts.getByText('Kill n2')).toBeInViewport({ ratio: 1 });
+  });
+
+  test(`at ${width} x ${height} the story follows when the chapter of a reshard moves to its end @nightly`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openPage(page, '?scenario=reshard&compare=atomic-migration&t=3.9s&speed=1');
+    await expect(page.locator('#story')).toContainText('n3 answers: moved to n2');
+    await expect(page.locator('#story').getByText('n2 answers').last()).toBeInViewport({ ratio: 1 });
+  });
+}

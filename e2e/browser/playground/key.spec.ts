@@ -1,0 +1,97 @@
+// A person types a key, kills its master, and sees whether it survived.
+import { expect, jumpTo, node, openPage, test } from '../fixtures';
+
+test('a key is set while paused, is in the address, and survives its master', async ({ page }) => {
+  await openPage(page, '?t=2s&autoplay=no');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('owner');
+  await field.press('Enter');
+  await expect(page.locator('.key-reply')).toHaveText('n1: (nil)');
+  await page.getByRole('button', { name: 'Set owner to "hello"' }).click();
+  await expect(page.locator('.headline')).toHaveText('You set owner to "hello"');
+  await expect(node(page, 'n4')).toHaveAttribute('aria-label', /owner is "hello"/);
+  await expect(page).toHaveURL(/follow=owner/);
+  await page.getByRole('button', { name: 'Why slot 1309?' }).click();
+  await expect(page.locator('.key-why')).toContainText('mod 16384 = 1309');
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await expect(page.locator('[data-chip]')).toHaveCount(1);
+  await jumpTo(page, 'becomes master');
+  await expect(page.locator('[data-fate]')).toContainText('Your key "owner" survived');
+  await page.reload();
+  await page.getByRole('button', { name: 'Stop following owner' }).click();
+  await expect(page.locator('.hs-pin')).toHaveCount(0);
+  await field.fill('owner');
+  await expect(page.locator('.hs-pin')).toHaveCount(1);
+});
+
+test('the headline tells a refused command, and one without a key', async ({ page }) => {
+  await openPage(page, '?t=2s&autoplay=no');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  for (const [line, place, text] of [
+    ['FLUSHALL', '.headline', /^n\d answered FLUSHALL/],
+    ['MSET owner 1 name 2', '.headline', /^CROSSSLOT: owner and name are in different slots$/],
+    ['SET name “Ada L”', '.key-reply', /^Use straight quotes/],
+  ] as const) {
+    await field.fill(line);
+    await field.press('Enter');
+    await expect(page.locator(place)).toHaveText(text);
+  }
+});
+
+test('a lesson follows its key, and shows the write that is about to be lost', async ({ page }) => {
+  await openPage(page, '?lesson=lost&step=2');
+  await expect(page.locator('[data-chip="n1"]')).toHaveText('owner "Grace"');
+  await expect(page.locator('[data-chip="n4"]')).toContainText('"Ada" ≠ n1');
+  await expect(page).not.toHaveURL(/follow=/);
+});
+
+test("a node's menu lies above the field @nightly", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=upgrade&t=5s&autoplay=no');
+  await node(page, 'n5').click();
+  const more = page.locator('.node-menu').getByRole('button', { name: 'More' });
+  await more.click({ timeout: 2000 });
+  await expect(more).toBeHidden();
+});
+
+test('a chip stays when its value changes, and a long reply covers neither it nor the red button @nightly', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 820, height: 1180 });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const copy = [
+    '# Hashslot, rules 4: hash 0123456789abcdef at 40000ms',
+    'sentinel down-after-milliseconds=2000 rate=0 seed=7',
+    'at 1s socket 1 open s1',
+    'at 2s cut n1 | n2 n3 s1 s2 s3',
+    'at 9s heal',
+    'run until=40s',
+  ];
+  await openPage(page, '');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const file = { name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(copy.join('\n')) };
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await expect(page.locator('.clock')).toHaveText('0:40.0');
+  await expect(node(page, 'n3')).toHaveAttribute('data-role', 'master');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  const type = (line: string) => field.fill(line).then(() => field.press('Enter'));
+  const chip = page.locator('[data-chip="n2"]');
+  await type('SET lock old');
+  await expect(chip).toContainText('old');
+  await expect(chip).not.toHaveAttribute('opacity');
+  await chip.evaluate((element) =>
+    new MutationObserver(() => element.setAttribute('data-faded', '')).observe(element, {
+      attributeFilter: ['opacity'],
+    }),
+  );
+  await type(`SET lock ${'0123456789'.repeat(9)}`);
+  await expect(chip).toContainText('0123');
+  await expect.soft(chip).not.toHaveAttribute('data-faded');
+  await type('GET lock');
+  await expect(page.locator('.key-reply')).toContainText('0123');
+  const form = await page.locator('.key-field').boundingBox();
+  for (const other of [page.locator('[data-chip="n3"]'), page.locator('.prompt')]) {
+    const box = await other.boundingBox();
+    expect.soft(box && form && (box.y + box.height <= form.y || box.x >= form.x + form.width)).toBe(true);
+  }
+});

@@ -1,0 +1,233 @@
+// A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
+import type { Locator, Page } from '@playwright/test';
+import { expect, node, openPage, openTool, test } from '../fixtures';
+
+test.use({ viewport: { width: 390, height: 720 } });
+
+/** Px between a node and the nearest label. */
+const gapToLabel = (page: Page, name: string): Promise<number> =>
+  node(page, name).evaluate((element) => {
+    const own = (element.querySelector('text') ?? element).getBoundingClientRect();
+    const [x, y] = [own.x + own.width / 2, own.y + own.height / 2];
+    const gaps = [...document.querySelectorAll('.hs-label')].map((label) => {
+      const { left, right, top, bottom } = label.getBoundingClientRect();
+      return Math.hypot(Math.max(left - x, x - right, 0), Math.max(top - y, y - bottom, 0));
+    });
+    return Math.min(...gaps);
+  });
+
+for (const lang of ['en', 'ko']) {
+  test(`a long suggestion leaves room for the second button: ${lang} @nightly`, async ({ page }) => {
+    await openPage(page, `?scenario=split-brain-limited&t=18s&autoplay=no&lang=${lang}`);
+    const buttons = page.locator('.next-acts button');
+    await expect(buttons.first()).toContainText('(');
+    for (const button of [buttons.nth(0), buttons.nth(1)]) await expect(button).toBeInViewport({ ratio: 1 });
+  });
+
+  test(`the label of a sentinel stands near it: ${lang} @nightly`, async ({ page }) => {
+    await openPage(page, `?scenario=sentinel&view=ring&autoplay=no&lang=${lang}`);
+    await expect(page.locator('.hs-label')).toHaveCount(6);
+    for (const name of ['s1', 's2', 's3']) expect(await gapToLabel(page, name), name).toBeLessThan(36);
+    const kill = page.locator('.scene').getByRole('button', { name: /^(Kill n1|n1 강제 종료)$/ });
+    const covered = await kill.evaluate((button) => {
+      const { left, right, top, bottom } = button.getBoundingClientRect();
+      return [...document.querySelectorAll('.hs-label')].filter((label) => {
+        const box = label.getBoundingClientRect();
+        return box.left < right && left < box.right && box.top < bottom && top < box.bottom;
+      }).length;
+    });
+    expect(covered, 'labels under the red button').toBe(0);
+  });
+
+  test(`two worlds have whole words in their centres: ${lang} @nightly`, async ({ page }) => {
+    const centres = page.locator('.hs-client');
+    await openPage(page, `?scenario=sentinel&compare=three-masters&view=ring&autoplay=no&lang=${lang}`);
+    await expect(centres).toHaveText([/^GET[^…]*$/, /^GET[^…]*$/]);
+    await openPage(page, `?scenario=three-masters&compare=guarded&t=0s&autoplay=no&lang=${lang}`);
+    await expect(centres).toHaveText([/^[^…]+$/, /^[^…]+$/]);
+  });
+}
+
+test('the open drawer is higher, and leaves Play and the nodes in reach', async ({ page }) => {
+  await openPage(page, '?autoplay=no');
+  const height = async () => (await page.locator('.panels').boundingBox())?.height ?? 0;
+  const closed = await height();
+  await page.locator('.grip').click();
+  await expect.poll(height).toBeGreaterThan(closed + 80);
+  await page.locator('.play').click({ trial: true });
+  await page.locator('[data-node="n2"]').click({ trial: true });
+});
+
+/** The chapters that are whole between the tabs and the lower edge. */
+const chaptersInSight = (page: Page): Promise<number> =>
+  page.locator('.chapter').evaluateAll((chapters) => {
+    const edge = document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0;
+    return chapters
+      .map((chapter) => chapter.getBoundingClientRect())
+      .filter(({ top, bottom }) => top > edge - 1 && bottom < innerHeight + 1).length;
+  });
+
+for (const more of ['', '&version=valkey&compare=redis-8.8'])
+  test(`the drawer gives its room to the story${more} @nightly`, async ({ page }) => {
+    await openPage(page, `?scenario=partition&t=25s&autoplay=no${more}`);
+    const heal = page.locator('.next-acts button').first();
+    const expectInSight = async (chapters: number) => {
+      await expect.poll(() => chaptersInSight(page)).toBeGreaterThanOrEqual(chapters);
+      await expect(heal).toBeInViewport({ ratio: 1 });
+    };
+    await expect(heal).toContainText('Heal');
+    await page.locator('.grip').click();
+    await expectInSight(3);
+    await page.locator('.grip').click();
+    await expectInSight(1);
+    await expect(page.getByRole('textbox')).toBeVisible();
+    await page.getByRole('tab', { name: 'Details' }).click({ trial: true });
+  });
+
+test('above an open drawer, no button covers the headline of a compared world @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&compare=valkey&t=3s&autoplay=no');
+  await expect(page.locator('.prompt')).toHaveText('Kill n1');
+  await page.locator('.grip').click();
+  await expect(page.locator('.prompt')).toBeHidden();
+  await page.locator('[data-node="n1"]').first().click();
+  await expect(page.getByText('Kill n1').filter({ visible: true })).toBeInViewport({ ratio: 1 });
+});
+
+test('"More" in the menu of a node raises the drawer', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&autoplay=no');
+  await node(page, 'n2').click();
+  await page.locator('.node-menu button').last().click();
+  await expect(page.locator('.panels')).toHaveAttribute('data-panel', 'details');
+  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
+});
+
+test('the loss of a followed key is told in full, also above an open drawer @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=alone&t=1s&speed=1');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('XADD waiting:jobs:log * a 1');
+  await field.press('Enter');
+  await expect(page.locator('.headline')).toContainText('log is a stream');
+  for (const name of ['Kill n1', 'Bring n1 back']) {
+    await node(page, 'n1').click();
+    await page.locator('.node-menu').getByRole('button', { name }).click();
+  }
+  const sentence = page.locator('.sentence');
+  await expect(sentence).toContainText('Your write to waiting:jobs:log is lost');
+  const cutOff = (selector: string) =>
+    page.locator(selector).evaluate((element) => element.scrollHeight - element.clientHeight);
+  expect(await cutOff('.sentence > .quiet')).toBeLessThanOrEqual(1);
+  await page.locator('.grip').click();
+  await expect(sentence).toMatchAriaSnapshot(
+    '- text: /Your write to waiting:jobs:log is lost.*n1 acknowledged/',
+  );
+  expect(await cutOff('.sentence')).toBe(0);
+});
+
+/** The buttons of the drawer that show only in part, under its tabs, its counters or its lower edge. */
+const cutButtons = (page: Page): Promise<string[]> =>
+  page.locator('#panel button').evaluateAll((buttons) => {
+    const counters = document.querySelector('.counters');
+    const isAbove = counters && getComputedStyle(counters).position === 'sticky';
+    const edge = isAbove ? counters.getBoundingClientRect().top : innerHeight;
+    const edges = [document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0, edge];
+    const isCut = ({ top, bottom }: DOMRect) => edges.some((y) => top < y - 1 && bottom > y + 1);
+    return buttons
+      .filter(
+        (each) => each.checkVisibility({ opacityProperty: true }) && isCut(each.getBoundingClientRect()),
+      )
+      .map(({ textContent }) => textContent);
+  });
+
+/** Opens the copy of a served run with these actions. */
+async function openCopy(page: Page, ...actions: readonly string[]): Promise<void> {
+  const text = [
+    '# Hashslot, rules 4: hash 0123456789abcdef at 15000ms',
+    'cluster cluster-node-timeout=2000 rate=0 seed=7',
+    'at 1s socket 1 open n2',
+    ...actions,
+    'run until=15s',
+  ].join('\n');
+  await openPage(page, '?autoplay=no');
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await expect(page.locator('.notice')).toContainText('hash');
+  await page.locator('.notice').getByRole('button', { name: 'Close' }).click(); // the hash is made up
+}
+
+/** It is on the screen, and nothing covers its upper or lower edge. */
+const expectUncovered = (part: Locator): Promise<void> =>
+  expect
+    .poll(() =>
+      part.evaluate((element) => {
+        const { left, right, top, bottom } = element.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) =>
+          element.contains(document.elementFromPoint((left + right) / 2, y)),
+        );
+      }),
+    )
+    .toBe(true);
+
+test('the low drawer has the latest title above its buttons, also with a followed key @nightly', async ({
+  page,
+}) => {
+  await openCopy(page, 'at 2s kill n1', 'at 8s restart n1');
+  const [title, button] = [page.locator('.chapter-title').last(), page.locator('.next-acts button').first()];
+  for (const part of [button, title]) await expectUncovered(part);
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('SET name Ada');
+  await field.press('Enter');
+  await expect(page.locator('.key-why')).toBeAttached();
+  for (const part of [button, title]) await expectUncovered(part);
+});
+
+test('the low drawer cuts no button of a served run, and a tool gets room @nightly', async ({ page }) => {
+  await openCopy(page, 'at 2s cut n4 | *', 'at 5s kill n1');
+  await expect(page.locator('.next-acts button').nth(1)).toContainText('may lose data');
+  await expect.poll(() => cutButtons(page)).toEqual([]);
+  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
+  // The counters now cover half of the second button.
+  await page
+    .locator('.next-acts button')
+    .nth(1)
+    .evaluate((button) => {
+      const { top, height } = button.getBoundingClientRect();
+      const edge = document.querySelector('.counters')?.getBoundingClientRect().top ?? 0;
+      button.closest('.panels')?.scrollBy(0, top + height / 2 - edge);
+    });
+  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '0');
+  await page.locator('.panels').evaluate((drawer) => drawer.scrollTo(0, drawer.scrollHeight));
+  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
+  await expect.poll(() => cutButtons(page)).toEqual([]);
+  for (const tool of ['Writes', 'Network']) {
+    await openTool(page, tool);
+    await expect(page.locator('#panel button').first(), tool).toBeInViewport({ ratio: 1 });
+    await page.locator('.tool-head').getByRole('button', { name: 'Close' }).click();
+    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
+  }
+});
+
+test('a link that is chosen shows its button @nightly', async ({ page }) => {
+  await openPage(page, '?autoplay=no&t=3s');
+  await page.locator('svg [data-link]').first().press('Enter');
+  await expect(page.getByRole('button', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });
+});
+
+test('a command in a hint goes into the terminal with one tap, and is not sent', async ({ page }) => {
+  await openPage(page, '?lesson=lock&step=task');
+  for (const _ of [1, 2]) await page.getByRole('button', { name: 'Give me a hint' }).click();
+  await expect(page.getByLabel('Send to')).toHaveValue('n4'); // the server of the goal
+  await page
+    .locator('.brief')
+    .getByRole('button', { name: /^Put into the terminal/ })
+    .click(); // not a key alone
+  const line = page.getByLabel('Line for Terminal');
+  await expect(line).toHaveValue(/^EVAL "if .* 1 lock:job Ada$/);
+  await expectUncovered(line);
+  await expect(page.getByRole('log')).toBeEmpty();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('log')).toContainText('(integer) 0');
+  await expect(page.getByRole('button', { name: 'Skip 5 s' })).not.toHaveCSS('padding-left', '0px');
+});

@@ -1,0 +1,138 @@
+// The page as a slide, by keyboard alone, as a clicker in a lecture room sends it.
+import type { Page } from '@playwright/test';
+import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+/** The visible texts below 22 px. */
+const smallTexts = (): string[] =>
+  [...document.querySelectorAll('.page *')].flatMap((element) => {
+    const text = [...element.childNodes].map((child) => (child instanceof Text ? child.data : '')).join('');
+    if (!text.trim() || !element.checkVisibility({ opacityProperty: true }) || element.closest('.unseen'))
+      return [];
+    const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
+    return parseFloat(getComputedStyle(element).fontSize) * scale < 21.9 ? text : [];
+  });
+
+/** Presses Page Down until the large button suggests this, then takes it. Look and press are one task, since the run plays. */
+async function clickThrough(page: Page, action: string): Promise<void> {
+  await expect(async () => {
+    await page.evaluate(
+      () =>
+        document.querySelector('.present-skip') &&
+        document.activeElement?.dispatchEvent(
+          new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }),
+        ),
+    );
+    await expect(page.locator('.present-next')).toContainText(action, { timeout: 300 });
+  }).toPass({ intervals: [0], timeout: 30_000 });
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.present-next', { hasText: action })).toHaveCount(0);
+}
+
+test('the page opens as a slide by address or key; a clicker goes from event to event, and Escape leaves', async ({
+  page,
+}) => {
+  await openPage(page, '?present&scenario=three-masters&seed=7&autoplay=no&t=2s&speed=0.01');
+  await expect(page.locator('.header')).toBeHidden();
+  await expect(page.locator('#panel')).toBeHidden();
+  await expect(page.getByRole('slider', { name: 'Timeline' })).toBeVisible();
+  const headline = page.locator('.headline');
+  const size = await headline.evaluate((element) => parseFloat(getComputedStyle(element).fontSize));
+  expect(size).toBeGreaterThanOrEqual(28);
+  await expect
+    .poll(async () => (await page.locator('.hs-layer-segments').boundingBox())?.width ?? 0)
+    .toBeGreaterThanOrEqual(330);
+  await expect(page.locator('.present-totals')).toContainText('without service');
+
+  await expect(page.locator('.hs-layer-pills text').first()).toBeVisible();
+  const box = await page.locator('.stage').boundingBox();
+  await clickThrough(page, 'Kill n1');
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  for (const event of [
+    'n1 does not answer',
+    'n1 has failed',
+    'n4 asks for votes',
+    'already did',
+    'n4 is the new master',
+  ]) {
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.sentence')).toContainText(event);
+    await expect.poll(() => page.evaluate(smallTexts)).toEqual([]);
+  }
+  await expect(node(page, 'n4')).toHaveAttribute('data-promoted', 'true');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  await expect(page.locator('.present-next')).toHaveText('Bring n1 back');
+  expect(await page.locator('.sentence').textContent()).toContain('without service'); // it has played on
+  expect(await page.locator('.stage').boundingBox()).toEqual(box);
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.sentence')).toContainText('once they hear of it');
+  await page.keyboard.press('PageUp');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
+
+  await page.keyboard.press('b');
+  await expect(page.locator('.blank')).toBeVisible();
+  await page.keyboard.press('b');
+  await expect(page.locator('.blank')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.header')).toBeVisible();
+  await page.keyboard.press('p');
+  await expect(page.locator('.header')).toBeHidden();
+  await page.getByRole('button', { name: 'Close', exact: true }).click(); // without a keyboard
+  await expect(page.locator('.header')).toBeVisible();
+});
+
+test('a teacher changes the scenario, sets a key, fails over by hand and adds a server without leaving', async ({
+  page,
+}) => {
+  await openPage(page, '?present&autoplay=no&speed=0.01');
+  await node(page, 'n2').click();
+  await expect(page.getByRole('toolbar')).not.toContainText('More');
+  expect(await page.evaluate(smallTexts)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Key', exact: true }).click();
+  await page.keyboard.type('nowhere\n');
+  await expect(page.locator('.key-reply')).toContainText('nil');
+  await clickThrough(page, 'Kill n1');
+  await page.getByRole('button', { name: 'Scenarios' }).click();
+  await page.getByRole('button', { name: 'More scenarios' }).click();
+  expect(await page.evaluate(smallTexts)).toEqual([]);
+  await page.getByRole('button', { name: 'One master, two replicas' }).click();
+  await expect(page.locator('.headline')).toHaveText('One master, two replicas');
+
+  await page.getByRole('button', { name: 'Key', exact: true }).click();
+  await page.keyboard.type('SET name Ada\n');
+  await expect(page.locator('.key-reply')).toContainText('OK');
+  expect(await seriousViolations(page)).toEqual([]);
+  for (const action of ['Kill n1', 'Make n2 the master', 'Point the clients at n2', 'Make n3 a replica'])
+    await clickThrough(page, action);
+  await expect(node(page, 'n2')).toHaveAttribute('data-role', 'master');
+  await page.getByRole('button', { name: 'Add a server' }).click();
+  await expect(node(page, 'n4')).toBeVisible();
+});
+
+test('two worlds on a slide have counters of their own, and the clicker goes through a script @nightly', async ({
+  page,
+}) => {
+  await openPage(page, '?present&scenario=split-brain&compare=split-brain-limited&autoplay=no');
+  await clickThrough(page, 'Heal the network');
+  const outages = await page.locator('.present-totals [data-figure="unserved"] dd').allTextContents();
+  expect(new Set(outages).size).toBe(2);
+});
+
+test(
+  'a clicker stops at each reply of a script, in both directions',
+  { tag: '@nightly' },
+  async ({ page }) => {
+    await openPage(page, '?present&scenario=hash-tags&autoplay=no&t=4.5s');
+    await expect(page.locator('.headline')).toContainText('score belongs');
+    for (const [key, headline] of [
+      ['PageDown', 'CROSSSLOT'],
+      ['PageDown', 'in braces'],
+      ['PageUp', 'CROSSSLOT'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(page.locator('.headline')).toContainText(headline);
+    }
+  },
+);

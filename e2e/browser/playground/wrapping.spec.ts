@@ -1,0 +1,153 @@
+// Where lines break: never within a word or between counters, and no result is cut off.
+import { expect, jumpTo, openPage, openTool, test } from '../fixtures';
+
+for (const lang of ['en', 'ko'])
+  test(`a term stays with its ending at any width: ${lang} @nightly`, async ({ page }) => {
+    await openPage(page, `?lesson=sentinels&lang=${lang}`);
+    await expect(page.locator('.prose .term').first()).toBeVisible();
+    const drops = await page.locator('.prose .term').evaluateAll((terms) =>
+      terms.flatMap((term) => {
+        const [ending, paragraph] = [term.nextSibling, term.closest('p')];
+        if (!ending || !paragraph || !/^\S/.test(ending.textContent ?? '')) return [];
+        const letter = new Range();
+        letter.setStart(ending, 0);
+        letter.setEnd(ending, 1);
+        return Array.from({ length: 200 }, (_, more) => {
+          paragraph.style.width = `${140 + more}px`;
+          return letter.getBoundingClientRect().top - term.getBoundingClientRect().top;
+        });
+      }),
+    );
+    expect(drops).not.toEqual([]);
+    expect(Math.max(...drops)).toBeLessThan(10);
+  });
+
+const outages = [
+  { rows: [3], faults: 'kill n1' },
+  { rows: [2, 2], faults: 'kill n2\nrun for=650s\nkill n1' },
+];
+
+for (const lang of ['en', 'ko'])
+  for (const { rows, faults } of outages)
+    test(`long counters stand in rows of ${rows.join(' and ')}, each on one line: ${lang} @nightly`, async ({
+      page,
+    }) => {
+      await openPage(page, `?autoplay=no&lang=${lang}`);
+      await expect(page.locator('.chapter').first()).toBeVisible();
+      await page.evaluate((text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text', text);
+        document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+      }, `replication replicas=1 min-replicas-to-write=1 rate=2 reads=50%\nrun until=2s\n${faults}\nrun until=1370s`);
+      await expect(page.locator('[data-node]')).toHaveCount(2);
+      await page.locator('.strip').press('End');
+      await expect(page.locator('.counter dd').first()).toHaveText(/^22\D+48/);
+      for (const [width, height] of [
+        [1440, 900],
+        [1366, 768],
+        [390, 720],
+      ] as const) {
+        await page.setViewportSize({ width, height });
+        const counters = await page.locator('.counter').evaluateAll((all) =>
+          all.map((each) => ({
+            top: each.getBoundingClientRect().top,
+            name: each.querySelector('dt')?.clientHeight ?? 0,
+            hidden: (each.querySelector('dd')?.scrollWidth ?? 0) - each.clientWidth,
+          })),
+        );
+        const tops = [...new Set(counters.map(({ top }) => top))];
+        expect(tops.map((at) => counters.filter(({ top }) => top === at).length)).toEqual(rows);
+        expect(Math.max(...counters.map(({ name }) => name))).toBeLessThan(26);
+        expect(Math.max(...counters.map(({ hidden }) => hidden))).toBeLessThan(2);
+      }
+    });
+
+for (const lang of ['en', 'ko'])
+  test(`the trap of the upgrade is told whole on a phone: ${lang} @nightly`, async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 720 });
+    await openPage(page, `?scenario=upgrade&t=9s&autoplay=no&lang=${lang}`);
+    const line = page.locator('.sentence > .quiet');
+    await expect(line).toContainText('Valkey 9.1');
+    expect(await line.evaluate((each) => each.scrollHeight - each.clientHeight)).toBeLessThan(4);
+  });
+
+test('two worlds on a phone show their whole sentences @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await openTool(page, 'Compare');
+  await page.getByRole('button', { name: 'No replicas' }).click();
+  await expect(page.locator('.other-pane [data-node]')).toHaveCount(3);
+  await jumpTo(page, 'n4 becomes master');
+  await page.setViewportSize({ width: 390, height: 720 });
+  const hidden = await page
+    .locator('.sentence, .sentence > p')
+    .evaluateAll((all) => all.map((each) => each.scrollHeight - each.clientHeight));
+  expect(Math.max(...hidden)).toBeLessThan(4);
+});
+
+test('two worlds on a phone show their whole names, and no answer covers a ring @nightly', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?scenario=partition&compare=guarded&t=3s&autoplay=no');
+  await expect(page.locator('.other-pane')).toContainText(/[GS]ET/);
+  const hidden = await page
+    .locator('.world-name')
+    .evaluateAll((all) =>
+      all.flatMap((each) => [each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight]),
+    );
+  expect.soft(Math.max(...hidden)).toBeLessThan(2);
+  await expect(page.locator('.hs-pill')).toHaveCount(0);
+  await page.setViewportSize({ width: 820, height: 1180 });
+  await expect(page.locator('.hs-pill')).toHaveCount(2);
+});
+
+test('two worlds on a laptop or a tablet show their whole sentences @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
+  await expect(page.locator('.sentence > .quiet')).toHaveCount(2);
+  for (const size of [
+    { width: 1366, height: 768 },
+    { width: 820, height: 1180 },
+  ]) {
+    await page.setViewportSize(size);
+    const hidden = await page
+      .locator('.sentence, .sentence > p')
+      .evaluateAll((all) => all.map((each) => each.scrollHeight - each.clientHeight));
+    expect(Math.max(...hidden)).toBeLessThan(4);
+  }
+});
+
+test('two worlds on a laptop both have labels @nightly', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
+  await expect(page.locator('.hs-label')).toHaveCount(12);
+});
+
+test('a closed drawer shows no half of a counter @nightly', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?scenario=sentinel&speed=5');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(page.getByRole('button', { name: 'Bring n1 back' })).toBeInViewport({ ratio: 1 });
+  const counter = page.locator('.counter').first();
+  await expect(counter).not.toBeInViewport({ ratio: 0.9 });
+  await expect(counter).toHaveCSS('opacity', '0');
+  await page.locator('.panels').evaluate((panel) => panel.scrollTo(0, panel.scrollHeight));
+  await expect(counter).toHaveCSS('opacity', '1');
+});
+
+test('a closed drawer shows no sentence without its title @nightly', async ({ page }, info) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?lang=ko&scenario=split-brain&t=20s');
+  await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });
+  await page.screenshot({ path: info.outputPath('drawer.png') });
+  const halves = () =>
+    page.locator('.chapter').evaluateAll((chapters) => {
+      const edge = document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0;
+      return chapters
+        .filter((chapter) => (chapter.firstElementChild ?? chapter).getBoundingClientRect().top < edge - 1)
+        .flatMap((chapter) => Array.from(chapter.children))
+        .filter((part) => part.getBoundingClientRect().bottom > edge + 1)
+        .map((part) => part.textContent);
+    });
+  await expect.poll(halves).toEqual([]);
+});

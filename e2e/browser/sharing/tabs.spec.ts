@@ -1,0 +1,121 @@
+// Several tabs with the page, each with its own run: after a reload, in a copy of a tab, in a new tab, and where storage fails.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { root } from '../../../scripts/install.mjs';
+import { expect, node, openPage, test } from '../fixtures';
+
+const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
+
+async function kill(page: Page, id: string): Promise<void> {
+  await node(page, id).click();
+  await page
+    .getByRole('button', { name: `Kill ${id}` })
+    .first()
+    .click();
+  await expect(node(page, id)).toHaveAttribute('data-process', 'dead');
+}
+
+/** A world of this seed in which a person has killed a node. */
+async function work(page: Page, seed: number, id: string): Promise<void> {
+  await openPage(page, `?scenario=three-masters&seed=${seed}&autoplay=no&t=2s`);
+  await expect(page.locator('.transport .clock')).toHaveText('0:02.0');
+  await kill(page, id);
+  await expect
+    .poll(() => page.evaluate(() => sessionStorage.getItem('hashslot.run')))
+    .toContain(`kill ${id}`);
+}
+
+const deadNodes = async (page: Page): Promise<string> => {
+  const dead = page.locator('[data-node][data-process="dead"]');
+  const ids = await dead.evaluateAll((nodes) => nodes.map((each) => each.getAttribute('data-node') ?? ''));
+  return [...new Set(ids)].toSorted((a, b) => a.localeCompare(b)).join(', ');
+};
+
+/** A tab saves its run once a second. */
+const latestRun = (page: Page) => page.evaluate(() => localStorage.getItem('hashslot.run'));
+
+/** The page offers a run. It is the one in which these nodes are dead. */
+async function expectBack(page: Page, dead: string): Promise<void> {
+  await expect(back(page)).toBeVisible();
+  await back(page).click();
+  await expect.poll(() => deadNodes(page)).toBe(dead);
+}
+
+test('a reload gives each tab its own run back, and a new tab is offered the latest', async ({
+  page,
+  context,
+}) => {
+  await work(page, 5, 'n1');
+  const other = await context.newPage();
+  await work(other, 6, 'n2');
+  await page.reload();
+  await expectBack(page, 'n1');
+  await expect.poll(() => latestRun(page)).toContain('kill n1');
+  await other.reload();
+  await expectBack(other, 'n2');
+  await expect.poll(() => latestRun(other)).toContain('kill n2');
+  const third = await context.newPage();
+  await openPage(third, '?scenario=smallest');
+  await expectBack(third, 'n2');
+});
+
+test('a duplicated tab begins with a copy, and neither overwrites the other @nightly', async ({
+  page,
+  context,
+}) => {
+  await work(page, 5, 'n1');
+  const opened = context.waitForEvent('page');
+  await page.evaluate(() => void window.open(location.href)); // copies the tab's storage, as Duplicate does
+  const copy = await opened;
+  await expectBack(copy, 'n1');
+  await kill(copy, 'n5');
+  await copy.reload();
+  await page.reload();
+  await expectBack(page, 'n1');
+  await expectBack(copy, 'n1, n5');
+});
+
+test('a run that the first release kept opens whole', async ({ page }) => {
+  const kept = readFileSync(join(root, 'src/runs/share/testdata/released-kept.txt'), 'utf8');
+  await page.addInitScript((text) => localStorage.setItem('hashslot.run', text), kept);
+  await openPage(page);
+  await expect(page.getByText('A partition, 3 actions, at 0:13.8')).toBeVisible();
+  await expectBack(page, 'n2, n6');
+  await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
+});
+
+test('where other pages of the site have filled the storage, a reload still finds the run @nightly', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    for (let size = 2 ** 23; size >= 1; size /= 2)
+      try {
+        for (let i = 0; ; i++) localStorage.setItem(`other.${size}.${i}`, '.'.repeat(size));
+      } catch {
+        // the next smaller piece may fit
+      }
+  });
+  await work(page, 5, 'n1');
+  await page.reload();
+  await expectBack(page, 'n1');
+});
+
+test("the offer is one line in a phone's closed drawer @nightly", async ({ page }) => {
+  await work(page, 5, 'n1');
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?scenario=split-brain&t=20s&autoplay=0');
+  const [button, offer] = [await back(page).boundingBox(), await page.locator('.kept').boundingBox()];
+  expect(offer?.height).toBeLessThanOrEqual((button?.height ?? 0) + 1);
+});
+
+test('a run that was compared with another world comes back with it @nightly', async ({ page }) => {
+  await openPage(page, '?version=redis-8&compare=valkey&autoplay=no&t=2s');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);
+  await expect.poll(() => latestRun(page)).toContain('kill n1');
+  await page.reload();
+  await back(page).click();
+  await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);
+  await expect(page.locator('.other-pane .world-name')).toContainText('Valkey 9.1');
+});

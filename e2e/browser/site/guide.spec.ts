@@ -1,0 +1,73 @@
+// The screenshots in docs/ show today's page. Each is stored with its accessibility tree, and only the trees are compared,
+// so fonts and pixels do not matter. To take them again, after a build: npm run browser -- guide --update-snapshots
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { root } from '../../../scripts/install.mjs';
+import { expect, jumpTo, node, openPage, test } from '../fixtures';
+
+test.use({ viewport: { width: 1180, height: 740 } });
+
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true }).first();
+
+/** Without announcements and the current speed, which depend on real time, and without the test's own address. */
+async function outlineOf(part: Locator): Promise<string> {
+  const lines = (await part.ariaSnapshot()).split('\n');
+  return `${lines.filter((line) => !/- status|×|slow motion|url: http/.test(line)).join('\n')}\n`;
+}
+
+async function savePicture(name: string, part: Locator): Promise<string> {
+  const page = part.page();
+  await page.mouse.move(0, 0);
+  let outline = '';
+  const isSettled = async (): Promise<boolean> => outline === (outline = await outlineOf(part));
+  await expect.poll(isSettled, { intervals: [1500] }).toBe(true);
+  const box = await part.boundingBox();
+  if (!box) throw new Error(`${name} is not visible`);
+  const chromium = await page.context().newCDPSession(page); // for WebP, which is much smaller than PNG
+  const { data } = await chromium.send('Page.captureScreenshot', {
+    format: 'webp',
+    quality: 88,
+    clip: { ...box, scale: 1 },
+  });
+  writeFileSync(join(root, `docs/pictures/${name}.webp`), data, 'base64');
+  return outline;
+}
+
+async function expectPicture(name: string, part: Locator): Promise<void> {
+  const stored = join(root, `e2e/docs/pictures/${name}.txt`);
+  if (['all', 'changed'].includes(test.info().config.updateSnapshots))
+    writeFileSync(stored, await savePicture(name, part));
+  const message = `docs/pictures/${name}.webp is up to date (npm run browser -- guide --update-snapshots)`;
+  await expect.poll(() => outlineOf(part), { message }).toBe(readFileSync(stored, 'utf8'));
+}
+
+test('the pictures of the guide: kill a master, ask why, rewind and try something else', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&t=2s&autoplay=no');
+  await expectPicture('page', page.locator('body'));
+
+  await button(page, 'Kill n1').click();
+  await jumpTo(page, 'n1 is suspected');
+  await expectPicture('suspected', page.getByRole('main'));
+
+  await jumpTo(page, 'n1 has failed');
+  await button(page, 'The masters agree: n1 has failed').click();
+  await button(page, /^Why\? n2 marks n1/).click();
+  await expect(page.getByRole('list', { name: 'Because' })).toContainText('you killed n1');
+  await expectPicture('why', page.getByRole('tabpanel', { name: 'Story' }));
+
+  await page.getByRole('slider', { name: 'Timeline' }).press('5');
+  await expect(page.locator('.transport .clock')).toHaveText('0:04.3');
+  await node(page, 'n4').click();
+  await button(page, 'Kill n4').click();
+  await button(page, '2 branches').click();
+  await expect(button(page, 'Switch to “The first run”')).toBeVisible();
+  await expectPicture('versions', page.locator('body'));
+});
+
+test("the picture of the editor's page", async ({ page }) => {
+  await page.goto('editor/?example=hash-tags');
+  await expect(page.getByRole('button', { name: 'Copy picture' })).toBeEnabled();
+  await expectPicture('editor', page.locator('body'));
+});

@@ -1,0 +1,223 @@
+// Files that are loaded later and cannot be: without a network, or after a new deployment has replaced them. The page says so, goes
+// on, and loads them at the next click.
+import type { Locator, Page } from '@playwright/test';
+import { unfoldFigure, withoutEditor } from '../figures/figureMaker';
+import { expect, firstFrame, jumpTo, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+
+const missing = (page: Page) =>
+  page
+    .getByText(/could not be loaded/)
+    .filter({ visible: true })
+    .first();
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });
+/** Where a click does nothing else. */
+const click = (page: Page) => page.locator('.logo').click();
+
+const world = '?scenario=three-masters&seed=7&autoplay=no&t=2s';
+
+const nameOf = (url: string): string => url.replace(/^.*\/assets\//, '');
+
+test.describe('each file that is loaded later may be missing: the page says so, and the next click loads it', () => {
+  /** Answers 404 for each file that is loaded later. What is opened then asks for one file after the other, until it is there. */
+  async function withoutFiles(page: Page) {
+    const refused = new Set<string>();
+    const allowed = new Set<string>();
+    await page.route('**/assets/**', (route) => {
+      const name = nameOf(route.request().url());
+      if (name.startsWith('worker-') || allowed.has(name)) return route.continue();
+      refused.add(name);
+      return route.fulfill({ status: 404 });
+    });
+    return async (there: Locator, press: () => Promise<void>, again = press): Promise<void> => {
+      await press();
+      await expect(missing(page)).toBeVisible();
+      while (!(await there.isVisible())) {
+        const next = [...refused].find((name) => !allowed.has(name));
+        if (next !== undefined) allowed.add(next);
+        await again();
+        await expect(missing(page).or(there).first()).toBeVisible();
+      }
+    };
+  }
+
+  const close = async (page: Page) => {
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  };
+
+  test('dialogs', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    const openWorlds = () => page.locator('.world-door').first().click();
+    await open(heading(page, 'Share this run'), () => button(page, 'Share').click());
+    await close(page);
+    await open(heading(page, 'Data in the picture'), async () => {
+      await button(page, 'Menu').click();
+      await button(page, 'Legend').click();
+    });
+    await close(page);
+    await open(button(page, 'Your own …'), openWorlds);
+    await open(page.getByLabel('Masters', { exact: true }), async () => {
+      if (!(await page.getByRole('dialog').isVisible())) await openWorlds();
+      await button(page, 'Your own …').click();
+    });
+    complaints.splice(0);
+  });
+
+  test('the encoder of GIFs @nightly', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await withoutEditor(page);
+    await button(page, 'Share').click();
+    await unfoldFigure(page);
+    await page.route('**/assets/gif-*', (route) => route.fulfill({ status: 404 }), { times: 1 });
+    await button(page, 'GIF').click();
+    await expect(page.getByRole('dialog').getByText(/could not be loaded/)).toBeVisible();
+    await Promise.all([page.waitForEvent('download'), heading(page, 'Share this run').click()]);
+    complaints.splice(0);
+  });
+
+  test('answers and details @nightly', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await button(page, 'Kill n1').click();
+    await jumpTo(page, 'n4 becomes master');
+    await button(page, 'n4 becomes master').click();
+    const open = await withoutFiles(page);
+    const answer = page.getByRole('list', { name: 'Because' });
+    await open(
+      answer,
+      () => button(page, /^Why\? n4 is promoted/).click(),
+      () => click(page),
+    );
+    const term = page.locator('.panel .term').first();
+    await open(
+      page.locator('.explained'),
+      () => term.click(),
+      // It must end open, whether it was open or not. A click elsewhere would close it when it has come.
+      async () => {
+        await term.click();
+        if ((await term.getAttribute('aria-expanded')) === 'false') await term.click();
+      },
+    );
+    await page.keyboard.press('Escape');
+    await open(
+      page.locator('[data-table-node="n4"]'),
+      () => page.getByRole('tab', { name: 'Details' }).click(),
+      () => click(page),
+    );
+    complaints.splice(0);
+  });
+
+  test('tools @nightly', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    const tools = [
+      ['Terminal', page.locator('.terminal-entry input')],
+      ['Network', page.locator('.panel h3').first()],
+      ['Slots', page.locator('.slots-reshard')],
+      ['Writes', button(page, 'Save as CSV')],
+      ['Compare', button(page, 'No replicas')],
+    ] as const;
+    for (const [name, there] of tools)
+      await open(
+        there,
+        () => openTool(page, name),
+        () => click(page),
+      );
+    await open(
+      page.locator('.other-pane [data-node]').first(),
+      () => button(page, 'No replicas').click(),
+      () => click(page),
+    );
+    complaints.splice(0);
+  });
+
+  test('lessons', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    await open(
+      page.locator('.lessons'),
+      () => button(page, 'Learn').click(),
+      () => page.mouse.click(2, 2),
+    );
+    complaints.splice(0);
+  });
+
+  test('a language @nightly', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    await open(
+      page.getByRole('button', { name: '공유' }),
+      async () => {
+        await button(page, 'Menu').click();
+        await page.getByLabel('Language').selectOption('ko');
+      },
+      () => click(page),
+    );
+    complaints.splice(0);
+  });
+});
+
+test('the table of a class that did not arrive comes with a reload @nightly', async ({
+  page,
+  complaints,
+}) => {
+  await page.route(/assets\/class-/, (route) => route.fulfill({ status: 404 }));
+  await openPage(page, `${world}&class`);
+  await expect(missing(page)).toBeVisible();
+  await page.unroute(/assets\/class-/);
+  await button(page, /^Reload/).click();
+  await expect(heading(page, 'What your class has handed in')).toBeVisible();
+  complaints.splice(0);
+});
+
+test('an engine that did not arrive is asked for again', async ({ page, complaints }) => {
+  await page.route(/assets\/onPage-/, (route) => route.fulfill({ status: 404 }));
+  await page.goto(`${world}&worker=off`);
+  await expect(missing(page)).toBeVisible();
+  await page.unroute(/assets\/onPage-/);
+  await click(page);
+  await firstFrame(page);
+  complaints.splice(0);
+});
+
+test('without a network a click says so; with it, the next one opens @nightly', async ({
+  page,
+  context,
+  complaints,
+}) => {
+  await openPage(page, world);
+  await expect(button(page, 'More')).toBeVisible();
+  await context.setOffline(true);
+  await button(page, 'Share').click();
+  await expect(missing(page)).toBeVisible();
+  await expect(button(page, 'Try again')).toBeVisible();
+  await expect(button(page, /^Reload/)).toHaveCount(0); // it would lose the page
+  expect(await seriousViolations(page)).toEqual([]);
+  await context.setOffline(false);
+  await expect(missing(page)).toHaveCount(0);
+  await button(page, 'Share').click();
+  await expect(heading(page, 'Share this run')).toBeVisible();
+  complaints.splice(0);
+});
+
+test('after a new deployment a reload is offered, and the run is not lost @nightly', async ({
+  page,
+  complaints,
+}) => {
+  await openPage(page, `${world}&lang=ko`);
+  await expect(button(page, '더 보기')).toBeVisible();
+  await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
+  await button(page, 'n1 강제 종료').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await button(page, '공유').click();
+  await expect(page.getByText('공유 창을 불러오지 못했습니다.')).toBeVisible();
+  await page.unroute('**/assets/**'); // the page that comes now names the new files
+  await Promise.all([page.waitForEvent('load'), button(page, /^새로고침/).click()]);
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  complaints.splice(0);
+});

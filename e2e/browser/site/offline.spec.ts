@@ -1,0 +1,267 @@
+// After one visit the site works without its server. A tab keeps its version, and a reload that the page offers keeps the run.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Frame, Page } from '@playwright/test';
+import { root } from '../../../scripts/install.mjs';
+import { serveFiles } from '../../../src/node/cli/fileServer';
+import { test as base, expect, firstFrame, node, openPage, openTool, seriousViolations } from '../fixtures';
+import { staticHost } from './staticHost';
+
+const test = base.extend<{ server: Awaited<ReturnType<typeof staticHost>> }>({
+  server: async ({}, use) => {
+    const server = await staticHost(['/a/', '/a/b/']);
+    await use(server);
+    server.stop();
+  },
+  baseURL: ({ server }, use) => use(`${server.origin}/a/`),
+});
+test.use({ hasServiceWorkers: true });
+test.afterEach(({ complaints, server }) => {
+  const expected = [`asked for ${server.origin}/`, 'logged Failed to load resource'];
+  complaints.push(...complaints.splice(0).filter((one) => !expected.some((start) => one.startsWith(start))));
+});
+
+const world = '?scenario=three-masters&seed=7&autoplay=no&t=2s';
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });
+const instant = (page: Page) => page.locator('.strip').getAttribute('aria-valuenow');
+const cacheNames = (page: Page) => page.evaluate(() => caches.keys());
+const workers = (page: Page) =>
+  page.evaluate(async () =>
+    (await navigator.serviceWorker.getRegistrations()).map(({ active }) =>
+      active?.scriptURL.split('/').pop(),
+    ),
+  );
+/** Makes the page check at once. */
+const comeBack = (page: Page | Frame) => page.evaluate(() => dispatchEvent(new Event('online')));
+
+async function visit(page: Page, address = world): Promise<void> {
+  await openPage(page, address);
+  await comeBack(page);
+  await expect(page.getByText('Ready for use offline')).toBeAttached({ timeout: 40_000 });
+}
+
+/** Returns the instant at which the run stands afterwards. */
+async function killAndPause(page: Page): Promise<string | null> {
+  await button(page, 'Kill n1').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await button(page, 'Share').focus();
+  if ((await page.locator('.play').getAttribute('aria-label')) === 'Pause')
+    await page.locator('.play').click();
+  await expect(page.locator('.play')).toHaveAttribute('aria-label', 'Play');
+  await page.waitForTimeout(400); // the track follows five times a second
+  return instant(page);
+}
+
+async function reloadWithRun(page: Page): Promise<void> {
+  await Promise.all([page.waitForEvent('load'), button(page, 'Reload, keep the run').click()]);
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await expect(page.locator('.kept')).toHaveCount(0);
+}
+
+test('after one visit, the page, its parts and the articles work without the server', async ({
+  page,
+  server,
+}) => {
+  server.savesPictures = true;
+  await visit(page, `index.html${world}`);
+  server.stop();
+  await button(page, 'Kill n1').click();
+  await button(page, 'Share').click();
+  const field = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(field).toHaveValue(/#d1:/);
+  const link = await field.inputValue();
+  await openPage(page, 'index.html?lesson=lost&step=2&lang=ko');
+  await expect(page.locator('.lesson')).toHaveAttribute('data-step', '2');
+  await expect(page.getByText('오프라인 사용 준비 완료')).toBeAttached();
+  expect(page.workers()).not.toEqual([]);
+  await openPage(page, link);
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await page.goto('editor/?example=failover');
+  await expect(page.locator('.figure-preview img')).toBeVisible();
+  await page.goto('learn/ko/failover/');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await page.locator('img').first().scrollIntoViewIfNeeded();
+  await page
+    .locator('img')
+    .first()
+    .evaluate((picture: HTMLImageElement) => picture.decode());
+  const missing = await page.evaluate(
+    async (names) => {
+      const ask = (name: string) =>
+        fetch(`/a/${name}`).then(
+          ({ ok }) => (ok ? [] : name),
+          () => name,
+        );
+      return (await Promise.all(names.map(ask))).flat();
+    },
+    [...readdirSync(join(root, 'dist/assets')).map((name) => `assets/${name}`), 'embed.html', 'hashslot.js'],
+  );
+  expect(missing).toEqual([]);
+});
+
+test('an update is offered and keeps the run, while another tab keeps its whole version', async ({
+  page,
+  context,
+  server,
+}) => {
+  await visit(page);
+  const other = await context.newPage();
+  await visit(other);
+  await page.bringToFront();
+  const at = await killAndPause(page);
+  server.release = 2;
+  await comeBack(page);
+  await expect(page.getByText('A new version of Hashslot is ready.')).toBeVisible({ timeout: 40_000 });
+  expect(await seriousViolations(page)).toEqual([]);
+  server.stop();
+  await reloadWithRun(page);
+  await expect.poll(() => instant(page)).toBe(at);
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
+  await expect(page.getByText('Ready for use offline')).toBeAttached();
+  await expect(page.getByText('A new version')).toHaveCount(0);
+  await button(other, 'Share').click();
+  await expect(heading(other, 'Share this run')).toBeVisible();
+  await other.close();
+  await expect
+    .poll(() => comeBack(page).then(() => cacheNames(page)))
+    .toEqual([expect.stringMatching(/release2$/)]);
+});
+
+test('half an update changes nothing, a silent server is not waited for, and npm start removes it all @nightly', async ({
+  page,
+  server,
+}) => {
+  server.release = 2;
+  await visit(page);
+  const [gif] = readdirSync(join(root, 'dist/assets')).filter((name) => name.startsWith('gif-'));
+  server.release = 3;
+  server.own[`/a/assets/${gif?.replace('.hashslot.', '-r3.hashslot.')}`] = null;
+  await openPage(page, world);
+  await comeBack(page);
+  await expect(page.getByText('Not saved for use offline')).toBeAttached({ timeout: 40_000 });
+  await expect(page.getByText('A new version')).toHaveCount(0);
+  server.stalls = true;
+  await visit(page);
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
+  server.stop();
+  const local = await serveFiles({ folder: join(root, 'dist'), port: server.port, base: '/a/' });
+  await openPage(page, world);
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toHaveCount(0);
+  await comeBack(page);
+  await expect(page.getByText(/use offline/)).toHaveCount(0);
+  await expect.poll(async () => [await workers(page), await cacheNames(page)]).toEqual([[], []]);
+  local.close();
+});
+
+test('a site in the same folder keeps its pages, files and caches, and a second copy its own @nightly', async ({
+  page,
+  server,
+}) => {
+  const theirs = ['/a/about.html', '/a/assets/app-12345678.js', '/a/learn/theirs/index.html'];
+  for (const path of [...theirs, '/a/learn/index.html']) server.own[path] = '<title>Theirs</title>';
+  await page.goto('about.html');
+  await page.evaluate(() => caches.open('theirs'));
+  await visit(page);
+  await visit(page, `b/${world}`);
+  for (const path of theirs)
+    expect((await page.goto(path.replace('index.html', '')))?.fromServiceWorker(), path).toBe(false);
+  await page.goto('learn/');
+  await expect(page).toHaveTitle('Theirs');
+  expect(
+    await page.evaluate(async () => (await caches.match('/a/learn/index.html'))?.text()),
+  ).toBeUndefined();
+  server.own['/a/hashslot-sw.js'] = null; // this turns it off
+  await openPage(page, world);
+  await expect.poll(() => cacheNames(page)).toEqual(['theirs', expect.stringContaining('/a/b/')]);
+  expect(await workers(page)).toHaveLength(1);
+});
+
+test('a figure registers nothing, and the page replaces no service worker of its host', async ({
+  page,
+  server,
+}) => {
+  server.own['/a/theirs.js'] = '// empty';
+  server.own['/a/post.html'] =
+    '<script src="hashslot.js"></script><hashslot-player></hashslot-player><iframe src="./" width="900" height="600"></iframe><iframe src="embed.htm"></iframe>';
+  await page.goto('post.html');
+  await firstFrame(page.frameLocator('body > iframe >> nth=0'));
+  for (const frame of page.frames()) await comeBack(frame);
+  await page.waitForTimeout(500);
+  expect(await workers(page)).toEqual([]);
+  await page.evaluate(() => navigator.serviceWorker.register('theirs.js').then(() => null));
+  await openPage(page, world);
+  await comeBack(page);
+  await page.waitForTimeout(500);
+  expect(await workers(page)).toEqual(['theirs.js']);
+});
+
+test('it can be installed, and its menu offers the single file, which has neither @nightly', async ({
+  page,
+  context,
+}) => {
+  await openPage(page, world);
+  const session = await context.newCDPSession(page);
+  const { errors, data = '{}', url } = await session.send('Page.getAppManifest');
+  const { icons } = JSON.parse(data) as { icons: { src: string; sizes: string; purpose: string }[] };
+  expect(errors).toEqual([]);
+  expect(icons.map(({ purpose }) => purpose)).toContain('maskable');
+  const apple = (await page.locator('link[rel="apple-touch-icon"]').getAttribute('href')) ?? '';
+  for (const { src, sizes } of [...icons, { src: apple, sizes: '180x180' }]) {
+    const size = await page.evaluate(async (address) => {
+      const { width, height } = await createImageBitmap(await (await fetch(address)).blob());
+      return `${width}x${height}`;
+    }, new URL(src, url).href);
+    expect(size).toBe(sizes);
+  }
+  await button(page, 'Menu').click();
+  const offer = page.getByRole('link', { name: /^Download as one file/ });
+  const [download] = await Promise.all([page.waitForEvent('download'), offer.click()]);
+  const file = test.info().outputPath(download.suggestedFilename());
+  await download.saveAs(file);
+  await openPage(page, pathToFileURL(file).href);
+  await button(page, 'Menu').click();
+  await expect(button(page, 'Legend')).toBeVisible();
+  await expect(page.getByText(/one file|use offline/)).toHaveCount(0);
+});
+
+test.describe('redeployed without a service worker', () => {
+  test.use({ hasServiceWorkers: false });
+
+  test('the notice is below Share and names it, and the reload opens the run @nightly', async ({
+    page,
+    server,
+  }) => {
+    await openPage(page, world);
+    const at = await killAndPause(page);
+    server.release = 2;
+    await button(page, 'Share').click();
+    const notice = await page.getByText('Share could not be loaded.').boundingBox();
+    const share = await button(page, 'Share').boundingBox();
+    expect(Math.abs((notice?.y ?? 999) - (share?.y ?? 0))).toBeLessThan(80);
+    expect(Math.abs((notice?.x ?? 0) - (share?.x ?? 999))).toBeLessThan(400);
+    await reloadWithRun(page);
+    await expect.poll(() => instant(page)).toBe(at);
+  });
+
+  test('the reload keeps both worlds of a comparison, also without storage @nightly', async ({
+    page,
+    server,
+  }) => {
+    await page.addInitScript(() => {
+      Storage.prototype.setItem = () => {
+        throw new Error('blocked');
+      };
+    });
+    await openPage(page, world);
+    await openTool(page, 'Compare');
+    await button(page, 'No replicas').click();
+    await firstFrame(page.locator('.other-pane'));
+    await killAndPause(page);
+    server.release = 2;
+    await button(page, 'Share').click();
+    await reloadWithRun(page);
+    await expect(node(page.locator('.other-pane'), 'n1')).toHaveAttribute('data-process', 'dead');
+  });
+});

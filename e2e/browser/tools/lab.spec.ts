@@ -1,0 +1,23 @@
+// The lab: the picture follows the servers that a person starts.
+import { expect, test } from '../fixtures';
+
+test('the lab begins empty, and follows its servers from one deployment to the next', async ({ page }) => {
+  await page.goto('?scenario=lab');
+  const headline = page.locator('.headline');
+  const input = page.locator('.terminal-entry input');
+  async function type(line: string): Promise<void> {
+    await input.fill(line);
+    await input.press('Enter');
+  }
+  await expect(headline).toHaveText('No server runs yet');
+  await expect(page.locator('.key-field')).toBeHidden();
+  await type('redis-server --save "" &');
+  await expect(headline).toHaveText('6379 has all keys');
+  await expect(page.locator('.key-field')).toBeVisible();
+  await expect(page.locator('.counters')).toContainText('without service');
+  await expect(page.locator('.counters')).not.toContainText('errors');
+  await type('pkill redis-server; redis-server --port 7000 --cluster-enabled yes &');
+  await expect(headline).toHaveText('7000 runs in cluster mode, without slots');
+  await expect(page.locator('.hs-stage')).toHaveAttribute('data-deployment', 'cluster');
+  await expect(page.locator('.hs-stage')).not.toContainText('6379');
+});

@@ -1,0 +1,134 @@
+// Two worlds side by side: the same fault in both, in step, and what it costs in each.
+import type { Locator, Page } from '@playwright/test';
+import { expect, jumpTo, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+
+const other = (page: Page): Locator => page.locator('.other-pane');
+const figures = async (page: Page, name: string): Promise<readonly number[]> =>
+  (await page.locator(`[data-figure="${name}"] td`).allTextContents()).map((text) =>
+    Number.parseFloat(text.replaceAll(',', '')),
+  );
+
+test('what was done is done in the other world, too: only one of them comes back', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await openTool(page, 'Compare');
+  await page.getByRole('button', { name: 'No replicas' }).click();
+  await expect(other(page).locator('[data-node]')).toHaveCount(3);
+  await expect(page.locator('[data-figure="failover"] td')).toHaveText(['none yet', 'none yet']);
+  await jumpTo(page, 'n4 becomes master');
+  await expect(other(page).locator('[data-node="n1"]')).toHaveAttribute('data-state', 'failed');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(async () => {
+    const [a = 0, b = 0] = await figures(page, 'unserved');
+    expect(a).toBeGreaterThan(0);
+    expect(b).toBeGreaterThan(a);
+  }).toPass();
+  expect(await seriousViolations(page)).toEqual([]);
+  await page
+    .getByRole('tab', { name: 'Story' })
+    .or(page.getByRole('button', { name: 'Close' }))
+    .click();
+  await expect(page.locator('.strip-promoted')).toHaveCount(1);
+  await page.getByLabel('B No replicas').check();
+  await expect(page.locator('.track-letter')).toHaveText('B');
+  await expect(page.locator('.strip-promoted')).toHaveCount(0);
+  await expect(page.locator('.strip-fault')).toHaveCount(1);
+  await expect(page.locator('.chapters')).not.toContainText('n4');
+  await page.getByRole('button', { name: 'Stop comparing' }).click();
+  await expect(other(page)).toHaveCount(0);
+  await expect(page.locator('.counters')).toBeVisible();
+});
+
+test('a pair that says much is one click away: a cut-off master takes writes, or refuses them', async ({
+  page,
+}) => {
+  await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
+  await openTool(page, 'Compare');
+  await page.getByRole('button', { name: 'Lose writes, or refuse them?' }).click();
+  await expect(page.locator('.compare-worlds')).toContainText('B No write without a replica');
+  await jumpTo(page, 'n4 becomes master');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  const [a = 0, b = 0] = await figures(page, 'acknowledged');
+  expect(a).toBeGreaterThan(b);
+});
+
+test('a repair warns of the writes that it may lose in the other world @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&compare=replicas&t=5s&autoplay=0&speed=10');
+  await expect(other(page).locator('[data-node="n1"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  const suggestions = page.locator('.next-acts');
+  const name = 'Bring n1 back (may lose data in B)';
+  await expect(suggestions.getByRole('button', { name })).toBeVisible({ timeout: 15_000 });
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await node(page, 'n1').first().click();
+  await expect(page.locator('.node-menu')).toContainText(name);
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.locator('.whose input').last().check();
+  await expect(suggestions).toContainText(/Make n\d the master \(may lose data( in A)?\)/);
+});
+
+test('the rule that made two versions differ is named, and hides no suggestion @nightly', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=partition&version=valkey&compare=redis-8.8&t=25s&autoplay=0');
+  await expect(page.locator('.compare-why')).toContainText('a longer delay before an election');
+  await expect(page.getByRole('button', { name: 'Heal the network' })).toBeInViewport({ ratio: 1 });
+});
+
+test('each world upgrades a server to its own version @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=10s&autoplay=0&speed=10');
+  await page.getByRole('button', { name: 'Restart n1 as Redis 8.8' }).first().click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.locator('.whose input').last().check();
+  await expect(
+    page
+      .locator('.chapter')
+      .filter({ hasText: /n1 .*Valkey 9\.1/ })
+      .first(),
+  ).toBeAttached();
+  await expect(other(page).locator('.headline')).not.toContainText(/dead|cannot read/);
+});
+
+for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'valkey&compare=7.0'])
+  test(`an atomic move takes the slots in both worlds: ${versions}${versions.endsWith('7.0') ? '' : ' @nightly'}`, async ({
+    page,
+  }) => {
+    await openPage(page, `?version=${versions}&t=1s&speed=10`);
+    await openTool(page, 'Slots');
+    await page.getByRole('checkbox', { name: /Move atomically/ }).check();
+    await page.getByRole('button', { name: 'Move', exact: true }).click();
+    for (const n1 of [node(page, 'n1').first(), other(page).locator('[data-node="n1"]')])
+      await expect(n1).toHaveAttribute('data-slots', '100-5460');
+  });
+
+for (const address of [
+  'scenario=partition&version=valkey&compare=redis-8.8&t=25s',
+  'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a box below it
+])
+  test(`both rings have the same size: ${address} @nightly`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await openPage(page, `?${address}&autoplay=no`);
+    const roads = page.locator('.hs-road');
+    const radii = () =>
+      roads.evaluateAll((all) => all.map((road) => Number(road.getAttribute('r')).toFixed(1)));
+    await expect(roads).toHaveCount(2);
+    await expect(page.locator('.progress, .compare-why')).toBeVisible();
+    await expect.poll(async () => new Set(await radii()).size).toBe(1);
+  });
+
+test('a reshard and an atomic migration both end with their result @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
+  const done = 'Done: 1 slot and 12 keys moved';
+  await expect(page.locator('.progress strong')).toHaveText([done, done]);
+  await other(page).getByRole('button', { name: 'Commands' }).click();
+  await expect(other(page).locator('.progress code')).toHaveText(
+    'redis-cli -p 7001 CLUSTER MIGRATION IMPORT 15997 15997',
+  );
+  await other(page).getByRole('button', { name: 'Close' }).click();
+  await expect(page.locator('.progress')).toHaveCount(1);
+});

@@ -1,0 +1,86 @@
+// What moves in the scene: a redirect from the wrong server to the right one, votes that say so, and a client that can be picked.
+import type { Page } from '@playwright/test';
+import { create, parseConfig } from '../../../src/engine';
+import type { Config } from '../../../src/engine';
+import { printLink } from '../../../src/runs/share/codec';
+import { RULES } from '../../../src/runs/share/rules';
+import type { SharedRun } from '../../../src/runs/share/run';
+import { expect, jumpTo, moving, node, openPage, test } from '../fixtures';
+
+test.use(moving);
+
+const told = { timeout: 60_000 };
+const pill = (page: Page) => page.locator('.hs-pill');
+const ray = (page: Page, kind: string) => page.locator(`.hs-ray-${kind}`);
+
+/** A client is sent from one server to another, with the text that sent it there. */
+async function expectRedirect(page: Page, kind: 'moved' | 'ask', text: RegExp): Promise<void> {
+  await expect(ray(page, kind)).toBeAttached(told);
+  await expect(pill(page)).toHaveText(text);
+  const [wrong, right] = [
+    await ray(page, kind).getAttribute('data-server'),
+    (await pill(page).textContent())?.slice(-2) ?? '',
+  ];
+  expect(wrong).not.toBe(right);
+  await expect(ray(page, 'answer')).toHaveAttribute('data-server', right, told);
+  await expect(pill(page)).toHaveCount(1);
+}
+
+test('every visitor sees a client that asks the wrong server, is told MOVED, and goes to the right one', async ({
+  page,
+}) => {
+  await openPage(page);
+  await expectRedirect(page, 'moved', /^MOVED to n\d$/);
+});
+
+test('a click on a redirect shows the raw reply @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=reshard&view=ring&t=3.2s&autoplay=no');
+  await expect(pill(page)).toHaveText('ASK n2');
+  await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
+  await pill(page).click();
+  await expect(pill(page)).toHaveText(/^ASK 15997 ?127\.0\.0\.1:7001$/);
+});
+
+/** A slot stands open from n3 to n1, and c1 is about to ask n3 for a key of it that is not there. */
+async function openSlotAt(): Promise<string> {
+  const config = parseConfig({ masters: 3, rate: 0 }) as Config;
+  const { nodes } = create(config, 7).survey();
+  const idOf = (name: string) => nodes.find((each) => each.name === name)?.id ?? '';
+  const say = (at: number, id: string, ...argv: string[]) => ({ at, action: { type: 'command', id, argv } });
+  const timeline = [
+    say(1_000_000, 'n1', 'CLUSTER', 'SETSLOT', '15495', 'IMPORTING', idOf('n3')),
+    say(1_100_000, 'n3', 'CLUSTER', 'SETSLOT', '15495', 'MIGRATING', idOf('n1')),
+    say(1_400_000, 'c1', 'GET', 'user:{a}'),
+  ] as unknown as SharedRun['timeline'];
+  const view = { playing: true, speed: 1, director: true, selection: null, panels: ['slots'] };
+  return `#${await printLink({ rules: RULES, config, seed: 7, timeline, at: 1_200_000, hash: null, view })}`;
+}
+
+test('while a slot moves, a client follows ASK once, and ASK looks different from MOVED', async ({
+  page,
+}) => {
+  await openPage(page, await openSlotAt());
+  const slots = page.getByRole('region', { name: 'Slots' });
+  await expect(slots.getByRole('form', { name: 'Move slots' })).toBeVisible(); // the stored run names the tool
+  await expect(slots).toContainText('Slot 15495 is open for a move from n3 to n1');
+  const line = ray(page, 'ask').locator('line').first();
+  await expect(line).toBeAttached(told);
+  const dashes = await line.evaluate((each) => getComputedStyle(each).strokeDasharray);
+  expect(dashes.split(',')).toHaveLength(4); // MOVED has two
+  await expectRedirect(page, 'ask', /^ASK n1$/);
+  await expect(slots.locator('[data-owner="n3"]')).toContainText('10923–16383');
+});
+
+test('during a vote only the vote speaks, also with reduced motion @nightly', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await jumpTo(page, 'n4 asks for votes');
+  const said = page.locator('.hs-said');
+  await expect(said.filter({ hasText: 'vote for me?' })).toBeAttached(told);
+  expect(await said.count()).toBeLessThanOrEqual(2);
+  await expect(page.locator('.hs-ray, .hs-pill')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Play', exact: true }).click(); // at the director's pace
+  await expect(said.filter({ hasText: /^n[23]: yes$/ }).first()).toBeAttached(told);
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', told);
+});

@@ -1,0 +1,85 @@
+// The sequence diagram on the page, and as text for Mermaid.
+import { execFile } from 'node:child_process';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { root } from '../../../scripts/install.mjs';
+import { editorFromShare, preview } from '../figures/figureMaker';
+import { expect, jumpTo, openPage, seriousViolations, test } from '../fixtures';
+
+test('a failover unfolds as a sequence diagram, and an arrow opens its message', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '?scenario=three-masters&seed=7');
+  await page.getByRole('button', { name: 'Sequence', exact: true }).click();
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await expect(page).toHaveURL(/view=sequence/);
+  const diagram = page.getByRole('list', { name: 'Sequence diagram' });
+  await expect(diagram.getByRole('img', { name: /n1: killed/ })).toBeAttached();
+  const [votes, promotion] = [
+    diagram.getByRole('button', { name: /to n4: yes/ }),
+    diagram.getByText('becomes master'),
+  ];
+  await expect(votes).toHaveCount(0);
+  await jumpTo(page, 'n4 becomes master');
+  await expect(votes).toHaveCount(2);
+  await expect(promotion).toBeInViewport();
+  expect(await seriousViolations(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Share' }).click();
+  const editor = await editorFromShare(page);
+  await expect(preview(editor)).toHaveAttribute('alt', /^Sequence diagram\. n4 is the new master/);
+  await editor.close();
+  await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/view=sequence/);
+  await page.keyboard.press('Escape');
+
+  await diagram.getByRole('button', { name: /n4 to n2: vote for me/ }).focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 2, name: /^n4 asks n3 for/ })).toBeVisible();
+  await expect(page.locator('.headline')).toHaveText(/asks for votes/);
+  await expect(promotion).toBeVisible();
+
+  await page.getByRole('button', { name: 'n2', exact: true }).click();
+  await expect(page.getByRole('heading', { level: 2, name: /^n2/ })).toBeVisible();
+
+  await page.locator('.strip').press('Home');
+  await expect(page.getByText('The story has no steps yet')).toBeVisible();
+});
+
+interface Mermaid {
+  parse(text: string): Promise<{ diagramType: string }>;
+  render(id: string, text: string): Promise<{ svg: string }>;
+}
+
+test('Mermaid reads the text of a sequence diagram, and draws any key as it is', async ({ page }) => {
+  const keys = ['a;b#c', '<b>x</b>&amp;', '%%{init:{}}%%', '$$x$$', 'wrap:end', 'style:#f;', '이름'];
+  const lines = keys.map((key) => `client c1 GET ${key}`);
+  const [file, out] = [test.info().outputPath('run.txt'), test.info().outputPath('run.mmd')];
+  await writeFile(
+    file,
+    ['cluster seed=7', 'cut n3 | n6', 'client c1 SET foo 1', ...lines, 'kill n1', 'run until=promoted'].join(
+      '\n',
+    ),
+  );
+  await promisify(execFile)(process.execPath, [
+    join(root, 'dist/package/cli.mjs'),
+    'figure',
+    file,
+    '--out',
+    out,
+  ]);
+  await page.addScriptTag({ path: join(root, 'node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js') });
+  const type = await page.evaluate(
+    async (text) => {
+      const mermaid = Reflect.get(window, 'mermaid') as Mermaid;
+      document.body.innerHTML = (await mermaid.render('drawn', text)).svg;
+      return (await mermaid.parse(text)).diagramType;
+    },
+    await readFile(out, 'utf8'),
+  );
+  expect(type).toBe('sequence');
+  const labels = await page.locator('.messageText').allTextContents();
+  expect(labels).toEqual(
+    expect.arrayContaining([...keys.map((key) => expect.stringContaining(key)), 'vote for me?']),
+  );
+});

@@ -1,0 +1,145 @@
+// The same fault on two versions: finding the offer, reading the result, changing a version, and leaving.
+import type { Page } from '@playwright/test';
+import { expect, node, openPage, openTool, test } from '../fixtures';
+
+const phone = { width: 390, height: 720 };
+const compared = '?scenario=partition&version=valkey&compare=redis-8.8&t=14s&autoplay=no';
+const sentence = (page: Page) => page.locator('.compare-why');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const tool = (page: Page) => page.getByRole('heading', { level: 2, name: 'Compare', exact: true });
+
+test('the menu says what it does to a comparison, and two equal worlds are called so', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&autoplay=no&t=2s&speed=10');
+  await button(page, 'Kill n1').first().click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await openTool(page, 'Compare');
+  await button(page, 'Redis 8.8').click();
+  await expect(sentence(page)).toContainText('the same time on both versions', { timeout: 20_000 });
+  await page.locator('.header > .world-door').click();
+  await expect(page.getByText('Choosing a scenario ends the comparison.')).toBeVisible();
+  await page.getByRole('group', { name: 'Version of world A' }).getByLabel('Redis 8.8').check();
+  await page.keyboard.press('Escape');
+  await expect(sentence(page)).toContainText('A and B are the same world'); // neither has kept the kill
+});
+
+test('worlds that differ only in actions still to come are not called equal @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=0s&autoplay=no');
+  await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
+  await expect(page.locator('.both')).not.toContainText('the same world');
+  await expect(page.locator('.world-name')).toContainText(['7.0 → Redis 8.8', '7.0 → Valkey 9.1']);
+});
+
+test('the sentence agrees with the table, and all times are in seconds @nightly', async ({ page }) => {
+  await openPage(page, compared);
+  await openTool(page, 'Compare');
+  await expect(sentence(page)).toBeVisible();
+  const [a, b] = await page.locator('[data-figure="failover"] td').allTextContents();
+  expect(Number.parseFloat(a ?? '')).toBeLessThan(Number.parseFloat(b ?? ''));
+  await expect(sentence(page)).toContainText('faster on Valkey 9.1');
+  await openPage(page, compared.replace('t=14s', 't=11.2s'));
+  await expect(page.locator('.transport .clock')).toHaveText('0:11.2');
+  await expect(page.locator('[data-figure="unserved"] td')).toHaveText([/^0\.\d+ s$/, /^0\.\d+ s$/]);
+});
+
+test('the tool closes for another scenario and for the next page @nightly', async ({ page }) => {
+  await openPage(page, compared);
+  await openTool(page, 'Compare');
+  await page.locator('.header > .world-door').click();
+  await page.getByRole('button', { name: /^Three masters, three replicas/ }).click();
+  await expect(page.locator('.other-pane')).toHaveCount(0);
+  await expect(tool(page)).toHaveCount(0);
+  await openTool(page, 'Compare');
+  await openPage(page, '?scenario=sentinel&autoplay=no');
+  await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
+});
+
+test("a phone's closed drawer shows the other versions, and then the result @nightly", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await openPage(page, '?scenario=partition&version=valkey&autoplay=no&speed=10');
+  await openTool(page, 'Compare');
+  await expect(button(page, 'Redis 8.8')).toBeInViewport({ ratio: 1 });
+  await button(page, 'No replicas').click();
+  for (const figure of ['failover', 'unserved'])
+    await expect(page.locator(`[data-figure="${figure}"]`)).toBeInViewport({ ratio: 0.9 });
+  await openPage(page, compared);
+  await expect(sentence(page)).toBeInViewport({ ratio: 1 });
+  await button(page, 'Close').click();
+  await openTool(page, 'Network');
+  await expect(page.locator('.both')).toBeHidden();
+});
+
+test('on a phone, "Why?" opens in sight @nightly', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await openPage(page, compared);
+  await expect(page.locator('.transport .clock')).toHaveText('0:14.0');
+  await page.locator('button.chapter-title').last().click();
+  const why = page.locator('.why-door').last();
+  await why.evaluate((door) => door.scrollIntoView({ block: 'end' }));
+  await why.click();
+  await expect(page.locator('.why-step').first()).toBeInViewport({ ratio: 1 });
+  await why.click({ trial: true });
+});
+
+test('half a phone has no room for a number of keys beside the ring @nightly', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await openPage(page, `${compared.replace('t=14s', 't=9s')}&lang=ko`);
+  await expect(page.locator('.other-pane .stage')).toContainText('단절');
+  await expect(page.locator('.other-pane .hs-label').filter({ hasText: /키 \d+개/ })).toHaveCount(0);
+});
+
+test('the terminal sends to both worlds, and shows the answers of the chosen one', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&compare=valkey-9.1&t=2s&autoplay=no');
+  await openTool(page, 'Terminal');
+  const [line, log] = [page.locator('.terminal-entry input'), page.getByRole('log')];
+  const worlds = page.getByRole('group', { name: 'Sent to both. Answers from' }).getByRole('radio');
+  await line.fill('INFO server');
+  await line.press('Enter');
+  await expect(log).toContainText('redis_version:7.0');
+  await worlds.last().check();
+  await expect(log).toContainText('valkey_version:9.1');
+  await line.fill('ECHO again');
+  await line.press('Enter');
+  await worlds.first().check();
+  await expect(log).toContainText(/redis_version:7\.0.*"again"/s);
+});
+
+test('on a phone, the world that has lost its keys says so, and no button warns of the other @nightly', async ({
+  page,
+}) => {
+  await page.setViewportSize(phone);
+  await openPage(page, '?scenario=three-masters&compare=valkey-9.1&autoplay=no&speed=10');
+  await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
+  await button(page, 'Kill n1').first().click();
+  await node(page, 'n1').first().click();
+  await page.locator('.node-menu').getByRole('button', { name: 'More' }).click();
+  await page.locator('.offers > summary', { hasText: 'Its machine' }).click();
+  await page.locator('[data-offer="restartEmpty"]').click();
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await button(page, 'Play').click();
+  await expect(page.locator('.headline').first()).toHaveText(/^\d+ keys (and \d+ writes? )?are lost$/);
+  await expect(button(page, 'Make n4 the master')).toBeVisible();
+  await expect(sentence(page)).toContainText('On Redis 7.0 the replica copied the empty server');
+});
+
+test('writes at risk keep a counter when others are lost @nightly', async ({ page }) => {
+  await openPage(page, '?scenario=upgrade&version=redis-8.8&autoplay=no&t=9.5s');
+  await node(page, 'n4').click();
+  await page.getByRole('button', { name: /^Kill/ }).first().click();
+  await button(page, 'Play').click();
+  await expect(page.locator('.counter[data-figure="lost"] dd')).toHaveText(/^[1-9]/);
+  await expect(page.locator('.counter[data-figure="atRisk"] dd')).toHaveText(/^1\d\d$/);
+});
+
+test('on a phone, a scenario that is under way shows its story and suggests no fault @nightly', async ({
+  page,
+}) => {
+  await page.setViewportSize(phone);
+  await openPage(page, '?scenario=upgrade&autoplay=no&t=0.4s');
+  await button(page, 'Play').click();
+  await expect(page.locator('.transport .clock')).not.toHaveText('0:00.4');
+  await button(page, 'Pause').click();
+  await expect(page.locator('.chapter[data-last="true"] .chapter-title')).toBeInViewport();
+  expect(await page.locator('.next-acts').allTextContents()).toEqual(['']);
+  await button(page, 'More about time').click();
+  await expect(page.locator('.time-menu')).toBeVisible();
+});
