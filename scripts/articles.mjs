@@ -1,9 +1,9 @@
 // The lessons, the article, the gallery and the manual as ordinary pages. Their figures run the engine, so write.mjs writes them in a process of its own.
 // With the site's address in the variable SITE, the pages have what search engines and previews need.
-import { execFile } from 'node:child_process';
+import { execFile, fork } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { promisify } from 'node:util';
 import { cachedFolder, fingerprint } from './cache.mjs';
 import { root } from './install.mjs';
@@ -19,36 +19,67 @@ export function siteAddress(given) {
   return new URL(given).href.replace(/[?#].*$/, '').replace(/\/*$/, '/');
 }
 
+/** @typedef {'articles' | 'example' | 'gallery' | 'site' | 'manual'} Section */
+
+/** @type {Readonly<Record<string, Section>>} `site` has the header's script, the search and the glossary. */
+const sections = {
+  'learn/': 'articles',
+  'example/': 'example',
+  'editor/gallery/': 'gallery',
+  'site/': 'site',
+  'glossary/': 'site',
+  'docs/': 'manual',
+};
+
+/** @param {string} path in the site */
+export const sectionOf = (path) => Object.entries(sections).find(([folder]) => path.startsWith(folder))?.[1];
+
 /**
- * A folder that has the pages under their paths in the site.
- * @param {'articles' | 'example' | 'gallery' | 'site' | 'manual'} name
- * @param {string} [texts] the fingerprint of what they are made from, besides the sources
+ * The fingerprint of what a section is made from, besides the sources.
+ * @param {Section} section
  */
-function writtenFolder(name, texts = '') {
-  const state = fingerprint(['src', 'scripts', 'index.html']) + texts + siteAddress(process.env.SITE);
+function textsOf(section) {
+  if (section === 'articles' || section === 'gallery') return '';
+  if (section !== 'manual') return fingerprint(['public'], (path) => path.endsWith('.md'));
+  const places = ['docs', 'e2e', ...readdirSync(root).filter((name) => name.endsWith('.md'))];
+  return fingerprint(places, (path) => /^docs|\.md$/.test(path));
+}
+
+const WRITER = join(root, 'scripts/write.mjs');
+
+/**
+ * A folder that has all pages of a section, under their paths in the site.
+ * @param {Section} section
+ */
+export function writtenFolder(section) {
+  const state =
+    fingerprint(['src', 'scripts', 'index.html']) + textsOf(section) + siteAddress(process.env.SITE);
   const key = createHash('sha256').update(state).digest('hex').slice(0, 16);
-  return cachedFolder(name, key, (folder) =>
-    promisify(execFile)(process.execPath, [join(root, 'scripts/write.mjs'), name, folder]),
+  return cachedFolder(section, key, (folder) =>
+    promisify(execFile)(process.execPath, [WRITER, folder, section]),
   );
 }
 
-export const articlesFolder = () => writtenFolder('articles');
-
-const articleTexts = () => fingerprint(['public'], (path) => path.endsWith('.md'));
-
-export const exampleFolder = () => writtenFolder('example', articleTexts());
-
-/** The header's script, the search and the glossary. */
-export const siteFolder = () => writtenFolder('site', articleTexts());
-
-export const galleryFolder = () => writtenFolder('gallery');
-
-export function manualFolder() {
-  const places = ['docs', 'e2e', ...readdirSync(root).filter((name) => name.endsWith('.md'))];
-  return writtenFolder(
-    'manual',
-    fingerprint(places, (path) => /^docs|\.md$/.test(path)),
-  );
+/**
+ * Writes single pages into a folder. All of them together take over a minute, and a visitor needs only one.
+ * @param {string} folder
+ */
+export function startPageWriter(folder) {
+  const child = fork(WRITER, [folder]);
+  /** @type {((value?: unknown) => void)[]} it answers in order */
+  const waiting = [];
+  child.on('message', () => waiting.shift()?.());
+  child.on('disconnect', () => waiting.splice(0).forEach((done) => done()));
+  return {
+    /** @param {string} path of a file or a folder in the site */
+    async write(path) {
+      const file = posix.extname(path) ? path : posix.join(path, 'index.html');
+      if (!sectionOf(file) || !child.connected) return;
+      child.send(file);
+      await new Promise((done) => waiting.push(done));
+    },
+    stop: () => void child.kill(),
+  };
 }
 
 /** @returns {import('../src/web/manual/write.ts').Repository} */

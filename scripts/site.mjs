@@ -1,8 +1,9 @@
 // Builds what browsers load: the site in dist/, and the two self-contained pages in dist/single/. vite.config.ts says how.
 import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { articlesFolder, exampleFolder, galleryFolder, manualFolder, siteFolder } from './articles.mjs';
+import { writtenFolder } from './articles.mjs';
 import { root } from './install.mjs';
+import { bundled } from './run-ts.mjs';
 
 export const dist = join(root, 'dist');
 
@@ -27,23 +28,22 @@ export async function buildPages() {
   await viteBuild({ mode: 'player' });
 }
 
-export async function buildArticles() {
-  for (const written of [articlesFolder, exampleFolder, galleryFolder, siteFolder])
-    cpSync(await written(), dist, { recursive: true });
-}
-
 export async function buildSite() {
-  await Promise.all([
-    buildPages().then(galleryFolder).then(siteFolder),
-    articlesFolder().then(exampleFolder),
+  await bundled('src/web/manual/writers.ts'); // once, for all sections
+  const [, ...folders] = await Promise.all([
+    buildPages(),
+    writtenFolder('articles'),
+    writtenFolder('example'),
+    writtenFolder('gallery'),
+    writtenFolder('site'),
   ]);
-  await buildArticles();
+  for (const folder of folders) cpSync(folder, dist, { recursive: true });
   await viteBuild({ mode: 'offline' }); // last: it lists the other files
 }
 
 /** Not part of `buildSite`, whose files the service worker saves and the package copies. */
 export async function buildManual() {
-  const folder = await manualFolder();
+  const folder = await writtenFolder('manual');
   rmSync(join(dist, 'docs'), { recursive: true, force: true });
   cpSync(folder, dist, { recursive: true });
 }

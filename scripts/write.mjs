@@ -1,53 +1,63 @@
-// `node scripts/write.mjs articles|example|gallery|site|manual FOLDER`: writes these pages into a folder. articles.mjs starts it.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// `node scripts/write.mjs FOLDER articles|example|gallery|site|manual`: writes these pages into a folder. Without a name, it
+// writes each page when its parent process asks for it. articles.mjs starts it.
+import { on } from 'node:events';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { repository, siteAddress } from './articles.mjs';
+import { repository, sectionOf, siteAddress } from './articles.mjs';
 import { root } from './install.mjs';
 import { bundled } from './run-ts.mjs';
 import { viteBuild } from './site.mjs';
 
-const [name = '', folder = ''] = process.argv.slice(2);
+/** @typedef {import('../src/web/articles/pathFilter.ts').PathFilter} PathFilter */
+/** @typedef {ReadonlyMap<string, string>} Files */
+
+const [folder = '', name] = process.argv.slice(2);
+const requests = name ? [] : on(process, 'message');
 const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
 const published = { address: siteAddress(process.env.SITE), icon };
 
-async function articles() {
-  /** @type {typeof import('../src/web/articles/write.ts')} */
-  const { writeArticles } = await import(pathToFileURL(await bundled('src/web/articles/write.ts')).href);
-  return writeArticles(published);
+/** @type {typeof import('../src/web/manual/writers.ts')} */
+const writers = await import(pathToFileURL(await bundled('src/web/manual/writers.ts')).href);
+
+/** @param {string} path */
+const isMissing = (path) => !existsSync(join(folder, path));
+
+/** @type {Record<string, (isWanted?: PathFilter) => Files | Promise<Files>>} */
+const sections = {
+  articles: (isWanted) => writers.writeArticles(published, isWanted),
+  example: (isWanted) => writers.writeExample(repository().read, published, isWanted),
+  gallery: (isWanted) => writers.writeGallery(published, isWanted),
+  async site() {
+    if (isMissing('site/site.js')) await viteBuild({ mode: 'site', build: { outDir: join(folder, 'site') } });
+    return writers.writeSite(repository().read, published);
+  },
+  async manual(isWanted) {
+    if (isMissing('docs/manual.js'))
+      await viteBuild({ mode: 'manual', build: { outDir: join(folder, 'docs') } });
+    const { files, copies } = writers.writeManual(repository(), published, isWanted);
+    for (const [path, source] of copies) cpSync(join(root, source), join(folder, path), { force: false });
+    return files;
+  },
+};
+
+/**
+ * Leaves alone the files that are there, since a server may be sending them.
+ * @param {string} section
+ * @param {PathFilter} [isWanted]
+ */
+async function write(section, isWanted) {
+  const files = await sections[section]?.(isWanted);
+  if (!files) throw new Error(`there are no pages named ${section}`);
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    if (isMissing(path)) writeFileSync(join(folder, path), text);
+  }
 }
 
-async function example() {
-  /** @type {typeof import('../src/web/manual/example.ts')} */
-  const { writeExample } = await import(pathToFileURL(await bundled('src/web/manual/example.ts')).href);
-  return writeExample(repository().read, published);
-}
-
-async function gallery() {
-  /** @type {typeof import('../src/web/gallery/write.ts')} */
-  const { writeGallery } = await import(pathToFileURL(await bundled('src/web/gallery/write.ts')).href);
-  return writeGallery(published);
-}
-
-async function site() {
-  await viteBuild({ mode: 'site', build: { outDir: join(folder, 'site') } });
-  /** @type {typeof import('../src/web/manual/writeSite.ts')} */
-  const { writeSite } = await import(pathToFileURL(await bundled('src/web/manual/writeSite.ts')).href);
-  return writeSite(repository().read, published);
-}
-
-async function manual() {
-  await viteBuild({ mode: 'manual', build: { outDir: join(folder, 'docs') } });
-  /** @type {typeof import('../src/web/manual/write.ts')} */
-  const { writeManual } = await import(pathToFileURL(await bundled('src/web/manual/write.ts')).href);
-  const { files, copies } = writeManual(repository(), published);
-  for (const [path, source] of copies) cpSync(join(root, source), join(folder, path));
-  return files;
-}
-
-const write = [articles, example, gallery, site, manual].find((writer) => writer.name === name);
-if (!write) throw new Error(`there are no pages named ${name}`);
-for (const [path, text] of await write()) {
-  mkdirSync(dirname(join(folder, path)), { recursive: true });
-  writeFileSync(join(folder, path), text);
+if (name) await write(name);
+for await (const [path] of requests) {
+  if (isMissing(path))
+    await write(sectionOf(path) ?? '', (prefix) => path.startsWith(prefix)).catch(console.error);
+  process.send?.(path);
 }

@@ -84,6 +84,7 @@ describe('the house', () => {
       ...languageCodes.map((code) => `src/i18n/${code}/index.ts`),
       'src/web/firstScreen/write.ts',
       'src/web/manual/browser/main.ts',
+      'src/web/manual/writers.ts',
       'src/web/site/browser/main.ts',
       'src/web/player/main.ts',
       'src/web/offline/serviceWorker.ts',

@@ -36,7 +36,8 @@ test.each([
 
 test('a request waits for a file that is being built', async () => {
   let finish = (): void => {};
-  const building = await serveFiles({ folder, pending: new Promise<void>((done) => (finish = done)) });
+  const built = new Promise<void>((done) => (finish = done));
+  const building = await serveFiles({ folder, buildMissing: () => built });
   onTestFinished(building.close);
   const asked = textAt(`${building.url}slow.js`);
   expect(await textAt(`${building.url}a.js`)).toBe('a.js');

@@ -14,8 +14,8 @@ export interface Options {
   readonly port?: number;
   /** The path under which the folder appears. It begins and ends with a slash. */
   readonly base?: string;
-  /** Files are still being written until it settles. A request for a missing file waits for it. */
-  readonly pending?: Promise<unknown>;
+  /** Gets the path of a missing file, from the folder. The request waits for it, and then looks again. */
+  readonly buildMissing?: (path: string) => Promise<void>;
 }
 
 interface FileServer {
@@ -38,10 +38,19 @@ export async function serveOnFreePort(options: Options, port = FIRST_PORT): Prom
 }
 
 /** A port that is taken on either loopback address counts as taken, since `localhost` may mean either. */
-export async function serveFiles({ folder, port = 0, base = '/', pending }: Options): Promise<FileServer> {
+export async function serveFiles({
+  folder,
+  port = 0,
+  base = '/',
+  buildMissing,
+}: Options): Promise<FileServer> {
   const respond = respondFrom(folder, base);
   const listener: RequestListener = (request, response) =>
-    respond(request, response, pending && (() => void pending.finally(() => respond(request, response))));
+    respond(
+      request,
+      response,
+      buildMissing && ((path) => void buildMissing(path).finally(() => respond(request, response))),
+    );
   const [v4, v6] = [createServer(listener), createServer(listener)];
   const close = (): void => [v4, v6].forEach((server) => server.close().closeAllConnections());
   await once(v4.listen(port, '127.0.0.1'), 'listening');
@@ -74,10 +83,10 @@ export function respondFrom(folder: string, base = '/', { isKept = false } = {})
       if (path.endsWith('.css')) response.setHeader('content-type', 'text/css; charset=utf-8');
     },
   });
-  return (request: IncomingMessage, response: ServerResponse, missing?: () => void): void => {
+  return (request: IncomingMessage, response: ServerResponse, missing?: (path: string) => void): void => {
     const refuse = (status: number, text: string): void =>
       void response.writeHead(status, { 'content-type': 'text/plain', allow: 'GET, HEAD' }).end(text);
-    const notFound = missing ?? (() => refuse(404, 'not found'));
+    const notFound = (path = '') => (missing ? missing(path) : refuse(404, 'not found'));
     if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(405, 'GET only');
     const [, address = '', query = ''] = /^([^?]*)(.*)$/.exec(request.url ?? '') ?? [];
     const path = decodePath(address);
@@ -91,7 +100,7 @@ export function respondFrom(folder: string, base = '/', { isKept = false } = {})
       return void response.writeHead(308, { location: `${address}/${query}` }).end(); // relative links need the slash
     request.url = encodeURI(inside);
     delete request.headers.range; // sirv throws on a range that ends before it begins
-    sendFile(request, response, notFound);
+    sendFile(request, response, () => notFound(inside.slice(1)));
   };
 }
 

@@ -1,5 +1,5 @@
 // Writes all lessons as ordinary pages: paths in the site, and what the files contain. The build calls it in Node.
-// Boundary: reads and writes no files; scripts/articles.mjs does.
+// Boundary: reads and writes no files; scripts/write.mjs does.
 import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
@@ -18,10 +18,11 @@ import type { Site } from './frame';
 import style from './learn.css?raw';
 import { momentsOf } from './moments';
 import type { Moment } from './moments';
+import { allPaths } from './pathFilter';
 import { createPainter } from './picture';
 import prose from './prose.css?raw';
 
-export async function writeArticles(site: Site): Promise<ReadonlyMap<string, string>> {
+export async function writeArticles(site: Site, isWanted = allPaths): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', prose + style]]);
   const moments = new Map<string, readonly Moment[]>();
   for (const language of languageCodes) {
@@ -30,6 +31,7 @@ export async function writeArticles(site: Site): Promise<ReadonlyMap<string, str
     const entries = all.filter(({ name }) => isWritten(name));
     files.set(`${folderOf(language, null)}index.html`, contentsPage(words, all, site));
     for (const [i, { name, lesson }] of entries.entries()) {
+      if (!isWanted(folderOf(language, name))) continue;
       // What happens is the same in every language.
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
       moments.set(name, lived);

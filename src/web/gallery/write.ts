@@ -9,6 +9,7 @@ import { describeMistake, isMistake } from '../../runs/transcript';
 import { toText } from '../../runs/transcript/bytes';
 import { describePage, pathTo } from '../articles/frame';
 import type { Site } from '../articles/frame';
+import { allPaths } from '../articles/pathFilter';
 import prose from '../articles/prose.css?raw';
 import { siteFiles, siteHeader } from '../site/header';
 import { GALLERY, editorPath, galleryFolder, stillPath } from './addresses';
@@ -66,16 +67,18 @@ function pageOf(language: Language, items: readonly string[], site: Site): strin
 }
 
 /** Path in the site -> its text. */
-export function writeGallery(site: Site): ReadonlyMap<string, string> {
+export function writeGallery(site: Site, isWanted = allPaths): ReadonlyMap<string, string> {
   const files = new Map([[`${GALLERY}gallery.css`, prose + style]]);
   for (const language of languageCodes) {
-    const items = exampleNames.map((name) => {
+    const page = `${galleryFolder(language)}index.html`;
+    const names = exampleNames.filter((name) => isWanted(page) || isWanted(stillPath(name, language)));
+    const items = names.map((name) => {
       const example = exampleOf(name, language);
       const made = embedExample(example, language);
       files.set(stillPath(name, language), stillOf(made));
       return itemOf(example, made, language);
     });
-    files.set(`${galleryFolder(language)}index.html`, pageOf(language, items, site));
+    if (isWanted(page)) files.set(page, pageOf(language, items, site));
   }
   return files;
 }

@@ -7,6 +7,7 @@ import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { describePage, pathTo } from '../articles/frame';
 import type { Site } from '../articles/frame';
+import { allPaths } from '../articles/pathFilter';
 import prose from '../articles/prose.css?raw';
 import { POLICY, siteFiles, siteHeader } from '../site/header';
 import style from './example.css?raw';
@@ -68,16 +69,17 @@ ${body}
 }
 
 /** Path in the site -> its text. `read` takes a path in the repository. */
-export const writeExample = (
+export function writeExample(
   read: (path: string) => string | null,
   site: Site,
-): ReadonlyMap<string, string> =>
-  new Map([
-    ['example/example.css', prose + style],
-    ...exampleArticles.flatMap((article) =>
-      languageCodes.map((language) => {
-        const page = examplePage(article, language, read(article.source(language)) ?? '', site);
-        return [`${article.folder(language)}index.html`, page] as const;
-      }),
-    ),
-  ]);
+  isWanted = allPaths,
+): ReadonlyMap<string, string> {
+  const files = new Map([['example/example.css', prose + style]]);
+  for (const article of exampleArticles)
+    for (const language of languageCodes) {
+      const path = `${article.folder(language)}index.html`;
+      if (isWanted(path))
+        files.set(path, examplePage(article, language, read(article.source(language)) ?? '', site));
+    }
+  return files;
+}

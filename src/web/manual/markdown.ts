@@ -30,6 +30,11 @@ const md = new MarkdownIt({ html: true });
 md.core.ruler.push('keepCode', ({ tokens }) => {
   for (const token of tokens) if (token.type === 'fence') token.meta = { code: token.content };
 });
+md.core.ruler.push('skipFigures', ({ tokens, env }) => {
+  if (env['hasFigures']) return;
+  for (const token of tokens)
+    if (/^hashslot\b/.test(token.info)) Object.assign(token, { type: 'hashslot', content: '' });
+});
 md.use(markdownItHashslot, { src: SITE });
 const { rules } = md.renderer;
 
@@ -53,9 +58,10 @@ export function textOf(token: Token | undefined): string {
   return /^(?:text|fence|code_)/.test(token.type) ? token.content : '';
 }
 
-export function render(source: string, markdown: string): Rendered {
+/** Figures take most of the time. A page's links and its passages for the search do not need them. */
+export function render(source: string, markdown: string, { hasFigures = true } = {}): Rendered {
   const [here, language] = [manualPath(source), languageOf(source)];
-  const env = { path: source, localeIndex: language };
+  const env = { path: source, localeIndex: language, hasFigures };
   const tokens = md.parse(markdown, env);
   const linked: string[] = [];
   /** Null if the site does not have the file. */
