@@ -72,6 +72,8 @@ export interface SubjectItem {
 
 export interface Geometry {
   readonly subjects: readonly SubjectItem[];
+  /** The message, link or key that a headline is about, where its picture lacks it. */
+  readonly missing: readonly string[];
   readonly texts: readonly TextItem[];
   readonly needed: readonly Item[];
   /** Around both pictures, if there are two. */

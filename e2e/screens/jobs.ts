@@ -35,6 +35,7 @@ const SAMPLE = [
   'list',
   'compare',
   'sequence',
+  'moved',
 ];
 
 function isInSample({ walk, device, language }: Job): boolean {

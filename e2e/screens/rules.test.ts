@@ -43,7 +43,7 @@ const cover = (more?: Partial<Cover>): Cover => ({
 
 const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device: Device = phone): string =>
   judge(
-    { texts: [], needed: [], subjects: [], picture: box(0, 0, 640, 300), ...screen },
+    { texts: [], needed: [], subjects: [], missing: [], picture: box(0, 0, 640, 300), ...screen },
     device,
     circumstances,
   )

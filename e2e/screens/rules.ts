@@ -133,6 +133,13 @@ function judgeSubject({ name, node, isLabelled }: SubjectItem, picture: Box): Fi
   ];
 }
 
+const notDrawn = (name: string, box: Box): Finding => ({
+  kind: 'subject',
+  what: `${name} is not drawn`,
+  box,
+  isInPicture: true,
+});
+
 const placeOf = (box: Box): string =>
   `${Math.round(widthOf(box))}×${Math.round(heightOf(box))} at ${Math.round(box.left)},${Math.round(box.top)}`;
 
@@ -160,7 +167,7 @@ export interface Circumstances {
 }
 
 export const judge = (
-  { texts, needed, picture, subjects }: Geometry,
+  { texts, needed, picture, subjects, missing }: Geometry,
   device: Device,
   { isTextOnly, trail = [] }: Circumstances = {},
 ): Finding[] => [
@@ -168,5 +175,6 @@ export const judge = (
   ...judgeTrail(trail),
   ...needed.flatMap(judgeNeeded),
   ...(picture ? subjects.flatMap((subject) => judgeSubject(subject, picture)) : []),
+  ...(picture ? missing.map((name) => notDrawn(name, picture)) : []),
   ...judgeTexts(texts, device),
 ];

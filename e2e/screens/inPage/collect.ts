@@ -3,6 +3,7 @@
 import { clipped, hasArea, intersection, union } from '../geometry';
 import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry';
 import { LABELLED } from '../../../src/scene/subject';
+import { signsOf } from './signs';
 
 const plain = ({ left, top, right, bottom }: Box): Box => ({ left, top, right, bottom });
 const boxOf = (element: Element): Box => plain(element.getBoundingClientRect());
@@ -214,15 +215,34 @@ function withAllHittable<T>(measure: () => T): T {
   return result;
 }
 
-/** The first nodes of each headline's subject. Sequence has a named lane for each node that takes part. */
+/** Each headline with its picture. Sequence is left out: it has a named lane for each node that takes part. */
+const headlinesIn = (marks: Landmarks) =>
+  [...document.querySelectorAll<HTMLElement>('[data-subject]')].flatMap((headline) => {
+    const stage = headline.closest(marks.world)?.querySelector('.stage .hs-stage');
+    return stage?.checkVisibility() ? { headline, stage } : [];
+  });
+
+/** An SVG group counts as visible even if all that it contains is hidden. */
+const isPainted = (element: Element): boolean =>
+  element instanceof SVGGElement
+    ? [...element.children].some(isPainted)
+    : element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+      element.getBoundingClientRect().width + element.getBoundingClientRect().height > 0;
+
+const missingSigns = (marks: Landmarks): string[] =>
+  headlinesIn(marks).flatMap(({ headline, stage }) =>
+    signsOf(headline, stage).flatMap(([name, selector]) =>
+      [...stage.querySelectorAll(selector)].some(isPainted) ? [] : name,
+    ),
+  );
+
+/** The first nodes of each headline's subject. */
 function subjectsIn(
   marks: Landmarks,
   pieces: readonly Piece[],
   itemOf: (node: Element) => Item,
 ): SubjectItem[] {
-  return [...document.querySelectorAll<HTMLElement>('[data-subject]')].flatMap((headline) => {
-    const stage = headline.closest(marks.world)?.querySelector('.stage .hs-stage');
-    if (!stage?.checkVisibility()) return [];
+  return headlinesIn(marks).flatMap(({ headline, stage }) => {
     return (headline.dataset['subject']?.match(/\S+/g) ?? []).slice(0, LABELLED).map((name) => {
       const [node, label] = ['node', 'label'].map((part) => stage.querySelector(`[data-${part}="${name}"]`));
       const body = node?.querySelector('.hs-body');
@@ -259,6 +279,7 @@ export function collect(marks: Landmarks): Geometry {
     texts: pieces.map(textOf).filter(({ boxes }) => boxes.length > 0),
     needed: rendered(marks.needed).map((element) => itemOf(element, nameOf(element), [boxOf(element)])),
     picture: pictureBox(marks),
+    missing: missingSigns(marks),
     subjects: subjectsIn(marks, pieces, (node) => itemOf(node, '', [boxOf(node)])),
   }));
 }

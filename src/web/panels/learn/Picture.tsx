@@ -6,7 +6,7 @@ import { PLAIN_SIZE } from '../../../scene/plain/layout';
 import { controls, front, nodeByName, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
 import { viewFor } from '../../store/views';
-import { subjectIn, subjects } from '../story/subjects';
+import { subjectAttributes, subjectIn, subjects } from '../story/subjects';
 import { ErrorBoundary } from '../../ui/part';
 import { NodeMenu } from '../act/NodeMenu';
 import { Stage } from '../scene/Stage';
@@ -97,9 +97,9 @@ export function Picture(props: Props) {
   const isSequel = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
   const range = useRange(isSequel ? located : undefined, props.place);
   const frame = useZoom(isTour ? (usual === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);
-  const subject = useValue(subjects, () => subjectIn(front).nodes.join(' '));
+  const subject = useValue(subjects, () => subjectIn(front));
   return (
-    <div ref={frame} className="lesson-picture" inert={isTour} data-subject={subject}>
+    <div ref={frame} className="lesson-picture" inert={isTour} {...subjectAttributes(subject)}>
       <div className="stage-frame" tabIndex={-1}>
         <ErrorBoundary>
           {isTour ? (

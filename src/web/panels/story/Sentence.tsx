@@ -5,7 +5,7 @@ import { useDirection } from '../../store/direction';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useStepScene } from '../../store/stepScene';
-import { useSubject } from './subjects';
+import { subjectAttributes, useSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
 import { useBehind, useComputing } from '../../ui/served';
 import { useWords } from '../../ui/words';
@@ -62,7 +62,7 @@ export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   useEffect(() => useDirection.setState({ shown }), [shown]);
   return (
     <div className="sentence" data-essential={sentence?.essential}>
-      <p className="headline" data-subject={subject.nodes.join(' ')}>
+      <p className="headline" {...subjectAttributes(subject)}>
         {sentence?.headline ?? labels.page.loading}
       </p>{' '}
       <p className="quiet">{sentence?.line}</p>

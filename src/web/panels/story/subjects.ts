@@ -20,3 +20,11 @@ export function useSubject(stores: RunStores, subject: Subject | null): void {
   useLayoutEffect(() => void (subject && setSubject(stores, subject)), [stores, subject]);
   useLayoutEffect(() => () => setSubject(stores, wholeWorld), [stores]);
 }
+
+/** For the judge of screens, which checks that the picture shows all of it. */
+export const subjectAttributes = ({ nodes, link, key, message }: Subject) => ({
+  'data-subject': nodes.join(' '),
+  'data-subject-link': link?.join(' '),
+  'data-subject-key': key,
+  'data-subject-message': message,
+});

@@ -1,0 +1,32 @@
+// What a picture must show besides the nodes of its subject: the message, the link and the key, each as a selector.
+import type { Subject } from '../../../src/scene/subject';
+
+type Sign = readonly [name: string, selector: string];
+
+const messages: Readonly<Record<NonNullable<Subject['message']>, readonly Sign[]>> = {
+  request: [
+    ['the client', '.hs-client'],
+    ['the request', '.hs-ray, .hs-requests'],
+  ],
+  vote: [['the vote', '.hs-ballots > g, .hs-arcs > path, [data-watch="vote"]']],
+  sync: [['the sync', '.hs-link']],
+  migration: [['the slots', '.hs-segment']],
+};
+
+export function signsOf({ dataset }: HTMLElement, stage: Element): Sign[] {
+  const message = dataset['subjectMessage'] as Subject['message'];
+  const signs = message ? [...messages[message]] : [];
+  if (message === 'request' && stage.querySelector('.hs-ray-moved, .hs-ray-ask'))
+    signs.push(['the reply', '.hs-pill']);
+  const [from, to] = dataset['subjectLink']?.split(' ') ?? [];
+  if (from)
+    signs.push([
+      `the link from ${from} to ${to}`,
+      message === 'migration'
+        ? '.hs-watch, .hs-migration'
+        : `[data-link*="${from}"][data-link*="${to}"], .hs-wall`,
+    ]);
+  if (dataset['subjectKey'] !== undefined)
+    signs.push(['the key', '.hs-chip, .hs-pin, [data-key], [data-named]']);
+  return signs;
+}
