@@ -1,38 +1,17 @@
 // The story of a transcript, for tests. The judges of chapters and of steps to come check every screen on the way.
 import { expect } from 'vitest';
-import { create } from '../../../src/engine';
-import type { Instant, Note, TimedAction } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
 import { isAtRest } from '../../../src/scene/story/chapters/ahead';
 import { checkClaims } from '../checkClaims';
-import { tapOf } from '../randomRun';
 import type { RandomRun } from '../randomRun';
+import { planOf, replay } from '../replay';
 import type { Screen } from '../screens';
 import { aheadJudge, comingOn } from './ahead';
 import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
 
-export function runOf(transcript: string): RandomRun {
-  const script = parseTranscript(transcript);
-  const finished = isMistake(script) ? script : runTranscript(script);
-  if (isMistake(finished)) throw new Error(finished.message);
-  const { config, seed, timeline: planned, end } = finished.triple;
-  const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
-  const note = (one: Note): void => void notes.push(one);
-  const simulation = create(config, seed, { listener: { note, withContext: true } });
-  function step(until: number): boolean {
-    const next = planned[timeline.length];
-    const stop = Math.min(until, next?.at ?? end) as Instant;
-    if (simulation.step(stop)) return true;
-    simulation.runUntil(stop);
-    if (next?.at !== stop) return stop === until;
-    simulation.act(next.action);
-    return timeline.push(next) > 0;
-  }
-  return { simulation, notes, timeline, step, tap: tapOf(simulation, note) };
-}
+export const runOf = (transcript: string): RandomRun => replay(planOf(transcript));
 
 export function judged(...lines: string[]) {
   let last: Screen | undefined;

@@ -1,30 +1,21 @@
 // Captions, the centre and details in runs that random ones rarely reach. The judges agree with each screen.
 import { expect, test } from 'vitest';
-import { create } from '../../../src/engine';
-import type { Config, Duration, Instant, Note, TimedAction } from '../../../src/engine';
+import type { Config, Duration, Instant } from '../../../src/engine';
 import { checkClaims } from '../checkClaims';
-import { actionOf, tapOf } from '../randomRun';
+import { actionOf } from '../randomRun';
 import type { RandomRun } from '../randomRun';
+import { replay } from '../replay';
 import { captions } from './captions';
 import { centre } from './centre';
 import { details } from './details';
 
 /** One line every two seconds; an empty one waits. */
 function scripted(config: Partial<Config>, lines: readonly string[]): RandomRun {
-  const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
-  const simulation = create({ rate: 5, ...config }, 7);
-  let done = 0;
-  function step(until: number): boolean {
-    const due = (done + 1) * 2_000_000;
-    const end = Math.min(until, due) as Instant;
-    if (simulation.step(end)) return true;
-    simulation.runUntil(end);
-    if (end < due) return true;
-    const line = lines[done++];
-    if (line && simulation.act(actionOf(line)) === null) timeline.push({ at: end, action: actionOf(line) });
-    return line !== undefined;
-  }
-  return { simulation, notes, timeline, step, tap: tapOf(simulation, (note) => notes.push(note)) };
+  const timeOf = (index: number) => ((index + 1) * 2_000_000) as Instant;
+  const timeline = lines.flatMap((line, index) =>
+    line ? { at: timeOf(index), action: actionOf(line) } : [],
+  );
+  return replay({ config: { rate: 5, ...config }, seed: 7, timeline, end: timeOf(lines.length) });
 }
 
 const slow = { latency: 100_000 as Duration, 'cluster-node-timeout': 1500 };

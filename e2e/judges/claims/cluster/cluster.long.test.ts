@@ -1,16 +1,15 @@
 // The headlines of clusters off the usual failover. Every screen on the way is judged, and the last one is read.
 import { describe, expect, test } from 'vitest';
 import { create } from '../../../../src/engine';
-import type { Instant, Note, TimedAction } from '../../../../src/engine';
+import type { Instant } from '../../../../src/engine';
 import { english, loadCatalogue } from '../../../../src/i18n';
 import type { Situation } from '../../../../src/i18n';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
-import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../../src/runs/transcript';
-import type { Triple } from '../../../../src/runs/transcript';
 import { nextOffers } from '../../../../src/scene/offers/next';
 import { checkClaims } from '../../checkClaims';
-import type { RandomRun } from '../../randomRun';
+import { planOf, replay } from '../../replay';
+import type { Plan } from '../../replay';
 import type { Screen } from '../../screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf } from '../offers/press';
@@ -21,25 +20,8 @@ const korean = await loadCatalogue('ko');
 /** About so many letters fit the two lines of a phone. */
 const PHONE_LINE = 94;
 
-function replay({ config, seed, timeline: planned, end }: Triple): RandomRun {
-  const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
-  const simulation = create(config, seed, {
-    listener: { note: (note) => notes.push(note), withContext: true },
-  });
-  function step(until: number): boolean {
-    const next = planned[timeline.length];
-    const due = next?.at ?? end;
-    if (simulation.step(Math.min(until, due) as Instant)) return true;
-    simulation.runUntil(Math.min(until, due) as Instant);
-    if (until <= due) return true;
-    if (next && timeline.push(next)) simulation.act(next.action);
-    return next !== undefined;
-  }
-  return { simulation, notes, timeline, step };
-}
-
 /** All that the page says, after the judges have found it true. */
-function judged(triple: Triple): string[] {
+function judged(plan: Plan): string[] {
   const said: string[] = [];
   function statements(screen: Screen) {
     const found = clusterJudge.statements(screen);
@@ -50,18 +32,11 @@ function judged(triple: Triple): string[] {
     }
     return found;
   }
-  expect(checkClaims(replay(triple), [{ ...clusterJudge, statements }, outlookJudge])).toEqual([]);
+  expect(checkClaims(replay(plan), [{ ...clusterJudge, statements }, outlookJudge])).toEqual([]);
   return said;
 }
 
-function told(lines: string): string[] {
-  const script = parseTranscript(lines.replaceAll('; ', '\n'));
-  const done = isMistake(script)
-    ? script
-    : runTranscript(script, { create: ({ config, seed }, listener) => create(config, seed, { listener }) });
-  if (isMistake(done)) throw new Error(describeMistake(done));
-  return judged(done.triple);
-}
+const told = (lines: string): string[] => judged(planOf(lines.replaceAll('; ', '\n')));
 
 const world = (settings = 'rate=10 reads=50%'): string =>
   `cluster masters=3 replicas=1 cluster-node-timeout=1000 ${settings} seed=7; run until=1s`;

@@ -1,7 +1,6 @@
 // Headlines without a cluster in chosen runs: each says the right thing, and every claim on the way holds.
 import { describe, expect, test } from 'vitest';
-import { create } from '../../../../src/engine';
-import type { Action, Config, Instant, Note, TimedAction } from '../../../../src/engine';
+import type { Action, Config, Instant, TimedAction } from '../../../../src/engine';
 import { english } from '../../../../src/i18n';
 import type { SlotlessSituation } from '../../../../src/i18n';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
@@ -12,6 +11,7 @@ import { checkClaims } from '../../checkClaims';
 import { actionOf } from '../../randomRun';
 import type { RandomRun } from '../../randomRun';
 import { screensOf } from '../../screens';
+import { replay } from '../../replay';
 import type { Screen } from '../../screens';
 import { slotlessJudge, statementOf } from '.';
 import { SECOND } from './truth';
@@ -24,23 +24,12 @@ function runOf(
   steps: Steps,
   before: readonly TimedAction[] = [],
 ): RandomRun {
-  const [notes, timeline, due]: [Note[], TimedAction[], TimedAction[]] = [[], [], [...before]];
+  const timeline = [...before];
   let end = (before.at(-1)?.at ?? 0) + SECOND;
   for (const each of steps)
     if (typeof each === 'number') end += each * SECOND;
-    else due.push({ at: end as Instant, action: typeof each === 'string' ? actionOf(each) : each });
-  const simulation = create(config, seed, { listener: { note: (note) => notes.push(note) } });
-  function step(until: number): boolean {
-    const [next] = due;
-    const stop = Math.min(until, next?.at ?? end) as Instant;
-    if (simulation.step(stop)) return true;
-    simulation.runUntil(stop);
-    if (next?.at !== stop) return stop < end;
-    expect(simulation.act(next.action)).toBe(null);
-    timeline.push(...due.splice(0, 1));
-    return true;
-  }
-  return { simulation, notes, timeline, step };
+    else timeline.push({ at: end as Instant, action: typeof each === 'string' ? actionOf(each) : each });
+  return replay({ config, seed, timeline, end: end as Instant });
 }
 
 function worldOf(lines: string): SeededWorld {
