@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
 import { TRANSCRIPT } from '../../../src/web/player/messages';
+import { preview, shown } from '../figures/figureMaker';
 import { expect, node, openPage, openTool, test } from '../fixtures';
 
 const read = (folder: string, name: string): string =>
@@ -14,6 +15,16 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 const warning = (page: Page, words: RegExp) =>
   page.waitForEvent('console', (said) => said.type() === 'warning' && words.test(said.text()));
 
+const restoreStorage = (page: Page, name: string) =>
+  page.addInitScript(
+    (text) => {
+      const stored = JSON.parse(text) as Record<string, object>;
+      Object.assign(localStorage, stored['localStorage']);
+      Object.assign(sessionStorage, stored['sessionStorage']);
+    },
+    read('node/cli', name),
+  );
+
 const STUCK = 'lab\n$ redis-server --port 7000 &\n$ tail -f redis.conf\n$ ls\nrun for=1s';
 
 test("a figure's author is told of another hash, and its reader is not", async ({ page }) => {
@@ -23,7 +34,7 @@ test("a figure's author is told of another hash, and its reader is not", async (
   await expect(page.locator('.trouble')).toHaveText('');
 });
 
-test("a line that never ran is named on the page, and in a figure's console @nightly", async ({ page }) => {
+test("a line that never ran is named on the page, and in a figure's console", async ({ page }) => {
   const told = warning(page, /line 4.*never ran/);
   await openPage(page, `embed.html#${TRANSCRIPT}${btoa(STUCK)}`);
   await told;
@@ -36,9 +47,7 @@ test("a line that never ran is named on the page, and in a figure's console @nig
   await expect(page.locator('.trouble')).toContainText('Line 4 never ran');
 });
 
-test('an old lab run goes on with the present shell, and an output limit is warned of @nightly', async ({
-  page,
-}) => {
+test('an old lab run goes on with the present shell, and an output limit is warned of', async ({ page }) => {
   await openPage(page, linkIn('runs/share', 'rules-4-shell-refused'));
   await openTool(page, 'Terminal');
   await expect(page.locator('.terminal-log')).toContainText('(integer) 70');
@@ -50,7 +59,7 @@ test('an old lab run goes on with the present shell, and an output limit is warn
   await expect(page.locator('.trouble')).toContainText('client-output-buffer-limit for pubsub');
 });
 
-test.describe('of rules 5 @nightly', () => {
+test.describe('of rules 5', () => {
   for (const [name, moves] of [
     ['puzzle-solution', 3],
     ['own-puzzle', 2],
@@ -75,12 +84,7 @@ test.describe('of rules 5 @nightly', () => {
   });
 
   test('a browser keeps its solved puzzle and its handed-in work', async ({ page }) => {
-    await page.addInitScript(
-      (text) => {
-        Object.assign(localStorage, (JSON.parse(text) as { localStorage: object }).localStorage);
-      },
-      read('node/cli', 'rules-5-browser-storage.txt'),
-    );
+    await restoreStorage(page, 'rules-5-browser-storage.txt');
     await openPage(page, './');
     await press(page, 'Learn');
     await expect(page.getByRole('listitem').filter({ hasText: 'Lose a write that got OK' })).toContainText(
@@ -90,5 +94,71 @@ test.describe('of rules 5 @nightly', () => {
     await page.getByText('Handed in on this device (1)').click();
     await press(page, 'Check these links');
     await expect(page.getByRole('cell', { name: 'reached', exact: true })).toBeVisible();
+  });
+});
+
+test.describe('of rules 6', () => {
+  test('a link opens in Shards, with its headline and its keys', async ({ page }) => {
+    await openPage(page, linkIn('runs/share', 'rules-6-shards-marks'));
+    await expect(page.locator('.headline')).toHaveText('spare has both keys');
+    for (const key of ['name', '{name}:cart'])
+      await expect(page.locator(`[data-key="${key}"][data-on="spare"]`)).toBeVisible();
+  });
+
+  test('a live figure begins at its mark', async ({ page }) => {
+    await openPage(page, `embed.html${linkIn('node/cli', 'rules-6-figure').replace('?', '?autoplay=no&')}`);
+    await expect(page.locator('.headline')).toHaveText('Both keys live on busan');
+  });
+
+  const waysIn: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+    'its link': (page) => page.goto(`editor/${linkIn('node/cli', 'rules-6-editor')}`),
+    async 'a pasted code block'(page) {
+      await page.goto('editor/');
+      await page.getByRole('textbox', { name: 'Transcript' }).evaluate(
+        (field, text) => {
+          const clipboardData = new DataTransfer();
+          clipboardData.setData('text/plain', text);
+          field.dispatchEvent(
+            new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+          );
+        },
+        read('node/cli', 'rules-6-figure-block.md'),
+      );
+    },
+  };
+
+  for (const [way, open] of Object.entries(waysIn))
+    test(`the editor opens ${way} with its text and its choices`, async ({ page }) => {
+      await open(page);
+      await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('# two keys, one slot');
+      await expect(page.getByRole('radio', { name: 'Shards' })).toBeChecked();
+      await expect.poll(() => shown(page)).toMatch(/width="560".*fill="#0f1318"/);
+    });
+
+  test('the editor keeps its drafts, also one with a mistake', async ({ page }) => {
+    await restoreStorage(page, 'rules-6-editor-storage.txt');
+    await page.goto('editor/');
+    await expect(preview(page)).toHaveAttribute('alt', /^spare has both keys/);
+    await page.getByRole('button', { name: /^Examples/ }).click();
+    await press(page, 'An unfinished draft');
+    await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('kil n1');
+  });
+
+  test('the challenge of a puzzle solves it', async ({ page }) => {
+    await openPage(page, linkIn('node/cli', 'rules-6-puzzle-rush-solution').replace('?', '?speed=100&'));
+    await press(page, 'Watch them');
+    await expect(page.getByText('That solves it in 3 moves.').first()).toBeVisible();
+  });
+
+  test('a browser keeps its run, its progress and its handed-in work', async ({ page }) => {
+    await restoreStorage(page, 'rules-6-browser-storage.txt');
+    await openPage(page, './');
+    await page.getByRole('button', { name: 'Back to your run' }).click();
+    await expect(page.locator('[data-node][data-role="master"]')).toHaveCount(4);
+    await press(page, 'Learn');
+    for (const hasText of ['Scale up or scale out', 'Serve the rush with the fewest servers'])
+      await expect(page.getByRole('listitem').filter({ hasText })).toContainText(/done/i);
+    await openPage(page, '?class');
+    await expect(page.getByText('Handed in on this device (3)')).toBeVisible();
   });
 });

@@ -1,7 +1,9 @@
 // Files of earlier releases on the command line: runs with their hashes, and studies.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import MarkdownIt from 'markdown-it';
 import { describe, expect, test } from 'vitest';
+import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
 import { hashslot, tempFolder } from './testdata/program';
 
 const cwd = tempFolder();
@@ -89,6 +91,41 @@ describe('what was made under rules 5', () => {
     const text = `# hash f0719ee0e2938261\n${read('rules-5-marks.txt')}`;
     expect(await call('figure - --at alone --out alone.svg', text)).toMatchObject({ code: 0, err: '' });
     expect(read('alone.svg')).toContain('Only n1 has b');
+  });
+});
+
+describe('what was made under rules 6', () => {
+  test.each([
+    ['rules-6-handed-scaling.txt', 1],
+    ['rules-6-handed-puzzle-rush.txt', 0],
+    ['rules-6-handed-own.txt --lesson rules-6-own-lesson.link.txt', 0],
+  ])('work keeps its mark and its number: check %s', async (words, right) => {
+    const { out } = await call(`check ${words} --json`);
+    expect(JSON.parse(out)).toMatchObject({
+      number: 12,
+      verdict: { goal: 'reached', actions: 3, remarks: [] },
+    });
+    expect(/"predictions":\[.*?\]/.exec(out)?.[0].match(/right/g) ?? []).toHaveLength(right);
+  });
+
+  test('an own lesson holds', async () => {
+    expect(await call('lesson rules-6-own-lesson.md --seeds 1..2')).toMatchObject({ code: 0 });
+  });
+
+  test.each([
+    'rules-6-shards-marks.txt',
+    ...['link.txt', 'hashslot.json'].map(
+      (form) => `../../../../runs/share/testdata/released/rules-6-shards-marks.${form}`,
+    ),
+  ])('a run keeps its marks: %s', async (name) => {
+    const text = readFileSync(join(import.meta.dirname, 'testdata/released', name), 'utf8');
+    expect(await call('figure - --at dead --out dead.svg', text)).toMatchObject({ code: 0, err: '' });
+    expect(read('dead.svg')).toContain('부산 is gone &amp; &lt;silent&gt;');
+  });
+
+  test('a code block gets its moving picture', () => {
+    const html = new MarkdownIt().use(markdownItHashslot).render(read('rules-6-figure-block.md'));
+    expect(html).toMatch(/<source media="[^"]*no-preference[^>]*keyframes.*alt="spare has both keys/);
   });
 });
 
