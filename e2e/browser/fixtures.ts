@@ -23,6 +23,16 @@ interface Watch {
   complaints: string[];
   /** Off by default: a service worker downloads the whole site, and answers requests that a test wants to count or refuse. */
   hasServiceWorkers: boolean;
+  /** How many times as fast as real time the page's clock runs, and with it the director. */
+  clockRate: number;
+}
+
+/** Runs in the page. Timers keep real time. */
+function speedUpClock(rate: number): void {
+  const now = performance.now.bind(performance);
+  const requestFrame = requestAnimationFrame.bind(window);
+  performance.now = () => now() * rate;
+  window.requestAnimationFrame = (callback) => requestFrame((time) => callback(time * rate));
 }
 
 export const test = base.extend<Watch, Origins>({
@@ -45,7 +55,9 @@ export const test = base.extend<Watch, Origins>({
     { scope: 'worker' },
   ],
   hasServiceWorkers: [false, { option: true }],
-  context: async ({ context, hasServiceWorkers }, use) => {
+  clockRate: [1, { option: true }],
+  context: async ({ context, hasServiceWorkers, clockRate }, use) => {
+    if (clockRate !== 1) await context.addInitScript(speedUpClock, clockRate);
     // With Playwright's `serviceWorkers: 'block'`, the page would still ask its host for the script.
     if (!hasServiceWorkers) await context.addInitScript('delete Navigator.prototype.serviceWorker');
     await use(context);
@@ -74,6 +86,12 @@ export { expect };
 
 /** For journeys that people see in motion. */
 export const moving = { contextOptions: { reducedMotion: 'no-preference' } } as const;
+
+/** For journeys that wait for outcomes. A state that passes by itself may be over before they look. */
+export const fastClock = { clockRate: 6 } as const;
+
+/** The end of a title in a loop over sizes or languages. The first runs before a merge, and its repeats at night. */
+export const nightlyUnless = (isFirst: boolean): string => (isFirst ? '' : ' @nightly');
 
 /** Opens a page of the site, such as `openPage(page, '?lang=ko')`, and waits until it shows a running cluster. */
 export async function openPage(page: Page, address = ''): Promise<void> {

@@ -1,12 +1,10 @@
 // An engineer shares a pasted deployment in every way that there is, and nothing says whose it is unless she ticks the box.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { sampleNamed, secretsIn } from '../../../src/audit/testdata/private';
-import { readLink } from '../../../src/runs/share/codec';
-import { printFile } from '../../../src/runs/share/file';
 import type { SharedRun } from '../../../src/runs/share/run';
 import { codeOf, editorFromShare, shown } from '../figures/figureMaker';
-import { expect, node, openPage, test } from '../fixtures';
+import { expect, node, openPage, nightlyUnless, test } from '../fixtures';
+import { printFile, readLink, sampleNamed, secretsIn } from '../prebuilt';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const unfold = (page: Page, part: string) =>
@@ -34,13 +32,10 @@ const decoded = async (text: string): Promise<string> =>
 /** Without the coordinates, which are numbers like any port. */
 const wordsOf = (markup: string): string => markup.replaceAll(/<style.*?<\/style>|<[^>]*>/gs, ' ');
 
-for (const [start, kind] of [
-  ['13-pods', ''],
-  ['one-machine', ' @nightly'],
-  ['ipv6', ' @nightly'],
-  ['05-dead', ' @nightly'],
-] as const)
-  test(`no export of ${start} has a name, and its link has a true hash${kind}`, async ({ page }) => {
+for (const start of ['13-pods', 'one-machine', 'ipv6', '05-dead'])
+  test(`no export of ${start} has a name, and its link has a true hash${nightlyUnless(start === '13-pods')}`, async ({
+    page,
+  }) => {
     const sample = await paste(page, start);
     await expect.poll(() => page.url()).toContain('#d1:');
     const exports: Record<string, string> = { address: await decoded(page.url()), title: await page.title() };
@@ -78,7 +73,7 @@ for (const [start, kind] of [
     await expect(page.getByRole('dialog')).toContainText(`Hash ${hash}`);
   });
 
-test('with the box ticked, link and picture have the names @nightly', async ({ page }) => {
+test('with the box ticked, link and picture have the names', async ({ page }) => {
   const name = (await paste(page, '13-pods')).model.config.servers[0]?.name ?? '';
   await button(page, 'Share').click();
   await page.getByRole('dialog').getByLabel('Share the names').check();
@@ -87,7 +82,7 @@ test('with the box ticked, link and picture have the names @nightly', async ({ p
   expect(await shown(await editorFromShare(page))).toContain(name);
 });
 
-test('an export that fails says so, and can be tried again @nightly', async ({ page, complaints }) => {
+test('an export that fails says so, and can be tried again', async ({ page, complaints }) => {
   await openPage(page, '?autoplay=no');
   await button(page, 'Share').click();
   await unfold(page, 'As text');
@@ -105,7 +100,7 @@ test('an export that fails says so, and can be tried again @nightly', async ({ p
   expect(complaints.splice(0).join()).toContain('broken on purpose');
 });
 
-test('a dialog that throws says so, and can be tried again @nightly', async ({ page, complaints }) => {
+test('a dialog that throws says so, and can be tried again', async ({ page, complaints }) => {
   await openPage(page, '?autoplay=no&lang=ko');
   await page.evaluate(() => {
     // oxlint-disable-next-line typescript/unbound-method -- it is put back as it was

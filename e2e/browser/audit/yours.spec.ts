@@ -37,7 +37,7 @@ async function saved(page: Page, name: string): Promise<string> {
 
 const STAYS_DOWN = 'If zone a fails, your cluster stays down';
 
-test('playing on from the verdict says what is not simulated @nightly', async ({ page }) => {
+test('playing on from the verdict says what is not simulated', async ({ page }) => {
   await paste(page, `${nodes}\n10.0.1.1:6379> info\nrole:master\nconnected_slaves:1\nloading:1`);
   const notice = page.locator('.notice').filter({ hasText: 'leaves out the LOADING errors of cache-0' });
   await expect(page.locator('.headline')).toContainText('down now');
@@ -95,7 +95,7 @@ test('by keyboard, the red row gives a fix and its script; the report can leave 
     expect(await saved(page, name)).not.toMatch(/cache-|shop|10\.0\.[123]\./);
 });
 
-test('a guess is named, and an answer or more text changes the verdict @nightly', async ({ page }) => {
+test('a guess is named, and an answer or more text changes the verdict', async ({ page }) => {
   await paste(page, nodes.replaceAll(/shop master /g, 'shop master,fail? '));
   await expect(page.locator('.headline')).toHaveText('Your cluster seems to be down now');
   await expect(node(page, 'cache-1')).toHaveAttribute('data-process', 'dead');
@@ -122,7 +122,7 @@ test('a guess is named, and an answer or more text changes the verdict @nightly'
   await expect(page.locator('.headline')).toHaveText('If host rack-7 fails, 5,461 slots stay down');
 });
 
-test('a partition has clients on both sides, and another timeout can be watched beside it @nightly', async ({
+test('a partition has clients on both sides, and another timeout can be watched beside it', async ({
   page,
 }) => {
   await paste(page, nodes);
@@ -180,7 +180,7 @@ test('in Korean, and what is no output of Redis says so and stays in its field',
   await expect(loss(page, '존 a 장애')).toContainText('중단됩니다');
 });
 
-test('INFO of a cluster asks for CLUSTER NODES @nightly', async ({ page }) => {
+test('INFO of a cluster asks for CLUSTER NODES', async ({ page }) => {
   await paste(page, 'role:master\nconnected_slaves:0\ncluster_enabled:1');
   await expect(page.getByRole('alert')).toContainText('Add the output of CLUSTER NODES.');
   await page.locator('.yours textarea').fill(nodes);
@@ -188,7 +188,7 @@ test('INFO of a cluster asks for CLUSTER NODES @nightly', async ({ page }) => {
   await expect(loss(page, 'Lose zone a')).toContainText('Down until servers return');
 });
 
-test('a huge text is answered at once, and a line that cannot be read does not stop the others @nightly', async ({
+test('a huge text is answered at once, and a line that cannot be read does not stop the others', async ({
   page,
 }) => {
   await openPage(page, '?autoplay=no');
@@ -218,10 +218,7 @@ test('a reload shows the verdict again, and the tab keeps no password', async ({
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('hunter2');
 });
 
-test('the link from under the verdict plays its loss, and shows no empty form @nightly', async ({
-  page,
-  context,
-}) => {
+test('the link from under the verdict plays its loss, and shows no empty form', async ({ page, context }) => {
   await paste(page, nodes);
   await expect(page.locator('.headline')).toHaveText(STAYS_DOWN);
   await press(page, 'Share');

@@ -58,7 +58,7 @@ test('more about the same servers is added, and another deployment can be undone
   await expect(timeout).toHaveValue('3000');
 });
 
-test('Back and Forward show each deployment with its own verdict and rows @nightly', async ({ page }) => {
+test('Back and Forward show each deployment with its own verdict and rows', async ({ page }) => {
   await begin(page);
   await expect.poll(() => page.url()).toContain('#');
   await withEntry(page, () => press(page, 'Watch that loss'));
@@ -83,7 +83,7 @@ test('Back and Forward show each deployment with its own verdict and rows @night
   await expect(page.locator('.yours-losses')).toContainText('10.5.0.11');
 });
 
-test('on a phone the zone is named in full, the way back is in sight, and a new text is read from its top @nightly', async ({
+test('on a phone the zone is named in full, the way back is in sight, and a new text is read from its top', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 720 });

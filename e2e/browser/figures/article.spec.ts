@@ -48,9 +48,7 @@ test.describe('in motion', () => {
   });
 });
 
-test('the first figure waits, and a number at a mark is not that of another moment @nightly', async ({
-  page,
-}) => {
+test('the first figure waits, and a number at a mark is not that of another moment', async ({ page }) => {
   await see(page, 'memory');
   await expect.poll(() => stateOf(page, 'memory')).toMatchObject({ currentTime: 0, paused: true });
   const lost = link(page, 'memory', 'total');
@@ -100,7 +98,7 @@ test('a slider runs the figure again, and paper keeps the written numbers', asyn
   await expect(page.getByRole('slider')).toHaveCount(0);
 });
 
-test('a slider also works where the transcript waits for a reply @nightly', async ({ page }) => {
+test('a slider also works where the transcript waits for a reply', async ({ page }) => {
   const transcript =
     'standalone appendonly=yes\nrun until=1.5s\nclient c1 SET a 1\nunplug n1\nrun for=1s\nmark off';
   await page.locator('#disk').evaluate((disk, text) => disk.setAttribute('transcript', text), transcript);
@@ -127,7 +125,7 @@ test('paragraphs step through the marks, forwards and back, with the figure in s
   }
 });
 
-test('a figure far out of sight gives up its frame, and a method or a scroll wakes it where it was @nightly', async ({
+test('a figure far out of sight gives up its frame, and a method or a scroll wakes it where it was', async ({
   page,
 }) => {
   await see(page, 'cluster');

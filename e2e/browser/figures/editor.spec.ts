@@ -153,7 +153,7 @@ test('element, frame and link show the chosen figure on another page', async ({ 
   await expect(page.getByRole('alert')).toContainText('Its end is missing');
 });
 
-test('a run that takes minutes does not hold up the next edit, on a phone @nightly', async ({ page }) => {
+test('a run that takes minutes does not hold up the next edit, on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
   await write(page, 'cluster masters=300 replicas=1 rate=10000\nrun for=59m');

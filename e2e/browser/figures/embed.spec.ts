@@ -1,5 +1,5 @@
 // The embedded page in somebody else's frame: another origin, a narrow column, a sandbox; and the page's own code for it.
-import { expect, firstFrame, node, test } from '../fixtures';
+import { expect, firstFrame, node, nightlyUnless, test } from '../fixtures';
 
 const framed = (site: string, query: string): string => encodeURIComponent(`${site}embed.html${query}`);
 
@@ -35,7 +35,7 @@ for (const [width, height] of [
   [320, 200],
   [700, 240],
 ] as const) {
-  test(`in a frame of ${width} x ${height} the ring is whole, and the red button stands beside its node @nightly`, async ({
+  test(`in a frame of ${width} x ${height} the ring is whole, and the red button stands beside its node${nightlyUnless(width === 320)}`, async ({
     page,
     site,
   }) => {
@@ -95,7 +95,7 @@ test('a frame in which no script can start says why, and what works there', asyn
   complaints.splice(0); // the browser logs what it refused to load
 });
 
-test('a figure can be for watching only @nightly', async ({ page, site }) => {
+test('a figure can be for watching only', async ({ page, site }) => {
   await page.goto(`${site}embed.html?seed=7&t=2s&autoplay=no&controls=none&actions=`);
   await firstFrame(page);
   await node(page, 'n1').click();
@@ -106,7 +106,7 @@ test('a figure can be for watching only @nightly', async ({ page, site }) => {
   await expect(page.locator('.run-version')).toBeInViewport({ ratio: 1 });
 });
 
-test('a mistake in the allowed actions is shown on the stage @nightly', async ({ page, site }) => {
+test('a mistake in the allowed actions is shown on the stage', async ({ page, site }) => {
   await page.goto(`${site}embed.html?autoplay=0&actions=kil+n1`);
   const notice = page.locator('.notice', { hasText: /line 1, column 1: .* not kil/ });
   await expect(notice).toBeInViewport({ ratio: 1 });

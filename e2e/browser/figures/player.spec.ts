@@ -78,9 +78,7 @@ test('a reader kills a master in the first figure, and its replica takes over', 
   await expect(node(scene(article, 'failover'), 'n4')).toHaveAttribute('data-role', 'master');
 });
 
-test('the page mends the second figure once the scene says that n4 has taken over @nightly', async ({
-  article,
-}) => {
+test('the page mends the second figure once the scene says that n4 has taken over', async ({ article }) => {
   await see(article, 'partition');
   await hurry(article, 'partition');
   const mend = article.getByRole('button', { name: 'Mend the network' });
@@ -90,7 +88,7 @@ test('the page mends the second figure once the scene says that n4 has taken ove
   await expect(node(scene(article, 'partition'), 'n1')).toHaveAttribute('data-role', 'replica');
 });
 
-test('scrolling moves the third figure through the failover and back, in one document @nightly', async ({
+test('scrolling moves the third figure through the failover and back, in one document', async ({
   article,
   loads,
 }) => {
@@ -186,7 +184,7 @@ test('it plays until a note, says so, and stands still there', async ({ article 
   await expect(headline(article, 'failover')).toContainText('n4 is the new master');
 });
 
-test('it pauses at a moment once, also when its colours change later @nightly', async ({ article }) => {
+test('it pauses at a moment once, also when its colours change later', async ({ article }) => {
   await see(article, 'failover');
   const figure = player(article, 'failover');
   const stood = await figure.evaluate(async (element: HTMLElementTagNameMap['hashslot-player']) => {
@@ -211,9 +209,7 @@ test('it pauses at a moment once, also when its colours change later @nightly', 
     .toBeGreaterThan(4);
 });
 
-test('it is light or dark like the page around it, however that page changes @nightly', async ({
-  article,
-}) => {
+test('it is light or dark like the page around it, however that page changes', async ({ article }) => {
   await see(article, 'failover');
   const theme = scene(article, 'failover').locator('html');
   await expect(theme).toHaveAttribute('data-theme', 'light');
@@ -234,7 +230,7 @@ test('it is light or dark like the page around it, however that page changes @ni
   await expect(theme).toHaveAttribute('data-theme', 'light');
 });
 
-test('keys that the scene does not use reach the page @nightly', async ({ article }) => {
+test('keys that the scene does not use reach the page', async ({ article }) => {
   await see(article, 'failover');
   await article.evaluate(() => {
     document.addEventListener('keydown', ({ key, keyCode }) => {
@@ -248,7 +244,7 @@ test('keys that the scene does not use reach the page @nightly', async ({ articl
   await expect(article).toHaveTitle('PageDown:34 j:74 Escape:27 PageUp:33');
 });
 
-test('time stands still in a figure that nobody sees @nightly', async ({ article }) => {
+test('time stands still in a figure that nobody sees', async ({ article }) => {
   const timeOf = (id: string) =>
     player(article, id).evaluate((element) => (element as HTMLVideoElement).currentTime);
   await see(article, 'failover');

@@ -232,7 +232,7 @@ test('a wrong src is reported, and what was asked is rejected', async ({ page, s
 
 test.describe('in motion', () => {
   test.use(moving);
-  test('a figure with loop starts again by itself @nightly', async ({ page, show }) => {
+  test('a figure with loop starts again by itself', async ({ page, show }) => {
     await show(
       '<hashslot-player loop speed="1" transcript="standalone\nkill n1\nrun for=500ms"></hashslot-player>',
     );
@@ -241,7 +241,7 @@ test.describe('in motion', () => {
   });
 });
 
-test('after a seek to its end, the first play goes on from there @nightly', async ({ page, show }) => {
+test('after a seek to its end, the first play goes on from there', async ({ page, show }) => {
   await show('<hashslot-player seed="7" speed="1" until="60s"></hashslot-player>');
   await player(page).evaluate(async (element: Player) => {
     await element.play();

@@ -63,7 +63,7 @@ test('without an editor, Share has the same choices and exports', async ({ page 
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('a run that is too long for a transcript gets its figure in Share @nightly', async ({ page }) => {
+test('a run that is too long for a transcript gets its figure in Share', async ({ page }) => {
   await dropOwnRun(page, 'standalone\nrun for=61m');
   await button(page, 'Share').click();
   await unfoldFigure(page);

@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../../scripts/install.mjs';
 import type { Page } from '@playwright/test';
-import { printLessonLink } from '../../../src/runs/share/codec';
-import { chooseInMenu, expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { chooseInMenu, expect, fastClock, node, openPage, seriousViolations, test } from '../fixtures';
+import { printLessonLink } from '../prebuilt';
+
+test.use(fastClock);
 
 const data = (name: string): string => readFileSync(join(root, 'src/lessons/testdata', name), 'utf8');
 const LESSON = data('own-lesson.txt');
@@ -111,7 +113,7 @@ test('an own lesson is shared, answered once, handed in unfinished and solved, a
   await expect(page.locator('.handed-questions tbody')).toHaveText(/Who takes over\?0 of 10nobody.*\(1\)/);
 });
 
-test('a task that is solved with a button and the Traffic slider is handed in, and marked @nightly', async ({
+test('a task that is solved with a button and the Traffic slider is handed in, and marked', async ({
   page,
 }) => {
   await openPage(page, '?lesson=scaling&step=task&seed=5&speed=5');
@@ -173,7 +175,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await expect(rowsOf(page).first()).toBeInViewport();
 });
 
-test('a solution stays noted, and a new student inherits nothing @nightly', async ({ page }) => {
+test('a solution stays noted, and a new student inherits nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, `?${FAST}&step=2&seed=4#${await printLessonLink(LESSON)}`);
   await press(page, /hint/i);

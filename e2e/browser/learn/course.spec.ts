@@ -2,8 +2,10 @@
 // Before a merge, the keyboard does one lesson, and `npm run screens` walks others.
 import type { Page } from '@playwright/test';
 import { lessonNames } from '../../../src/lessons/order';
-import { chooseInMenu, expect, openPage, seriousViolations, test } from '../fixtures';
+import { chooseInMenu, expect, fastClock, openPage, seriousViolations, test } from '../fixtures';
 import { byKeyboard, byTouch, takeLesson } from './student';
+
+test.use(fastClock);
 
 const phone = { viewport: { width: 390, height: 720 }, hasTouch: true };
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -48,7 +50,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
   });
 
-  test('a chip sends its command, or begins it in the input @nightly', async ({ page }) => {
+  test('a chip sends its command, or begins it in the input', async ({ page }) => {
     await openPage(page, '?lesson=alone&step=task');
     await page.getByRole('button', { name: 'CONFIG GET append*' }).tap();
     await expect(page.getByRole('log')).toContainText('everysec');
@@ -56,7 +58,7 @@ test.describe('on a phone', () => {
     await expect(page.getByLabel('Line for Terminal')).toHaveValue('CONFIG SET appendfsync ');
   });
 
-  test('the reason for a failed try stays in sight while the terminal fills @nightly', async ({ page }) => {
+  test('the reason for a failed try stays in sight while the terminal fills', async ({ page }) => {
     await openPage(page, '?lesson=lock&step=task');
     const lines = ['SET lock:job Ada', 'GET lock:export', 'GET lock:job', 'DEL lock:export'];
     for (const [at, line] of lines.entries()) {
@@ -68,7 +70,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('alert')).toContainText('the lock of Grace');
   });
 
-  test('commands go to the same server after a failover, and when the task begins again @nightly', async ({
+  test('commands go to the same server after a failover, and when the task begins again', async ({
     page,
   }) => {
     await openPage(page, '?lesson=partition&step=task&speed=100');
@@ -83,9 +85,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a server that comes back does not take the commands from the one that had them @nightly', async ({
-  page,
-}) => {
+test('a server that comes back does not take the commands from the one that had them', async ({ page }) => {
   await openPage(page, '?lesson=replica&step=task');
   await page.locator('.lesson').getByRole('button', { name: 'Bring n1 back' }).click();
   await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'up');
@@ -107,9 +107,7 @@ test('a case explains nothing until it is repaired, and the number chooses the s
   await expect(page.getByRole('heading')).not.toHaveText('Repair the cluster');
 });
 
-test('the task of the replica is solved only when the clients are pointed at it @nightly', async ({
-  page,
-}) => {
+test('the task of the replica is solved only when the clients are pointed at it', async ({ page }) => {
   await openPage(page, '?lesson=replica&step=task');
   await expect(page.locator('[data-node="n1"]')).toHaveAttribute('data-process', 'dead');
   await send(page, 'n2', 'REPLICAOF NO ONE');
@@ -118,13 +116,13 @@ test('the task of the replica is solved only when the clients are pointed at it 
   await expect(page.getByText('You did it.')).toBeVisible();
 });
 
-test('a key that the lesson has written is not said to be the student’s @nightly', async ({ page }) => {
+test('a key that the lesson has written is not said to be the student’s', async ({ page }) => {
   await openPage(page, '?lesson=lost');
   await page.getByRole('button', { name: 'Playground' }).click();
   await expect(page.locator('.headline')).toHaveText('owner is "Ada" on n1');
 });
 
-test('the step about reading from a replica ends on the old value @nightly', async ({ page }) => {
+test('the step about reading from a replica ends on the old value', async ({ page }) => {
   await openPage(page, '?lesson=replica&step=read&speed=100');
   await page.getByRole('radio').first().check();
   await page.getByRole('button', { name: 'Slow down the link' }).click();
@@ -132,9 +130,7 @@ test('the step about reading from a replica ends on the old value @nightly', asy
   await expect(page.locator('.hs-pill')).toHaveText('"old"');
 });
 
-test('a task that begins where the step before it ended shows its goal as it stands @nightly', async ({
-  page,
-}) => {
+test('a task that begins where the step before it ended shows its goal as it stands', async ({ page }) => {
   await openPage(page, '?lesson=growing&step=rest&speed=100');
   await page.getByRole('radio').first().check();
   await page.getByRole('button', { name: 'Move the rest' }).click();
@@ -142,9 +138,7 @@ test('a task that begins where the step before it ended shows its goal as it sta
   await expect(page.locator('.goal [data-holds="false"]')).toHaveText([/owns the slot/, /half moved/]);
 });
 
-test('the time before the fault does not solve a case, and acting there does not count @nightly', async ({
-  page,
-}) => {
+test('the time before the fault does not solve a case, and acting there does not count', async ({ page }) => {
   await openPage(page, '?lesson=case-outage&step=task');
   await send(page, 'n2', 'PING');
   await expect(page.getByRole('log')).toContainText('PONG');

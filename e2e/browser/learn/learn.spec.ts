@@ -1,7 +1,18 @@
 // Lessons as students take them: by mouse, by keyboard alone, on a phone, in Korean, on a slide; and a lesson of their own.
 import type { Page } from '@playwright/test';
-import { printLessonLink } from '../../../src/runs/share/codec';
-import { expect, mainButton, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  fastClock,
+  mainButton,
+  node,
+  openPage,
+  openTool,
+  seriousViolations,
+  test,
+} from '../fixtures';
+import { printLessonLink } from '../prebuilt';
+
+test.use(fastClock);
 
 /** Of its own, since the lessons of the page change. The scene answers fast here, not at a pace that people can follow. */
 const lesson = `# Who takes over (3 minutes)
@@ -104,7 +115,7 @@ test('by keyboard alone a student predicts, sees what happens, and reads on wher
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('Enter has the chosen answer played, and a question that was answered before can be passed @nightly', async ({
+test('Enter has the chosen answer played, and a question that was answered before can be passed', async ({
   page,
 }) => {
   await openLesson(page, 2);
@@ -147,7 +158,7 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   await expect(page.getByText('You did it.')).toHaveCount(0);
 });
 
-test('a student tries something else and comes back to the very same task @nightly', async ({ page }) => {
+test('a student tries something else and comes back to the very same task', async ({ page }) => {
   await openPage(page, `?step=2&speed=1/50#${await printLessonLink(lesson)}`);
   await page.getByRole('radio').first().check();
   await button(page, 'Kill n1 and see').click();
@@ -171,7 +182,7 @@ test('a student tries something else and comes back to the very same task @night
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('the next step keeps the language and the seed of the student @nightly', async ({ page }) => {
+  test('the next step keeps the language and the seed of the student', async ({ page }) => {
     await openPage(page, '?lesson=lost&seed=17&lang=ko&speed=100');
     await page.locator('.lesson .primary').click();
     await button(page, '다음').click();
@@ -211,7 +222,7 @@ test('with only Page Down, a teacher goes through a whole lesson in Present @qui
   await expect(mainButton(page)).toHaveText('Next lesson');
 });
 
-test('a teacher’s long text scrolls, while the picture, the answers and the button stay @nightly', async ({
+test('a teacher’s long text scrolls, while the picture, the answers and the button stay', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 720 });
@@ -271,7 +282,7 @@ test('anybody’s lesson opens when it is dropped; one with a wrong line is refu
   await expect(page.getByText('“promoted” did not happen within 2.0 s')).toBeVisible();
 });
 
-test('a reload starts a task again, and says so @nightly', async ({ page }) => {
+test('a reload starts a task again, and says so', async ({ page }) => {
   const notice = page.getByText('The page was reloaded, so the task starts again.');
   await openPage(page, '?lesson=alone&step=task');
   await button(page, 'Cut the power to n1').click();
@@ -283,7 +294,7 @@ test('a reload starts a task again, and says so @nightly', async ({ page }) => {
   await expect(notice).toHaveCount(0);
 });
 
-test('an unknown lesson or step is answered in its place @nightly', async ({ page }) => {
+test('an unknown lesson or step is answered in its place', async ({ page }) => {
   await page.goto('?lesson=lots');
   await expect(page.getByRole('alert')).toHaveText('There is no lesson “lots”. Choose one of these.');
   await page.getByRole('link', { name: 'Lost writes: what does OK promise?' }).click();

@@ -49,14 +49,14 @@ test.describe('on a phone', () => {
     await expect(page.locator('.lesson-score')).toHaveText('0 moves · fewest: 2');
   });
 
-  test('a move of two lines is one press, and the author says what came of it @nightly', async ({ page }) => {
+  test('a move of two lines is one press, and the author says what came of it', async ({ page }) => {
     await openPage(page, '?lesson=puzzle-rush&speed=100');
     await button(page, 'Add a master').tap();
     await expect(outcome(page)).toContainText('three servers are enough');
     await expect(page.locator('.lesson-score')).toHaveText('1 move · fewest: 3');
   });
 
-  test('a tap does not wait for the move before it @nightly', async ({ page }) => {
+  test('a tap does not wait for the move before it', async ({ page }) => {
     await openPage(page, '?lesson=puzzle-stop&speed=1/50');
     for (const name of ['n1', 'n4']) {
       await node(page, name).tap();
@@ -66,9 +66,7 @@ test.describe('on a phone', () => {
     await expect(page.getByText('are enough')).toBeVisible();
   });
 
-  test('after five moves there is no other, and a link whose moves fail says so @nightly', async ({
-    page,
-  }) => {
+  test('after five moves there is no other, and a link whose moves fail says so', async ({ page }) => {
     await openPage(page, '?lesson=puzzle-wipe&speed=100&moves=3-4');
     await button(page, 'Watch them').tap();
     await expect(outcome(page)).toHaveText('These moves do not solve it.');
@@ -80,7 +78,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a move is skipped, even if it has not begun to play @nightly', async ({ page }) => {
+test('a move is skipped, even if it has not begun to play', async ({ page }) => {
   await openPage(page, '?lesson=puzzle-rush&speed=0.01');
   await button(page, 'Add a master').evaluate(async (move: HTMLElement) => {
     move.click();

@@ -1,7 +1,9 @@
 // The tour on a phone and by keyboard, its addresses, and a teacher's own. src/lessons/tour.long.test.ts checks what it says.
 import type { Page } from '@playwright/test';
-import { printLessonLink } from '../../../src/runs/share/codec';
-import { expect, mainButton, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, fastClock, mainButton, node, openPage, seriousViolations, test } from '../fixtures';
+import { printLessonLink } from '../prebuilt';
+
+test.use(fastClock);
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const expectStep = (page: Page, step: number) =>
@@ -62,9 +64,7 @@ test('a clicker, the keyboard, Back and the browser move through the steps', asy
   await expectStep(page, 6);
 });
 
-test('the one server runs out by itself, the reader relieves it, and a clicker goes on @nightly', async ({
-  page,
-}) => {
+test('the one server runs out by itself, the reader relieves it, and a clicker goes on', async ({ page }) => {
   await openPage(page, '?tour&step=sharding&speed=5');
   await expect(node(page, 'n1')).toHaveAttribute('data-load', '1');
   await page.getByRole('slider').fill('30');
@@ -85,20 +85,16 @@ test('a file with the same markers is a tour, too', async ({ page }) => {
 });
 
 for (const reducedMotion of ['no-preference', 'reduce'] as const)
-  test(
-    `the bar bends into the ring, unless motion is reduced: ${reducedMotion}`,
-    { tag: '@nightly' },
-    async ({ page }) => {
-      await page.emulateMedia({ reducedMotion });
-      await openPage(page, '?tour&step=found');
-      const bends = page.waitForFunction(
-        () =>
-          document.querySelector('[data-view="ring"] .hs-segment') && [
-            document.querySelector('.tour-bend') !== null,
-          ],
-      );
-      await mainButton(page).click();
-      expect(await (await bends).jsonValue()).toEqual([reducedMotion !== 'reduce']);
-      await expect(page.locator('.hs-picture')).toHaveCSS('opacity', '1');
-    },
-  );
+  test(`the bar bends into the ring, unless motion is reduced: ${reducedMotion}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion });
+    await openPage(page, '?tour&step=found');
+    const bends = page.waitForFunction(
+      () =>
+        document.querySelector('[data-view="ring"] .hs-segment') && [
+          document.querySelector('.tour-bend') !== null,
+        ],
+    );
+    await mainButton(page).click();
+    expect(await (await bends).jsonValue()).toEqual([reducedMotion !== 'reduce']);
+    await expect(page.locator('.hs-picture')).toHaveCSS('opacity', '1');
+  });

@@ -1,6 +1,8 @@
 // What can be done stands right at the node: the one red button, the menu by mouse, finger and keyboard; the rest in the details.
 import type { Locator, Page } from '@playwright/test';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, fastClock, node, openPage, seriousViolations, test } from '../fixtures';
+
+test.use(fastClock);
 
 /** Longest that a story takes to be told, on a busy machine. */
 const told = { timeout: 40_000 };
@@ -125,7 +127,7 @@ test('a screen reader reaches Kill with three tabs, and hears what the failover 
 test.describe('under a finger', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the menu lies at the foot of the scene and moves nothing @nightly', async ({ page }) => {
+  test('the menu lies at the foot of the scene and moves nothing', async ({ page }) => {
     await openPage(page, '?scenario=three-masters&seed=7');
     const ring = await boxOf(page.locator('.hs-road'));
     await node(page, 'n1').tap();
@@ -140,7 +142,7 @@ test.describe('under a finger', () => {
   });
 });
 
-test('an embedded page has the same button and menu, 320 px wide too @nightly', async ({ page }) => {
+test('an embedded page has the same button and menu, 320 px wide too', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 480 });
   await openPage(page, 'embed.html?scenario=three-masters&seed=7&autoplay=no');
   await node(page, 'n4').click();
@@ -163,7 +165,7 @@ test('the details have everything else, each with the command that it sends, and
   await expect(node(page, 'n2')).toHaveAttribute('aria-label', /replica of n3/, told);
 });
 
-test('WAIT says how many replicas have the write; numbers out of range are refused in place @nightly', async ({
+test('WAIT says how many replicas have the write; numbers out of range are refused in place', async ({
   page,
 }) => {
   await openPage(page, '?scenario=replicas&speed=10');
@@ -199,7 +201,7 @@ test('an interrupted reshard leaves a slot open, and the page mends it', async (
   await expect(said(page)).toContainText('[OK] All 16384 slots covered.');
 });
 
-test('behind a password, the list of actions says why some are missing @nightly', async ({ page }) => {
+test('behind a password, the list of actions says why some are missing', async ({ page }) => {
   const text = 'cluster requirepass=pw masterauth=pw rate=0 seed=7\nrun until=1s';
   await openPage(page, '');
   await button(page, 'Share').click();

@@ -1,6 +1,6 @@
 // A calm page: whatever the window's size, the ring stands whole and still through a failover, and little else asks for attention.
 import type { Page } from '@playwright/test';
-import { expect, firstFrame, node, openPage, test } from '../fixtures';
+import { expect, firstFrame, node, openPage, nightlyUnless, test } from '../fixtures';
 
 interface Seen {
   frames: number;
@@ -88,7 +88,7 @@ const places = [
 
 for (const { address, size, kind } of places) {
   const [width, height] = size;
-  test(`in a ${kind} of ${width} x ${height} the ring is whole and still from the first frame to the promotion${[1440, 390, 320].includes(width) ? '' : ' @nightly'}`, async ({
+  test(`in a ${kind} of ${width} x ${height} the ring is whole and still from the first frame to the promotion${nightlyUnless([1440, 390, 320].includes(width))}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -141,7 +141,7 @@ test('a tool stands in the place of the story, and the ring keeps its size', asy
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
 });
 
-test('the panel is made wider by keyboard, and stays so @nightly', async ({ page }) => {
+test('the panel is made wider by keyboard, and stays so', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
   const width = async () => (await page.locator('.panels').boundingBox())?.width ?? 0;
   const before = await width();
@@ -153,7 +153,7 @@ test('the panel is made wider by keyboard, and stays so @nightly', async ({ page
   expect(await width()).toBe(wider);
 });
 
-test('time waits while a dialog or a word is open, and goes on afterwards @nightly', async ({ page }) => {
+test('time waits while a dialog or a word is open, and goes on afterwards', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7');
   const pause = page.getByRole('button', { name: 'Pause' });
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -182,7 +182,7 @@ test('a word is explained where it stands, by keyboard, and the focus returns', 
   await expect(page.getByRole('tab', { name: 'Details' })).toHaveAttribute('aria-selected', 'true'); // one step back, not two
 });
 
-test('single keys can be switched off; Space still plays and pauses @nightly', async ({ page }) => {
+test('single keys can be switched off; Space still plays and pauses', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7');
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('checkbox', { name: 'Single-key shortcuts' }).uncheck();
@@ -200,7 +200,7 @@ for (const [width, height] of [
   [844, 390],
   [390, 844],
 ] as const) {
-  test(`at ${width} x ${height} the next act stands in sight; who has scrolled back is left alone${width === 390 ? '' : ' @nightly'}`, async ({
+  test(`at ${width} x ${height} the next act stands in sight; who has scrolled back is left alone${nightlyUnless(width === 390)}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -214,7 +214,7 @@ for (const [width, height] of [
   });
 }
 
-test('the story follows from the first chapter on, also where its opening has just gone @nightly', async ({
+test('the story follows from the first chapter on, also where its opening has just gone', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 844, height: 390 });

@@ -93,7 +93,7 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
   await expect(node(page, 'n3')).toHaveAttribute('aria-label', /replica of n2/);
 });
 
-test('replication: pressing only what is offered ends the errors @nightly', async ({ page }) => {
+test('replication: pressing only what is offered ends the errors', async ({ page }) => {
   await openPage(page, '?scenario=replicas&speed=10');
   await button(page, 'Kill n1').click();
   const next = page.locator('.next-acts .primary');
@@ -137,9 +137,7 @@ test('sentinel: sdown, odown, a leader, a promotion, and the client is led there
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('sentinel: with one of two left nobody can be elected, and the page says why @nightly', async ({
-  page,
-}) => {
+test('sentinel: with one of two left nobody can be elected, and the page says why', async ({ page }) => {
   await openPage(page, '?scenario=too-few-sentinels&speed=10');
   await kill(page, 'n1');
   await expect(sentence(page)).toContainText('takes two sentinels, and only one is watching', told);
@@ -187,7 +185,7 @@ test('a world of one’s own: impossible values are refused beside their fields'
   await expect(form.getByLabel('Sent twice, %')).toHaveValue('2.5');
 });
 
-test('by keyboard alone: choose, reach a sentinel, kill it @nightly', async ({ page }) => {
+test('by keyboard alone: choose, reach a sentinel, kill it', async ({ page }) => {
   await openPage(page, '?scenario=replicas');
   await page.locator('header > .world-door').focus();
   await page.keyboard.press('Enter');
@@ -212,7 +210,7 @@ async function violations(page: Page): Promise<readonly string[]> {
   return found;
 }
 
-test('nothing keeps people out of chooser, form and commands in any theme @nightly', async ({ page }) => {
+test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 's1').click();
   await button(page, 'More').click();
@@ -233,7 +231,7 @@ test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
   await expect(page.getByRole('dialog')).toContainText('시나리오 더 보기');
 });
 
-test('a long offer stays inside the menu of its node @nightly', async ({ page }) => {
+test('a long offer stays inside the menu of its node', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 'n1').click();
   await expect(button(page, 'Force a failover of n1 without a vote (may lose data)')).toBeVisible();

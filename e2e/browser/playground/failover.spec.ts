@@ -39,7 +39,7 @@ test('kill a master: it is suspected, failed and replaced, the client is redirec
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', told);
 });
 
-test('freeze a master and thaw it: it is replaced while it sleeps, and wakes up as a replica @nightly', async ({
+test('freeze a master and thaw it: it is replaced while it sleeps, and wakes up as a replica', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=3&speed=10&autoplay=no&t=2s');
@@ -66,7 +66,7 @@ test('kill two of three masters: nobody can be elected, the cluster is down, and
   await expect(node(page, 'n5')).toHaveAttribute('data-role', 'replica');
 });
 
-test('cut a master off and heal the cut: the majority replaces it, and it learns of it afterwards @nightly', async ({
+test('cut a master off and heal the cut: the majority replaces it, and it learns of it afterwards', async ({
   page,
 }) => {
   const sentence = page.locator('.sentence');

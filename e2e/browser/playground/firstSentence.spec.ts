@@ -14,7 +14,7 @@ test('the first sentence and the story stay while the workload is redirected, an
   await expect(headline).toHaveText('n1 is dead');
 });
 
-test('a step of a lesson has its own headline while nothing happens @nightly', async ({ page }) => {
+test('a step of a lesson has its own headline while nothing happens', async ({ page }) => {
   await openPage(page, '?lesson=slots&step=mget');
   await expect(page.getByRole('heading')).toHaveText('One command asks for two keys');
   await page.getByRole('button', { name: 'Playground' }).click();

@@ -1,11 +1,13 @@
 // The story follows its end, whatever kind of chapter stands there.
-import { expect, openPage, test } from '../fixtures';
+import { expect, fastClock, openPage, nightlyUnless, test } from '../fixtures';
+
+test.use(fastClock);
 
 for (const [width, height] of [
   [390, 720],
   [1366, 768],
 ] as const) {
-  test(`at ${width} x ${height} the story follows a key that moves to a new node and back @nightly`, async ({
+  test(`at ${width} x ${height} the story follows a key that moves to a new node and back${nightlyUnless(width === 390)}`, async ({
     page,
   }) => {
     test.slow();
@@ -27,7 +29,7 @@ for (const [width, height] of [
     await expect(acts.getByText('Kill n2')).toBeInViewport({ ratio: 1 });
   });
 
-  test(`at ${width} x ${height} the story follows when the chapter of a reshard moves to its end @nightly`, async ({
+  test(`at ${width} x ${height} the story follows when the chapter of a reshard moves to its end${nightlyUnless(width === 390)}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

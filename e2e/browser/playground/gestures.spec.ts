@@ -95,9 +95,7 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
   await expect(progress(page)).toContainText('Stopped after 0 slots');
 });
 
-test("keyboard: after the move of a key's slot, the next suggestion is one Tab away @nightly", async ({
-  page,
-}) => {
+test("keyboard: after the move of a key's slot, the next suggestion is one Tab away", async ({ page }) => {
   await openPage(page, world);
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('SET name Ada');
@@ -113,7 +111,7 @@ test("keyboard: after the move of a key's slot, the next suggestion is one Tab a
   await expect(first).toBeFocused();
 });
 
-test('a menu keeps its entries while the pointer is on it @nightly', async ({ page }) => {
+test('a menu keeps its entries while the pointer is on it', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await page.getByRole('button', { name: 'Add a server' }).click();
   await page.getByRole('button', { name: 'Add n7 to the cluster' }).click();
@@ -157,9 +155,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.node-menu')).toBeVisible();
   });
 
-  test('in an embed, "+" leads on, and a finger drags slots to the empty master @nightly', async ({
-    page,
-  }) => {
+  test('in an embed, "+" leads on, and a finger drags slots to the empty master', async ({ page }) => {
     await openPage(page, `embed.html${world}&field=yes`);
     await page.getByRole('button', { name: 'Add a server' }).tap();
     await page.getByRole('button', { name: 'Add n7 to the cluster' }).tap();
@@ -203,7 +199,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the box with the progress is accessible @nightly', async ({ page }) => {
+test('the box with the progress is accessible', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await boundary(page, 'n1 and n2').focus();
   for (const key of ['PageDown', 'Enter']) await page.keyboard.press(key);

@@ -45,7 +45,7 @@ test('a lesson follows its key, and shows the write that is about to be lost', a
   await expect(page).not.toHaveURL(/follow=/);
 });
 
-test("a node's menu lies above the field @nightly", async ({ page }) => {
+test("a node's menu lies above the field", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=upgrade&t=5s&autoplay=no');
   await node(page, 'n5').click();
@@ -54,7 +54,7 @@ test("a node's menu lies above the field @nightly", async ({ page }) => {
   await expect(more).toBeHidden();
 });
 
-test('a chip stays when its value changes, and a long reply covers neither it nor the red button @nightly', async ({
+test('a chip stays when its value changes, and a long reply covers neither it nor the red button', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 820, height: 1180 });

@@ -1,6 +1,6 @@
 // A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
 import type { Locator, Page } from '@playwright/test';
-import { expect, node, openPage, openTool, test } from '../fixtures';
+import { expect, node, openPage, openTool, nightlyUnless, test } from '../fixtures';
 
 test.use({ viewport: { width: 390, height: 720 } });
 
@@ -17,14 +17,16 @@ const gapToLabel = (page: Page, name: string): Promise<number> =>
   });
 
 for (const lang of ['en', 'ko']) {
-  test(`a long suggestion leaves room for the second button: ${lang} @nightly`, async ({ page }) => {
+  test(`a long suggestion leaves room for the second button: ${lang}${nightlyUnless(lang === 'en')}`, async ({
+    page,
+  }) => {
     await openPage(page, `?scenario=split-brain-limited&t=18s&autoplay=no&lang=${lang}`);
     const buttons = page.locator('.next-acts button');
     await expect(buttons.first()).toContainText('(');
     for (const button of [buttons.nth(0), buttons.nth(1)]) await expect(button).toBeInViewport({ ratio: 1 });
   });
 
-  test(`the label of a sentinel stands near it: ${lang} @nightly`, async ({ page }) => {
+  test(`the label of a sentinel stands near it: ${lang}${nightlyUnless(lang === 'en')}`, async ({ page }) => {
     await openPage(page, `?scenario=sentinel&view=ring&autoplay=no&lang=${lang}`);
     await expect(page.locator('.hs-label')).toHaveCount(6);
     for (const name of ['s1', 's2', 's3']) expect(await gapToLabel(page, name), name).toBeLessThan(36);
@@ -39,7 +41,9 @@ for (const lang of ['en', 'ko']) {
     expect(covered, 'labels under the red button').toBe(0);
   });
 
-  test(`two worlds have whole words in their centres: ${lang} @nightly`, async ({ page }) => {
+  test(`two worlds have whole words in their centres: ${lang}${nightlyUnless(lang === 'en')}`, async ({
+    page,
+  }) => {
     const centres = page.locator('.hs-client');
     await openPage(page, `?scenario=sentinel&compare=three-masters&view=ring&autoplay=no&lang=${lang}`);
     await expect(centres).toHaveText([/^GET[^…]*$/, /^GET[^…]*$/]);
@@ -68,7 +72,7 @@ const chaptersInSight = (page: Page): Promise<number> =>
   });
 
 for (const more of ['', '&version=valkey&compare=redis-8.8'])
-  test(`the drawer gives its room to the story${more} @nightly`, async ({ page }) => {
+  test(`the drawer gives its room to the story${more}`, async ({ page }) => {
     await openPage(page, `?scenario=partition&t=25s&autoplay=no${more}`);
     const heal = page.locator('.next-acts button').first();
     const expectInSight = async (chapters: number) => {
@@ -84,7 +88,7 @@ for (const more of ['', '&version=valkey&compare=redis-8.8'])
     await page.getByRole('tab', { name: 'Details' }).click({ trial: true });
   });
 
-test('above an open drawer, no button covers the headline of a compared world @nightly', async ({ page }) => {
+test('above an open drawer, no button covers the headline of a compared world', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&compare=valkey&t=3s&autoplay=no');
   await expect(page.locator('.prompt')).toHaveText('Kill n1');
   await page.locator('.grip').click();
@@ -101,7 +105,7 @@ test('"More" in the menu of a node raises the drawer', async ({ page }) => {
   await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
 });
 
-test('the loss of a followed key is told in full, also above an open drawer @nightly', async ({ page }) => {
+test('the loss of a followed key is told in full, also above an open drawer', async ({ page }) => {
   await openPage(page, '?scenario=alone&t=1s&speed=1');
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('XADD waiting:jobs:log * a 1');
@@ -170,9 +174,7 @@ const expectUncovered = (part: Locator): Promise<void> =>
     )
     .toBe(true);
 
-test('the low drawer has the latest title above its buttons, also with a followed key @nightly', async ({
-  page,
-}) => {
+test('the low drawer has the latest title above its buttons, also with a followed key', async ({ page }) => {
   await openCopy(page, 'at 2s kill n1', 'at 8s restart n1');
   const [title, button] = [page.locator('.chapter-title').last(), page.locator('.next-acts button').first()];
   for (const part of [button, title]) await expectUncovered(part);
@@ -183,7 +185,7 @@ test('the low drawer has the latest title above its buttons, also with a followe
   for (const part of [button, title]) await expectUncovered(part);
 });
 
-test('the low drawer cuts no button of a served run, and a tool gets room @nightly', async ({ page }) => {
+test('the low drawer cuts no button of a served run, and a tool gets room', async ({ page }) => {
   await openCopy(page, 'at 2s cut n4 | *', 'at 5s kill n1');
   await expect(page.locator('.next-acts button').nth(1)).toContainText('may lose data');
   await expect.poll(() => cutButtons(page)).toEqual([]);
@@ -209,7 +211,7 @@ test('the low drawer cuts no button of a served run, and a tool gets room @night
   }
 });
 
-test('a link that is chosen shows its button @nightly', async ({ page }) => {
+test('a link that is chosen shows its button', async ({ page }) => {
   await openPage(page, '?autoplay=no&t=3s');
   await page.locator('svg [data-link]').first().press('Enter');
   await expect(page.getByRole('button', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });

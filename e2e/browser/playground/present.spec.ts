@@ -111,7 +111,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expect(node(page, 'n4')).toBeVisible();
 });
 
-test('two worlds on a slide have counters of their own, and the clicker goes through a script @nightly', async ({
+test('two worlds on a slide have counters of their own, and the clicker goes through a script', async ({
   page,
 }) => {
   await openPage(page, '?present&scenario=split-brain&compare=split-brain-limited&autoplay=no');
@@ -120,19 +120,15 @@ test('two worlds on a slide have counters of their own, and the clicker goes thr
   expect(new Set(outages).size).toBe(2);
 });
 
-test(
-  'a clicker stops at each reply of a script, in both directions',
-  { tag: '@nightly' },
-  async ({ page }) => {
-    await openPage(page, '?present&scenario=hash-tags&autoplay=no&t=4.5s');
-    await expect(page.locator('.headline')).toContainText('score belongs');
-    for (const [key, headline] of [
-      ['PageDown', 'CROSSSLOT'],
-      ['PageDown', 'in braces'],
-      ['PageUp', 'CROSSSLOT'],
-    ] as const) {
-      await page.keyboard.press(key);
-      await expect(page.locator('.headline')).toContainText(headline);
-    }
-  },
-);
+test('a clicker stops at each reply of a script, in both directions', async ({ page }) => {
+  await openPage(page, '?present&scenario=hash-tags&autoplay=no&t=4.5s');
+  await expect(page.locator('.headline')).toContainText('score belongs');
+  for (const [key, headline] of [
+    ['PageDown', 'CROSSSLOT'],
+    ['PageDown', 'in braces'],
+    ['PageUp', 'CROSSSLOT'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(page.locator('.headline')).toContainText(headline);
+  }
+});

@@ -83,7 +83,7 @@ test('the track is dragged back, and what was done otherwise leaves the old futu
   await expect.poll(() => told(page)).toEqual(before);
 });
 
-test('two versions stand side by side in step, with their first difference and what each cost @nightly', async ({
+test('two versions stand side by side in step, with their first difference and what each cost', async ({
   page,
 }) => {
   await failedOver(page);
@@ -102,7 +102,7 @@ test('two versions stand side by side in step, with their first difference and w
   await expect(other).toHaveCount(0);
 });
 
-test('two compared branches are still told apart after a reload @nightly', async ({ page }) => {
+test('two compared branches are still told apart after a reload', async ({ page }) => {
   await failedOver(page);
   await otherVersion(page);
   await button(page, '2 branches').click();
@@ -147,7 +147,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await expect(clock(page)).toHaveText('0:00.5');
 });
 
-test('seeing it again, starting over and another seed throw nothing away @nightly', async ({ page }) => {
+test('seeing it again, starting over and another seed throw nothing away', async ({ page }) => {
   await failedOver(page);
   const choose = async (name: RegExp): Promise<void> => {
     await page.locator('.time-end > .plain').click();

@@ -1,7 +1,16 @@
 // Around the stage: time, presets, sizes, what can be pressed, and what the menu explains.
 import type { Page } from '@playwright/test';
 import summary from '../../redis/recordings/summary.json' with { type: 'json' };
-import { expect, moving, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  moving,
+  node,
+  openPage,
+  openTool,
+  seriousViolations,
+  nightlyUnless,
+  test,
+} from '../fixtures';
 
 test.use(moving);
 
@@ -34,7 +43,7 @@ for (const [scenario, nodes] of [
   ['sentinel', 6],
   ['six-masters-two-replicas', 18],
 ] as const) {
-  test(`the preset ${scenario} lives, and a phone shows every node with its name${scenario === 'sentinel' ? '' : ' @nightly'}`, async ({
+  test(`the preset ${scenario} lives, and a phone shows every node with its name${nightlyUnless(scenario === 'sentinel')}`, async ({
     page,
   }) => {
     const [width, height] = [390, 844];
@@ -73,9 +82,7 @@ test('nothing is wider than the window, whatever its size', async ({ page }) => 
   await expect.poll(() => overflow(page), 'a tool on a phone').toBeLessThanOrEqual(0);
 });
 
-test('closing a notice by keyboard goes on to the next one, and then to the stage @nightly', async ({
-  page,
-}) => {
+test('closing a notice by keyboard goes on to the next one, and then to the stage', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=abc&theme=blue&autoplay=no');
   const notices = page.locator('.notice');
   await expect(notices).toHaveCount(2);

@@ -18,7 +18,7 @@ test('in Korean a failover is told in chapters, each with its notes', async ({ p
   await expect(page.locator('[data-chapter] .note').first()).toContainText(/[가-힣]/);
 });
 
-test('earlier steps are folded, except one that the reader has opened @nightly', async ({ page }) => {
+test('earlier steps are folded, except one that the reader has opened', async ({ page }) => {
   await openPage(page, '?scenario=partition&t=14s&autoplay=no');
   const agreed = page.locator('[data-chapter="failed"]');
   const election = page.locator('[data-chapter="election"]');

@@ -1,7 +1,9 @@
 // Why, and why not: from a chapter of the story back to what the person did, and what it would take. The answers themselves are
 // held by the tests of engine/insight.
 import type { Page } from '@playwright/test';
-import { expect, jumpTo, openPage, seriousViolations, test } from '../fixtures';
+import { expect, fastClock, jumpTo, openPage, seriousViolations, test } from '../fixtures';
+
+test.use(fastClock);
 
 const steps = (page: Page) => page.locator('.why-step');
 
@@ -27,7 +29,7 @@ test('a promotion is followed back to the kill, by keyboard, and every step show
   await expect(steps(page)).toHaveCount(0);
 });
 
-test('a replica says in its details why it does not take over @nightly', async ({ page }) => {
+test('a replica says in its details why it does not take over', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&lang=ko');
   await page.getByRole('tab').nth(1).click();
   await page.locator('[data-table-node="n4"] button').click();
@@ -36,9 +38,7 @@ test('a replica says in its details why it does not take over @nightly', async (
   await expect(page.locator('.why-conditions')).toContainText('n1');
 });
 
-test('a chain folds the attempts at a full copy, and ends with what the scenario did @nightly', async ({
-  page,
-}) => {
+test('a chain folds the attempts at a full copy, and ends with what the scenario did', async ({ page }) => {
   await openPage(page, '?scenario=upgrade&autoplay=no&t=10s');
   await page
     .getByRole('button', { name: /n1 cannot read the full copy/ })

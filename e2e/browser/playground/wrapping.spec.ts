@@ -1,8 +1,10 @@
 // Where lines break: never within a word or between counters, and no result is cut off.
-import { expect, jumpTo, openPage, openTool, test } from '../fixtures';
+import { expect, jumpTo, openPage, openTool, nightlyUnless, test } from '../fixtures';
 
 for (const lang of ['en', 'ko'])
-  test(`a term stays with its ending at any width: ${lang} @nightly`, async ({ page }) => {
+  test(`a term stays with its ending at any width: ${lang}${nightlyUnless(lang === 'ko')}`, async ({
+    page,
+  }) => {
     await openPage(page, `?lesson=sentinels&lang=${lang}`);
     await expect(page.locator('.prose .term').first()).toBeVisible();
     const drops = await page.locator('.prose .term').evaluateAll((terms) =>
@@ -29,7 +31,7 @@ const outages = [
 
 for (const lang of ['en', 'ko'])
   for (const { rows, faults } of outages)
-    test(`long counters stand in rows of ${rows.join(' and ')}, each on one line: ${lang} @nightly`, async ({
+    test(`long counters stand in rows of ${rows.join(' and ')}, each on one line: ${lang}${nightlyUnless(lang === 'ko')}`, async ({
       page,
     }) => {
       await openPage(page, `?autoplay=no&lang=${lang}`);
@@ -63,7 +65,9 @@ for (const lang of ['en', 'ko'])
     });
 
 for (const lang of ['en', 'ko'])
-  test(`the trap of the upgrade is told whole on a phone: ${lang} @nightly`, async ({ page }) => {
+  test(`the trap of the upgrade is told whole on a phone: ${lang}${nightlyUnless(lang === 'ko')}`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 360, height: 720 });
     await openPage(page, `?scenario=upgrade&t=9s&autoplay=no&lang=${lang}`);
     const line = page.locator('.sentence > .quiet');
@@ -71,7 +75,7 @@ for (const lang of ['en', 'ko'])
     expect(await line.evaluate((each) => each.scrollHeight - each.clientHeight)).toBeLessThan(4);
   });
 
-test('two worlds on a phone show their whole sentences @nightly', async ({ page }) => {
+test('two worlds on a phone show their whole sentences', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await openTool(page, 'Compare');
@@ -85,9 +89,7 @@ test('two worlds on a phone show their whole sentences @nightly', async ({ page 
   expect(Math.max(...hidden)).toBeLessThan(4);
 });
 
-test('two worlds on a phone show their whole names, and no answer covers a ring @nightly', async ({
-  page,
-}) => {
+test('two worlds on a phone show their whole names, and no answer covers a ring', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=partition&compare=guarded&t=3s&autoplay=no');
   await expect(page.locator('.other-pane')).toContainText(/[GS]ET/);
@@ -102,7 +104,7 @@ test('two worlds on a phone show their whole names, and no answer covers a ring 
   await expect(page.locator('.hs-pill')).toHaveCount(2);
 });
 
-test('two worlds on a laptop or a tablet show their whole sentences @nightly', async ({ page }) => {
+test('two worlds on a laptop or a tablet show their whole sentences', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
   await expect(page.locator('.sentence > .quiet')).toHaveCount(2);
   for (const size of [
@@ -117,13 +119,13 @@ test('two worlds on a laptop or a tablet show their whole sentences @nightly', a
   }
 });
 
-test('two worlds on a laptop both have labels @nightly', async ({ page }) => {
+test('two worlds on a laptop both have labels', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
   await expect(page.locator('.hs-label')).toHaveCount(12);
 });
 
-test('a closed drawer shows no half of a counter @nightly', async ({ page }) => {
+test('a closed drawer shows no half of a counter', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=sentinel&speed=5');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
@@ -135,7 +137,7 @@ test('a closed drawer shows no half of a counter @nightly', async ({ page }) => 
   await expect(counter).toHaveCSS('opacity', '1');
 });
 
-test('a closed drawer shows no sentence without its title @nightly', async ({ page }, info) => {
+test('a closed drawer shows no sentence without its title', async ({ page }, info) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?lang=ko&scenario=split-brain&t=20s');
   await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });

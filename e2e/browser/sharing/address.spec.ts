@@ -56,7 +56,7 @@ test('a chosen world has its own address, and another seed changes it without a 
   await expect(nodes(page)).toHaveCount(18);
 });
 
-test('a world without a name has a link as its address @nightly', async ({ page }) => {
+test('a world without a name has a link as its address', async ({ page }) => {
   await openPage(page, '?scenario=smallest');
   await page.locator('.world-door').first().click();
   await button(page, 'Your own …').click();
@@ -70,7 +70,7 @@ test('a world without a name has a link as its address @nightly', async ({ page 
   await expect(nodes(page)).toHaveCount(3);
 });
 
-test('a comparison and a slide are in the address while they are on the page @nightly', async ({ page }) => {
+test('a comparison and a slide are in the address while they are on the page', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&compare=smallest&autoplay=no');
   await expect(page.locator('.other-pane [data-node][data-role]')).toHaveCount(3);
   await button(page, 'Stop comparing').click();
@@ -86,7 +86,7 @@ test('a comparison and a slide are in the address while they are on the page @ni
   }).toPass();
 });
 
-test('an action leaves the address of the run, and a reload offers both @nightly', async ({ page }) => {
+test('an action leaves the address of the run, and a reload offers both', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=5&autoplay=no&t=2s');
   const link = await shareLink(page);
   await page.goto(link);
@@ -100,7 +100,7 @@ test('an action leaves the address of the run, and a reload offers both @nightly
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
 });
 
-test('the way to the story for the keyboard leaves the address as it is @nightly', async ({ page }) => {
+test('the way to the story for the keyboard leaves the address as it is', async ({ page }) => {
   await openPage(page, '?scenario=smallest');
   await page.getByRole('link', { name: 'Skip to the story' }).press('Enter');
   await expect(page.locator('#panel')).toBeFocused();

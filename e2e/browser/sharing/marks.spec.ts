@@ -1,9 +1,9 @@
 // The marks, the end and the names of a dropped transcript: on the page, in its link, after a reload, and in a frame.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { readLink } from '../../../src/runs/share/codec';
 import type { SharedRun } from '../../../src/runs/share/run';
 import { expect, node, openPage, test } from '../fixtures';
+import { readLink } from '../prebuilt';
 
 const marked = readFileSync('src/runs/share/testdata/marked.txt', 'utf8');
 
@@ -56,7 +56,7 @@ test('they are shown, reached on the track, reloaded, shared and embedded', asyn
   await expect(page.locator('.notice')).toHaveCount(0);
 });
 
-test("a person's action ends them, and the kept run has the earlier ones @nightly", async ({ page }) => {
+test("a person's action ends them, and the kept run has the earlier ones", async ({ page }) => {
   await drop(page, marked);
   await expect(flags(page)).toHaveCount(3);
   await track(page).press('Home');

@@ -2,15 +2,21 @@
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { create, parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import { crc32 } from '../../../src/runs/share/crc32';
-import { printLink } from '../../../src/runs/share/codec';
 import { RULES } from '../../../src/runs/share/rules';
 import type { SharedRun } from '../../../src/runs/share/run';
-import { createPlayer, runUntil } from '../../../src/runs/timeline';
-import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
 import { expect, firstFrame, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  create,
+  createPlayer,
+  isMistake,
+  parseConfig,
+  parseTranscript,
+  printLink,
+  runTranscript,
+  runUntil,
+} from '../prebuilt';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const dialog = (page: Page) => page.getByRole('dialog');
@@ -66,7 +72,7 @@ function forged(content: object): string {
   return `#d1:${payload.length.toString(36)}.${payload}`;
 }
 
-test('a link to a long run says that it is catching up, until it is there @nightly', async ({ page }) => {
+test('a link to a long run says that it is catching up, until it is there', async ({ page }) => {
   await page.goto(`#${await printLink({ ...base, at: 300_000_000 })}`);
   const notice = page.getByText('Catching up to the moment that was shared');
   await expect(notice).toBeVisible();
@@ -106,7 +112,7 @@ test('a link opened in another browser is the same run to the bit, standing wher
   await other.context().close();
 });
 
-test('two worlds that are compared are handed on together, and stand where they stood @nightly', async ({
+test('two worlds that are compared are handed on together, and stand where they stood', async ({
   page,
   browser,
 }) => {
@@ -187,7 +193,7 @@ test('a link is refused in words, markup in it stays text, and the page says wha
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('a link that is too long for comfort says so, with its length, and a file is offered @nightly', async ({
+test('a link that is too long for comfort says so, with its length, and a file is offered', async ({
   page,
 }) => {
   const timeline = Array.from({ length: 400 }, (_, i) => ({
@@ -273,7 +279,7 @@ test('a copied transcript is replayed by the command line to the same hash', asy
   expect(finished).toMatchObject({ hash });
 });
 
-test('notes and writes become files @nightly', async ({ page }) => {
+test('notes and writes become files', async ({ page }) => {
   await failover(page);
   await openShare(page);
   const save = async (name: string): Promise<Buffer> => {
@@ -287,9 +293,7 @@ test('notes and writes become files @nightly', async ({ page }) => {
   expect((await save('Writes as CSV')).toString()).toMatch(/^number,ms,client/);
 });
 
-test('what the address says in front of a link counts more than what was shared @nightly', async ({
-  page,
-}) => {
+test('what the address says in front of a link counts more than what was shared', async ({ page }) => {
   await page.goto(
     `embed.html?t=500ms&autoplay=no${await addressOf({ view: { ...base.view, playing: true } })}`,
   );
@@ -305,7 +309,7 @@ test('an embedded page opens the same link', async ({ page, site, host }) => {
   await expect(node(frame, 'n1')).toHaveAttribute('data-process', 'dead');
 });
 
-test('on a phone, in Korean @nightly', async ({ page }) => {
+test('on a phone, in Korean', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, '?lang=ko&scenario=three-masters&seed=7&autoplay=no');
   await page.getByRole('button', { name: '메뉴' }).click(); // the head has no room for more
@@ -316,9 +320,7 @@ test('on a phone, in Korean @nightly', async ({ page }) => {
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('End goes to the end of a dropped transcript, and its news do not outlive it @nightly', async ({
-  page,
-}) => {
+test('End goes to the end of a dropped transcript, and its news do not outlive it', async ({ page }) => {
   await openPage(page, '?scenario=alone');
   await drop(page, 'a.txt', 'cluster masters=3 replicas=1 seed=7\nrun until=1s\nkill n1\nrun until=40s\n');
   await expect(node(page, 'n6')).toBeVisible();

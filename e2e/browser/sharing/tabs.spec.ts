@@ -60,10 +60,7 @@ test('a reload gives each tab its own run back, and a new tab is offered the lat
   await expectBack(third, 'n2');
 });
 
-test('a duplicated tab begins with a copy, and neither overwrites the other @nightly', async ({
-  page,
-  context,
-}) => {
+test('a duplicated tab begins with a copy, and neither overwrites the other', async ({ page, context }) => {
   await work(page, 5, 'n1');
   const opened = context.waitForEvent('page');
   await page.evaluate(() => void window.open(location.href)); // copies the tab's storage, as Duplicate does
@@ -85,7 +82,7 @@ test('a run that the first release kept opens whole', async ({ page }) => {
   await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
 });
 
-test('where other pages of the site have filled the storage, a reload still finds the run @nightly', async ({
+test('where other pages of the site have filled the storage, a reload still finds the run', async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -101,7 +98,7 @@ test('where other pages of the site have filled the storage, a reload still find
   await expectBack(page, 'n1');
 });
 
-test("the offer is one line in a phone's closed drawer @nightly", async ({ page }) => {
+test("the offer is one line in a phone's closed drawer", async ({ page }) => {
   await work(page, 5, 'n1');
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=split-brain&t=20s&autoplay=0');
@@ -109,7 +106,7 @@ test("the offer is one line in a phone's closed drawer @nightly", async ({ page 
   expect(offer?.height).toBeLessThanOrEqual((button?.height ?? 0) + 1);
 });
 
-test('a run that was compared with another world comes back with it @nightly', async ({ page }) => {
+test('a run that was compared with another world comes back with it', async ({ page }) => {
   await openPage(page, '?version=redis-8&compare=valkey&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);

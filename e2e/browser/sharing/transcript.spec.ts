@@ -53,7 +53,7 @@ test('a line that makes no sense is named, and the run stays', async ({ page }) 
   await expect(page.locator('[data-node]')).toHaveCount(6);
 });
 
-test('a text that is pasted beside all fields is opened if it is one, and its odd lines are pointed out @nightly', async ({
+test('a text that is pasted beside all fields is opened if it is one, and its odd lines are pointed out', async ({
   page,
 }) => {
   await openWhole(page);
@@ -64,9 +64,7 @@ test('a text that is pasted beside all fields is opened if it is one, and its od
   await expect(page.locator('.notice')).toContainText('Line 3 sends “# write” as a part of the command');
 });
 
-test('a long key and the answer to INFO stay inside the story, without escapes @nightly', async ({
-  page,
-}) => {
+test('a long key and the answer to INFO stay inside the story, without escapes', async ({ page }) => {
   const lines = ['standalone', `node n1 SET ${'k'.repeat(50)} 1`, 'node n1 INFO commandstats', 'run for=1s'];
   await openWhole(page);
   await drop(page, 'info.txt', Buffer.from(lines.join('\n')));

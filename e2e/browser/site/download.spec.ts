@@ -127,7 +127,7 @@ test.describe('in motion', () => {
     ['?speed=10&lang=ko', 'n1 강제 종료', 'n1이 강제 종료됐습니다', /assets\/worker-/],
     ['embed.html?speed=10', 'Kill n1', 'n1 is dead', /assets\/.*\.js$/],
   ] as const)
-    test(`an early Kill shows a dead n1 at once, which is never alive again: ${address}${address.startsWith('embed') ? ' @nightly' : ''}`, async ({
+    test(`an early Kill shows a dead n1 at once, which is never alive again: ${address}`, async ({
       page,
     }) => {
       const arrive = await holdScripts(page, held);

@@ -3,10 +3,10 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../../scripts/install.mjs';
-import { create, parseConfig } from '../../../src/engine';
 import type { Config, TimedAction } from '../../../src/engine';
 import type { FromWorker } from '../../../src/worker/protocol';
 import { expect, node, openPage, test } from '../fixtures';
+import { create, parseConfig } from '../prebuilt';
 
 const config = parseConfig({
   masters: 3,
@@ -68,19 +68,14 @@ test.describe('where no worker can be started', () => {
     await expectLife(page);
   });
 
-  test('because it fails after its start, the engine runs elsewhere @nightly', async ({
-    page,
-    complaints,
-  }) => {
+  test('because it fails after its start, the engine runs elsewhere', async ({ page, complaints }) => {
     await page.route('**/assets/worker-*.js', (route) => route.abort());
     await openPage(page, FAST);
     await expectLife(page);
     complaints.splice(0); // the browser itself reports the script that did not load
   });
 
-  test('because it is switched off in the address, the engine runs on the page @nightly', async ({
-    page,
-  }) => {
+  test('because it is switched off in the address, the engine runs on the page', async ({ page }) => {
     await openPage(page, `${FAST}&worker=off`);
     await expectLife(page);
   });

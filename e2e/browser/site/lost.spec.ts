@@ -51,7 +51,7 @@ test('the run goes on where it was, with its actions, and obeys the next one', a
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
 });
 
-test('a run that was playing plays on @nightly', async ({ page }) => {
+test('a run that was playing plays on', async ({ page }) => {
   await openPage(page, FAST);
   await killFirst(page);
   await play(page).click();
@@ -59,7 +59,7 @@ test('a run that was playing plays on @nightly', async ({ page }) => {
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
 });
 
-test('two worlds that are compared both go on @nightly', async ({ page }) => {
+test('two worlds that are compared both go on', async ({ page }) => {
   await openPage(page, `${FAST}&compare=smallest`);
   await killFirst(page);
   const other = page.locator('.other-pane');
@@ -71,7 +71,7 @@ test('two worlds that are compared both go on @nightly', async ({ page }) => {
   await expect(other.locator('[data-node="n1"]')).toHaveAttribute('data-state', 'failed');
 });
 
-test('when workers keep ending, the page stops and leaves it to the person @nightly', async ({ page }) => {
+test('when workers keep ending, the page stops and leaves it to the person', async ({ page }) => {
   await openPage(page, FAST);
   await killFirst(page);
   for (let times = 1; times <= 3; times++) {
@@ -88,7 +88,7 @@ test('when workers keep ending, the page stops and leaves it to the person @nigh
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
 });
 
-test('a busy worker is not taken for a lost one, however long the page waits @nightly', async ({ page }) => {
+test('a busy worker is not taken for a lost one, however long the page waits', async ({ page }) => {
   await page.clock.install();
   await openPage(page, FAST);
   await killFirst(page);
@@ -105,7 +105,7 @@ test('a busy worker is not taken for a lost one, however long the page waits @ni
   expect(page.workers()).toEqual([busy]);
 });
 
-test('without locks, the page says that the worker is silent, and restarts it when asked @nightly', async ({
+test('without locks, the page says that the worker is silent, and restarts it when asked', async ({
   page,
 }) => {
   const without = `Object.defineProperty(navigator, 'locks', { value: undefined });`;

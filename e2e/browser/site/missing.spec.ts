@@ -66,7 +66,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('the encoder of GIFs @nightly', async ({ page, complaints }) => {
+  test('the encoder of GIFs', async ({ page, complaints }) => {
     await openPage(page, world);
     await withoutEditor(page);
     await button(page, 'Share').click();
@@ -78,7 +78,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('answers and details @nightly', async ({ page, complaints }) => {
+  test('answers and details', async ({ page, complaints }) => {
     await openPage(page, world);
     await button(page, 'Kill n1').click();
     await jumpTo(page, 'n4 becomes master');
@@ -109,7 +109,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('tools @nightly', async ({ page, complaints }) => {
+  test('tools', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -146,7 +146,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
-  test('a language @nightly', async ({ page, complaints }) => {
+  test('a language', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
@@ -162,10 +162,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
   });
 });
 
-test('the table of a class that did not arrive comes with a reload @nightly', async ({
-  page,
-  complaints,
-}) => {
+test('the table of a class that did not arrive comes with a reload', async ({ page, complaints }) => {
   await page.route(/assets\/class-/, (route) => route.fulfill({ status: 404 }));
   await openPage(page, `${world}&class`);
   await expect(missing(page)).toBeVisible();
@@ -185,7 +182,7 @@ test('an engine that did not arrive is asked for again', async ({ page, complain
   complaints.splice(0);
 });
 
-test('without a network a click says so; with it, the next one opens @nightly', async ({
+test('without a network a click says so; with it, the next one opens', async ({
   page,
   context,
   complaints,
@@ -205,10 +202,7 @@ test('without a network a click says so; with it, the next one opens @nightly', 
   complaints.splice(0);
 });
 
-test('after a new deployment a reload is offered, and the run is not lost @nightly', async ({
-  page,
-  complaints,
-}) => {
+test('after a new deployment a reload is offered, and the run is not lost', async ({ page, complaints }) => {
   await openPage(page, `${world}&lang=ko`);
   await expect(button(page, '더 보기')).toBeVisible();
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));

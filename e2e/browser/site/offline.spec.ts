@@ -129,7 +129,7 @@ test('an update is offered and keeps the run, while another tab keeps its whole 
     .toEqual([expect.stringMatching(/release2$/)]);
 });
 
-test('half an update changes nothing, a silent server is not waited for, and npm start removes it all @nightly', async ({
+test('half an update changes nothing, a silent server is not waited for, and npm start removes it all', async ({
   page,
   server,
 }) => {
@@ -155,7 +155,7 @@ test('half an update changes nothing, a silent server is not waited for, and npm
   local.close();
 });
 
-test('a site in the same folder keeps its pages, files and caches, and a second copy its own @nightly', async ({
+test('a site in the same folder keeps its pages, files and caches, and a second copy its own', async ({
   page,
   server,
 }) => {
@@ -197,7 +197,7 @@ test('a figure registers nothing, and the page replaces no service worker of its
   expect(await workers(page)).toEqual(['theirs.js']);
 });
 
-test('it can be installed, and its menu offers the single file, which has neither @nightly', async ({
+test('it can be installed, and its menu offers the single file, which has neither', async ({
   page,
   context,
 }) => {
@@ -229,10 +229,7 @@ test('it can be installed, and its menu offers the single file, which has neithe
 test.describe('redeployed without a service worker', () => {
   test.use({ hasServiceWorkers: false });
 
-  test('the notice is below Share and names it, and the reload opens the run @nightly', async ({
-    page,
-    server,
-  }) => {
+  test('the notice is below Share and names it, and the reload opens the run', async ({ page, server }) => {
     await openPage(page, world);
     const at = await killAndPause(page);
     server.release = 2;
@@ -245,10 +242,7 @@ test.describe('redeployed without a service worker', () => {
     await expect.poll(() => instant(page)).toBe(at);
   });
 
-  test('the reload keeps both worlds of a comparison, also without storage @nightly', async ({
-    page,
-    server,
-  }) => {
+  test('the reload keeps both worlds of a comparison, also without storage', async ({ page, server }) => {
     await page.addInitScript(() => {
       Storage.prototype.setItem = () => {
         throw new Error('blocked');

@@ -1,11 +1,9 @@
 // The details: a sentence about what is selected, what it holds and believes, and what can be changed there by hand.
 import type { Page } from '@playwright/test';
-import { create, parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
-import { answer } from '../../../src/engine/insight';
-import { printLink } from '../../../src/runs/share/codec';
 import { RULES } from '../../../src/runs/share/rules';
 import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { answer, create, parseConfig, printLink } from '../prebuilt';
 
 const told = { timeout: 40_000 };
 const panel = (page: Page) => page.locator('#panel');
@@ -115,7 +113,7 @@ async function pingAt(at: number): Promise<readonly [address: string, from: stri
   return [`#${await printLink(run)}`, from, to];
 }
 
-test('a message has a sentence; its fields are folded, and so is what can be done to it @nightly', async ({
+test('a message has a sentence; its fields are folded, and so is what can be done to it', async ({
   page,
 }) => {
   const [address, from, to] = await pingAt(5_315_650);
@@ -136,7 +134,7 @@ test('a message has a sentence; its fields are folded, and so is what can be don
   await expect(panel(page)).toContainText('or was changed');
 });
 
-test('a client and a stretch of the ring are looked into as well @nightly', async ({ page }) => {
+test('a client and a stretch of the ring are looked into as well', async ({ page }) => {
   await openDetails(page, '?scenario=three-masters&seed=7&autoplay=no&t=5s');
   await panel(page).getByRole('button', { name: 'w1', exact: true }).click();
   await expect(heading(page)).toHaveText(/^w1 has made [\d,]+ requests/);
@@ -147,9 +145,7 @@ test('a client and a stretch of the ring are looked into as well @nightly', asyn
   await expect(page.locator('.eyes')).toHaveCount(0);
 });
 
-test('long commands of offers stay inside the panel, and can be read to their end @nightly', async ({
-  page,
-}) => {
+test('long commands of offers stay inside the panel, and can be read to their end', async ({ page }) => {
   await openPage(page, '?autoplay=no');
   await page.getByRole('tab', { name: 'Details' }).click();
   await node(page, 'n4').click();
@@ -160,7 +156,7 @@ test('long commands of offers stay inside the panel, and can be read to their en
   expect(right).toBeLessThanOrEqual(panel);
 });
 
-test('a server shows only what it was sent or has answered, in letters, and its keys with their sizes @nightly', async ({
+test('a server shows only what it was sent or has answered, in letters, and its keys with their sizes', async ({
   page,
 }) => {
   const lines = [
@@ -189,7 +185,7 @@ test('a server shows only what it was sent or has answered, in letters, and its 
   expect((await value.boundingBox())?.width).toBeGreaterThan(250);
 });
 
-test('Details opens at its top, wherever the story has scrolled to @nightly', async ({ page }) => {
+test('Details opens at its top, wherever the story has scrolled to', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 580 });
   await openPage(page, '?scenario=partition&t=25s&autoplay=no');
   const scrolled = () => page.locator('#panel').evaluate(({ scrollTop }) => scrollTop);

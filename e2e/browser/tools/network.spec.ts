@@ -54,9 +54,7 @@ test('a node that is drawn around is cut off with one press; everything is heale
   await expect(node(page, 'n1')).not.toHaveAttribute('data-cut-off', 'true');
 });
 
-test('a line chooses the smaller side, Escape ends the drawing, and the tool stays @nightly', async ({
-  page,
-}) => {
+test('a line chooses the smaller side, Escape ends the drawing, and the tool stays', async ({ page }) => {
   await openNetwork(page);
   await button(page, 'Draw a line').click();
   const [x] = await middleOf(page, '.stage [data-node="n3"] .hs-body');
@@ -70,7 +68,7 @@ test('a line chooses the smaller side, Escape ends the drawing, and the tool sta
   await expect(tool(page)).toBeVisible();
 });
 
-test('a client and nodes that are only painted can be chosen, too @nightly', async ({ page }) => {
+test('a client and nodes that are only painted can be chosen, too', async ({ page }) => {
   await enlarge(page, { masters: 100, replicas: 2 });
   await page.goto('?scenario=six-masters-two-replicas&seed=7');
   await expect(page.locator('.hs-client circle')).toBeVisible();
@@ -101,7 +99,7 @@ test('all of it goes by keyboard: by name, one way, a slow link, chaos', async (
   await expect(tool(page)).toContainText('chaos rate=6 may=freeze,thaw');
 });
 
-test('the workload form shows the workload of this instant, so that a change keeps the rest @nightly', async ({
+test('the workload form shows the workload of this instant, so that a change keeps the rest', async ({
   page,
 }) => {
   await openPage(page, '?autoplay=no');

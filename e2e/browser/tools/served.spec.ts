@@ -97,7 +97,7 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await expect(page.getByRole('row', { name: `shop ${missing}` })).toBeInViewport({ ratio: 1 });
 });
 
-test('a copy that is a transcript opens at its end, too @nightly', async ({ page }) => {
+test('a copy that is a transcript opens at its end, too', async ({ page }) => {
   const lines = [
     'standalone rate=0 seed=7',
     'at 1s socket 1 open n1',
@@ -121,7 +121,7 @@ async function saved(page: Page): Promise<{ at: number; timeline: string[] }> {
   return JSON.parse(readFileSync(await download.path(), 'utf8')) as never;
 }
 
-test('after the end, all parts open, and the copy is the same run @nightly', async ({ page, serve }) => {
+test('after the end, all parts open, and the copy is the same run', async ({ page, serve }) => {
   const served = await serve('--deployment', 'sentinel');
   const client = new Redis(served.ports[0] ?? 0);
   await watch(page, served.address);
@@ -157,7 +157,7 @@ test('after the end, all parts open, and the copy is the same run @nightly', asy
   await expect(button(page, '공유')).toBeVisible();
 });
 
-test('an ended run suggests no actions, and comes back after a lesson or a scenario @nightly', async ({
+test('an ended run suggests no actions, and comes back after a lesson or a scenario', async ({
   page,
   serve,
 }) => {
@@ -209,7 +209,7 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
   await expect(node(page, 's1')).toBeVisible();
 });
 
-test('a tab that is behind says so, and Share waits for the present @nightly', async ({ page, serve }) => {
+test('a tab that is behind says so, and Share waits for the present', async ({ page, serve }) => {
   const served = await serve('--deployment', 'standalone');
   const client = new Redis(served.ports[0] ?? 0);
   // While `isSlow`, the engine gets on by a millisecond with each line of the stream.
@@ -299,7 +299,7 @@ test('the terminal types at the servers, and another world leaves them alone', a
   complaints.splice(0); // the request for the stream
 });
 
-test('the file that follows the servers may be missing: the next click loads it @nightly', async ({
+test('the file that follows the servers may be missing: the next click loads it', async ({
   page,
   serve,
   complaints,
@@ -345,7 +345,7 @@ test('a page of another origin can neither read, act nor frame', async ({
   await expect(mark(page)).toHaveText('Live');
 });
 
-test('a click on a busy arrow opens the link, and the page stays live @nightly', async ({ page, serve }) => {
+test('a click on a busy arrow opens the link, and the page stays live', async ({ page, serve }) => {
   const served = await serve('--deployment', 'replication');
   const client = new Redis(served.ports[0] ?? 0);
   const writing = setInterval(() => void client.incr('n').catch(String), 20).unref();
@@ -369,7 +369,7 @@ test('a click on a busy arrow opens the link, and the page stays live @nightly',
   client.disconnect();
 });
 
-test('the box of the clients chooses the program for a cut @nightly', async ({ page, serve }) => {
+test('the box of the clients chooses the program for a cut', async ({ page, serve }) => {
   const served = await serve('--deployment', 'replication');
   const client = new Redis(served.ports[0] ?? 0);
   await client.set('user:7', 'Ada');

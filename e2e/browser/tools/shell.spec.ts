@@ -45,9 +45,7 @@ test('[T13] [T14] a tutorial runs as pasted, with its editor and its server @qui
   await expect(page.getByRole('log')).toContainText('tcp_port:7000');
 });
 
-test('on a phone, the run is offered after a reload while the terminal is open @nightly', async ({
-  page,
-}) => {
+test('on a phone, the run is offered after a reload while the terminal is open', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await page.goto('?scenario=lab');
   await expect(page.getByText('No server runs yet').first()).toBeVisible();

@@ -4,10 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { masked } from '../../redis/terminal/mask';
-import { printLink } from '../../../src/runs/share/codec';
 import { RULES } from '../../../src/runs/share/rules';
-import { isMistake, parseTranscript } from '../../../src/runs/transcript';
 import { expect, openPage, openTool, seriousViolations, test } from '../fixtures';
+import { isMistake, parseTranscript, printLink } from '../prebuilt';
 
 const recorded = (name: string) =>
   readFileSync(join(import.meta.dirname, '../../redis/terminal', name), 'utf8');
@@ -97,7 +96,7 @@ test('time that stands still passes for an answer, and what has not happened yet
   await expect(output(page)).toContainText('PONG');
 });
 
-test('a second window has tabs, a client follows by itself, and all of it can be read aloud @nightly', async ({
+test('a second window has tabs, a client follows by itself, and all of it can be read aloud', async ({
   page,
 }) => {
   await openTerminal(page);
@@ -120,7 +119,7 @@ test('a second window has tabs, a client follows by itself, and all of it can be
 test.describe('under a finger', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('what a keyboard on the screen lacks stands under the line: Tab, and the lines before @nightly', async ({
+  test('what a keyboard on the screen lacks stands under the line: Tab, and the lines before', async ({
     page,
   }) => {
     await openTerminal(page);
@@ -142,7 +141,7 @@ test('a client answers while the run is paused', async ({ page }) => {
   await expect(output(page)).toContainText('OK');
 });
 
-test('a question that is wider than the window is read whole after its answer @nightly', async ({ page }) => {
+test('a question that is wider than the window is read whole after its answer', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openTerminal(page, '?scenario=three-masters&seed=7&speed=1');
   await type(page, 'redis-cli --cluster reshard 127.0.0.1:7000');
@@ -154,9 +153,7 @@ test('a question that is wider than the window is read whole after its answer @n
   expect(hidden).toBe(0);
 });
 
-test('[T16] at a Valkey server the client is valkey-cli, and Tab knows its commands @nightly', async ({
-  page,
-}) => {
+test('[T16] at a Valkey server the client is valkey-cli, and Tab knows its commands', async ({ page }) => {
   await openTerminal(page, '?scenario=three-masters&seed=7&version=valkey-9.1');
   await expect(output(page)).toContainText('valkey-cli -p 7000');
   await line(page).fill('cluster mig');

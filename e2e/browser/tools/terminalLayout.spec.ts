@@ -63,7 +63,7 @@ async function expectRoom(page: Page, columns: number, rows: number): Promise<vo
 }
 
 for (const [name, address] of Object.entries({ 'a free run': FREE, 'a task': TASK })) {
-  test(`on laptops and a tablet the terminal of ${name} has 80 columns, and the ring is whole @nightly`, async ({
+  test(`on laptops and a tablet the terminal of ${name} has 80 columns, and the ring is whole`, async ({
     page,
   }) => {
     await openTerminal(page, address);
@@ -82,7 +82,7 @@ for (const [name, address] of Object.entries({ 'a free run': FREE, 'a task': TAS
   test.describe('on a phone', () => {
     test.use({ hasTouch: true, viewport: { width: 390, height: 720 } });
 
-    test(`the terminal of ${name} has room, also above a keyboard and in the open drawer @nightly`, async ({
+    test(`the terminal of ${name} has room, also above a keyboard and in the open drawer`, async ({
       page,
     }) => {
       await openTerminal(page, address);
@@ -97,9 +97,7 @@ for (const [name, address] of Object.entries({ 'a free run': FREE, 'a task': TAS
   });
 }
 
-test('the terminal keeps a width that was dragged, until a double click on the edge @nightly', async ({
-  page,
-}) => {
+test('the terminal keeps a width that was dragged, until a double click on the edge', async ({ page }) => {
   const [edge, panel] = [page.getByRole('separator'), page.locator('.panels')];
   await openTerminal(page, FREE);
   await expect(edge).toHaveAttribute('aria-valuenow', '720');

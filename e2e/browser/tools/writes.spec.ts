@@ -1,5 +1,7 @@
 // The writes tool: what became of all writes, opened from the figure as well; one by one, and as a file.
-import { expect, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import { expect, fastClock, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+
+test.use(fastClock);
 
 test('a loss is said once, has a reason for each write, and is saved as a file', async ({ page }) => {
   await openPage(page, '?scenario=lagging-replica&seed=7&speed=10');
@@ -28,7 +30,7 @@ test('a loss is said once, has a reason for each write, and is saved as a file',
   expect(rows.filter((row) => row.includes(',unreplicated,')).length).toBeGreaterThan(0);
 });
 
-test('writes on the smaller side of a split are at risk until it heals, and lost from then on @nightly', async ({
+test('writes on the smaller side of a split are at risk until it heals, and lost from then on', async ({
   page,
 }) => {
   await openPage(page, '?scenario=partition&seed=7&speed=10');
@@ -43,7 +45,7 @@ test('writes on the smaller side of a split are at risk until it heals, and lost
   await expect(page.locator('[data-figure="lost"]')).toHaveAttribute('data-bad', 'true');
 });
 
-test('all writes can be listed, also the replaced ones, and a loss names the cut before it @nightly', async ({
+test('all writes can be listed, also the replaced ones, and a loss names the cut before it', async ({
   page,
 }) => {
   const key = '{b}:mail:stalled-check';

@@ -41,9 +41,7 @@ test('the menu lists eight scenarios and the present one, and another one closes
   await expect(page.locator('.presets [aria-pressed="true"]')).toContainText('Zones');
 });
 
-test('a server that a link brings back as another version comes back on the chosen one @nightly', async ({
-  page,
-}) => {
+test('a server that a link brings back as another version comes back on the chosen one', async ({ page }) => {
   await openPage(page, `?autoplay=no${await upgradedLink(page)}`);
   await expect(head(page)).toHaveText('Redis 7.0 + Valkey 9.1');
   await page.locator('.header > .world-door').click();
@@ -55,7 +53,7 @@ test('a server that a link brings back as another version comes back on the chos
   await expect(node(page, 'n4')).not.toHaveAttribute('data-process', 'dead');
 });
 
-test('a lesson keeps its version, and the menu and the page say so @nightly', async ({ page }) => {
+test('a lesson keeps its version, and the menu and the page say so', async ({ page }) => {
   await openPage(page, '?lesson=upgrade&step=5&version=redis-8.8');
   await expect(page.getByText('The version in the address (Redis 8.8) is ignored')).toBeVisible();
   await chooseInMenu(page, 'Scenarios');
@@ -63,7 +61,7 @@ test('a lesson keeps its version, and the menu and the page say so @nightly', as
   await expect(page.getByText('A lesson keeps its version. Choose a scenario first')).toBeVisible();
 });
 
-test('a link says that it ignores another version in the address @nightly', async ({ page }) => {
+test('a link says that it ignores another version in the address', async ({ page }) => {
   const link = await upgradedLink(page);
   await openPage(page, `?version=redis-8.8${link}`);
   await expect(page.getByText('The version in the address (Redis 8.8) is ignored')).toBeVisible();
@@ -71,7 +69,7 @@ test('a link says that it ignores another version in the address @nightly', asyn
   await expect(page.getByText('is ignored')).toHaveCount(0);
 });
 
-test('a scenario says why it has no Redis 7.0, and the next one gets the checked version @nightly', async ({
+test('a scenario says why it has no Redis 7.0, and the next one gets the checked version', async ({
   page,
 }) => {
   await openPage(page, '?scenario=upgrade&autoplay=no');
@@ -97,7 +95,7 @@ test('each version gets its own run back, and the offer names it', async ({ page
   await expect(page.locator('.kept')).toContainText('Redis 8.8');
 });
 
-test("on a phone, the offer stays in the closed drawer, and the header's version opens the menu @nightly", async ({
+test("on a phone, the offer stays in the closed drawer, and the header's version opens the menu", async ({
   page,
 }) => {
   await page.setViewportSize(phone);
@@ -114,7 +112,7 @@ test("on a phone, the offer stays in the closed drawer, and the header's version
   await expect(version(page, 'Valkey 9.1')).toBeChecked();
 });
 
-test('the link to a lesson is not called the same run @nightly', async ({ page }) => {
+test('the link to a lesson is not called the same run', async ({ page }) => {
   await openPage(page, '?lesson=upgrade&step=2');
   await chooseInMenu(page, 'Share');
   await expect(page.getByText('It does not contain this run.')).toBeVisible();
@@ -123,7 +121,7 @@ test('the link to a lesson is not called the same run @nightly', async ({ page }
   await expect(page.getByText('to the bit')).toBeVisible();
 });
 
-test('in a comparison, the version is that of world A, and world B stays @nightly', async ({ page }) => {
+test('in a comparison, the version is that of world A, and world B stays', async ({ page }) => {
   await openPage(page, '?scenario=partition&compare=valkey-9.1&autoplay=no');
   await expect(page.locator('.whose')).toBeVisible();
   await page.locator('.header > .world-door').click();
@@ -134,7 +132,7 @@ test('in a comparison, the version is that of world A, and world B stays @nightl
   await expect(page.locator('.whose')).toBeVisible();
 });
 
-test('on a phone, the offer of a kept run does not cover the choice of A or B @nightly', async ({ page }) => {
+test('on a phone, the offer of a kept run does not cover the choice of A or B', async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, '?scenario=three-masters');
   await killN1(page);

@@ -1,6 +1,8 @@
 // Two worlds side by side: the same fault in both, in step, and what it costs in each.
 import type { Locator, Page } from '@playwright/test';
-import { expect, jumpTo, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import { expect, fastClock, jumpTo, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+
+test.use(fastClock);
 
 const other = (page: Page): Locator => page.locator('.other-pane');
 const figures = async (page: Page, name: string): Promise<readonly number[]> =>
@@ -54,7 +56,7 @@ test('a pair that says much is one click away: a cut-off master takes writes, or
   expect(a).toBeGreaterThan(b);
 });
 
-test('a repair warns of the writes that it may lose in the other world @nightly', async ({ page }) => {
+test('a repair warns of the writes that it may lose in the other world', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=replicas&t=5s&autoplay=0&speed=10');
   await expect(other(page).locator('[data-node="n1"]')).toBeVisible();
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
@@ -71,16 +73,14 @@ test('a repair warns of the writes that it may lose in the other world @nightly'
   await expect(suggestions).toContainText(/Make n\d the master \(may lose data( in A)?\)/);
 });
 
-test('the rule that made two versions differ is named, and hides no suggestion @nightly', async ({
-  page,
-}) => {
+test('the rule that made two versions differ is named, and hides no suggestion', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=partition&version=valkey&compare=redis-8.8&t=25s&autoplay=0');
   await expect(page.locator('.compare-why')).toContainText('a longer delay before an election');
   await expect(page.getByRole('button', { name: 'Heal the network' })).toBeInViewport({ ratio: 1 });
 });
 
-test('each world upgrades a server to its own version @nightly', async ({ page }) => {
+test('each world upgrades a server to its own version', async ({ page }) => {
   await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=10s&autoplay=0&speed=10');
   await page.getByRole('button', { name: 'Restart n1 as Redis 8.8' }).first().click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -95,9 +95,7 @@ test('each world upgrades a server to its own version @nightly', async ({ page }
 });
 
 for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'valkey&compare=7.0'])
-  test(`an atomic move takes the slots in both worlds: ${versions}${versions.endsWith('7.0') ? '' : ' @nightly'}`, async ({
-    page,
-  }) => {
+  test(`an atomic move takes the slots in both worlds: ${versions}`, async ({ page }) => {
     await openPage(page, `?version=${versions}&t=1s&speed=10`);
     await openTool(page, 'Slots');
     await page.getByRole('checkbox', { name: /Move atomically/ }).check();
@@ -110,7 +108,7 @@ for (const address of [
   'scenario=partition&version=valkey&compare=redis-8.8&t=25s',
   'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a box below it
 ])
-  test(`both rings have the same size: ${address} @nightly`, async ({ page }) => {
+  test(`both rings have the same size: ${address}`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openPage(page, `?${address}&autoplay=no`);
     const roads = page.locator('.hs-road');
@@ -121,7 +119,7 @@ for (const address of [
     await expect.poll(async () => new Set(await radii()).size).toBe(1);
   });
 
-test('a reshard and an atomic migration both end with their result @nightly', async ({ page }) => {
+test('a reshard and an atomic migration both end with their result', async ({ page }) => {
   await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
   const done = 'Done: 1 slot and 12 keys moved';
   await expect(page.locator('.progress strong')).toHaveText([done, done]);

@@ -37,9 +37,7 @@ test('a split brain is two islands, and its tiles are the writes that Heal loses
   );
 });
 
-test('a cluster and a figure keep the ring, and the address chooses either view @nightly', async ({
-  page,
-}) => {
+test('a cluster and a figure keep the ring, and the address chooses either view', async ({ page }) => {
   const stage = page.locator('.stage .hs-stage');
   for (const [address, view] of [
     ['embed.html?scenario=sentinel', 'ring'],

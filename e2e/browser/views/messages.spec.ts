@@ -1,11 +1,10 @@
 // What moves in the scene: a redirect from the wrong server to the right one, votes that say so, and a client that can be picked.
 import type { Page } from '@playwright/test';
-import { create, parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
-import { printLink } from '../../../src/runs/share/codec';
 import { RULES } from '../../../src/runs/share/rules';
 import type { SharedRun } from '../../../src/runs/share/run';
 import { expect, jumpTo, moving, node, openPage, test } from '../fixtures';
+import { create, parseConfig, printLink } from '../prebuilt';
 
 test.use(moving);
 
@@ -33,7 +32,7 @@ test('every visitor sees a client that asks the wrong server, is told MOVED, and
   await expectRedirect(page, 'moved', /^MOVED to n\d$/);
 });
 
-test('a click on a redirect shows the raw reply @nightly', async ({ page }) => {
+test('a click on a redirect shows the raw reply', async ({ page }) => {
   await openPage(page, '?scenario=reshard&view=ring&t=3.2s&autoplay=no');
   await expect(pill(page)).toHaveText('ASK n2');
   await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
@@ -71,7 +70,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
   await expect(slots.locator('[data-owner="n3"]')).toContainText('10923–16383');
 });
 
-test('during a vote only the vote speaks, also with reduced motion @nightly', async ({ page }) => {
+test('during a vote only the vote speaks, also with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();

@@ -57,7 +57,7 @@ test('a typed key is pinned, stored, moved by a drag, kept after a kill, and gon
   await expect(node(page, 'n1')).toHaveAttribute('data-slots', '0-5460');
 });
 
-test('a replica and a piece of the bar are dragged onto a server @nightly', async ({ page }) => {
+test('a replica and a piece of the bar are dragged onto a server', async ({ page }) => {
   await openPage(page, '?view=shards&speed=10');
   const bodyOf = (name: string) => middleOf(node(page, name).locator('circle').first());
   await drag(page, await bodyOf('n4'), await bodyOf('n2'), 'Make n4 a replica of n2');
@@ -71,9 +71,7 @@ test('a replica and a piece of the bar are dragged onto a server @nightly', asyn
   expect(await seriousViolations(page)).toEqual([]);
 });
 
-test('a link opens the view that was shown, and released figures keep the ring @nightly', async ({
-  page,
-}) => {
+test('a link opens the view that was shown, and released figures keep the ring', async ({ page }) => {
   await page.setViewportSize({ width: 1000, height: 700 });
   for (const view of ['shards', 'ring']) {
     await openPage(page, '?scenario=zones&autoplay=no');

@@ -1,6 +1,8 @@
 // The same fault on two versions: finding the offer, reading the result, changing a version, and leaving.
 import type { Page } from '@playwright/test';
-import { expect, node, openPage, openTool, test } from '../fixtures';
+import { expect, fastClock, node, openPage, openTool, test } from '../fixtures';
+
+test.use(fastClock);
 
 const phone = { width: 390, height: 720 };
 const compared = '?scenario=partition&version=valkey&compare=redis-8.8&t=14s&autoplay=no';
@@ -22,14 +24,14 @@ test('the menu says what it does to a comparison, and two equal worlds are calle
   await expect(sentence(page)).toContainText('A and B are the same world'); // neither has kept the kill
 });
 
-test('worlds that differ only in actions still to come are not called equal @nightly', async ({ page }) => {
+test('worlds that differ only in actions still to come are not called equal', async ({ page }) => {
   await openPage(page, '?scenario=upgrade&version=redis-8&compare=valkey&t=0s&autoplay=no');
   await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
   await expect(page.locator('.both')).not.toContainText('the same world');
   await expect(page.locator('.world-name')).toContainText(['7.0 → Redis 8.8', '7.0 → Valkey 9.1']);
 });
 
-test('the sentence agrees with the table, and all times are in seconds @nightly', async ({ page }) => {
+test('the sentence agrees with the table, and all times are in seconds', async ({ page }) => {
   await openPage(page, compared);
   await openTool(page, 'Compare');
   await expect(sentence(page)).toBeVisible();
@@ -41,7 +43,7 @@ test('the sentence agrees with the table, and all times are in seconds @nightly'
   await expect(page.locator('[data-figure="unserved"] td')).toHaveText([/^0\.\d+ s$/, /^0\.\d+ s$/]);
 });
 
-test('the tool closes for another scenario and for the next page @nightly', async ({ page }) => {
+test('the tool closes for another scenario and for the next page', async ({ page }) => {
   await openPage(page, compared);
   await openTool(page, 'Compare');
   await page.locator('.header > .world-door').click();
@@ -53,7 +55,7 @@ test('the tool closes for another scenario and for the next page @nightly', asyn
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
 });
 
-test("a phone's closed drawer shows the other versions, and then the result @nightly", async ({ page }) => {
+test("a phone's closed drawer shows the other versions, and then the result", async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, '?scenario=partition&version=valkey&autoplay=no&speed=10');
   await openTool(page, 'Compare');
@@ -68,7 +70,7 @@ test("a phone's closed drawer shows the other versions, and then the result @nig
   await expect(page.locator('.both')).toBeHidden();
 });
 
-test('on a phone, "Why?" opens in sight @nightly', async ({ page }) => {
+test('on a phone, "Why?" opens in sight', async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, compared);
   await expect(page.locator('.transport .clock')).toHaveText('0:14.0');
@@ -80,7 +82,7 @@ test('on a phone, "Why?" opens in sight @nightly', async ({ page }) => {
   await why.click({ trial: true });
 });
 
-test('half a phone has no room for a number of keys beside the ring @nightly', async ({ page }) => {
+test('half a phone has no room for a number of keys beside the ring', async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, `${compared.replace('t=14s', 't=9s')}&lang=ko`);
   await expect(page.locator('.other-pane .stage')).toContainText('단절');
@@ -103,7 +105,7 @@ test('the terminal sends to both worlds, and shows the answers of the chosen one
   await expect(log).toContainText(/redis_version:7\.0.*"again"/s);
 });
 
-test('on a phone, the world that has lost its keys says so, and no button warns of the other @nightly', async ({
+test('on a phone, the world that has lost its keys says so, and no button warns of the other', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
@@ -121,7 +123,7 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
   await expect(sentence(page)).toContainText('On Redis 7.0 the replica copied the empty server');
 });
 
-test('writes at risk keep a counter when others are lost @nightly', async ({ page }) => {
+test('writes at risk keep a counter when others are lost', async ({ page }) => {
   await openPage(page, '?scenario=upgrade&version=redis-8.8&autoplay=no&t=9.5s');
   await node(page, 'n4').click();
   await page.getByRole('button', { name: /^Kill/ }).first().click();
@@ -130,9 +132,7 @@ test('writes at risk keep a counter when others are lost @nightly', async ({ pag
   await expect(page.locator('.counter[data-figure="atRisk"] dd')).toHaveText(/^1\d\d$/);
 });
 
-test('on a phone, a scenario that is under way shows its story and suggests no fault @nightly', async ({
-  page,
-}) => {
+test('on a phone, a scenario that is under way shows its story and suggests no fault', async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, '?scenario=upgrade&autoplay=no&t=0.4s');
   await button(page, 'Play').click();

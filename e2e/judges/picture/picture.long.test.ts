@@ -9,7 +9,7 @@ import { actionOf } from '../randomRun';
 import { checkInstant, checkSeed, untrueIn } from './checkPicture';
 import { openPage } from './page';
 
-test.for(sweep(40, 2))('a random run looks the same, however an instant is reached: seed %i', (seed) =>
+test.for(sweep(40, 4))('a random run looks the same, however an instant is reached: seed %i', (seed) =>
   checkSeed(seed),
 );
 

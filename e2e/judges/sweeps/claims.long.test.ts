@@ -1,5 +1,5 @@
-// The judge of what the product says: a fixed seed before a merge, and new ones each night.
+// The judge of what the product says: two fixed seeds before a merge, and new ones each night.
 import { sweep } from '../../../scripts/seeds';
 import { describeSweep } from './describeSweep';
 
-describeSweep('claims', sweep(16, 1));
+describeSweep('claims', sweep(16));

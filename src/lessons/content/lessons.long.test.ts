@@ -6,7 +6,7 @@ import { sweep } from '../../../scripts/seeds';
 import type * as Checks from '../play/check';
 import { builtInLessons } from '../known';
 
-const seeds = sweep(40, 3);
+const seeds = sweep(40, 6);
 
 /** From a bundle, in which these thousands of runs take two thirds of the time: vitest looks up what is imported at each use. */
 const { href } = pathToFileURL(await bundled('src/lessons/play/check.ts'));

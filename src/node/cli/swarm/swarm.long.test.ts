@@ -23,7 +23,7 @@ describe('hashslot swarm: once faults stop, everything recovers', () => {
     expect(count('standalone')).toBe(5);
   });
   // 61 has versions, and 208 evictions, streams and bitmaps.
-  test.for([...sweep(150, 4), 61, 62, 208])('seed %i', (seed) => {
+  test.for([...sweep(150, 12), 61, 62, 208])('seed %i', (seed) => {
     expect(runFaultPlan(seed)?.transcript).toBeUndefined();
   });
   test.for([

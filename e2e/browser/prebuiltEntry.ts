@@ -1,0 +1,8 @@
+// What journeys use of the engine and the formats. They import it from prebuilt.ts.
+export { sampleNamed, secretsIn } from '../../src/audit/testdata/private';
+export { create, parseConfig } from '../../src/engine';
+export { answer } from '../../src/engine/insight';
+export { printLessonLink, printLink, readLink } from '../../src/runs/share/codec';
+export { printFile } from '../../src/runs/share/file';
+export { createPlayer, runUntil } from '../../src/runs/timeline';
+export { isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
