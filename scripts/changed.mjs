@@ -1,10 +1,13 @@
-// `npm run test:changed`: the types, and the lint and quick tests of what has changed.
+// `npm run test:changed`: the types, the lint of what has changed, and the tests that it can reach.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { areaOf, isUnitFile, testFiles } from './areas.mjs';
 import { root } from './install.mjs';
+import { bundled } from './run-ts.mjs';
 import { build, format, lint, playwright, types, vitest } from './runners.mjs';
-import { recordings, testFiles } from './suites.mjs';
+import { recordings } from './suites.mjs';
 
 /** @param {string[]} args */
 const git = (...args) =>
@@ -21,44 +24,64 @@ function changedFiles() {
   return edited.length > 0 ? edited : git('show', '--name-only', '--format=');
 }
 
-/** @type {readonly (readonly [RegExp, string])[]} files whose tests are in another folder */
-const testedElsewhere = [
-  [/^src\/engine\//, 'src/runs/transcript/transcripts.test.ts'],
-  [/^(?:docs\/|[A-Z.a-z]+\.md$)/, 'e2e/docs/'],
-  [/^src\/.*\.tsx?$/, 'src/tidy.test.ts'],
-];
+/** @typedef {import('./tidy.ts').Table} Table */
+
+/** @type {(folder: string, table: Table) => Set<string>} the folder, and all that may import it, also through others */
+function importersOf(folder, { folders }) {
+  const reached = new Set([folder]);
+  for (const imported of reached)
+    for (const [name, allowed] of Object.entries(folders)) if (allowed.includes(imported)) reached.add(name);
+  return reached;
+}
 
 /**
- * A changed test runs itself, whatever its size. Any other file has the quick tests of its folder, or of the nearest one above.
+ * The tests that a changed file can reach. An unknown file reaches all.
  * @param {string} file
  * @param {readonly string[]} all
+ * @param {Table} table
  */
-export function testsFor(file, all) {
-  if (all.includes(file)) return [file];
-  const quick = all.filter((test) => !/\.(?:long|nightly)\.test\.ts$|\.spec\.ts$/.test(test));
-  let folder = posix.dirname(file);
-  while (folder !== '.' && !quick.some((test) => posix.dirname(test) === folder))
-    folder = posix.dirname(folder);
-  const others = testedElsewhere.filter(([pattern]) => pattern.test(file)).map(([, path]) => path);
-  return quick.filter(
-    (test) => posix.dirname(test) === folder || others.some((path) => test.startsWith(path)),
+export function testsFor(file, all, table) {
+  if (/\.(?:test|spec)\.ts$/.test(file)) return all.filter((test) => test === file);
+  if (/^(?:docs\/|\w+\.md$)/.test(file))
+    return all.filter((test) => /^(?:e2e\/docs|src\/web\/manual)\//.test(test));
+  const area = areaOf(file);
+  if (area && file.startsWith('e2e/'))
+    return all.filter((test) => test.startsWith('e2e/') && area.tests.test(test));
+  /** @param {string} path */
+  const isInTable = (path) => path.startsWith('src/') && table.folderOf(path) in table.folders;
+  if (!isInTable(file)) return all;
+  const reached = importersOf(table.folderOf(file), table);
+  return all.filter((test) =>
+    isInTable(test)
+      ? reached.has(table.folderOf(test))
+      : areaOf(test)?.dependsOn.some((folder) => reached.has(folder)),
   );
 }
 
-/** @returns {import('./suites.mjs').Suite} */
-export function changed() {
-  const [files, all] = [changedFiles(), testFiles()];
+/**
+ * Nearly every change reaches the page. So of the journeys, only the quick ones run, and those that have changed.
+ * @returns {Promise<import('./suites.mjs').Suite>}
+ */
+export async function changed() {
+  /** @type {typeof import('./importTable.ts')} */
+  const { table } = await import(pathToFileURL(await bundled('scripts/importTable.ts')).href);
+  const files = changedFiles();
+  const all = testFiles();
   const code = files.filter((file) => /\.(?:tsx?|m?js)$/.test(file) && existsSync(join(root, file)));
-  const tests = [...new Set(files.flatMap((file) => testsFor(file, all)))];
+  const tests = [...new Set(files.flatMap((file) => testsFor(file, all, table)))];
+  const units = tests.filter(
+    (file) => isUnitFile(file) || (file.endsWith('.test.ts') && files.includes(file)),
+  );
   const journeys = tests.filter((file) => file.endsWith('.spec.ts'));
-  const units = tests.filter((file) => !journeys.includes(file));
-  const hasReplies = files.some((file) => /^(?:src\/engine\/server|e2e\/redis\/recordings)\//.test(file));
-  return [
+  const edited = journeys.filter((file) => files.includes(file));
+  /** @type {(import('./suites.mjs').Suite[number] | false)[]} */
+  const stages = [
     { types, ...(code.length > 0 && { lint: lint(...code) }), format },
-    {
-      ...(units.length > 0 && { unit: vitest(...units) }),
-      ...(hasReplies && { recordings: recordings('redis-7.0') }),
-    },
-    ...(journeys.length > 0 ? [{ build: build() }, { browser: playwright(...journeys) }] : []),
+    tests.some((file) => areaOf(file)?.needsBuild) && { build: build() },
+    tests.some((file) => file.startsWith('e2e/redis/')) && { recordings: recordings('redis-7.0') },
+    units.length > 0 && { unit: vitest(...units) },
+    journeys.length > edited.length && { browser: playwright('--grep=@quick') },
+    edited.length > 0 && { browser: playwright(...edited) },
   ];
+  return stages.filter((stage) => stage !== false);
 }

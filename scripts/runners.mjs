@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { cache } from './cache.mjs';
 import { findOrInstallChromium, howToInstall } from './chromium.mjs';
@@ -80,8 +81,13 @@ export const skip = (reason) => async () => {
   return oneSkipped;
 };
 
+/** Each checker repeats some work of the others, so more checkers than cores are slower. */
+const checkers = String(Math.min(4, availableParallelism()));
+
 export const types = inTurn(
-  ...['.', 'src/engine'].map((project) => check('node_modules/typescript/bin/tsc', '-p', project)),
+  ...['.', 'src/engine'].map((project) =>
+    check('node_modules/typescript/bin/tsc', '-p', project, '--checkers', checkers),
+  ),
 );
 
 /** @param {string[]} files */

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { siteAddress } from './articles.mjs';
 import { isSource } from './cache.mjs';
-import { testsFor } from './changed.mjs';
 import { isCurrent, root } from './install.mjs';
 import {
   closingLine,
@@ -87,13 +86,6 @@ describe('the sum of a test run', () => {
   test('ends in one line', () => {
     expect(closingLine(sum([passing, oneFailed]))).toBe('3 passed, 1 failed, 1 skipped');
   });
-});
-
-test('a change runs the quick tests of its folder, and a changed test runs itself', () => {
-  const all = ['src/a/one.test.ts', 'src/a/two.long.test.ts', 'src/b/one.test.ts', 'e2e/docs/links.test.ts'];
-  expect(testsFor('src/a/testdata/case.txt', all)).toEqual(['src/a/one.test.ts']);
-  expect(testsFor('src/a/two.long.test.ts', all)).toEqual(['src/a/two.long.test.ts']);
-  expect(testsFor('README.md', all)).toEqual(['e2e/docs/links.test.ts']);
 });
 
 test('tests and their data are no reason to build again', () => {

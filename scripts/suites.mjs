@@ -1,6 +1,7 @@
 // What each test command runs. A suite is a list of stages, and the steps of a stage run side by side.
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isUnitFile, testFiles } from './areas.mjs';
 import { root } from './install.mjs';
 import { NEEDS_LINUX, findServer, isLinux, needsServer, newerVersions } from './redis.mjs';
 import { build, format, inTurn, lint, oracle, playwright, screens, skip, types, vitest } from './runners.mjs';
@@ -12,33 +13,49 @@ export const recordings = (version) => oracle('--recorded', '--server', version)
 
 /** @type {Suite} */
 export const quick = [
-  { types, lint: lint(), format },
-  { build: build('--pages'), recordings: recordings('redis-7.0') },
+  { types, build: build('--pages'), recordings: recordings('redis-7.0') },
   { unit: vitest('--project=unit') },
   { browser: playwright('--grep=@quick') },
 ];
 
-/** @type {Suite} */
+const checks = { lint: lint(), format, 'newer-recordings': inTurn(...newerVersions.map(recordings)) };
+
+/** @type {Suite} all that a merge needs besides the quick tests */
 export const long = [
-  { build: build(), ...Object.fromEntries(newerVersions.map((version) => [version, recordings(version)])) },
+  { build: build(), ...checks },
   { unit: vitest('--project=long') },
   { browser: playwright('--grep-invert=@quick|@nightly') },
   { screens: screens('sample') },
 ];
 
-/** Every file with tests, from the root. */
-export const testFiles = () =>
-  ['src', 'scripts', 'e2e']
-    .flatMap((folder) =>
-      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
-        (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-      ),
-    )
-    .filter((path) =>
-      /^src\/.*\.test\.ts$|^scripts\/.*\.test\.ts$|^e2e\/.*\.test\.ts$|^e2e\/browser\/.*\.spec\.ts$/.test(
-        path,
-      ),
-    );
+/**
+ * All that a merge needs of one area, with its quick tests.
+ * @param {import('./areas.mjs').Area} area
+ * @param {string} shard a part of the journeys, such as 1/2. The first part has the other steps, too.
+ * @returns {Suite}
+ */
+export function ofArea({ tests, steps, needsBuild }, shard = '1/1') {
+  /** @type {Suite} */
+  const stages = [
+    { build: build(), types, recordings: recordings('redis-7.0'), ...checks },
+    { unit: vitest(...testFiles().filter((file) => isUnitFile(file) && tests.test(file))) },
+    { browser: playwright('--grep-invert=@nightly', `--shard=${shard}`) },
+    { screens: screens('sample') },
+  ];
+  const names = shard.startsWith('1/') ? ['unit', ...steps] : ['browser'];
+  return only(stages, needsBuild ? ['build', ...names] : names);
+}
+
+/** @type {(suite: Suite, steps: readonly string[]) => Suite} */
+export const only = (suite, steps) =>
+  suite.map((stage) => Object.fromEntries(Object.entries(stage).filter(([name]) => steps.includes(name))));
+
+/** @type {Readonly<Record<string, readonly string[]>>} the jobs of the night, and their steps */
+export const nightlyJobs = {
+  sweeps: ['build', 'sweeps'],
+  servers: ['build', 'integration', 'oracle', 'bridge'],
+  browsers: ['build', 'other-browsers', 'browser', 'screens'],
+};
 
 /** Property tests and sweeps run again at night, with other seeds. */
 const RANDOM = /from '(?:fast-check|[./]+(?:scripts)?\/seeds)'/;
@@ -69,8 +86,10 @@ export function nightly(paths) {
   /** @type {(ending: string, pattern?: RegExp) => string[]} */
   const having = (ending, pattern = /^/) =>
     files.filter((file) => file.endsWith(ending) && pattern.test(readFileSync(join(root, file), 'utf8')));
-  const integration = having('.nightly.test.ts');
-  const sweeps = having('.test.ts', RANDOM).filter((file) => !integration.includes(file));
+  const onlyAtNight = having('.nightly.test.ts');
+  const inBrowsers = onlyAtNight.filter((file) => file.startsWith('e2e/crossBrowser/'));
+  const integration = onlyAtNight.filter((file) => !inBrowsers.includes(file));
+  const sweeps = having('.test.ts', RANDOM).filter(isUnitFile);
   const journeys = having('.spec.ts', /@nightly/);
   /** @type {(Suite[number] | false)[]} */
   const stages = [
@@ -86,6 +105,7 @@ export function nightly(paths) {
     paths.length === 0 && {
       bridge: isLinux ? oracle('--bridge', ...overBridge.split(' ')) : skip(NEEDS_LINUX),
     },
+    inBrowsers.length > 0 && { 'other-browsers': vitest(...inBrowsers) },
     journeys.length > 0 && { browser: playwright('--grep=@nightly', ...journeys) },
     paths.length === 0 && { screens: screens() },
   ];

@@ -10,11 +10,13 @@ import { root } from './install.mjs';
  * @property {number} skipped
  * @property {number} [retried] passed only at a second try, which tests against real servers may have
  * @property {string[]} [failures] names what failed
- * @property {string[][]} [tolerated] for each run that may have findings, those that it has: see e2e/judges/policy.ts
+ * @property {JudgedRun[]} [tolerated] the runs that may have findings: see e2e/judges/policy.ts
  * @property {{ name: string, ms: number, hasFailed: boolean }[]} [files]
+ * @property {{ area: string, ms: number }[]} [times] together, the time that has passed
  */
 
-/** @typedef {{ status: string, fullName?: string, failureMessages?: string[], meta?: { tolerated?: string[] } }} VitestTest */
+/** @typedef {{ judge: string, findings: string[] }} JudgedRun */
+/** @typedef {{ status: string, fullName?: string, failureMessages?: string[], meta?: { judge?: string, tolerated?: string[] } }} VitestTest */
 /** @typedef {{ name: string, status: string, message?: string, startTime: number, endTime: number, assertionResults: VitestTest[] }} VitestFile */
 /** @typedef {{ status: string, results: { duration: number, error?: { message?: string } }[] }} PlaywrightTest */
 /** @typedef {{ title?: string, specs?: { title: string, tests: PlaywrightTest[] }[], suites?: PlaywrightSuite[] }} PlaywrightSuite */
@@ -41,6 +43,7 @@ export function sum(tallies) {
     failures: tallies.flatMap(({ failures }) => failures ?? []),
     tolerated: tallies.flatMap(({ tolerated }) => tolerated ?? []),
     files: tallies.flatMap(({ files }) => files ?? []),
+    times: tallies.flatMap(({ times }) => times ?? []),
   };
 }
 
@@ -81,22 +84,23 @@ export function slowest({ files = [] }) {
   return lines.length > 0 ? `\nThe slowest files:\n${lines.join('')}` : '';
 }
 
-/** The night fails if more of its runs have tolerated findings. */
+/** The night fails if more of one judge's runs have tolerated findings. */
 const TOLERATED_PERCENT = 5;
 
-/** @param {string[][]} runs */
-const countAffected = (runs) => runs.filter((findings) => findings.length > 0).length;
+/** @param {Tally} tally */
+const sharesByJudge = ({ tolerated = [] }) =>
+  [...new Set(tolerated.map(({ judge }) => judge))].map((judge) => {
+    const runs = tolerated.filter((run) => run.judge === judge);
+    const affected = runs.filter(({ findings }) => findings.length > 0).length;
+    return { judge, runs, affected, percent: (100 * affected) / runs.length };
+  });
 
 /** @param {Tally} tally */
-function toleratedLines({ tolerated: runs = [] }) {
-  if (runs.length === 0) return [];
-  const affected = countAffected(runs);
-  const percent = ((100 * affected) / runs.length).toFixed(1);
-  return [
-    ...runs.flat().map((finding) => `FOUND ${finding}`),
-    `${affected} of ${runs.length} runs outside the profile plain have minor findings (${percent} %); more than ${TOLERATED_PERCENT} % fail`,
-  ];
-}
+const toleratedLines = (tally) =>
+  sharesByJudge(tally).flatMap(({ judge, runs, affected, percent }) => [
+    ...runs.flatMap(({ findings }) => findings.map((finding) => `FOUND ${finding}`)),
+    `${judge}: ${affected} of ${runs.length} runs outside the profile plain have minor findings (${percent.toFixed(1)} %); more than ${TOLERATED_PERCENT} % fail`,
+  ]);
 
 /**
  * The end of a run, which may be all that is kept of a long log.
@@ -140,7 +144,9 @@ function fromVitestFile({ name, status, message, startTime, endTime, assertionRe
   const failures = failed.map((test) => failure(basename(name), test.fullName, test.failureMessages?.[0]));
   const hasFailed = status === 'failed';
   if (hasFailed && failed.length === 0) failures.push(failure(basename(name), undefined, message));
-  const tolerated = assertionResults.flatMap(({ meta }) => (meta?.tolerated ? [meta.tolerated] : []));
+  const tolerated = assertionResults.flatMap(({ meta }) =>
+    meta?.tolerated ? [{ judge: meta.judge ?? '', findings: meta.tolerated }] : [],
+  );
   return {
     passed: passed.length,
     failed: failures.length,
@@ -161,14 +167,19 @@ function fromVitestFile({ name, status, message, startTime, endTime, assertionRe
 /** @param {{ testResults: VitestFile[] }} report */
 export function fromVitest({ testResults }) {
   const tallies = testResults.map(fromVitestFile);
-  const runs = sum(tallies).tolerated ?? [];
-  if (100 * countAffected(runs) <= TOLERATED_PERCENT * runs.length) return sum(tallies);
+  const failing = sharesByJudge(sum(tallies)).flatMap(({ judge, percent }) =>
+    percent > TOLERATED_PERCENT ? judge : [],
+  );
   const marked = tallies.map((tally) =>
-    tally.tolerated?.length
+    tally.tolerated?.some(({ judge }) => failing.includes(judge))
       ? { ...tally, files: (tally.files ?? []).map((file) => ({ ...file, hasFailed: true })) }
       : tally,
   );
-  return sum([...marked, { ...oneFailed, failures: ['too many runs have findings'] }]);
+  const failures = failing.map((judge) => ({
+    ...oneFailed,
+    failures: [`too many runs of ${judge} have findings`],
+  }));
+  return sum([...marked, ...failures]);
 }
 
 /** @type {(suite: PlaywrightSuite) => (PlaywrightTest & { title: string })[]} */

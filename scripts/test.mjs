@@ -1,12 +1,15 @@
 // `npm test`, and with `--suite` the other test commands: runs the steps of a suite, and ends with one line that sums them.
-// `npm test -- types unit` runs only the steps named. `--sum` prints the sum of the last quick and the last long tests.
+// `npm test -- types unit` runs only the steps named, and `npm run test:long -- page --shard 1/2` one area.
+// `--sum` prints the sum of the last quick and the last long tests.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { areas } from './areas.mjs';
 import { changed } from './changed.mjs';
 import { ensureInstalled } from './install.mjs';
+import { minutesLine, splitByArea } from './minutes.mjs';
 import { readTally, reports } from './runners.mjs';
-import { long, nightly, quick } from './suites.mjs';
+import { long, nightly, nightlyJobs, ofArea, only, quick } from './suites.mjs';
 import { closingLine, inStep, oneFailed, slowest, sum, summary, withoutSkips } from './tally.mjs';
 
 const { values, positionals } = parseArgs({
@@ -14,6 +17,7 @@ const { values, positionals } = parseArgs({
   options: {
     suite: { type: 'string', default: 'quick' },
     seed: { type: 'string' },
+    shard: { type: 'string' },
     sum: { type: 'boolean' },
   },
 });
@@ -27,21 +31,34 @@ function refuse(message) {
   process.exit(2);
 }
 
-function chosenStages() {
+async function chosenStages() {
   const paths = positionals.filter((word) => /[/\\]/.test(word)).map((path) => path.replaceAll('\\', '/'));
-  const names = positionals.filter((word) => !/[/\\]/.test(word));
+  const area = values.suite === 'long' ? areas.find(({ name }) => name === positionals[0]) : undefined;
+  const names = positionals.slice(area ? 1 : 0).filter((word) => !/[/\\]/.test(word));
+  if (values.shard && !area?.steps.includes('browser')) refuse('--shard divides only the area page');
   if (paths.length > 0 && values.suite !== 'nightly')
     refuse(`to run these tests: npx vitest run ${paths.join(' ')}`);
-  const suites = { quick: () => quick, long: () => long, nightly: () => nightly(paths), changed };
-  const stages = new Map(Object.entries(suites)).get(values.suite)?.() ?? refuse(`no suite ${values.suite}`);
+  const suites = {
+    quick: () => quick,
+    long: () => (area ? ofArea(area, values.shard) : long),
+    nightly: () => nightly(paths),
+    changed,
+  };
+  const stages =
+    (await new Map(Object.entries(suites)).get(values.suite)?.()) ?? refuse(`no suite ${values.suite}`);
   const known = stages.flatMap(Object.keys);
   if (paths.length > 0 && known.length === 1) refuse(`${paths.join(' ')} has no nightly tests`);
-  const unknown = names.filter((name) => !known.includes(name));
-  if (unknown.length > 0) refuse(`no step named ${unknown.join(', ')}; there are ${known.join(', ')}`);
-  const wanted = names.includes('browser') || names.includes('screens') ? [...names, 'build'] : names;
-  return stages.map((stage) =>
-    Object.entries(stage).filter(([name]) => names.length === 0 || wanted.includes(name)),
-  );
+  if (names.length === 0) return stages;
+  const jobs = values.suite === 'nightly' ? nightlyJobs : {};
+  const unknown = names.filter((name) => !known.includes(name) && !(name in jobs));
+  const groups =
+    values.suite === 'long' ? `one of the areas ${areas.map(({ name }) => name).join(', ')}, or ` : '';
+  if (unknown.length > 0)
+    refuse(
+      `expected ${groups}${[...new Set([...Object.keys(jobs), ...known])].join(', ')}; not ${unknown.join(', ')}`,
+    );
+  const steps = names.flatMap((name) => jobs[name] ?? name);
+  return only(stages, steps.some((name) => /browser|screens/.test(name)) ? [...steps, 'build'] : steps);
 }
 
 /**
@@ -58,7 +75,12 @@ async function runStep(name, step, isAlone) {
   console.log(
     `${output?.join('') ?? ''}${name}: ${closingLine(tally)} (${Math.round((Date.now() - began) / 1000)} s)`,
   );
-  return { tally: inStep(name, tally), isFatal: tally.failed > 0 && FATAL.has(name) };
+  return {
+    name,
+    ms: Date.now() - began,
+    tally: inStep(name, tally),
+    isFatal: tally.failed > 0 && FATAL.has(name),
+  };
 }
 
 /** @param {string} suite */
@@ -69,9 +91,9 @@ async function runSuite() {
   mkdirSync(reports, { recursive: true });
   rmSync(totalFile(values.suite), { force: true });
   const tallies = [];
-  for (const stage of chosenStages()) {
+  for (const stage of (await chosenStages()).map((steps) => Object.entries(steps))) {
     const ended = await Promise.all(stage.map(([name, step]) => runStep(name, step, stage.length === 1)));
-    tallies.push(...ended.map(({ tally }) => tally));
+    tallies.push({ ...sum(ended.map(({ tally }) => tally)), times: splitByArea(ended) });
     if (ended.some(({ isFatal }) => isFatal)) break;
   }
   writeFileSync(totalFile(values.suite), JSON.stringify(sum(tallies)));
@@ -89,7 +111,7 @@ const total = values.sum
   : await runSuite();
 process.exitCode = total.failed > 0 ? 1 : 0;
 const repeat = (total.files ?? []).filter(({ hasFailed }) => hasFailed).map(({ name }) => name);
-console.log(slowest(total));
+console.log(`${slowest(total)}\n${minutesLine(total)}`);
 if (values.suite === 'nightly' && total.failed > 0)
   console.log(`To repeat it: npm run test:nightly -- ${['--seed', seed, ...repeat].join(' ')}\n`);
 console.log(summary(total));

@@ -12,12 +12,12 @@ permissions:
   contents: read
 
 jobs:
-  # What a newcomer runs, in a folder with a space and Korean letters. `tests` does it on Linux.
+  # What a newcomer runs, in a folder with a space and Korean letters.
   quick:
     strategy:
       fail-fast: false
       matrix:
-        os: [macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -31,6 +31,10 @@ jobs:
         working-directory: 해시 슬롯
 
   tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        area: [engine, story, tools, page --shard 1/2, page --shard 2/2]
     runs-on: ubuntu-24.04 # it has Chrome, Firefox and geckodriver
     timeout-minutes: 40
     steps:
@@ -40,15 +44,28 @@ jobs:
           node-version: 20
           cache: npm
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.area }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: test-results
+          name: test-results-${{ strategy.job-index }}
           path: test-results
           if-no-files-found: ignore
 
+  pages:
+    needs: [quick, tests]
+    if: github.ref == 'refs/heads/main' && github.event_name != 'schedule' && github.event.repository.has_pages
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml
+
   nightly:
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [sweeps, servers, browsers]
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04 # it has redis-server 7.0
     timeout-minutes: 120
@@ -63,4 +80,4 @@ jobs:
       - run: sudo apt-get install -y --no-install-recommends fonts-noto-cjk redis-server webkit2gtk-driver xvfb libdbus-glib-1-2
       - run: sudo systemctl stop redis-server
       - run: node scripts/setup.mjs --nightly
-      - run: npm run test:nightly
+      - run: npm run test:nightly -- ${{ matrix.job }}

@@ -1,10 +1,7 @@
-# Publishes the site. The repository's Pages settings must name "GitHub Actions" as their source.
+# Publishes the site, when ci.yml has passed. The repository's Pages settings must name "GitHub Actions" as their source.
 name: Pages
 
-on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+on: workflow_call
 
 permissions:
   contents: read
@@ -15,7 +12,6 @@ concurrency: pages
 
 jobs:
   pages:
-    if: github.event.repository.has_pages
     runs-on: ubuntu-latest
     environment:
       name: github-pages

@@ -8,13 +8,17 @@ import type { ProfileName } from './profiles';
 
 type Run = readonly [profile: ProfileName, ...kinds: string[]];
 
-function tallyOf(runs: readonly Run[], isNight = true) {
-  const assertionResults = runs.map(([profile, ...kinds]) => {
+/** `others` are the runs of a second judge. */
+function tallyOf(runs: readonly Run[], isNight = true, others: readonly Run[] = []) {
+  const assertionResults = [...runs, ...others].map(([profile, ...kinds], index) => {
     const findings = kinds.map((kind) => ({ kind, transcript: '' }));
     const { failing, tolerated } = sortFindings(findings, { profile, isNight });
     return {
       status: failing.length > 0 ? 'failed' : 'passed',
-      meta: { tolerated: tolerated?.map(({ kind }) => kind) },
+      meta: {
+        judge: index < runs.length ? 'claims' : 'tiles',
+        tolerated: tolerated?.map(({ kind }) => kind),
+      },
     };
   });
   const file = { name: 'a.test.ts', status: 'passed', startTime: 0, endTime: 1, assertionResults };
@@ -60,7 +64,7 @@ test('up to 5 % of the runs may have findings, which the last lines print and co
   expect(summary(tallyOf(runs)).split('\n').slice(-4)).toEqual([
     `FOUND ${SENTENCE}`,
     'FOUND sequence',
-    '5 of 100 runs outside the profile plain have minor findings (5.0 %); more than 5 % fail',
+    'claims: 5 of 100 runs outside the profile plain have minor findings (5.0 %); more than 5 % fail',
     '100 passed, 0 failed, 0 skipped',
   ]);
 });
@@ -68,5 +72,10 @@ test('up to 5 % of the runs may have findings, which the last lines print and co
 test('more than 5 % fail, however many plain runs pass', () => {
   const tally = tallyOf([...clean.slice(1), ...times(5, ['cache', SENTENCE]), ...times(500, ['plain'])]);
   expect(tally).toMatchObject({ failed: 1, files: [{ hasFailed: true }] });
-  expect(summary(tally)).toContain('FAILED sweeps: too many runs have findings');
+  expect(summary(tally)).toContain('FAILED sweeps: too many runs of claims have findings');
+});
+
+test('the clean runs of another judge do not make up for them', () => {
+  const runs = [...clean.slice(1), ...times(5, ['cache', SENTENCE])];
+  expect(tallyOf(runs, true, times(500, ['lab'])).failed).toBe(1);
 });

@@ -22,7 +22,10 @@ export function describeSweep(name: JudgeName, seeds: readonly number[]): void {
       const { failing, tolerated } = sortFindings(judge.check(trial).findings, { ...trial, isNight });
       for (const { transcript } of tolerated ?? []) console.log(transcript);
       // scripts/tally.mjs reads them from the report.
-      Object.assign(task.meta, { tolerated: tolerated?.map(({ kind }) => `${kind}: ${command}`) });
+      Object.assign(task.meta, {
+        judge: name,
+        tolerated: tolerated?.map(({ kind }) => `${kind}: ${command}`),
+      });
       expect(failing, command).toEqual([]);
     });
   });
