@@ -74,6 +74,7 @@ const viewParts = [
   'type:engine/survey/views/serviceView',
   'type:engine/survey/views/clientView',
   'type:engine/survey/views/timerView',
+  'type:engine/survey/views/messageView',
 ];
 
 /** Folder -> the folders that it may import, besides itself. From a `type:` folder it may import types only. */
@@ -114,6 +115,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   ],
   'engine/survey/views/clientView': ['type:engine/survey/views/loadView'],
   'engine/survey/views/timerView': [],
+  'engine/survey/views/messageView': ['type:engine/cluster'],
   'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
   'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],

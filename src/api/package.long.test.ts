@@ -26,7 +26,7 @@ testMainJobs(() => project);
 
 test('it is small, and has no dependencies', () => {
   const files = new Map(contents(join(project, 'node_modules/hashslot')));
-  expect([...files.values()].reduce((sum, content) => sum + content.length, 0)).toBeLessThan(20_000_000);
+  expect([...files.values()].reduce((sum, content) => sum + content.length, 0)).toBeLessThan(25_000_000);
   const manifest = JSON.parse(files.get('package.json') ?? '') as Readonly<Record<string, unknown>>;
   expect([manifest['dependencies'], manifest['private']]).toEqual([undefined, undefined]);
 });

@@ -58,7 +58,7 @@ export { stuckRequest } from './survey/pending';
 export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';
 export { createPlacementReader } from './survey/placement';
 export { strainsIn } from './survey/load/shortage';
-export { trafficIn } from './survey/load/traffic';
+export { evictionsIn, requestsIn } from './survey/load/traffic';
 export type { PlacementReader } from './survey/placement';
 export { createTileReader } from './survey/tiles';
 export type { TileReader } from './survey/tiles';

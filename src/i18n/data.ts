@@ -6,19 +6,14 @@ export type Wordings = readonly (readonly string[])[];
 export interface DataTexts {
   keys(keys: number): string;
   /** `plus` is "+" if there may be more, else empty. */
-  unreplicated(writes: number, master: string, plus: string): Wordings;
-  atRisk(writes: number, server: string, isOnDisk?: boolean): Wordings;
-  /** For a pile that has no room for other words. */
-  atRiskNarrow(writes: number, server: string): readonly string[];
+  unreplicated(writes: number, plus: string): Wordings;
+  atRisk(writes: number, isOnDisk?: boolean): Wordings;
   lost(writes: number, initialKeys: number): Wordings;
-  /** Beside the mark of a hot key; and the same in full, and a spike of keys, for those who do not see the ring. */
+  /** Beside the mark of a hot key; and the same in full, for those who do not see the ring. */
   readonly hot: string;
   hotKey(key: string, slot: number, percent: number): string;
-  spike(keys: number, first: number, last: number): string;
-  /** The lines of a red pile that adds up several losses. */
+  /** The lines of a label that adds up several losses. */
   inAll(lines: readonly string[]): readonly string[];
-  /** The lines of a pile with the name of its server. */
-  at(lines: readonly string[], server: string): readonly string[];
   readonly memory: string;
   readonly disk: string;
   readonly empty: string;

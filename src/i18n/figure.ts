@@ -20,6 +20,7 @@ export interface FigureTexts {
     readonly headlineHint: string;
     readonly noHeadline: string;
     readonly bare: string;
+    readonly mesh: string;
     readonly language: string;
     readonly width: string;
     readonly theme: string;

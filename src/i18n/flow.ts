@@ -3,6 +3,8 @@ import type { CatchUp, WriteState } from '../engine/survey/view';
 
 export interface FlowTexts {
   readonly clients: string;
+  /** In two lines. */
+  readonly sameClients: readonly string[];
   /** Between two islands. */
   cut(oneWay: boolean): string;
   /** Above the strips: what tiles stand for, and that a single server's first strip is its memory. */

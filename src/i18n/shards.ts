@@ -25,7 +25,6 @@ export interface ShardsTexts {
   readonly noReads: readonly string[];
   /** Beside a queue. Failures are those of a second. */
   waiting(requests: number): readonly string[];
-  failing(requests: number): readonly string[];
   /** For a screen reader. */
   holds(keys: readonly string[]): string;
   /** Below the name of a zone or host in which nothing runs. */

@@ -1,10 +1,11 @@
-// The words on the stage: two lines beside a node, captions of messages, labels of cuts.
+// The words on the stage: two lines beside a node, words on arrows, labels of cuts.
 // Boundary: types only; the view knows how much room there is.
 import type {
   Blocker,
   Countdown,
   OutageCause,
   Range,
+  SentMessage,
   SentinelView,
   ServerCondition,
   ServerView,
@@ -56,6 +57,7 @@ export type StateKind =
   | 'shutDown'
   | 'ending'
   // Of a master.
+  | 'refusesVote'
   | 'deposed'
   | 'stillWrites'
   | 'someWrites'
@@ -133,8 +135,8 @@ export interface Doubt {
   readonly need: number;
 }
 
-/** Messages with words beside their dot. */
-export type SaidKind = 'fail' | 'voteRequest' | 'vote' | 'update' | 'handover';
+/** The messages that are drawn as arrows. */
+export type ArrowKind = SentMessage['kind'] | 'update' | 'handover';
 
 /** A label of the server's state names these causes, or the label only says that requests fail. */
 type UnnamedCause =
@@ -194,8 +196,17 @@ export interface StageTexts {
   readonly redirectTo: (server: string, how: 'moved' | 'ask') => string;
   /** The same for a request without an answer. */
   hop(how: 'timeout' | 'refused' | 'disconnected'): string;
-  /** Beside a message, in a word or two. `about` is the failed node, or the master that a sentinel tells a server to follow. */
-  says(kind: SaidKind, from: string, about: string | null): string;
+  /** On an arrow, the longest wording first. `about` is the failed node, or the master that a sentinel tells a server to follow. */
+  says(kind: ArrowKind, about: string | null): readonly string[];
+  /** At a healthy master, while the cluster is down. */
+  readonly refusing: readonly string[];
+  readonly missingVote: readonly string[];
+  arrowTo(receiver: string, words: string): string;
+  /** What decides between two replicas, and between two masters. */
+  rank(rank: number): string;
+  epoch(epoch: number): string;
+  /** Requests that fail in a second. */
+  failing(requests: number): readonly string[];
   /** The legend of the tags on the track. Null is left out, and '' gives the word alone. */
   place(zone: string | null, host: string | null): string;
   /** On the wall of a cut: two words at most. */

@@ -44,7 +44,9 @@ export interface Step {
   /** The event is shown as a sequence diagram. */
   readonly isSequence?: boolean;
   /** Its picture is Shards. Without a `view:` of its own, it follows the step before it in its part, or else the lesson. */
-  readonly isShards?: boolean;
+  readonly view?: 'shards' | 'flow' | undefined;
+  /** The ring draws who knows whom. */
+  readonly hasMesh?: boolean;
   /** A tour shows its text in the place of the picture. */
   readonly isCard?: boolean;
   /** Nothing explains what is wrong, from this step to the end of its part. */

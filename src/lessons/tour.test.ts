@@ -23,7 +23,7 @@ test('style: tour makes a tour, and view: card a card', () => {
 test('view: shards holds until its part ends, and before the first world for each part', () => {
   const views = (...lines: readonly string[]) => {
     const read = parseLesson(['# Mine (1 minute)', ...lines].join('\n'));
-    return 'parts' in read && read.parts.flatMap(({ steps }) => steps.map(({ isShards }) => !!isShards));
+    return 'parts' in read && read.parts.flatMap(({ steps }) => steps.map(({ view }) => view === 'shards'));
   };
   const steps = (view: string) => [
     '```world',

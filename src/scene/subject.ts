@@ -5,8 +5,8 @@ export interface Subject {
   /** The two ends of a replication link, a cut or a migration. */
   readonly link?: readonly [from: string, to: string];
   readonly key?: string;
-  /** `request` is a client's command with its answers, such as a redirect. */
-  readonly message?: 'request' | 'vote' | 'sync' | 'migration';
+  /** `request` is a client's command with its answers, such as an error. `redirect` is the MOVED to the first node, if one comes. */
+  readonly message?: 'request' | 'redirect' | 'gossip' | 'vote' | 'sync' | 'migration';
   /** A zone or host that is lost as a whole. */
   readonly place?: string;
 }

@@ -299,6 +299,8 @@ export interface Frame {
   readonly data?: DataView;
   /** Messages that were sent since the last frame, and those still under way, thinned to what an eye can follow. */
   readonly flights: Float64Array;
+  /** The workload's latest requests: see worker/frames/requests.ts. */
+  readonly requests?: Float64Array;
   /** The request in the middle of the stage. The host chooses it, and how long it stays. Empty when there is none. */
   readonly exchanges: readonly Followed[];
   /** Absent unless a key is followed. */

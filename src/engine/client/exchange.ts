@@ -70,6 +70,7 @@ export function beginExchange(
     quiet,
     node: -1,
     target: -1,
+    meantFor: -1,
     attempts: 0,
     lost: -1,
     next: 'table',
@@ -160,12 +161,15 @@ export function askByTable(client: ClientState, exchange: Exchange, out: Outbox)
   if (client.group !== null) return askGroup(client, client.group, exchange, out);
   const isAfterWrite = exchange.slot < 0 && client.wroteAt >= 0 && isWait(exchange);
   const node = isAfterWrite ? client.wroteAt : nodeFor(client, exchange.slot, out);
-  ask(client, exchange, readerFor(client, node, exchange, out), out);
+  exchange.meantFor = readerFor(client, node, exchange, out);
+  ask(client, exchange, exchange.meantFor, out);
 }
 
 /** C74, C75. While no master is known, the command waits and is tried again soon. */
 function askGroup(client: ClientState, group: ClientGroup, exchange: Exchange, out: Outbox): void {
   const node = memberFor(client, group, exchange, out);
+  if (group.master >= 0) client.lastMaster = group.master;
+  exchange.meantFor = node >= 0 ? node : client.lastMaster;
   if (node >= 0) return ask(client, exchange, node, out);
   findMaster(client, group, out);
   pause(client, exchange, out);
@@ -212,6 +216,7 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
   const link = ownLink(client, linkAt(client, exchange.node));
   const causes = [exchange.request.aside.cause, aside.cause];
   forgetExchange(client, exchange.number);
+  exchange.meantFor = exchange.target;
   client.answeredFrom = exchange.askedAt;
   watchAge(client, exchange, reply, out);
   if (exchange.purpose === 'transaction') endTransaction(client, exchange, reply);
@@ -224,6 +229,7 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
     if (client.kind === 'workload')
       sayTrouble(client, link, { type: 'clientError', from: link.name, error: reply.text, causes }, out);
   } else {
+    trace(client, exchange, out.now, 0);
     link.trouble = '';
     link.answered += 1;
     link.responseTime += out.now - exchange.askedAt;
@@ -248,6 +254,7 @@ function follow(
   out: Outbox,
 ): void {
   const node = learnNode(client, readAddress(address, linkAt(client, exchange.node)));
+  exchange.meantFor = node;
   // The other nodes have not noticed yet that this one has failed, so there is no point in asking it again.
   if (node === exchange.lost) return pause(client, exchange, out);
   if (isSpent(client, exchange)) return end(client, exchange, 'hops', aside.cause, out);
@@ -373,8 +380,8 @@ function giveUp(
 
 /** C77, W10. Counts failures by the error's first word, or by why there was no reply. Failed writes are kept for the ledger. */
 function countFailure(client: ClientState, exchange: Exchange, word: string, out: Outbox): void {
-  const { request, askedAt, target } = exchange;
-  if (target >= 0) linkAt(client, target).failed += 1;
+  const { request, askedAt, meantFor } = exchange;
+  if (meantFor >= 0) linkAt(client, meantFor).failed += 1;
   trace(client, exchange, out.now, 1);
   client.errors += 1;
   client.errorsBy.set(word, (client.errorsBy.get(word) ?? 0) + 1);

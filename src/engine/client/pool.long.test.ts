@@ -1,6 +1,6 @@
 // A workload with a pool, and one that reads from replicas, against servers that take 10 ms for a command.
 import { expect, test } from 'vitest';
-import { create, trafficIn } from '..';
+import { create, requestsIn } from '..';
 import type { Action, Config, Duration, Instant } from '..';
 
 function world(config: Partial<Config>) {
@@ -96,12 +96,12 @@ test('[V8] [V9] twice the traffic is twice the load, and twice the requests in a
   for (const rate of [40, 80]) {
     const { simulation, wait } = world({ ...alone, rate });
     expect(wait(5).loads[0]).toBeCloseTo(rate / 100, 1);
-    expect(Math.abs(trafficIn(simulation.state).requests.length - 1.2 * rate)).toBeLessThanOrEqual(1);
+    expect(Math.abs(requestsIn(simulation.state).length - rate)).toBeLessThanOrEqual(1);
   }
 });
 
 test.each([1000, 1200, 5000])('[V9] at %i a second, a picture has the requests of 1,000', (rate) => {
   const { simulation, wait } = world({ ...alone, rate, 'command-time': 10 as Duration });
   wait(2);
-  expect(trafficIn(simulation.state).requests.length / 1200).toBeCloseTo(1, 1);
+  expect(requestsIn(simulation.state).length / 1000).toBeCloseTo(1, 1);
 });

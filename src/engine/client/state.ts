@@ -58,8 +58,10 @@ export interface Exchange {
   readonly quiet: boolean;
   /** Index of the node (or session) that is being asked, or -1 during a pause. */
   node: number;
-  /** Index of the node that it was last meant for, or -1. */
+  /** Index of the node that it was last sent to or queued for, or -1. */
   target: number;
+  /** V9. The node that should answer it, by the table or a redirect, or -1. A retry at just any node does not change it. */
+  meantFor: number;
   /** How often it was sent. */
   attempts: number;
   /** Index of the node that last failed it, or -1. */
@@ -151,6 +153,8 @@ export interface ClientState {
   readonly pool: Pool | null;
   /** V9. The workload's latest requests and failures: see trace.ts. */
   readonly trace: number[];
+  /** V9. The last master that the sentinels have named, or -1. */
+  lastMaster: number;
   /** The latest note about trouble or a redirect. It is the cause of what the client then does by itself. */
   why: NoteNumber;
   requests: number;
@@ -240,6 +244,7 @@ export function createClient({
     replicas,
     pool: pool ? { ...pool, queues: new Map() } : null,
     trace: [],
+    lastMaster: -1,
     workload:
       kind === 'workload'
         ? { distribution: 'uniform', valueSize: 0, ...settings, octaves: [], since: ZERO, due: 0, writes: 0 }

@@ -1,23 +1,27 @@
-// The workload's requests and failures of the last moment, for a picture. Source: SPEC V9. Boundary: no decision reads it.
+// The workload's requests that have ended in the last moment, for a picture. Source: SPEC V9. Boundary: no decision reads it.
 import type { ClientState, Exchange } from './state';
 
 /** How long an entry is kept at least, µs. */
-export const TRACED_US = 1_200_000;
+export const TRACED_US = 1_000_000;
 /** At most so many requests a second are kept. */
-const MOST_RATE = 1000;
-/** An entry is these numbers: its instant, the node, the slot, and 1 for a failure. */
-export const ENTRY = 4;
+export const MOST_RATE = 1000;
+/** An entry is these numbers: when it ended, when it was due, its number, its node, its slot, and 1 for a failure. */
+export const ENTRY = 6;
+
+const GOLDEN_RATIO = 0.618_033_988_749_895;
+
+/** The requests with a rank below n are an even sample of n a second, also if their keys come in a cycle. */
+export const sampleRank = (number: number, rate: number): number => ((number * GOLDEN_RATIO) % 1) * rate;
 
 export function trace(
-  client: ClientState,
-  { number, target, slot }: Exchange,
+  { trace: entries, workload }: ClientState,
+  { number, askedAt, meantFor, slot }: Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'>,
   now: number,
   hasFailed: 0 | 1,
 ): void {
-  const { trace: entries, workload } = client;
-  if (workload === null || target < 0) return;
-  if (workload.rate > MOST_RATE && (number * MOST_RATE) % workload.rate >= MOST_RATE) return;
-  entries.push(now, target, slot, hasFailed);
+  if (workload === null) return;
+  if (workload.rate > MOST_RATE && sampleRank(number, workload.rate) >= MOST_RATE) return;
+  entries.push(now, askedAt, number, meantFor, slot, hasFailed);
   if (now - (entries[0] as number) < 2 * TRACED_US) return;
   let old = 0;
   while (now - (entries[old] as number) > TRACED_US) old += ENTRY;

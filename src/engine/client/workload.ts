@@ -53,10 +53,12 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
       out,
     );
     askByTable(client, exchange, out);
-    trace(client, exchange, out.now, 0);
   } else {
     client.requests += 1;
     client.errors += 1;
+    // V9. The requests that pile up are its cause.
+    const { meantFor = -1, slot = 0 } = client.exchanges[client.requests % MOST_UNANSWERED] ?? {};
+    trace(client, { number: client.requests, askedAt: out.now, meantFor, slot }, out.now, 1);
   }
 }
 

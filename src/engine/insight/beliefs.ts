@@ -31,10 +31,17 @@ export interface Beliefs {
   readonly ring: readonly Segment[];
 }
 
+/** A process does not see what the others send each other. */
+function withOwnMessages(all: Survey, as: string): Survey {
+  const own = <View extends ServerView | SentinelView>(view: View): View =>
+    view.sent && view.name !== as ? { ...view, sent: [] } : view;
+  return { ...all, nodes: all.nodes.map(own), sentinels: all.sentinels.map(own) };
+}
+
 export function readBeliefs({ as }: BeliefsQuestion, { run, config }: Looked): Beliefs | null {
   const index = run.processes.findIndex(({ name }) => name === as);
   const kind = run.processes[index]?.kind;
-  const view = (): Survey => survey(run, config);
+  const view = (): Survey => withOwnMessages(survey(run, config), as);
   const all = { kind: 'beliefs', at: run.now, as, index, sentinels: [] } as const;
   switch (kind) {
     case 'node': {

@@ -1,5 +1,5 @@
-// Where the data of a run is: keys along the ring, a hot key, writes that one master alone has, writes at risk, lost writes, and a
-// single server's disk. Source: SPEC W13, V5. Boundary: reads only, on request, and counts keys by the slot, never one by one.
+// Where the data of a run is: a hot key, writes that one master alone has, writes at risk, lost writes, and a
+// single server's disk. Source: SPEC W13, V5. Boundary: reads only, on request.
 import { serversOf } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import { hottestKey } from '../client/distribution';
@@ -7,8 +7,6 @@ import type { ClientState } from '../client/state';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
-import { countAt, databaseAt } from '../server/keyspace/dataset';
-import type { SlotGroup } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
@@ -16,12 +14,9 @@ import { atRiskOf, ledgerOf } from './observers';
 import { isHeavy } from './load/traffic';
 import { unreplicatedWrites } from './replication/unreplicated';
 import type { DataView, DiskView, HotKey, ServerView } from './view';
-import { openAt } from '../cluster/cluster';
 
 /** Losses are shown until there has been none for so long, µs. */
 const LOSS_SHOWN_US = 60_000_000;
-/** As many as a database has groups of slots. */
-const BINS = 256;
 
 /** `views` are those of a survey of the same instant. */
 export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
@@ -31,7 +26,6 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   return {
     hasLostAgain: ledgerOf(run).hasLostAgain,
     isHeavy: isHeavy(run),
-    bins: isSlotted ? binsOf(servers, views) : [],
     hot: isSlotted ? hotKeyIn(run) : null,
     unreplicated: unreplicatedWrites(run, servers, views),
     atRisk: [...atRiskOf(run)].map(([name, writes]) => ({
@@ -65,20 +59,6 @@ function lossesIn(run: RunState): DataView['lost'] {
 export function keyLossesOf(run: RunState, index: number): Pick<ServerView, 'keyLosses'> {
   const own = ledgerOf(run).preloaded.losses.filter((loss) => loss.index === index);
   return own.length > 0 ? { keyLosses: own.map(({ at, keys }) => ({ at, keys })) } : {};
-}
-
-const sizeOf = ({ slots }: SlotGroup): number => slots.reduce((sum, slot) => sum + countAt(slot), 0);
-
-function binsOf(servers: readonly SeenServer[], views: readonly ServerView[]): number[] {
-  const owners = new Set(views.flatMap(({ index, slots }) => (slots.length > 0 ? index : [])));
-  const bins = Array.from({ length: BINS }, () => 0);
-  for (const { index, server, cluster } of servers) {
-    if (!owners.has(index) && !(cluster && openAt(cluster).importing.size)) continue;
-    databaseAt(server.dataset, 0).groups.forEach((group, bin) => {
-      if (group) bins[bin] = (bins[bin] ?? 0) + sizeOf(group);
-    });
-  }
-  return bins;
 }
 
 function hotKeyIn({ processes }: RunState): HotKey | null {

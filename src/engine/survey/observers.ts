@@ -8,7 +8,6 @@ import { atRest } from '../checkers/rest';
 import { stalenessOf } from '../checkers/staleness';
 import type { Leaders } from '../checkers/staleness';
 import type { SeenServer } from '../checkers/world';
-import type { ClientState } from '../client/state';
 import type { Config } from '../config';
 import type { Loop } from '../kernel/loop';
 import type { Input, NoteBody, NoteNumber } from '../kernel/process';
@@ -16,7 +15,6 @@ import { cutProcesses } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { configNow } from '../machine/state';
 import { followLab, followWrite } from './lab';
-import type { TerminalState } from '../terminal/state';
 import { indexOf } from '../actions/context';
 import type { Action } from '../record';
 import {
@@ -73,6 +71,9 @@ import { placesOf, rowsFrom, supersededIn } from '../checkers/rows';
 import { outdatedIn } from '../checkers/since';
 import type { Since } from '../checkers/since';
 import type { LedgerRow, RowsWanted } from '../checkers/row';
+import { followElection } from './failover/elections';
+import type { Elections } from './failover/elections';
+import { clientsOf, terminalsOf } from './senders';
 
 interface Observed {
   readonly monitor: Monitor;
@@ -90,6 +91,7 @@ interface Observed {
   readonly pauses: Pauses;
   readonly meter: Meter;
   readonly strains: Strains;
+  readonly elections: Elections;
 }
 
 export interface Observers {
@@ -122,6 +124,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     pauses: new Map(),
     meter: createMeter(),
     strains: createStrains(),
+    elections: new Map(),
   };
 }
 
@@ -218,6 +221,7 @@ function followNote(
   followChange(state.strains, run, body);
   followLoadChange(state.meter, body, run.now);
   if (config.deployment !== 'cluster') followRoles(state.roles, process, body);
+  followElection(state.elections, run, process, body);
   followPast(state.past, run, process, body);
   if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);
   const moved = followShard(state.shards, run, config, { process, body });
@@ -243,6 +247,7 @@ export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;
 export const strainsOf = (run: RunState): Strains => stateOf(run).strains;
+export const electionsOf = (run: RunState): Elections => stateOf(run).elections;
 export const rowsOf = (run: RunState): Rows => stateOf(run).rows;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 
@@ -352,21 +357,6 @@ export function wholeLedger(run: RunState): readonly LedgerRow[] {
 /** W9. The age of the oldest acknowledged write that a replica lacks, µs. */
 export const staleness = (run: RunState, replica: SeenServer, leaders: Leaders): number =>
   stalenessOf(stateOf(run).checkers.ledger, run, replica, leaders);
-
-/** The counters that every kind of client has. */
-type Counting = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'> & {
-  readonly kind: string;
-};
-
-const clientsOf = (run: RunState): Counting[] =>
-  run.processes.flatMap(({ kind, state }) =>
-    kind === 'client' || kind === 'plain' || kind === 'workload' || kind === 'sockets'
-      ? [state as Counting]
-      : [],
-  );
-
-const terminalsOf = (run: RunState): TerminalState[] =>
-  run.processes.flatMap(({ kind, state }) => (kind === 'terminal' ? [state as TerminalState] : []));
 
 /** The totals that the page shows. */
 export function totals(run: RunState): Totals {

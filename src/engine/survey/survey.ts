@@ -38,8 +38,8 @@ import {
   rowsOf,
   scalingsOf,
   shardOf,
-  totals,
   strainsOf,
+  totals,
 } from './observers';
 import { isNearlyFull } from './load/strains';
 import { nodeTimeoutUs } from './failover/bus';
@@ -69,9 +69,16 @@ import { blank } from './blank';
 import { copiedBy, holdersOf } from './slots/sharedIds';
 import { withService } from './slots/served';
 import { migrationsOf } from './slots/migrations';
+import { withMessages } from './failover/messages';
 
-export const survey = (run: RunState, config: Config): Survey =>
-  withCountdowns(run, withRelations(run, observe(run, config)), config.deployment === 'cluster');
+export function survey(run: RunState, config: Config): Survey {
+  const isCluster = config.deployment === 'cluster';
+  return withMessages(
+    run,
+    withCountdowns(run, withRelations(run, observe(run, config)), isCluster),
+    isCluster,
+  );
+}
 
 function observe(run: RunState, config: Config): Survey {
   if (config.deployment !== 'cluster') {

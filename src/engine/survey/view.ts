@@ -6,6 +6,7 @@ import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
 import type { MigrationView, Range, Relations } from './views/relationsView';
 import type { LoadView, Strain } from './views/loadView';
+import type { MessagesView } from './views/messageView';
 import type { Blocker, Ending, PastCondition, ServerCondition } from './views/serviceView';
 import type { Countdown, ElectionView } from './views/timerView';
 
@@ -15,6 +16,7 @@ export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { ClientTotals } from './views/clientView';
 export type * from './views/dataView';
 export type * from './views/loadView';
+export type * from './views/messageView';
 export type * from './views/placementView';
 export type * from './views/serviceView';
 export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
@@ -33,7 +35,7 @@ export interface Doubts {
   readonly state: 'failed' | 'suspected' | 'dead' | 'frozen' | 'up';
 }
 
-interface ProcessView extends Doubts {
+interface ProcessView extends Doubts, MessagesView {
   /** Index in the process table. */
   readonly index: number;
   readonly name: string; // n1, s1

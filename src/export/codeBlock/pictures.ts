@@ -7,7 +7,15 @@ import type { Query } from '../../runs/share/query';
 import { headlineAt } from '../../runs/transcript';
 import type { Mark } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
-import { NARROW, defaultView, figureOf, isTooMuch, movingFigureOf, movingLimits, viewNames } from '../figure';
+import {
+  NARROW,
+  releasedView,
+  figureOf,
+  isTooMuch,
+  movingFigureOf,
+  movingLimits,
+  viewNames,
+} from '../figure';
 import type { Figure, FigureRun } from '../figure';
 
 export type Attributes = Readonly<Record<string, string>>;
@@ -21,16 +29,20 @@ const WITH_MOTION = 'screen and (prefers-reduced-motion: no-preference)';
 
 const widthOf = ({ width, bare }: Query): number | undefined => width ?? (bare ? WIDE : undefined);
 
-const optionsOf = (run: MarkedRun, { lang, theme, view, from, follow, only, headline, bare }: Query) => ({
+const optionsOf = (
+  run: MarkedRun,
+  { lang, theme, view, from, follow, only, headline, bare, mesh }: Query,
+) => ({
   words: { en, ko }[lang ?? 'en'],
   theme: theme === 'projector' ? ('light' as const) : (theme ?? 'auto'),
-  view: viewNames.find((name) => name === view) ?? (view ? 'ring' : defaultView(run, follow)),
+  view: viewNames.find((name) => name === view) ?? (view ? 'ring' : releasedView(run, follow)),
   from: from ?? undefined,
   marks: run.marks,
   follow,
   only,
   headline,
   bare,
+  mesh,
 });
 
 /** It stands in for the live figure, where the headline of a mark comes first. */

@@ -25,6 +25,7 @@ export interface FigureOptions {
   readonly only?: readonly string[] | null;
   /** In a still, it replaces the headlines of marks. In a moving figure, it is shown where they have none. */
   readonly headline?: string | null;
+  readonly mesh?: boolean | null;
   readonly bare?: boolean | null;
   /** Of the run's transcript, for their headlines. */
   readonly marks?: readonly Mark[];

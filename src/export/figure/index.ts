@@ -5,7 +5,7 @@ import { stillSequence } from './sequence';
 import { figuresOf } from './stage';
 import { carryOut } from './work';
 import type { Work } from './work';
-import { viewForKeys } from '../../runs/share/followedKeys';
+import { defaultView } from '../../runs/share/defaultView';
 import { NO_HEADLINE, stageViewIn, stageViewNames } from '../../runs/share/query';
 import type { StageViewName } from '../../runs/share/query';
 import { stageViews } from '../../scene/views';
@@ -63,16 +63,16 @@ export const viewNames = Object.keys(views) as ViewName[];
 export const movingView = (view?: ViewName) => views[stageViewIn(view)];
 
 /** The view of a figure that names none. */
-export const defaultView = (run: FigureRun, follow: string | null = null): StageViewName =>
-  viewForKeys(follow, run) ?? 'ring';
+export const releasedView = (run: FigureRun, follow: string | null = null): StageViewName =>
+  defaultView({ ...run, follow }, 'released');
 
 /** The run, paused at an instant. */
 export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
-  carryOut<Figure>(views[options.view ?? defaultView(run, options.follow)].still(run, options));
+  carryOut<Figure>(views[options.view ?? releasedView(run, options.follow)].still(run, options));
 
 /** The run from `from` to `at`, as an SVG that moves without scripts. */
 export const movingFigureOf = (
   run: FigureRun,
   options: FigureOptions & { readonly view?: ViewName },
 ): MovingFigure | TooMuch =>
-  carryOut(movingView(options.view ?? defaultView(run, options.follow)).moving(run, options));
+  carryOut(movingView(options.view ?? releasedView(run, options.follow)).moving(run, options));

@@ -25,7 +25,7 @@ export function inputFrom(
   words: Catalogue,
   subject = saidAt(moment, words, false).subject,
 ): StageInput {
-  const { at, nodes, metrics, data, flights, exchanges, keyView } = moment;
+  const { at, nodes, metrics, data, flights, requests, exchanges, keyView } = moment;
   const { cuts, ring, run } = moment.known;
   const { deployment } = run.config;
   return {
@@ -34,6 +34,7 @@ export function inputFrom(
     metrics,
     data,
     flights,
+    requests,
     exchanges,
     cuts,
     ring,

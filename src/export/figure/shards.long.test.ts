@@ -26,7 +26,7 @@ function after(...lines: readonly string[]): StageInput {
     const servers = moment.known.nodes.map(({ name }) => name);
     return {
       ...inputFrom(moment, en),
-      data: yield* watcher.dataWith({ placement: { servers }, traffic: true }),
+      data: yield* watcher.dataWith({ placement: { servers }, evictions: true }),
     };
   }
   return carryOut(look());
@@ -40,11 +40,13 @@ const stages = {
 
 function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
   const { theme, hasField, ...size } = stages[stage];
-  return drawSheet(createStaging(size, roughly, shards), {
+  const staging = createStaging(size, roughly, shards);
+  const sheet = drawSheet(staging, {
     ...input,
     hasField,
     settings: { ...input.settings, theme },
   });
+  return { ...sheet, streams: staging.streams };
 }
 
 const keysIn = (element: SheetElement): string[] => [
@@ -149,15 +151,15 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
       scene.gauges.flatMap(({ server, share, isAtLimit }) => (isAtLimit ? [server, share] : [])),
     ).toEqual(['n2', 1]);
     expect(scene.queues.flatMap(({ server, dots }) => (dots.length > 20 ? server : []))).toEqual(['n2']);
-    expect(scene.traffic.failures).not.toEqual([]);
+    expect(scene.nodes.flatMap(({ name, failing }) => (failing > 0 ? name : []))).toEqual(['n2']);
     expect(scene.pins.map(({ parts }) => parts.join(''))).toEqual(['user:1']);
   });
 
   test('requests stay in the picture on their way to a replica', () => {
-    const { traffic, layout } = drawn(sharedReads, stage).scene;
-    const dots = traffic.flows.find(({ server }) => server === 'n2')?.dots ?? [];
+    const { streams, scene } = drawn(sharedReads, stage);
+    const dots = streams.find(({ server }) => server === 'n2')?.dots ?? [];
     expect(dots).not.toEqual([]);
-    expect(dots.filter(({ x }) => x > layout.width - 3)).toEqual([]);
+    expect(dots.filter(({ x }) => x > scene.layout.width - 3)).toEqual([]);
   });
 
   test('a full server has a full gauge, and evicted keys leave it', () => {
@@ -166,7 +168,7 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
       'load false',
       'memory true',
     ]);
-    expect(scene.traffic.evicted).not.toEqual([]);
+    expect(scene.evicted).not.toEqual([]);
     expect(keysIn(root)).toEqual([]);
   });
 
@@ -231,11 +233,10 @@ test('a server that has not joined stands apart, and `only` leaves servers out',
   expect(namesOf(drawn({ ...input, only: ['n2', 'n3'] }).scene)).toBe('n2 n3');
 });
 
-test('twice the traffic is twice as many dots, and a fast server has neither dots nor gauges', () => {
+test('twice the traffic is twice as many dots, and a fast server has dots but no gauges', () => {
   const dotsAt = (settings: string): number =>
-    drawn(after(`standalone ${settings}`, 'run until=3s')).scene.traffic.flows.flatMap(({ dots }) => dots)
-      .length;
+    drawn(after(`standalone ${settings}`, 'run until=3s')).streams.flatMap(({ dots }) => dots).length;
   expect(dotsAt(`${SLOWED} rate=80`) / dotsAt(`${SLOWED} rate=40`)).toBeCloseTo(2, 0);
-  expect(dotsAt('rate=80')).toBe(0);
+  expect(dotsAt('rate=80')).toBeGreaterThan(70);
   expect(drawn(lostZone).scene.gauges).toEqual([]);
 });

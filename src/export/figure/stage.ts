@@ -1,4 +1,4 @@
-// A view of the stage as a figure, still or moving. Each frame of a moving one is the still of its instant.
+// A view of the stage as a figure, still or moving. Each frame of a moving one is the still of its instant, but for its streams.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
 import type { StageView } from '../../scene/diagram/view';
@@ -14,11 +14,12 @@ import { beatsOf, startOf } from './pace';
 import { watch } from './watch';
 import type { Moment, Watcher } from './watch';
 import type { Work } from './work';
+import { PATTERN_CSS } from '../../scene/draw/streamPatterns';
 
 /** The description of a moving figure names the first headlines and the last one. */
 const MOST_HEADLINES = 10;
 
-interface Shot extends Pick<Drawing, 'layers'>, Pick<Moment, 'at' | 'hash'> {
+interface Shot extends Pick<Drawing, 'layers' | 'patterned'>, Pick<Moment, 'at' | 'hash'> {
   readonly said: Said;
   readonly seen: string;
   readonly versions: string;
@@ -47,12 +48,15 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
     const said = authored(news, at, options);
     const subject = said === news ? news.subject : authoredSubject(said.headline, moment.known, news.subject);
     const versions = versionsAt(moment);
-    if (moment.nodes.length === 0) return { at, hash, said, versions, layers: [], seen: '' }; // an empty lab
-    const input = { ...inputFrom(moment, words, subject), only, isBare };
+    if (moment.nodes.length === 0)
+      return { at, hash, said, versions, layers: [], patterned: () => [], seen: '' }; // an empty lab
+    const input = { ...inputFrom(moment, words, subject), only, isBare, hasMesh: options.mesh === true };
     const first = draw(input);
     const wanted = view.wants?.(first.scene.layout);
-    const { layers, scene } = wanted ? draw({ ...input, data: yield* watcher.dataWith(wanted) }) : first;
-    return { at, hash, said, versions, layers, seen: seenIn(scene, input) };
+    const { layers, patterned, scene } = wanted
+      ? draw({ ...input, data: yield* watcher.dataWith(wanted) })
+      : first;
+    return { at, hash, said, versions, layers, patterned, seen: seenIn(scene, input) };
   }
   /** `head` is the room above the stage. */
   function sheet(head: number) {
@@ -102,11 +106,13 @@ function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Wor
   const end = yield* watcher.momentAt(until);
   const { shoot, sheet } = createStudio(options, watcher, stageHeight(run, end, options, view), view);
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
+  // Queues and evictions change all the time anyway.
+  const hasDots = view.moving !== undefined && end.data?.isHeavy === true;
   const beats = yield* beatsOf(watcher, {
     from,
     until,
     marks: options.marks,
-    hasDots: view.traffic && end.data?.isHeavy,
+    hasDots,
   });
   if (!beats) return { exceeds: 'seconds' };
   const shots: (Shot & { readonly ms: number })[] = [];
@@ -117,10 +123,10 @@ function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Wor
   const book = createFlipbook(beats.map(({ ms }) => ms));
   const turns = turnsIn(shots);
   const svg = file(last, {
-    stage: book.body(shots.map(({ layers }) => layers)),
+    stage: book.body(shots.map(({ layers, patterned }) => (hasDots ? layers : patterned()))),
     texts: book.body(shots.map((shot) => [texts(shot)])),
     told: paragraphOf(...turns.map(stamped)),
-    css: book.css(),
+    css: book.css() + (hasDots ? '' : PATTERN_CSS),
   });
   if (new TextEncoder().encode(svg).length > movingLimits.kilobytes * 1000) return { exceeds: 'kilobytes' };
   return {

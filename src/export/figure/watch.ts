@@ -21,7 +21,7 @@ export interface WatchedRun {
 /** What a page holds of a run that is paused at an instant. */
 export interface Moment extends Pick<
   StageInput,
-  'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'exchanges'
+  'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges'
 > {
   readonly known: Known;
   /** In the whole run. */
@@ -74,7 +74,7 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
 }
 
 function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
-  const { at, notes, metrics, data, flights, hash } = frame;
+  const { at, notes, metrics, data, flights, requests, hash } = frame;
   const nodes = frame.nodes.toSorted((a, b) => a.index - b.index);
   const known: Known = {
     run: { number: 1, preset: null, config, seed, processes: frame.processes ?? [], setUp: view?.setUp },
@@ -98,6 +98,7 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     metrics,
     data,
     flights,
+    requests,
     exchanges,
     hash,
     keyView: frame.keyView ?? null,

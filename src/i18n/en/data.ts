@@ -4,16 +4,17 @@ import { count, number } from './format';
 
 export const data: DataTexts = {
   keys: (keys) => count(keys, 'key', 'keys'),
-  unreplicated: (writes, master, plus) => [
-    [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'}`, `only on ${master}`],
-    [`${number(writes)}${plus} only`, `on ${master}`],
+  unreplicated: (writes, plus) => [
+    [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'} only here`],
+    [`${number(writes)}${plus} only here`],
+    [`${number(writes)}${plus} only`, 'here'],
   ],
-  atRisk: (writes, server, isOnDisk) => [
-    [count(writes, 'write', 'writes'), `at risk on ${server}${isOnDisk ? '’s disk' : ''}`],
-    [number(writes), 'at risk'],
+  atRisk: (writes, isOnDisk) => [
+    [`${count(writes, 'write', 'writes')} at risk${isOnDisk ? ' on its disk' : ''}`],
+    [count(writes, 'write', 'writes'), 'at risk'],
     [`${number(writes)} at risk`],
+    [number(writes), 'at risk'],
   ],
-  atRiskNarrow: (writes, server) => [number(writes), 'at risk', `on ${server}`],
   lost(writes, keys) {
     const [some, initial] = [count(writes, 'write', 'writes'), count(keys, 'initial key', 'initial keys')];
     if (keys === 0) return [[`${some} lost`], [some, 'lost'], [`${number(writes)} lost`]];
@@ -25,9 +26,7 @@ export const data: DataTexts = {
   },
   hot: 'hot key',
   hotKey: (key, slot, percent) => `hot key ${key} in slot ${slot}: about ${percent} % of the workload`,
-  spike: (keys, first, last) => `${count(keys, 'key', 'keys')} in slots ${first} to ${last}`,
   inAll: ([first = '', ...rest]) => [first, [...rest, 'in all'].join(' ')],
-  at: (lines, server) => [...lines, `on ${server}`],
   memory: 'memory',
   disk: 'disk',
   empty: 'empty',
@@ -43,19 +42,19 @@ export const data: DataTexts = {
       ],
       ['Keys beside a master', 'The keys in its memory: what DBSIZE answers, added up over all databases.'],
       [
-        'Fine bars in the ring',
-        'Where the keys are. Each bar stands for 64 slots, so many keys with one hash tag make a spike. Without slots, the bars only show that there are keys.',
+        'Dots and red crosses',
+        'Dots are the clients’ requests. Crosses stand at the server that makes requests fail. At a red bar, none gets through.',
       ],
       [
         'A triangle at the ring',
         'The slot of a hot key, which the workload asks for far more often than for any other.',
       ],
       [
-        'A pile at an arrow',
-        'Grey, “only on”: acknowledged writes that no replica has yet. Amber, “at risk”: writes that will be lost if things go on as they are. Only the amber piles add up to the writes at risk.',
+        '“Only here” and “at risk”',
+        'Only here: acknowledged writes that no replica has yet. At risk: writes that will be lost if things go on as they are.',
       ],
       [
-        'An empty red pile',
+        '“Lost”',
         'Lost writes and initial keys (those that the run began with), at the server that had the last copy. It stays for a minute after the last loss.',
       ],
       [

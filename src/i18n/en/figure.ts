@@ -20,6 +20,7 @@ export const figure: FigureTexts = {
     headlineHint:
       'One for the whole figure. If it is empty, each mark has its own, or the figure says what happens.',
     noHeadline: 'No headline',
+    mesh: 'Show who knows whom',
     bare: 'No clock and no background',
     language: 'Labels in',
     width: 'Width',

@@ -4,9 +4,10 @@ import { count, number } from './format';
 
 export const flow: FlowTexts = {
   clients: 'clients',
+  sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
   scale: 'writes, oldest first',
-  initial: ['initial keys', 'initial', '…'],
+  initial: ['earlier keys', 'old keys', '…'],
   backlog: 'backlog',
   catchUp: {
     behind: (writes) => [`${count(writes, 'write', 'writes')} behind`, `${number(writes)} behind`],

@@ -32,7 +32,6 @@ export const shards: ShardsTexts = {
   answersIn: (us) => [`answers in ${length(us)}`, length(us)],
   noReads: ['takes no reads', 'no reads'],
   waiting: (requests) => [`${number(requests)} waiting`],
-  failing: (requests) => [`${number(requests)} fail a second`, `${number(requests)}/s fail`],
   holds: (keys) => `holds ${keys.join(', ')}`,
   down: 'down',
   hidden: (nodes) => `+${count(nodes, 'node', 'nodes')}`,

@@ -1,5 +1,5 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
-import type { NodeView, ServerView } from '../../engine/survey/view';
+import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import type {
   BlockerLabels,
@@ -141,6 +141,17 @@ const blockers: BlockerLabels = {
   overloaded: ['overloaded'],
 };
 
+const refusals: Readonly<Record<VoteRefusal, string>> = {
+  notMaster: 'has no slots',
+  starting: 'just started',
+  oldEpoch: 'old epoch',
+  alreadyVoted: 'already voted',
+  notReplica: 'sees no replica',
+  masterUp: 'sees no failure',
+  tooSoon: 'voted recently',
+  slotEpoch: 'slots have moved',
+};
+
 export const states: Readonly<Record<StateKind, StateText>> = {
   ...shared,
   unserved: (node) => [`${slotsLine(node)} not served`, 'not served'],
@@ -168,6 +179,11 @@ export const states: Readonly<Record<StateKind, StateText>> = {
       ? ['crashing']
       : [...(ending === 'saves' ? ['saving before shutting down'] : []), 'shutting down'],
   shutsDown: () => ['shutting down'],
+  refusesVote: ({ refusedVote = 'notMaster' }) => [
+    `no vote: ${refusals[refusedVote]}`,
+    refusals[refusedVote],
+    'no vote',
+  ],
   deposed: () => ['does not know it yet', 'unaware'],
   stillWrites: () => ['still takes writes', 'takes writes'],
   someWrites: () => ['takes some writes'],
@@ -257,14 +273,25 @@ export const stage: StageTexts = {
   seeks: 'who is master?',
   migrationEnds: ['gives slots', 'gets slots'],
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
-  says: (kind, from, about) =>
+  says: (kind, about) =>
     ({
-      fail: about === null ? 'failed' : `${about} has failed`,
-      voteRequest: 'vote for me?',
-      vote: `${from}: yes`,
-      update: 'not yours any more',
-      handover: 'let me take over?',
+      noAnswer: ['no answer', 'silent'],
+      report: [`${about} is down`, `${about} down`],
+      voteRequest: ['vote for me?', 'vote?'],
+      vote: ['✓ votes yes', '✓ yes', 'yes'],
+      promote: ['be the master', 'take over'],
+      update: ['not yours any more', 'step down'],
+      handover: ['let me take over?', 'my turn?'],
     })[kind],
+  refusing: ['refuses: cluster down', 'cluster down'],
+  missingVote: ['vote missing', 'no vote'],
+  arrowTo: (receiver, words) => `arrow to ${receiver}: ${words}`,
+  rank: (rank) => `rank ${rank}`,
+  epoch: (epoch) => `epoch ${epoch}`,
+  failing: (requests) => [
+    `${number(requests)} ${requests === 1 ? 'request/s fails' : 'requests/s fail'}`,
+    `${number(requests)}/s fail`,
+  ],
   place: (zone, host) => placeText(['zone', zone], ['host', host]),
   cut: (oneWay) => (oneWay ? 'one way' : ''),
 };

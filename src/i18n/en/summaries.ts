@@ -78,6 +78,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   ending: ({ name, ending }) =>
     `${name} is ${ending === 'crashes' ? 'crashing' : 'shutting down'}${ending === 'saves' ? ', and saves its data first' : ''}`,
   shutsDown: ({ name }) => `${name} is shutting down, and waits for its replicas`,
+  refusesVote: ({ name }) => `${name} has refused its vote.`,
   deposed: ({ name }) => `${name} was replaced, and does not know it yet`,
   stillWrites: ({ name }) => `${name} was replaced, but still takes writes`,
   someWrites: ({ name }) => `${name} takes the writes of some clients only`,

@@ -4,18 +4,16 @@ import { number } from './format';
 
 export const data: DataTexts = {
   keys: (keys) => `키 ${number(keys)}개`,
-  unreplicated: (writes, master, plus) => [
-    [`${master}에만 있는`, `쓰기 ${number(writes)}개${plus && ' 이상'}`],
-    [`${master}에만`, `${number(writes)}${plus}개`],
+  unreplicated: (writes, plus) => [
+    [`복제 안 된 쓰기 ${number(writes)}개${plus && ' 이상'}`],
+    [`미복제 ${number(writes)}${plus}개`],
+    ['미복제', `${number(writes)}${plus}개`],
   ],
-  atRisk: (writes, server, isOnDisk) => [
-    [`${server}${isOnDisk ? ' 디스크' : ''}의 쓰기 ${number(writes)}개`, '유실 위험'],
+  atRisk: (writes, isOnDisk) => [
+    [`${isOnDisk ? '디스크의 ' : ''}쓰기 ${number(writes)}개 유실 위험`],
     [`쓰기 ${number(writes)}개`, '유실 위험'],
-    [`${server}의 쓰기`, `${number(writes)}개 유실 위험`],
-    [`쓰기 ${number(writes)}개 위험`],
-    [`${server} 쓰기`, `${number(writes)}개`, '위험'],
+    [`${number(writes)}개 위험`],
   ],
-  atRiskNarrow: (writes, server) => [`${server}의`, `${number(writes)}개`, '위험'],
   lost(writes, keys) {
     const [some, initial] = [`쓰기 ${number(writes)}개`, `초기 키 ${number(keys)}개`];
     if (keys === 0) return [[`${some} 유실`], [some, '유실'], [`${number(writes)}개 유실`]];
@@ -27,9 +25,7 @@ export const data: DataTexts = {
   },
   hot: '핫 키',
   hotKey: (key, slot, percent) => `핫 키 ${key}(슬롯 ${slot}): 워크로드 요청의 약 ${percent} %`,
-  spike: (keys, first, last) => `슬롯 ${first}부터 ${last}까지 키 ${number(keys)}개`,
   inAll: ([first = '', ...rest]) => [`누적 ${first}`, ...rest],
-  at: (lines, server) => [`${server}의`, ...lines],
   memory: '메모리',
   disk: '디스크',
   empty: '비어 있음',
@@ -45,16 +41,16 @@ export const data: DataTexts = {
       ],
       ['마스터 옆의 키 개수', '메모리에 있는 키의 개수입니다. 모든 데이터베이스의 DBSIZE를 더한 값입니다.'],
       [
-        '링 안의 가는 막대',
-        '키의 분포입니다. 막대 하나가 슬롯 64개에 해당하므로, 해시 태그가 같은 키가 많으면 막대 하나가 높이 솟습니다. 슬롯이 없는 구성에서는 키가 있는지만 나타냅니다.',
+        '점과 빨간 가위표',
+        '점은 클라이언트의 요청입니다. 가위표는 요청 실패의 원인이 된 서버 앞에 표시합니다. 빨간 막대가 있으면 어떤 요청도 처리되지 않습니다.',
       ],
       ['링 옆의 삼각형', '워크로드의 요청이 몰리는 핫 키의 슬롯입니다.'],
       [
-        '화살표 옆의 더미',
-        '회색 더미는 OK를 받았지만 아직 어느 레플리카에도 없는 쓰기입니다. ‘유실 위험’이라고 적힌 주황색 더미는 이대로 가면 유실될 쓰기입니다. 유실 위험 집계에는 주황색 더미만 들어갑니다.',
+        '‘미복제’와 ‘유실 위험’',
+        '‘미복제’는 OK를 받았지만 아직 어느 레플리카에도 없는 쓰기입니다. ‘유실 위험’은 이대로 가면 유실될 쓰기입니다.',
       ],
       [
-        '속이 빈 빨간 더미',
+        '‘유실’',
         '유실된 쓰기와 초기 키(실행을 시작할 때부터 있던 키)입니다. 그 데이터를 마지막까지 갖고 있던 서버 옆에, 마지막 유실 후 1분 동안 표시합니다.',
       ],
       [

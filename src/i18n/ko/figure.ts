@@ -19,6 +19,7 @@ export const figure: FigureTexts = {
     headline: '제목',
     headlineHint: '그림 전체에 쓰는 제목입니다. 비워 두면 mark 줄의 제목이나 현재 상황이 표시됩니다.',
     noHeadline: '제목 숨기기',
+    mesh: '서로 아는 노드를 선으로 표시',
     bare: '시각과 배경 숨기기',
     language: '라벨 언어',
     width: '너비',

@@ -4,9 +4,10 @@ import { number } from './format';
 
 export const flow: FlowTexts = {
   clients: '클라이언트',
+  sameClients: ['같은', '클라이언트'],
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
   scale: '쓰기(오래된 순)',
-  initial: ['초기 키', '초기', '…'],
+  initial: ['기존 키', '키', '…'],
   backlog: '백로그',
   catchUp: {
     behind: (writes) => [`쓰기 ${number(writes)}개 뒤처짐`, `${number(writes)}개 뒤처짐`],

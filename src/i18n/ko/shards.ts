@@ -26,7 +26,6 @@ export const shards: ShardsTexts = {
   answersIn: (us) => [`응답 시간 ${length(us)}`, `응답 ${length(us)}`, length(us)],
   noReads: ['읽기 요청 없음', '읽기 없음'],
   waiting: (requests) => [`${number(requests)}개 대기`],
-  failing: (requests) => [`초당 ${number(requests)}개 실패`],
   holds: (keys) => `저장된 키 ${keys.join(', ')}`,
   down: '장애',
   hidden: (nodes) => `노드 ${number(nodes)}대 생략`,

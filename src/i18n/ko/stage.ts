@@ -1,5 +1,5 @@
 // What stands in the picture, in Korean; and a node in words for those who do not see it.
-import type { NodeView, ServerView } from '../../engine/survey/view';
+import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view';
 import { rangesText } from '../format';
 import { josa } from '../josa';
 import type {
@@ -149,6 +149,17 @@ const blockers: BlockerLabels = {
   overloaded: ['과부하'],
 };
 
+const refusals: Readonly<Record<VoteRefusal, string>> = {
+  notMaster: '슬롯 없음',
+  starting: '시작 직후',
+  oldEpoch: '지난 에포크',
+  alreadyVoted: '이미 투표함',
+  notReplica: '레플리카로 보지 않음',
+  masterUp: '장애로 보지 않음',
+  tooSoon: '최근에 투표함',
+  slotEpoch: '슬롯 담당 바뀜',
+};
+
 export const states: Readonly<Record<StateKind, StateText>> = {
   ...shared,
   unserved: (node) => [`${slotsLine(node)} 서비스 중단`, '서비스 중단'],
@@ -174,6 +185,11 @@ export const states: Readonly<Record<StateKind, StateText>> = {
       ? ['비정상 종료 중']
       : [...(ending === 'saves' ? ['종료 전 저장 중'] : []), '종료 중'],
   shutsDown: () => ['종료 중'],
+  refusesVote: ({ refusedVote = 'notMaster' }) => [
+    `투표 거부 · ${refusals[refusedVote]}`,
+    refusals[refusedVote],
+    '투표 거부',
+  ],
   deposed: () => ['새 마스터를 아직 감지 못함', '페일오버 미감지'],
   stillWrites: () => ['아직 쓰기를 받음'],
   someWrites: () => ['일부 쓰기 처리'],
@@ -256,14 +272,22 @@ export const stage: StageTexts = {
   seeks: '마스터 조회',
   migrationEnds: ['슬롯 보내는 중', '슬롯 받는 중'],
   redirectTo: (server) => `→ ${server}`,
-  says: (kind, from, about) =>
+  says: (kind, about) =>
     ({
-      fail: about === null ? '장애' : `${about} 장애`,
-      voteRequest: '투표 요청',
-      vote: `${from} 찬성`,
-      update: '슬롯 담당 바뀜',
-      handover: '페일오버 요청',
+      noAnswer: ['응답 없음', '무응답'],
+      report: [`${about} 장애 보고`, `${about} 장애`],
+      voteRequest: ['투표 요청', '투표?'],
+      vote: ['✓ 찬성', '찬성'],
+      promote: ['승격 지시', '승격'],
+      update: ['슬롯 담당 바뀜', '담당 바뀜'],
+      handover: ['페일오버 요청', '전환 요청'],
     })[kind],
+  refusing: ['요청 거부: 클러스터 다운', '요청 거부'],
+  missingVote: ['표를 받지 못함', '표 없음'],
+  arrowTo: (receiver, words) => `${receiver} 방향 화살표: ${words}`,
+  rank: (rank) => `순위 ${rank}`,
+  epoch: (epoch) => `epoch ${epoch}`,
+  failing: (requests) => [`요청 실패 초당 ${number(requests)}개`, `실패 ${number(requests)}개/초`],
   place: (zone, host) => placeText(['존', zone], ['호스트', host]),
   cut: (oneWay) => (oneWay ? '한 방향' : ''),
 };

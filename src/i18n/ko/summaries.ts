@@ -3,6 +3,7 @@ import type { Blocker, NodeView, OutageCause, SentinelView, ServerView } from '.
 import type { DetailsTexts } from '../details';
 import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
 import { roles, slotsOf } from './stage';
+import { josa } from '../josa';
 
 const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   loading: (node) => `${node} 데이터 로딩 중`,
@@ -71,6 +72,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   ending: ({ name, ending }) =>
     `${name} ${ending === 'crashes' ? '비정상 ' : ''}종료 중${ending === 'saves' ? ' · 데이터 저장' : ''}`,
   shutsDown: ({ name }) => `${name} 종료 중 · 레플리카 복제 대기`,
+  refusesVote: ({ name }) => `${josa(name, '이/가')} 투표를 거부했습니다.`,
   deposed: ({ name }) => `${name} · 새 마스터를 아직 감지 못함`,
   stillWrites: ({ name }) => `${name} · 이전 마스터지만 아직 쓰기를 받음`,
   someWrites: ({ name }) => `${name} · 일부 클라이언트의 쓰기만 처리`,

@@ -17,9 +17,9 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, question, does, chips, challenge, isShards, hasSlider }) => ({
+    steps: steps.map(({ name, question, does, chips, challenge, view, hasSlider }) => ({
       name,
-      isShards,
+      view,
       hasSlider,
       answers: question?.answers.map((answer) => [
         answer.name,

@@ -34,7 +34,7 @@ export interface Draft {
   rotation?: Rotation;
   isTour?: true;
   /** Each part begins in Shards. */
-  isShards?: boolean;
+  view?: Step['view'];
   readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
   readonly summary: string[];
   readonly parts: OpenPart[];

@@ -20,7 +20,8 @@ const markers = [
   ['number', /^\d{1,2}[.)]\s+/],
   ['headline', /^headline\s*[:：]\s*/],
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
-  ['view', /^view:\s+(?=(?:sequence|ring|shards|card)$)/],
+  ['view', /^view:\s+(?=(?:sequence|ring|shards|flow|card)$)/],
+  ['mesh', /^mesh:\s+(?=yes$)/],
   ['style', /^style:\s+(?=tour$)/],
   ['slider', /^slider:\s+(?=traffic$)/],
   ['story', /^story:\s+(?=hidden$)/],
@@ -34,7 +35,7 @@ const markers = [
 ] as const;
 
 const oneLine: ReadonlySet<string> = new Set(
-  'blank rule title part name follow view style slider story rotate'.split(' '),
+  'blank rule title part name follow view mesh style slider story rotate'.split(' '),
 );
 
 /** A line with its marker, and the lines that continue it. */

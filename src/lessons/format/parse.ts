@@ -98,7 +98,8 @@ const emptyStep = (line: number): OpenStep => ({
 function beginStep(draft: Draft, line: number): void {
   const step = emptyStep(line);
   const { steps } = partOf(draft, '---');
-  if ((steps.at(-1) ?? draft).isShards) step.isShards = true;
+  const { view } = steps.at(-1) ?? draft;
+  if (view) step.view = view;
   steps.push(step);
   draft.into = step.text;
 }
@@ -129,6 +130,7 @@ function readSetting(step: OpenStep, segment: Segment): void {
   if (marker === 'headline') headStep(step, words);
   else if (marker === 'follow') step.follows = words.slice(1, -1);
   else if (marker === 'story') step.hidesStory = true;
+  else if (marker === 'mesh') step.hasMesh = true;
   else if (marker === 'slider') step.hasSlider = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
   else if (marker === 'moves') step.puzzle = readMoves(segment);
@@ -139,7 +141,9 @@ function readSetting(step: OpenStep, segment: Segment): void {
 function readView(draft: Draft, name: string): void {
   if (name === 'card') stepOf(draft, 'view:').isCard = true;
   else if (name === 'sequence') stepOf(draft, 'view:').isSequence = true;
-  else (draft.parts.length === 0 ? draft : stepOf(draft, 'view:')).isShards = name === 'shards';
+  else
+    (draft.parts.length === 0 ? draft : stepOf(draft, 'view:')).view =
+      name === 'shards' || name === 'flow' ? name : undefined;
 }
 
 function chipsIn({ text, begin }: Segment): readonly string[] {
@@ -193,6 +197,7 @@ function readSegment(draft: Draft, segment: Segment): void {
       return;
     case 'headline':
     case 'follow':
+    case 'mesh':
     case 'story':
     case 'slider':
     case 'buttons':

@@ -76,6 +76,7 @@ export const commands = {
         help: 'draws only these servers, such as n1,n4; the ring dims the others',
       },
       headline: { value: 'TEXT', help: 'your own headline, or none' },
+      mesh: { help: 'draws a line between nodes that know each other, on a ring of up to 12' },
       bare: { help: 'leaves out background and footer, and fits the height to the picture' },
       width: {
         value: 'PX',

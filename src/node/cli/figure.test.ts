@@ -51,7 +51,7 @@ test('a transcript, its link and its saved run give the same bytes', async () =>
   expect(svg).toMatch(/<title>n4 is the new master<\/title><desc>00:04.000 .* without service/);
   expect(stderr).toBe('');
   const [link = '', markdown, element] = stdout.split('\n\n');
-  expect(link).toMatch(/^https:\/\/your.site\/hashslot\/\?lang=en#d1:/);
+  expect(link).toMatch(/^https:\/\/your.site\/hashslot\/\?lang=en&view=ring#d1:/);
   expect(markdown).toMatch(/^\[!\[n4 is the new master\. .*\]\(\.\/a%20%281%29\.svg\)\]\(https:/);
   expect(element).toContain(
     'transcript="cluster cluster-node-timeout=500 seed=7\nrun until=1s\nkill n1\nrun until=4s"',

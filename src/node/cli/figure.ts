@@ -5,7 +5,7 @@ import { logTexts } from '../../audit/logs';
 import type { Story } from '../../audit/logs';
 import { pictureOf } from '../../audit/logs/picture';
 import {
-  defaultView,
+  releasedView,
   figureOf,
   figureThemes,
   isTooMuch,
@@ -72,7 +72,7 @@ export async function figure(args: Arguments): Promise<number> {
   const input = await inputOf(args);
   if ('outcomes' in input) return figureOfLogs(input, out, args);
   const follow = parseKey(values.get('follow') ?? null) ?? input.follow;
-  const usual = input.view ? stageViewIn(input.view) : defaultView(input.run, follow);
+  const usual = input.view ? stageViewIn(input.view) : releasedView(input.run, follow);
   const view = named ?? (isMermaid ? 'sequence' : usual);
   if (isMermaid && view !== 'sequence') throw new UsageError('Mermaid text (.mmd) needs --view sequence');
   if (values.has('from') && !moves && view !== 'sequence')
@@ -91,6 +91,7 @@ export async function figure(args: Arguments): Promise<number> {
     follow,
     only: onlyIn(values, input),
     headline: values.get('headline')?.trim() || null,
+    mesh: flags.has('mesh') || null,
     bare: flags.has('bare') || null,
     width: widthIn(values.get('width')),
     marks,
@@ -105,6 +106,7 @@ export async function figure(args: Arguments): Promise<number> {
 
 function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): void {
   const { headline, at, from = at, marks = [] } = options;
+  if (options.view !== 'ring') warnIgnored(args, ['mesh'], 'only the ring draws these lines');
   if (isMermaid) warnIgnored(args, ['bare', 'width', 'theme'], 'Mermaid chooses the look of its diagram');
   const shown = [from, ...marks.map((mark) => mark.at).filter((time) => time > from && time <= at)];
   if (headline === NO_HEADLINE) {
@@ -204,7 +206,7 @@ function siteIn(value: string | undefined): string | null {
 /** The link, the Markdown and the element, with an empty line between them. */
 async function codeFor(
   { run, transcript }: FigureInput,
-  { words, theme, at, from, follow, view, only, headline, bare, width }: Chosen,
+  { words, theme, at, from, follow, view, only, headline, mesh, bare, width }: Chosen,
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({
@@ -219,7 +221,7 @@ async function codeFor(
   const shared = {
     lang: words.language,
     follow,
-    view: view === 'ring' && defaultView(run, follow) === 'ring' ? null : view,
+    view,
   };
   const plays = from !== undefined && view !== 'sequence';
   const address =
@@ -234,6 +236,7 @@ async function codeFor(
     autoplay: true,
     only,
     headline,
+    mesh,
     bare,
     width,
   };

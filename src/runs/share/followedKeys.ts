@@ -1,5 +1,4 @@
 // The keys that `follow` names: one key, or several with spaces between them, quoted as in redis-cli. Pure.
-import type { Config } from '../../engine/config';
 import type { Action, TimedAction } from '../../engine/record';
 import { splitArguments } from '../rediscli';
 
@@ -30,10 +29,3 @@ export function lastUsedKey(
   const last = timeline.findLast(({ at, action }) => at <= now && usedBy(action) !== undefined);
   return last ? usedBy(last.action) : keys[0];
 }
-
-/** Only Shards shows the slots of several keys, so it is their figure's default view. */
-export const viewForKeys = (
-  follow: string | null,
-  { config, timeline }: { readonly config: Config; readonly timeline: readonly TimedAction[] },
-): 'shards' | null =>
-  config.deployment === 'cluster' && followedKeys(follow, timeline).length > 1 ? 'shards' : null;

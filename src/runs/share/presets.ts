@@ -191,11 +191,11 @@ const worlds: readonly Preset[] = [
   ),
   group('sentinel-zones', { ...watched, sentinels: 3, quorum: 2, zones: 3 }),
   {
-    name: 'three-masters', // the first page: a usual small cluster with traffic, whose client does not know the slots yet
+    name: 'three-masters', // the first page: a usual small cluster with traffic, which already flows
     config: { masters: 3, replicas: 1, rate: 100, 'slot-table': 'empty' },
     seed: 7,
     timeline: [],
-    from: at(0),
+    from: at(2),
   },
   {
     name: 'six-masters-two-replicas', // two candidates for each master: equal ranks, split votes

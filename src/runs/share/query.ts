@@ -87,6 +87,8 @@ export interface Query {
   readonly headline: string | null;
   /** A figure has no box, no bar and no background. */
   readonly bare: boolean | null;
+  /** The ring draws who knows whom. */
+  readonly mesh: boolean | null;
   /** The greatest width of a figure, px. */
   readonly width: number | null;
   /** The lesson to open, by its name, and one of its steps, from 1. */
@@ -285,6 +287,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     lesson: read('lesson', (value) => value, '') ?? (input.has(TOUR) ? TOUR : null),
     only: read('only', parseNames, 'names such as n1 n4', true),
     headline: input.get('headline')?.trim() || null,
+    mesh: read('mesh', (value) => value === 'mesh' || parseFlag(value), 'yes, no'),
     bare: read('bare', (value) => value === 'bare' || parseFlag(value), 'yes, no'),
     width: parseWidth(input.get('width') ?? ''),
     step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
@@ -328,6 +331,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (query.traffic != null) params.set('traffic', query.traffic ? 'yes' : 'no');
   if (query.only != null) params.set('only', query.only.join(' '));
   if (query.headline != null) params.set('headline', query.headline);
+  if (query.mesh != null) params.set('mesh', query.mesh ? 'yes' : 'no');
   if (query.bare != null) params.set('bare', query.bare ? 'yes' : 'no');
   if (query.width != null) params.set('width', String(query.width));
   return params.toString().replaceAll('%2F', '/');

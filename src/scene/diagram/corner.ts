@@ -51,3 +51,7 @@ export function freeCorner(layout: Placed): number {
 /** What the field covers, once the labels have their places. */
 export const takenCorner = (layout: Placed): Box[] =>
   hasCorner(layout) ? [cornerBox(layout, freeCorner(layout))] : [];
+
+/** What the page's controls cover of a stage. */
+export const controlBoxes = ({ hasField }: { readonly hasField?: boolean }, layout: Placed): Box[] =>
+  hasField && hasCorner(layout) ? [SWITCH_BOX, ...takenCorner(layout)] : [];

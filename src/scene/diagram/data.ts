@@ -2,7 +2,6 @@
 import type { Wordings } from '../../i18n/data';
 import type { DataView } from '../run';
 import { keyCountOf } from './keyCounts';
-import { shownName } from './marks';
 import { keysOf } from './metrics';
 import { isServer } from './servers';
 import type { NodeView, StageInput, StageTexts } from './stage';
@@ -13,13 +12,8 @@ export interface Pile {
   readonly writes: number;
   /** Lost initial keys. */
   readonly keys: number;
-  /** The servers whose writes it adds to its own. */
-  readonly sharers?: readonly string[];
-  /** It counts the losses of all servers, so it may stand anywhere without a name. */
-  readonly isTotal?: boolean;
-  /** It takes fewer words rather than lie across the track. Only a pile that need not leave room for others does. */
-  readonly avoidsTrack?: boolean;
-  wordings(writes: number): Wordings;
+  /** For a place at its server, the longest first. */
+  readonly wordings: Wordings;
 }
 
 /** At a server with writes at risk, a second count of mostly the same writes is left out. */
@@ -27,14 +21,14 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
   ...lost.map((each): Pile => ({
     ...each,
     kind: 'lost',
-    wordings: (writes) => texts.lost(each.writes && writes, each.keys),
+    wordings: texts.lost(each.writes, each.keys),
   })),
   ...atRisk.map(({ name, writes, isOnDisk }): Pile => ({
     kind: 'atRisk',
     name,
     writes,
     keys: 0,
-    wordings: (some) => texts.atRisk(some, shownName(name), isOnDisk),
+    wordings: texts.atRisk(writes, isOnDisk),
   })),
   ...unreplicated
     .filter(({ name }) => atRisk.every((other) => other.name !== name))
@@ -43,7 +37,7 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
       name,
       writes,
       keys: 0,
-      wordings: (some) => texts.unreplicated(some, shownName(name), isPartial ? '+' : ''),
+      wordings: texts.unreplicated(writes, isPartial ? '+' : ''),
     })),
 ];
 
@@ -52,12 +46,12 @@ export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
   const isSum = data.hasLostAgain && data.lost.length === 1;
   return eachPile(data, texts).map((pile) =>
     isSum && pile.kind === 'lost'
-      ? { ...pile, wordings: (writes) => pile.wordings(writes).map((lines) => texts.data.inAll(lines)) }
+      ? { ...pile, wordings: pile.wordings.map((lines) => texts.data.inAll(lines)) }
       : pile,
   );
 }
 
-export const pileText = (pile: Pile): string => pile.wordings(pile.writes)[0]?.join(' ') ?? '';
+export const pileText = (pile: Pile): string => pile.wordings[0]?.join(' ') ?? '';
 
 /** The memory or the disk of a single server. */
 export interface Store {

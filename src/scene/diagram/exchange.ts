@@ -1,6 +1,6 @@
 // The client's request as rays: out to the node that it asks, and back on the same ray, with the last answer in the one pill.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
-import { isTrafficName } from '../../engine/names';
+import { isTrafficName, isWorkloadName } from '../../engine/names';
 import { mutesRequests } from '../subject';
 import type { Circle, Point } from './geometry';
 import { shownName } from './marks';
@@ -156,10 +156,32 @@ export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: TypeSc
 /** The number of a client library's own question to a sentinel. */
 const LOOKUP = 0;
 
+/** A redirect to the server that has just been promoted. */
+function findsNewMaster(
+  hops: readonly Hop[],
+  { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
+): boolean {
+  if (subject?.message !== 'redirect') return false;
+  const address = nodes.find(({ name }) => name === subject.nodes[0])?.address;
+  return hops.some(({ how, answer }) => how === 'moved' && answer.endsWith(` ${address}`));
+}
+
+/** A request of the workload is a dot in its stream, unless the headline is about it. */
+export function spelledOut(
+  exchange: Exchange | null,
+  { subject, nodes, requests, hidesConditions }: StageInput,
+): Exchange | null {
+  if (!exchange || !requests || hidesConditions || !isWorkloadName(exchange.client)) return exchange;
+  return subject?.message === 'request' || findsNewMaster(exchange.hops, { subject, nodes })
+    ? exchange
+    : null;
+}
+
 /** Whether the request is drawn without text, because the headline is about something else. */
 export const isMuted = (
   { client, hops, number }: Exchange,
-  { subject }: Pick<StageInput, 'subject'>,
+  { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
 ): boolean =>
   mutesRequests(subject) &&
+  !findsNewMaster(hops, { subject, nodes }) &&
   (isTrafficName(client) || number === LOOKUP || hops.length === 0 || subject?.message === 'vote');

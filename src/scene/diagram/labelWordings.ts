@@ -37,15 +37,7 @@ function halvesOf({ text, tone }: Line): LabelWording[] {
   }));
 }
 
-/** All that a label could be, the best first. */
-export function labelWordings({
-  shape,
-  status,
-  titles,
-  states,
-  keys,
-  roles: belowName,
-}: Worded): LabelWording[] {
+function usualWordings({ shape, status, titles, states, keys, roles: belowName }: Worded): LabelWording[] {
   const doubtsMaster =
     status.kind === 'says' && ` ${shape.watch?.verdicts}`.includes(` ${shape.watch?.follows}:`);
   const tone = doubtsMaster ? 'suspected' : toneOf(status);
@@ -62,14 +54,12 @@ export function labelWordings({
   const both = firsts.flatMap((role) => said.map((state) => ({ lines: [role, state] })));
   const alone = (lines: readonly Line[]): LabelWording[] => lines.map((line) => ({ lines: [line] }));
   const plain = [...alone(firsts), ...roles.flatMap(halvesOf), ...alone([{ text: shape.name, tone }])];
-  // The slots of a master are the last part of its label to go.
   const slots =
     shape.slots === ''
       ? []
-      : states.flatMap((text) => [
-          ...roles.map((role) => ({ ...role, text: `${role.text} · ${text}`, aside: ` · ${text}` })),
-          { text, tone },
-        ]);
+      : states.flatMap((text) =>
+          roles.map((role) => ({ ...role, text: `${role.text} · ${text}`, aside: ` · ${text}` })),
+        );
   if (isUsual(status) || said.length === 0)
     return [...(slots.length === 0 ? usual : []), ...both, ...alone(slots), ...plain];
   const joined = said.flatMap((state) =>
@@ -77,9 +67,23 @@ export function labelWordings({
   );
   // A name that the node cannot show stays, in the colour of the state.
   const named = isLong(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
-  const single = said.flatMap((state) => [
-    ...joined.filter(({ text }) => text.endsWith(state.text)),
-    ...(named.length > 0 ? [] : [state]),
-  ]);
+  const single = named.length > 0 ? joined : [...joined, ...said];
   return [...both, ...alone([...single, ...named]), ...said.flatMap(halvesOf), ...plain];
 }
+
+/** What decides between rivals comes before their state. */
+function withRivalry({ rivalry, titles, states, status }: Worded): LabelWording[] {
+  if (!rivalry) return [];
+  return titles.flatMap((text) => {
+    const role: Line = { text, tone: 'ink' };
+    const head: Line = { ...role, text: `${text} · ${rivalry}` };
+    return [
+      ...states.map((state) => ({ lines: [head, { text: state, tone: toneOf(status) }] })),
+      { lines: [role, { ...role, text: rivalry }] },
+      { lines: [head] },
+    ];
+  });
+}
+
+/** All that a label could be, the best first. */
+export const labelWordings = (node: Worded): LabelWording[] => [...withRivalry(node), ...usualWordings(node)];

@@ -1,5 +1,5 @@
 // What the layouts of all views have: the places of nodes and labels, and the lines between them.
-import type { Box, Circle, Geometry, Point } from './geometry';
+import type { Box, Circle, Geometry } from './geometry';
 import type { Label } from './labels';
 import type { Path } from './paths';
 
@@ -24,10 +24,12 @@ export interface Layout {
   /** The length of arrow heads, px, and the scale of the dots of messages. */
   readonly head: number;
   readonly dotScale: number;
-  /** The line of a replication link. Without a track, all messages take it. */
+  /** The line of a replication link. Outside the ring, heartbeats take it too. */
   route(from: Seat, to: Seat, layout: this): Path;
+  /** The line that an arrow between the two should take, if the view has one. */
+  lane?(from: Seat, to: Seat, layout: this): Path | null;
   readonly track?: Track;
-  /** What buttons and captions should leave in sight besides nodes and labels: boxes, arrows as rows of dots, a ring. */
+  /** What buttons and arrows should leave in sight besides nodes and labels: boxes, arrows as rows of dots, a ring. */
   readonly taken?: readonly Box[];
   readonly arrows?: readonly Circle[];
   readonly geometry?: Geometry;
@@ -51,8 +53,6 @@ export interface Track {
   exit(to: Seat, path: Path, layout: Layout): number;
   /** Where the first cut lies, if one is known. */
   cut(ends: readonly [Seat, Seat], path: Path, layout: Layout, walls: Crossings): number | null;
-  /** Places for the caption of a message, the nearest first. */
-  beside(dot: Point, width: number, height: number, layout: Layout): Point[];
 }
 
 /** Arrow heads and dots that suit a master of this radius. */
@@ -80,9 +80,6 @@ export const footprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => 
   { x, y, r: r * 1.15 },
   ...(isCrowned ? [{ x, y: y - r * 1.3, r: r * 0.4 }] : []),
 ];
-
-/** Between the dot of a message and its caption, px. */
-export const CAPTION_GAP = 13;
 
 const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
 

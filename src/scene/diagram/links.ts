@@ -55,6 +55,7 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
         name: picked,
         shard,
         state,
+        isCut: isCut(master, name),
         spoken: texts.link(master, name),
         selected: selection === picked || selection === linkName(name, master),
         recedes: state === 'follows' && isBystander(name, input) && isBystander(master, input),

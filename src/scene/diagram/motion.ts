@@ -1,5 +1,7 @@
 // Messages in motion. Only messages that were on the wire are drawn, and each moves slowly enough to be seen.
 // Boundary: no DOM; its clock are the wall milliseconds that the diagram hands in.
+import { curvesBetween } from './curves';
+import { meshPath, showsMesh } from './mesh';
 import { groupOf, isRoutine, isVoting, leastTime, mostOf, readFlights } from './flights';
 import type { FlightRecord, MoverKind } from './flights';
 import type { Crossings, Layout } from './layout';
@@ -31,6 +33,10 @@ export interface Mover {
   lead: Mover | null;
   /** The message that it answers, while that one is still seen on its way. */
   readonly after: Mover | null;
+  hasMetArrows?: boolean;
+  isHidden?: boolean;
+  /** It is drawn as an arrow, and has no dot. */
+  isArrow?: boolean;
   gone: boolean;
 }
 
@@ -75,13 +81,31 @@ export const createMotion = (): Motion => ({
   voting: false,
 });
 
-/** Bus messages run on the track, data along its arrow. */
+/** Data runs along its replication link. Bus messages run on the track, if there is one. */
 export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout): Path | null {
   const { seats, track } = layout;
   const a = seats.get(from);
   const b = seats.get(to);
   if (!a || !b) return null;
-  return track && groupOf(kind) !== 'data' ? track.path(a, b, layout) : layout.route(a, b, layout);
+  if (groupOf(kind) === 'data') return layout.route(a, b, layout);
+  if (track) return track.path(a, b, layout);
+  if (groupOf(kind) === 'weight') return curvesBetween(a, b, layout)[0]?.path ?? null;
+  return layout.geometry ? meshPath(a, b, layout) : layout.route(a, b, layout);
+}
+
+/** Beside arrows, the dots of other messages would be taken for them. */
+export function followArrows(
+  { movers }: Motion,
+  arrows: readonly Pick<Mover, 'from' | 'to' | 'path'>[],
+): void {
+  for (const mover of movers) {
+    const arrow = arrows.find(({ from, to }) => from === mover.from && to === mover.to);
+    const isBus = groupOf(mover.kind) !== 'data';
+    if (arrow && isBus) mover.path = arrow.path;
+    mover.isArrow = isBus && arrow !== undefined;
+    mover.hasMetArrows ||= arrows.length > 0;
+    mover.isHidden = isBus && !arrow && mover.hasMetArrows;
+  }
 }
 
 export const isLost = ({ arrivesAt }: Pick<Mover, 'arrivesAt'>): boolean => Number.isNaN(arrivesAt);
@@ -114,8 +138,9 @@ function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, { voting
   if (!playing && arrivesAt <= at) return false;
   if (!isRoutine(kind)) return true;
   if (voting || (settings.reducedMotion && playing)) return false;
-  // Between cards, a heartbeat has no line to follow.
-  return groupOf(kind) !== 'heartbeat' || (settings.heartbeats && !layout?.cards);
+  // A heartbeat needs a line to follow.
+  const hasLine = layout?.geometry ? layout.track !== undefined || showsMesh(input) : !layout?.cards;
+  return groupOf(kind) !== 'heartbeat' || (settings.heartbeats && hasLine);
 }
 
 function setOut(

@@ -11,6 +11,7 @@ import { dotsFrom } from './layout';
 import type { Layout, Seat } from './layout';
 import { isLong, marksOf, radiusFor, shownName } from './marks';
 import { metricsOf, usageOf } from './metrics';
+import { failingAt } from './requests';
 import { conditionOf, isPromoted, isServer, shardOf } from './servers';
 import type { NodeShape } from './shapes';
 import type {
@@ -38,6 +39,7 @@ import {
 import type { StatusContext } from './status';
 import type { Measure, TypeScale } from './type';
 import { rolesWithVersion } from './versionLabels';
+import { spokenSigns } from '../signs/spoken';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
@@ -63,6 +65,8 @@ interface Said {
   /** Its role says the most important thing: it is dead, or a candidate. */
   readonly isToldByRole?: boolean;
   readonly keys?: KeyCount | null;
+  /** Its rank or its epoch, while it has a rival. */
+  readonly rivalry?: string | undefined;
   /** What stands below a long name while all is well, if that is more than the shortest role. */
   readonly brief?: readonly string[];
 }
@@ -126,7 +130,10 @@ function ofServer(
       { ...node, cutOff: world.walled.has(node.name) },
       statusOf(node, metrics, null, world),
     ),
-    crowned: look === 'master' && node.slots.length > 0 && layout.detail === 'labels',
+    crowned:
+      look === 'master' &&
+      (node.slots.length > 0 || (node.relations.replaced && Boolean(node.claims?.length))) &&
+      layout.detail === 'labels',
   };
   const say = (): Said => {
     const found = statusOf(node, metrics, doubt, world);
@@ -137,8 +144,11 @@ function ofServer(
     const isToldByRole = standing === 'dead' || standing === 'candidate';
     const end = own.look === 'master' ? migrationEnd(node, input) : undefined;
     const role = [node, { ...node, master: null }].map((each) => end ?? texts.role(each, told));
+    const rivalry = world.rivalries.get(node.name);
+    if (rivalry?.by === 'epoch') role.push(texts.role({ ...node, zone: null }, 'master'));
     return {
       status,
+      rivalry: rivalry && texts[rivalry.by](rivalry.value),
       role: [...new Set(role)],
       isToldByRole,
       state: texts.state(node, status),
@@ -205,7 +215,9 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   const shape: NodeShape = {
     ...own,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
-    described: input.playing ? '' : spokenData(node, input),
+    described: input.playing
+      ? ''
+      : [spokenData(node, input) || [], spokenSigns(node, input)].flat().join(', '),
     lost,
     name,
     role,
@@ -218,6 +230,7 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
+    failing: failingAt(node, input),
     timer: timerOf(node, world),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
@@ -228,13 +241,13 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     highlighted: input.highlight.includes(name),
     ...(input.only?.includes(name) === false && { isDimmed: true }),
     disputed: input.disputed.includes(name),
-    recedes: isUsual(said.status) && isBystander(name, input),
+    recedes: isUsual(said.status) && isBystander(name, input) && !node.sent,
     caption,
     label: null,
   };
-  const { status, keys, isToldByRole, brief = said.role.slice(-1) } = said;
+  const { status, keys, rivalry, isToldByRole, brief = said.role.slice(-1) } = said;
   const titles = titlesOf(seat, said.role, request);
-  return { shape, status, keys, isToldByRole, titles, roles: brief, states: said.state };
+  return { shape, status, keys, rivalry, isToldByRole, titles, roles: brief, states: said.state };
 }
 
 /** In bands, only important nodes are elements, and the first one, so that the keyboard has a place to begin. */
@@ -269,7 +282,7 @@ export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | nul
   });
 
 /** A node, and all that its label could say, the longest wording first. */
-export interface Worded extends Pick<Said, 'status' | 'keys' | 'isToldByRole'> {
+export interface Worded extends Pick<Said, 'status' | 'keys' | 'rivalry' | 'isToldByRole'> {
   readonly shape: NodeShape;
   /** Without the name. */
   readonly roles: readonly string[];
@@ -279,6 +292,15 @@ export interface Worded extends Pick<Said, 'status' | 'keys' | 'isToldByRole'> {
 
 export function ballotBoxes({ votes, ballots, x, y, r }: NodeShape): Box[] {
   if (!votes) return [];
+  if (ballots === 0)
+    return [
+      {
+        left: x + r * 1.4,
+        right: x + r * 2.2,
+        top: y - r * 0.4 * votes.need,
+        bottom: y + r * 0.4 * votes.need,
+      },
+    ];
   const [half, middle] = [Math.min(4, votes.need) * r * 0.45, y + ballots * r * 1.67];
   return [{ left: x - half, right: x + half, top: middle - r * 0.35, bottom: middle + r * 0.35 }];
 }

@@ -80,3 +80,20 @@ export function arrowHead(tip: Point, before: Point, size: number): string {
   ];
   return `M${corners.map(({ x, y }) => `${rounded(x)},${rounded(y)}`).join('L')}Z`;
 }
+
+/** A stream along a line, so many px wide. */
+export const bandAlong =
+  (path: Path, width: number) =>
+  (share: number, lane: number): Point => {
+    const { x, y } = pointAt(path, share);
+    const before = pointAt(path, share - 0.02);
+    const after = pointAt(path, share + 0.02);
+    const aside = (lane * width) / (distance(before, after) || 1);
+    return { x: x - (after.y - before.y) * aside, y: y + (after.x - before.x) * aside };
+  };
+
+/** The points of a quadratic curve. */
+export const bowThrough = (from: Point, control: Point, to: Point, steps = 20): Point[] =>
+  Array.from({ length: steps + 1 }, (_, step) =>
+    between(between(from, control, step / steps), between(control, to, step / steps), step / steps),
+  );

@@ -3,7 +3,6 @@ import { slotAngle } from './geometry';
 import { bandHue } from './hues';
 import { slotsName } from './picked';
 import { isPromoted, isServer } from './servers';
-import { ringFacts } from './slotFacts';
 import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];
@@ -39,7 +38,10 @@ function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
 
 export function segmentShapes(input: StageInput, isBand: boolean): readonly SegmentShape[] {
   const { ring, nodes, selection, texts, data, playing } = input;
-  const facts = data && !playing ? ringFacts(data, texts) : [];
+  const hot = playing ? null : data?.hot;
+  const facts = hot
+    ? [{ slot: hot.slot, text: texts.data.hotKey(hot.key, hot.slot, Math.round(hot.share * 100)) }]
+    : [];
   const unaware = unawareIn(nodes);
   const given = JSON.stringify([
     isBand,
@@ -58,7 +60,7 @@ export function segmentShapes(input: StageInput, isBand: boolean): readonly Segm
 /** Joins neighbouring slots with the same owner and service to one piece. */
 function shapesOf(
   { ring, nodes, selection, texts }: StageInput,
-  facts: ReturnType<typeof ringFacts>,
+  facts: readonly { readonly slot: number; readonly text: string }[],
   unaware: ReadonlySet<string>,
   isBand: boolean,
 ): SegmentShape[] {

@@ -35,6 +35,7 @@ export interface Line {
   readonly tone: Tone;
   /** The beginning or the end of the text that is written in quiet letters. */
   readonly aside?: string;
+  readonly pile?: TextShape['pile'];
 }
 
 export interface NodeLabel {
@@ -69,6 +70,10 @@ export interface NodeShape {
   readonly condition: ServerCondition | null;
   /** Of a server: its load, and the share of maxmemory that is in use, 0…1. */
   readonly usage?: { readonly load: number; readonly memory: number };
+  /** Requests a second that fail because of it. */
+  readonly failing: number;
+  /** Degrees clockwise, where a neighbour stands in the crown's usual place. */
+  readonly crownTurn?: number;
   readonly role: NodeView['role'];
   readonly process: NodeView['process'];
   readonly state: NodeView['state'];
@@ -120,6 +125,8 @@ export interface LinkShape {
   readonly spoken: string;
   readonly selected: boolean;
   readonly recedes: boolean;
+  /** The network is cut between its ends. */
+  readonly isCut: boolean;
   /** Paths: the whole arrow from master to replica, its dotted part, the part that has been copied, and its head. */
   readonly way: string;
   readonly shaft: string;
@@ -129,7 +136,7 @@ export interface LinkShape {
   readonly middle: Point & { readonly turn: number };
 }
 
-/** A cross, a tick, or an arrow in the direction that still passes. `turn` is in degrees. */
+/** Scissors, a tick, or an arrow in the direction that still passes. `turn` is in degrees. */
 export interface WallSign extends Point {
   readonly kind: 'cut' | 'open' | 'passes';
   readonly turn: number;
@@ -145,7 +152,6 @@ export interface WallShape {
   /** Its line, with gaps for labels, and the closed shape within a border. */
   readonly path: string;
   readonly area?: string;
-  readonly outline?: readonly Point[];
   /** It has so many turns that it needs a thin line. */
   readonly fine: boolean;
   /** The angles at which it crosses the track. */
@@ -196,6 +202,13 @@ export interface ChipShape {
   readonly box: Box;
 }
 
+/** Between two nodes of which at least one knows the other. */
+export interface MeshLine {
+  readonly names: readonly [string, string];
+  readonly path: string;
+  readonly isMutual: boolean;
+}
+
 /** What the scenes of all views have. */
 export interface Scene<L extends Layout = Layout> {
   readonly layout: L;
@@ -203,6 +216,9 @@ export interface Scene<L extends Layout = Layout> {
   readonly links: readonly LinkShape[];
   /** The line between the ends of the selected link. */
   readonly thread: readonly Point[] | null;
+  /** The ring has its client in the middle instead. */
+  readonly clients?: readonly ClientShape[];
+  readonly mesh?: readonly MeshLine[];
   readonly walls: readonly WallShape[];
   readonly rays: readonly RayShape[];
   readonly pills: readonly PillShape[];
@@ -220,7 +236,7 @@ export interface TextShape extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
   readonly size: number;
   readonly isStrong: boolean;
-  /** It counts writes, as a pile of the ring does. */
+  /** It counts such writes. */
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
 }
 

@@ -9,7 +9,7 @@ import type { Box } from './geometry';
 export type {
   Doubt,
   NodeMetrics,
-  SaidKind,
+  ArrowKind,
   StageTexts,
   Standing,
   StateKind,
@@ -54,6 +54,8 @@ export interface StageInput {
   readonly data?: DataView | null;
   /** Messages on the wire (see Latest.flights). A message that comes again is recognised. */
   readonly flights: Float64Array;
+  /** The workload's latest requests: see worker/frames/requests.ts. */
+  readonly requests?: Float64Array;
   readonly exchanges: readonly Exchange[];
   readonly cuts: readonly Cut[];
   /** What the headline is about. The same object while it does not change. */
@@ -73,6 +75,8 @@ export interface StageInput {
   readonly covered?: Box | null;
   /** A figure is about these processes. Flow draws no others, and the ring dims them. */
   readonly only?: readonly string[] | null;
+  /** The ring draws who knows whom, whatever the subject is. */
+  readonly hasMesh?: boolean;
   /** A small figure between paragraphs. */
   readonly isBare?: boolean;
   /** The followed key. */
@@ -100,6 +104,8 @@ export interface Chip {
   readonly node: string;
   /** The longest first. */
   readonly wordings: readonly string[];
+  /** By itself. Absent if it has a TTL to show, too. */
+  readonly value?: string;
   /** It is not as on the key's master. */
   readonly differs: boolean;
   /** The server has no such key. */

@@ -1,10 +1,17 @@
 // What the stage keeps from one input to the next: places, the request in the middle, moving messages and the last scene.
 // While the run is paused, all of it follows from the input alone. Boundary: no DOM; wall time is handed in.
 import { isTrafficName } from '../../engine/names';
+import { arrowShapes } from '../signs/arrows';
+import type { ArrowShape } from '../signs/arrows';
+import { messagesIn } from '../signs/messages';
+import { standingStill, streamShapes } from '../signs/traffic';
+import type { StreamShape } from '../signs/traffic';
+import { controlBoxes } from './corner';
+import { spelledOut } from './exchange';
 import { isVoting } from './flights';
 import { crowdFrom } from './layout';
 import type { Layout } from './layout';
-import { createMotion, takeIn } from './motion';
+import { createMotion, followArrows, takeIn } from './motion';
 import type { Motion } from './motion';
 import { withRawReply } from './rawReply';
 import type { Scene } from './shapes';
@@ -13,7 +20,7 @@ import type { Showcase } from './showcase';
 import type { StageInput } from './stage';
 import { typeScale } from './type';
 import type { Measure } from './type';
-import type { Arranging, StageView } from './view';
+import type { Arranging, SceneRequest, StageView } from './view';
 
 export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly view: StageView<L, S>;
@@ -22,6 +29,8 @@ export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L
   readonly place: (request: Arranging) => L;
   size: { readonly width: number; readonly height: number };
   scene: S | null;
+  streams: readonly StreamShape[];
+  arrows: readonly ArrowShape[];
   /** The input from which the scene was made. */
   drawn: StageInput | null;
   showcase: Showcase;
@@ -43,6 +52,8 @@ export const createStaging = <L extends Layout, S extends Scene<L>>(
   place: view.createLayout(),
   size,
   scene: null,
+  streams: [],
+  arrows: [],
   drawn: null,
   showcase: emptyShowcase,
   quiet: false,
@@ -77,6 +88,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.disputed !== drawn.disputed ||
     now.covered !== drawn.covered ||
     now.only !== drawn.only ||
+    now.hasMesh !== drawn.hasMesh ||
     JSON.stringify(now.whatIf) !== JSON.stringify(drawn.whatIf) ||
     JSON.stringify(now.key) !== JSON.stringify(drawn.key) ||
     !sameSettings(now, drawn) ||
@@ -95,6 +107,13 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
 
 function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   const { shown } = showcase;
+  // Among votes, the OK to CLUSTER FAILOVER would pass for one.
+  if (
+    shown?.key === null &&
+    input.nodes.some(({ sent }) => sent?.some(({ kind }) => kind === 'vote')) &&
+    shown.hops.at(-1)?.answer === 'OK'
+  )
+    return true;
   if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
   // A sample stays for seconds of wall time, in which its server may stop.
   const answered = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
@@ -105,7 +124,7 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
 interface Staged<S> {
   readonly scene: S;
   /** The client's part changes far more often than the rest. */
-  readonly changed: 'all' | 'client' | 'traffic' | 'nothing';
+  readonly changed: 'all' | 'client' | 'moving' | 'nothing';
 }
 
 export function updateStaging<L extends Layout, S extends Scene<L>>(
@@ -117,16 +136,17 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
   staging.updatedAt = wall;
   const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wall - updatedAt);
   staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
-  const exchange = staging.showcase.shown;
+  const exchange = spelledOut(staging.showcase.shown, input);
+  const last = spelledOut(showcase.shown, input);
   const quiet = (staging.quiet = isQuiet(staging, input));
   const type = typeScale(size.width, input.settings.theme);
   const layout = staging.place({ input, size, type, measure });
   const request = { input, layout, type, exchange, quiet, measure };
-  const isOtherRequest = exchange !== showcase.shown || quiet !== wasQuiet;
+  const isOtherRequest = exchange !== last || (exchange !== null && quiet !== wasQuiet);
   let staged: Staged<S>;
   if (
     layout !== before?.layout ||
-    exchange?.client !== showcase.shown?.client ||
+    exchange?.client !== last?.client ||
     (!view.request && isOtherRequest) ||
     isStale(staging, input, wall)
   ) {
@@ -135,10 +155,36 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
   } else if (view.request && !input.whatIf && isOtherRequest) {
     staged = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
   } else {
-    const moved = view.traffic?.scene(request, before);
-    staged = moved ? { changed: 'traffic', scene: moved } : { changed: 'nothing', scene: before };
+    const moved = view.moving?.scene(request, before);
+    staged = moved ? { changed: 'moving', scene: moved } : { changed: 'nothing', scene: before };
   }
   staging.scene = staged.scene;
+  const isSequel = input.playing && layout === before?.layout && motion.generation === input.generation;
   takeIn(motion, input, layout, staged.scene.walls);
+  placeSigns(staging, staged, request, isSequel);
   return staged;
+}
+
+/** `isSequel`: the picture goes on from the last one, so what stands there may stay. */
+function placeSigns<L extends Layout, S extends Scene<L>>(
+  staging: Staging<L, S>,
+  { scene, changed }: Staged<S>,
+  { input, type, measure }: SceneRequest<L>,
+  isSequel: boolean,
+): void {
+  const { view, motion } = staging;
+  const streams = streamShapes(input, (server) => view.streamTo(server, scene, { type, measure }));
+  staging.streams =
+    isSequel && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams;
+  const { seats } = scene.layout;
+  const messages = messagesIn(input, motion.movers).filter(
+    ({ from, to }) => seats.has(from) && seats.has(to),
+  );
+  if (messages.length === 0) staging.arrows = [];
+  else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
+    const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];
+    const before = isSequel ? staging.arrows : [];
+    staging.arrows = arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
+  }
+  followArrows(motion, staging.arrows);
 }

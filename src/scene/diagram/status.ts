@@ -5,6 +5,8 @@ import type { StatedLag } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../run';
 import { cutTest, divisionOf } from './cuts';
 import { statedLag } from './lag';
+import { rivalriesIn } from './rivals';
+import type { Rivalry } from './rivals';
 import { isRetired, isServer, outsidersIn } from './servers';
 import type { Look, Tone } from './shapes';
 import type {
@@ -38,6 +40,7 @@ export interface StatusContext {
   readonly walled: ReadonlySet<string>;
   /** The servers that were taken out and shut down. */
   readonly retired: ReadonlySet<string>;
+  readonly rivalries: ReadonlyMap<string, Rivalry>;
   readonly outsiders: ReadonlySet<string>;
   /** The nodes at the other end of its cut links. A walled or dead node says so itself, unless it is this one's master. */
   cutFrom(node: NodeView): readonly string[];
@@ -73,6 +76,7 @@ export function statusContextOf(
   return {
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
     outsiders: outsidersIn(nodes, deployment),
+    rivalries: rivalriesIn(deployment === 'cluster' && !hidesConditions ? nodes : []),
     slotted: deployment === 'cluster',
     at: whatIf || hidesConditions ? null : (at ?? null),
     isMixed: nodes.some(({ version }) => version !== nodes[0]?.version),
@@ -153,6 +157,7 @@ function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContex
     knows,
     relations: { writers },
   } = node;
+  if (node.refusedVote) return 'refusesVote';
   if (isFormer(node) && world.slotted && claims !== null) return 'deposed';
   if (isFormer(node) && (writers === 'all' || writers === 'some')) return 'stillWrites';
   if (world.walled.has(node.name)) return 'cutOff';

@@ -1,28 +1,22 @@
-// Whom a sentinel watches, votes for or promotes, by what it knows itself. Boundary: names only; each view draws the lines.
+// Whom a sentinel watches. Boundary: names only; each view draws the lines. Its messages are arrows: see signs/messages.ts.
+import { messagesIn } from '../signs/messages';
 import type { Tone } from './shapes';
-import type { SentinelView } from './stage';
-import { watchOf } from './status';
-import type { StatusContext } from './status';
+import type { SentinelView, StageInput } from './stage';
 
 export interface Tie {
-  readonly kind: 'answered' | 'unanswered' | 'cut' | 'vote' | 'promotes';
+  readonly kind: 'answered' | 'unanswered';
   readonly from: string;
   readonly to: string;
 }
 
-/** From back to front. */
-export const tieTones: Readonly<Record<Tie['kind'], Tone>> = {
-  cut: 'ink',
-  answered: 'quiet',
-  unanswered: 'suspected',
-  promotes: 'asking',
-  vote: 'agreed',
-};
+export const tieTones: Readonly<Record<Tie['kind'], Tone>> = { answered: 'quiet', unanswered: 'suspected' };
 
-export function tiesOf(sentinel: SentinelView, world: StatusContext): Tie[] {
-  const { name: from, process, follows, failover, vote, isUnanswered } = sentinel;
+/** The line to a silent master gives way to the arrows of its failover. */
+export function tiesOf(
+  { name: from, process, follows, isUnanswered }: SentinelView,
+  input: StageInput,
+): Tie[] {
   if (process !== 'up' || follows === null) return [];
-  if (failover?.promoted) return [{ kind: 'promotes', from, to: failover.promoted }];
-  if (vote && watchOf(sentinel, world).kind === 'voted') return [{ kind: 'vote', from, to: vote.for }];
+  if (isUnanswered && messagesIn(input, []).length > 0) return [];
   return [{ kind: isUnanswered ? 'unanswered' : 'answered', from, to: follows }];
 }

@@ -4,7 +4,7 @@ import type { Brush } from '../draw/brush';
 import type { Layers } from '../draw/layers';
 import type { Palette } from '../draw/palette';
 import type { DataWanted } from '../run';
-import type { Point } from './geometry';
+import type { Box, Point } from './geometry';
 import type { Layout } from './layout';
 import type { Scene } from './shapes';
 import type { Exchange, StageInput } from './stage';
@@ -32,6 +32,21 @@ export interface Backdrop<S extends Scene = Scene> {
   nodeAt(point: Point, scene: S): string | null;
 }
 
+/** Where the requests for one server run. */
+export interface StreamCourse {
+  /** A request's place after this share of its way. `lane` is -0.5…0.5, across the stream. */
+  readonly at: (share: number, lane: number, slot?: number) => Point;
+  /** The share at which a request ends that does not get through. */
+  readonly stop: number;
+  /** The same for the small area in which its failures stand. */
+  readonly failures: (share: number, lane: number) => Point;
+  readonly mostCrosses?: number;
+  /** Its dots pass over their own colour, so they need a rim. */
+  readonly crossesSlots?: boolean;
+  /** All streams together show at most so many requests a second. */
+  readonly mostRate: number;
+}
+
 export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly name: StageViewName;
   /** What it asks of the worker besides the usual frame. */
@@ -45,8 +60,12 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
     scene(request: SceneRequest<L>, before: S): S;
     draw(layers: Layers, scene: S, brush: Brush): void;
   };
-  /** The part that moves with the time of the run. `scene` returns null while there is none. */
-  readonly traffic?: {
+  /** Null if the server gets no stream. */
+  streamTo(server: string, scene: S, letters: Letters): StreamCourse | null;
+  /** Its texts and shapes besides nodes, labels, chips and replies, which the words of arrows leave in sight. */
+  occupied(scene: S, letters: Letters): readonly Box[];
+  /** Its own part that moves with the time of the run. `scene` returns null while there is none. */
+  readonly moving?: {
     scene(request: SceneRequest<L>, before: S): S | null;
     draw(layers: Layers, scene: S, brush: Brush): void;
   };

@@ -29,6 +29,7 @@ export function attributesOf(shape: NodeShape): Readonly<Record<string, string |
     'data-condition': shape.condition,
     'data-load': shape.usage ? `${shape.usage.load}` : null,
     'data-memory': shape.usage ? `${shape.usage.memory}` : null,
+    'data-failing': `${shape.failing}`,
     'data-look': shape.look,
     'data-dot': shape.caption === '' && shape.look === 'replica' ? 'true' : null,
     'data-disputed': shape.disputed ? 'true' : null,

@@ -3,11 +3,10 @@
 import { select } from 'd3';
 import { mend, setAttribute, write } from './brush';
 import type { Brush, Layer } from './brush';
+import { CUT_SIGN } from './drawWalls';
 import { pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
-
-const mostLines = 3;
 
 export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): void {
   const groups = layer
@@ -16,11 +15,7 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
       nodes.filter(({ label }) => label !== null),
       ({ name }) => name,
     )
-    .join((enter) => {
-      const group = enter.append('g').attr('class', 'hs-label');
-      for (let line = 0; line < mostLines; line++) group.append('text');
-      return group;
-    })
+    .join((enter) => enter.append('g').attr('class', 'hs-label'))
     .attr('data-label', ({ name }) => name)
     .attr('data-recedes', ({ recedes }) => recedes || null)
     .attr('data-dimmed', ({ isDimmed }) => isDimmed ?? null);
@@ -30,23 +25,26 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
     (group, { label }) => {
       if (!label) return;
       const { x, y, anchor, lines, isWrapped = false } = label;
-      [...(group.node()?.children ?? [])].forEach((text, index) => {
-        const line = lines[index];
-        const isStrong = index === 0 || isWrapped;
-        writeLine(text, line, type.facts);
-        if (!line) return;
-        setAttribute(text, 'class', `hs-tone-${line.tone}${isStrong ? ' hs-strong' : ''}`);
-        setAttribute(text, 'text-anchor', anchor);
-        setAttribute(text, 'font-size', `${isStrong ? type.title : type.facts}`);
-        setAttribute(text, 'x', x.toFixed(1));
-        setAttribute(text, 'y', (y + (index - (lines.length - 1) / 2) * type.line).toFixed(1));
-      });
+      group
+        .selectAll<SVGTextElement, Line>('text')
+        .data(lines)
+        .join('text')
+        .each(function place(line, index) {
+          const isStrong = index === 0 || isWrapped;
+          writeLine(this, line, type.facts);
+          const pile = line.pile ? ` hs-pile hs-pile-${line.pile}` : '';
+          setAttribute(this, 'class', `hs-tone-${line.tone}${isStrong ? ' hs-strong' : ''}${pile}`);
+          setAttribute(this, 'text-anchor', anchor);
+          setAttribute(this, 'font-size', `${isStrong ? type.title : type.facts}`);
+          setAttribute(this, 'x', x.toFixed(1));
+          setAttribute(this, 'y', (y + (index - (lines.length - 1) / 2) * type.line).toFixed(1));
+        });
     },
   );
 }
 
-function writeLine(element: Element, line: Line | undefined, asideSize: number): void {
-  if (!line?.aside) return write(element, line?.text ?? '');
+function writeLine(element: Element, line: Line, asideSize: number): void {
+  if (!line.aside) return write(element, line.text);
   const { text, aside } = line;
   const parts = text.startsWith(aside)
     ? [aside, text.slice(aside.length)]
@@ -79,7 +77,7 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
   mend(
     groups,
     (link) => JSON.stringify(link),
-    (group, { name, shard, state, spoken, selected, way, shaft, copied, head, middle }) => {
+    (group, { name, shard, state, isCut, spoken, selected, way, shaft, copied, head, middle }) => {
       group
         .attr('class', `hs-link ${hueClass(shard)}`)
         .attr('data-link', name)
@@ -92,10 +90,10 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
       group.select('.hs-head').attr('d', head);
       group
         .select('.hs-sign')
-        .attr('d', signs[state] ?? null)
+        .attr('d', isCut ? CUT_SIGN : (signs[state] ?? null))
         .attr(
           'transform',
-          `translate(${middle.x.toFixed(1)},${middle.y.toFixed(1)}) rotate(${middle.turn.toFixed(0)})`,
+          `translate(${middle.x.toFixed(1)},${middle.y.toFixed(1)}) rotate(${isCut ? 0 : middle.turn.toFixed(0)})`,
         );
     },
   );

@@ -104,7 +104,10 @@ function fillBody(group: Group, shape: NodeShape, least?: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
   group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
-  group.select('.hs-crown').attr('data-worn', `${crowned}`);
+  group
+    .select('.hs-crown')
+    .attr('data-worn', `${crowned}`)
+    .attr('transform', shape.crownTurn ? `rotate(${shape.crownTurn})` : null);
   write(group.select<SVGTextElement>('.hs-caption').node(), caption);
   const size = captionSize(caption, r, least);
   const isTight = caption.length * size * WIDEST_LETTER > 1.9 * r;
@@ -162,7 +165,7 @@ function markCondition(group: Group, { condition, r, label }: NodeShape): void {
 
 /** What the body itself shows, without its place and its words. */
 const bodyOf = (shape: NodeShape) =>
-  JSON.stringify({ ...shape, x: 0, y: 0, spoken: '', described: '', label: shape.label?.anchor });
+  JSON.stringify({ ...shape, x: 0, y: 0, failing: 0, spoken: '', described: '', label: shape.label?.anchor });
 
 type Drawn = SVGGElement & { hsBody?: string };
 

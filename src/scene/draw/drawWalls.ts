@@ -5,9 +5,13 @@ import type { Brush, Layer } from './brush';
 import { rounded } from '../diagram/geometry';
 import type { Scene, WallShape, WallSign } from '../diagram/shapes';
 
+/** Scissors. A cross would stand for a failed request. */
+export const CUT_SIGN =
+  'M-3.4,-2.2L8,4.6M-3.4,2.2L8,-4.6M-3,-3.6a2.6,2.6 0 1 0 -5.2,0a2.6,2.6 0 1 0 5.2,0M-3,3.6a2.6,2.6 0 1 0 -5.2,0a2.6,2.6 0 1 0 5.2,0';
+
 /** Within a circle of radius 10. */
 const glyphs: Readonly<Record<WallSign['kind'], string>> = {
-  cut: 'M-4,-4L4,4M-4,4L4,-4',
+  cut: CUT_SIGN,
   passes: 'M-5,0H5M1,-4L5,0L1,4',
   open: 'M-4.4,0.2L-1.3,3.5L4.6,-3.2',
 };
@@ -31,7 +35,7 @@ export function drawWalls(layer: Layer, { walls }: Scene, { type }: Brush): void
           .attr('class', 'hs-wall-sign')
           .attr(
             'transform',
-            `translate(${rounded(x)},${rounded(y)}) rotate(${rounded(turn)}) scale(${rounded(type.facts / 14)})`,
+            `translate(${rounded(x)},${rounded(y)}) rotate(${glyph === 'passes' ? rounded(turn) : 0}) scale(${rounded(type.facts / 14)})`,
           );
         sign.append('circle').attr('r', 10);
         sign.append('path').attr('d', glyphs[glyph]);

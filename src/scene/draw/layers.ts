@@ -16,13 +16,15 @@ const below = [
     'links',
     'walls',
     'mark',
+    'mesh',
     'rays',
+    'traffic',
     'client-button',
     'nodes',
   ] as const),
 ] as const;
 /** These layers are above the dots, so that words stay readable while messages pass. */
-const above = ['tags', 'data', 'sayings', 'labels', 'chips', 'client', 'pills'] as const;
+const above = ['tags', 'data', 'client', 'arrows', 'labels', 'chips', 'pills'] as const;
 
 export type Layers = Readonly<Record<(typeof below)[number] | (typeof above)[number], Layer>>;
 

@@ -11,7 +11,7 @@ import { messageName } from '../diagram/picked';
 import type { Palette } from './palette';
 
 type Pen = CanvasRenderingContext2D;
-type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check' | 'cross';
+type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check';
 
 interface Look {
   readonly color: 'heartbeat' | 'suspected' | 'failed' | 'asking' | 'agreed' | 'ink' | 'shard';
@@ -24,7 +24,7 @@ const looks: Readonly<Record<MoverKind, Look>> = {
   ping: { color: 'heartbeat', outline: 'disc', r: 2.6 },
   pong: { color: 'heartbeat', outline: 'disc', r: 2.6 },
   suspicion: { color: 'suspected', outline: 'diamond', r: 4 },
-  fail: { color: 'failed', outline: 'cross', r: 7.5 },
+  fail: { color: 'failed', outline: 'diamond', r: 4 },
   voteRequest: { color: 'asking', outline: 'ring', r: 8.5 },
   vote: { color: 'agreed', outline: 'check', r: 9 },
   update: { color: 'ink', outline: 'square', r: 5 },
@@ -62,18 +62,11 @@ function trace(pen: Pen, outline: Outline, { x, y }: Point, r: number): void {
 }
 
 /** The sign inside a large dot. */
-function sign(pen: Pen, outline: 'check' | 'cross', { x, y }: Point, r: number, paper: string): void {
+function sign(pen: Pen, { x, y }: Point, r: number, paper: string): void {
   pen.beginPath();
-  if (outline === 'check') {
-    pen.moveTo(x - r * 0.45, y + r * 0.05);
-    pen.lineTo(x - r * 0.1, y + r * 0.38);
-    pen.lineTo(x + r * 0.47, y - r * 0.34);
-  } else {
-    pen.moveTo(x - r * 0.36, y - r * 0.36);
-    pen.lineTo(x + r * 0.36, y + r * 0.36);
-    pen.moveTo(x + r * 0.36, y - r * 0.36);
-    pen.lineTo(x - r * 0.36, y + r * 0.36);
-  }
+  pen.moveTo(x - r * 0.45, y + r * 0.05);
+  pen.lineTo(x - r * 0.1, y + r * 0.38);
+  pen.lineTo(x + r * 0.47, y - r * 0.34);
   pen.strokeStyle = paper;
   pen.lineWidth = Math.max(1.3, r * 0.22);
   pen.lineCap = 'round';
@@ -99,7 +92,7 @@ function paintOne(mover: Mover, alpha: number, brush: Brush): void {
   const isTurnedOff = mover.lead !== null;
   const r = full * brush.scale * (isTurnedOff ? 0.6 : 1);
   const color = colorOf(mover, palette);
-  if (groupOf(mover.kind) === 'weight' && !isTurnedOff) {
+  if (groupOf(mover.kind) === 'weight' && !isTurnedOff && brush.layout.track) {
     pen.globalAlpha = 0.5 * alpha;
     paintTail(mover, color, brush);
   }
@@ -114,7 +107,7 @@ function paintOne(mover: Mover, alpha: number, brush: Brush): void {
   } else {
     pen.fillStyle = color;
     pen.fill();
-    if (outline === 'check' || outline === 'cross') sign(pen, outline, at, r, palette.paper);
+    if (outline === 'check') sign(pen, at, r, palette.paper);
   }
 }
 
@@ -129,7 +122,7 @@ function ring({ path, progress }: Mover, { pen, palette, scale }: Brush): void {
 }
 
 const isSeen = (mover: Mover): boolean =>
-  !mover.gone && !isCarried(mover) && !(mover.after && !mover.after.gone);
+  !mover.gone && !mover.isHidden && !isCarried(mover) && !(mover.after && !mover.after.gone);
 
 /** The nearest message that is still on its way; null when none is within reach. */
 export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mover | null {
@@ -137,8 +130,8 @@ export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mov
   let least = reach;
   for (const mover of movers) {
     if (!isSeen(mover)) continue;
-    const at = pointAt(mover.path, mover.progress);
-    const away = Math.hypot(at.x - x, at.y - y);
+    const places = mover.isArrow ? mover.path.points : [pointAt(mover.path, mover.progress)];
+    const away = Math.min(...places.map((at) => Math.hypot(at.x - x, at.y - y)));
     if (away <= least) [best, least] = [mover, away];
   }
   return best;
@@ -168,7 +161,7 @@ export function paintDots(
   for (const mover of movers) {
     const alpha = faded(mover, routine);
     if (alpha <= 0 || !isSeen(mover)) continue;
-    paintOne(mover, alpha, brush);
+    if (!mover.isArrow) paintOne(mover, alpha, brush);
     pen.globalAlpha = 1;
     if (messageName(mover) === picked) ring(mover, brush);
   }

@@ -29,26 +29,18 @@ test('the ring and the client stand in the middle', () => {
 test.for([
   [en, 'at risk'],
   [ko, '위험'],
-] as const)(
-  'draws every line of a pile, which says at each width that its writes are at risk (%#)',
-  ([texts, risk]) => {
-    const input = inputAfter(
-      'sentinel replicas=2 rate=50 seed=7',
-      'run for=2s',
-      'cut n1 | n2 n3 s1 s2 s3',
-      'run for=9s',
+] as const)('says at each width that a master’s writes are at risk (%#)', ([texts, risk]) => {
+  const input = inputAfter(
+    'sentinel replicas=2 rate=50 seed=7',
+    'run for=2s',
+    'cut n1 | n2 n3 s1 s2 s3',
+    'run for=9s',
+  );
+  for (const width of [280, 300, 320, 350, 390, 430, 570, 640])
+    expect(createStill({ width, height: 340 })({ ...input, texts }, '').svg, `${width} px`).toContain(
+      `${risk}</text>`,
     );
-    const piles = [280, 300, 320, 350, 390, 430, 570, 640].flatMap((width) => {
-      const { svg, scene } = createStill({ width, height: 340 })({ ...input, texts }, '');
-      return (scene.data?.piles ?? []).map(({ lines }) => ({ svg, lines }));
-    });
-    expect(piles.some(({ lines }) => lines.length > 2)).toBe(true);
-    for (const { svg, lines } of piles) {
-      expect(lines.join(' ')).toContain(risk);
-      expect(lines.filter((line) => !svg.includes(`>${line}</text>`))).toEqual([]);
-    }
-  },
-);
+});
 
 test('has a colour for everything that it names, light and dark', () => {
   const { svg } = draw(election, '');

@@ -11,7 +11,10 @@ import { roughly, typeScale } from '../diagram/type';
 import type { StageView } from '../diagram/view';
 import { ring } from '../ring';
 import type { RingScene } from '../ring/shapes';
-import { captionsOf, drawCaptions } from './captions';
+import { standingStill } from '../signs/traffic';
+import type { Brush } from './brush';
+import { drawStreamPatterns } from './streamPatterns';
+import { drawSigns } from './drawSigns';
 import { addLayers } from './layers';
 import { paintDots } from './paintDots';
 import { paletteOf } from './palette';
@@ -23,6 +26,7 @@ import data from './data.css?raw';
 import flow from './flow.css?raw';
 import nodes from './nodes.css?raw';
 import shards from './shards.css?raw';
+import signs from './signs.css?raw';
 import stage from './stage.css?raw';
 
 interface StillSize {
@@ -40,12 +44,16 @@ export type Draw = (input: StageInput, title: string) => Still;
 export interface Drawing<S = Scene> {
   /** The printed elements of each layer, from back to front. Every drawing has the same layers. */
   readonly layers: readonly (readonly string[])[];
+  /** The same, with streams that move by themselves. */
+  readonly patterned: () => Drawing['layers'];
   readonly scene: S;
+  readonly streams: Staging['streams'];
+  readonly arrows: Staging['arrows'];
 }
 
 /** With the page's own style sheets, in the page's order. */
 export const stagePrinter = (scheme: Scheme): Printer =>
-  createPrinter(nodes + data + flow + shards + stage, scheme);
+  createPrinter(nodes + data + flow + shards + signs + stage, scheme);
 
 /** Draws the ring as whole files. */
 export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
@@ -63,9 +71,20 @@ export function createDrawer<L extends Layout, S extends Scene<L>>(
   view: StageView<L, S>,
 ): (input: StageInput) => Drawing<S> {
   const staging = createStaging(size, roughly, view);
+  let steady: { layout: Layout | null; streams: Staging['streams'] } = { layout: null, streams: [] };
   return (input) => {
     const { root, scene } = drawSheet(staging, input);
-    return { scene, layers: root.children.map((layer) => printer.children(layer, [root])) };
+    const { streams, arrows } = staging;
+    const layers = root.children.map((layer) => printer.children(layer, [root]));
+    function patterned(): Drawing['layers'] {
+      const { layout } = scene;
+      steady = { layout, streams: standingStill(steady.layout === layout ? steady.streams : [], streams) };
+      const sheet = group();
+      drawStreamPatterns(selected(sheet).append('g'), steady.streams, brushFor(input, layout));
+      const index = root.children.findIndex((layer) => layer.getAttribute('class') === 'hs-layer-traffic');
+      return layers.with(index, printer.children(sheet.firstChild ?? sheet, [root]));
+    }
+    return { scene, streams, arrows, layers, patterned };
   };
 }
 
@@ -83,20 +102,26 @@ const palette = paletteOf((name) => `var(--hs-${name})`, 1);
 
 function drawOn(root: SheetElement, staging: Staging, input: StageInput, scene: Scene): void {
   const { layout } = scene;
-  const { motion, measure, size, view } = staging;
-  const type = typeScale(size.width, input.settings.theme);
+  const { motion, view } = staging;
   const [bands, picture, dots, words] = [group(), group(), group(), group()];
   const layers = addLayers(selected(picture), selected(words));
   view.backdrop?.paint(penOn(bands), scene, palette);
-  view.draw(layers, scene, { type, head: layout.head, still: true });
+  const brush = brushFor(input, layout);
+  view.draw(layers, scene, brush);
+  drawSigns(selected(root).node(), layers, staging, brush);
   paintDots(penOn(dots), motion, palette, {
     layout,
     crowded: isCrowd(input),
     picked: null,
   });
-  drawCaptions(layers.sayings, captionsOf(motion, { input, layout, type, measure, scene, before: [] }));
   root.children.push(bands, ...picture.children, dots, ...words.children);
 }
+
+const brushFor = ({ settings }: StageInput, { width, head }: Layout): Brush => ({
+  type: typeScale(width, settings.theme),
+  head,
+  still: true,
+});
 
 const group = (): SheetElement => new SheetElement('g');
 const selected = (element: SheetElement) => select(element as unknown as SVGSVGElement);

@@ -10,11 +10,14 @@ const fixedIn = ({ nodes, chips }: FlowScene, letters: Letters): Box[] => [
   ...chips.map(({ box }) => box),
 ];
 
+/** Its texts besides labels and values. */
 export const boxesIn = (scene: FlowScene, letters: Letters): Box[] => [
-  ...fixedIn(scene, letters),
+  ...scene.clients.map(({ box }) => box),
   ...scene.texts.map((text) => textBox(text, letters)),
   ...scene.strips.flatMap(({ tiles }) =>
-    tiles.map(({ x, y, width, height }) => ({ left: x, top: y, right: x + width, bottom: y + height })),
+    tiles
+      .filter(({ text }) => text)
+      .map(({ x, y, width, height }) => ({ left: x, top: y, right: x + width, bottom: y + height })),
   ),
 ];
 

@@ -3,16 +3,20 @@
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
 import { cutTest } from '../diagram/cuts';
 import { isMuted, raysAlong } from '../diagram/exchange';
-import { towards } from '../diagram/geometry';
+import { distance, towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
 import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
-import type { Arranging, SceneRequest } from '../diagram/view';
+import type { Arranging, SceneRequest, StreamCourse } from '../diagram/view';
 import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
 import { answerPill, clientWords } from './requestWords';
 import type { Sizes } from './sizes';
+import { bandAlong, straight } from '../diagram/paths';
+import type { Letters } from '../diagram/type';
+import { messagesIn } from '../signs/messages';
+import { requestsByServer } from '../diagram/requests';
 
 export type FlowRequest = SceneRequest<FlowLayout>;
 
@@ -117,19 +121,48 @@ function lineOf(server: string, { box }: PlacedClients, { seats, sizes }: FlowLa
   return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
 }
 
+/** Along the arrow from the clients of the server's island. */
+export function streamTo(
+  server: string,
+  { layout }: { readonly layout: FlowLayout },
+  { type }: Letters,
+): StreamCourse | null {
+  const placed = layout.clients.find(
+    ({ nodes, names }) => nodes.includes(server) && names.some(isTrafficName),
+  );
+  const line = placed && lineOf(server, placed, layout);
+  if (!line) return null;
+  const length = distance(...line);
+  const at = bandAlong(straight(...line), type.facts * 1.3);
+  const stop = Math.max(0.4, 1 - (2 * type.facts) / length);
+  return {
+    at,
+    stop,
+    failures: (share, lane) => at(stop + (share + 0.1) * (1 - stop), lane * 1.3),
+    mostCrosses: 3,
+    mostRate:
+      (Math.max(1, placed.masters.length) * (layout.sizes.node - placed.box.right)) / (type.facts * 0.55),
+  };
+}
+
 function steadyRays(
   placed: PlacedClients,
   rays: readonly RayShape[],
   { input, layout }: FlowRequest,
 ): RayShape[] {
   if (rays.some(({ step }) => step)) return []; // they would pass for steps of the redirect
+  if (input.deployment === 'cluster' && messagesIn(input, []).length > 0) return []; // the servers' arrows need the room
+  const requests = requestsByServer(input);
   return input.nodes.filter(isServer).flatMap((node) => {
     const server = node.name;
     const line =
       placed.masters.includes(server) &&
       rays.every((ray) => ray.server !== server) &&
       lineOf(server, placed, layout);
-    if (!line) return [];
+    // The workload has left a master that was replaced.
+    const isLeft =
+      node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !isWritten(node);
+    if (!line || isLeft) return [];
     return {
       key: `to ${server}`,
       kind: steadyKind(node, placed, input),

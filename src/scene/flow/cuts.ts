@@ -1,17 +1,13 @@
 // Cuts in Flow: a line between two islands, and a crossed line for a cut link that is no replication arrow. Pure.
 import { cutTest, divisionOf } from '../diagram/cuts';
-import { pathThrough, rounded } from '../diagram/geometry';
-import { lengthOf, pointAt } from '../diagram/paths';
+import { rounded } from '../diagram/geometry';
+import { lengthOf } from '../diagram/paths';
 import type { LinkShape, WallShape } from '../diagram/shapes';
 import type { FlowRequest } from './clients';
 import { placeSigns } from './cutSigns';
 import { cutRoute } from './routes';
 import { isPartition } from './rows';
-
-/** More lines would hide the picture. The labels name every cut. */
-const MOST_LINKS = 6;
-
-const plain = { fine: false, crossings: [], signs: [], words: null } as const;
+import { MOST_CUT_LINKS, cutLinkShape, cutLinksOf, plainWall } from '../signs/cuts';
 
 function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] {
   const { left } = layout.sizes;
@@ -26,7 +22,8 @@ function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] 
       rounded((above.box.bottom + box.top) / 2),
     ];
     const path = `M${rounded(left)},${y}H${rounded(x - half)}M${rounded(x + half)},${y}H${rounded(right)}`;
-    return { ...plain, kind: 'border', names: border.inside, path, words: { x, y, text } };
+    const signs = [{ x: x - half, y, kind: 'cut', turn: 0 } as const];
+    return { ...plainWall, kind: 'border', names: border.inside, path, signs, words: { x, y, text } };
   });
 }
 
@@ -39,34 +36,22 @@ function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape
     .filter((border) => !isPartition(border))
     .flatMap(({ inside }) => seated.filter((name) => inside.includes(name)))
     .flatMap((a) => seated.flatMap((b) => (isCut(a, b) || isCut(b, a) ? [[a, b] as const] : [])));
-  const isBroken = (names: readonly string[]): boolean =>
-    arrows.some(
-      ({ key, master, state }) => state === 'parted' && names.includes(key) && names.includes(master),
-    );
-  const lines = [...links, ...partial]
-    .filter((names) => !isBroken(names))
+  const lines = cutLinksOf([...links, ...partial], arrows, input.cuts)
     .flatMap(([a, b]) => {
-      const [from, to] = (isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b]).map((name) =>
-        layout.seats.get(name),
-      );
+      const [from, to] = [a, b].map((name) => layout.seats.get(name));
       if (!from || !to) return [];
       const sentinels = [from, to].filter(({ shard }) => shard < 0);
       const watcher = sentinels.length === 1 ? sentinels[0] : undefined;
       return { a, b, path: cutRoute(from, to, layout), watcher, end: watcher === to ? 1 : -1 };
     })
-    .slice(0, MOST_LINKS);
+    .slice(0, MOST_CUT_LINKS);
   const paths = lines.flatMap(({ path, watcher }) => (watcher ? [] : path));
   const shares = placeSigns(paths, arrows, request);
   return lines.map(({ a, b, path, watcher, end }, at) => {
     // The lines of sentinels join, so each has one sign, at its own end.
     const isSigned = watcher && lines.slice(0, at).some((line) => line.watcher === watcher);
     const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / lengthOf(path));
-    const [before, after] = [pointAt(path, share - 0.01), pointAt(path, share + 0.01)];
-    const turn = (Math.atan2(after.y - before.y, after.x - before.x) * 180) / Math.PI;
-    const sign =
-      isCut(a, b) && isCut(b, a) ? ({ kind: 'cut', turn: 0 } as const) : ({ kind: 'passes', turn } as const);
-    const signs = isSigned ? [] : [{ ...pointAt(path, share), ...sign }];
-    return { ...plain, kind: 'link', names: [a, b], path: pathThrough(path.points), signs };
+    return { ...cutLinkShape([a, b], path, share, input.cuts), ...(isSigned && { signs: [] }) };
   });
 }
 

@@ -42,8 +42,7 @@ function drawWatching(layer: Layer, lines: readonly WatchLine[], { type }: Brush
     .each(function place({ kind, tone, path, head }) {
       setAll(this, { class: `hs-watch hs-tone-${tone}`, 'data-watch': kind });
       const width = type.facts * (kind === 'answered' ? 0.09 : 0.16);
-      const dashes =
-        kind === 'cut' ? '6 6' : kind === 'unanswered' ? `${rounded(width)} ${rounded(width * 2)}` : 'none';
+      const dashes = kind === 'unanswered' ? `${rounded(width)} ${rounded(width * 2)}` : 'none';
       setAll(this.querySelector('.hs-shaft'), { d: path, 'stroke-width': width, 'stroke-dasharray': dashes });
       setAttribute(this.querySelector('.hs-head'), 'd', head || null);
     });

@@ -39,6 +39,7 @@ function fill(
     .attr('data-write-state', state)
     .attr('data-lost', isLost(tile) ? 'true' : null)
     .attr('data-writes', writes)
+    .attr('data-chip', tile.valueOn ?? null)
     .attr('data-named', isNamed ? 'true' : null)
     .attr('data-picked', isPicked ? 'true' : null);
   group

@@ -1,6 +1,8 @@
 // Flow, the view that answers "who has this write?": a row for each server, with its latest writes as tiles.
 import { isSentinel, isServer } from '../diagram/servers';
 import type { StageView } from '../diagram/view';
+import { boxesIn } from './clashes';
+import { streamTo } from './clients';
 import { drawFlow } from './draw';
 import { createLayout } from './layout';
 import type { FlowLayout } from './places';
@@ -17,6 +19,8 @@ export const flow: StageView<FlowLayout, FlowScene> = {
   createLayout,
   scene: flowScene,
   draw: drawFlow,
+  streamTo,
+  occupied: boxesIn,
   bareHeight({ nodes, data, isParted }) {
     const rows = Math.min(MOST_SERVERS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);
     return (

@@ -10,7 +10,7 @@ import type { TypeScale } from '../diagram/type';
 import type { Arranging } from '../diagram/view';
 import { clientsOn } from './clients';
 import type { FlowLayout, PlacedIsland, PlacedRow } from './places';
-import { route } from './routes';
+import { lane, route } from './routes';
 import { foremost } from './rows';
 import type { Row } from './rows';
 import { placeSentinels } from './sentinels';
@@ -182,6 +182,7 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
     more: watchers.flatMap(({ more }) => more),
     detail: 'labels',
     route,
+    lane,
     taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box)],
     tiles: { servers, keys: NAMED_KEYS },
     sizes,

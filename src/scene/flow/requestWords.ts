@@ -50,8 +50,12 @@ export function clientWords(
     );
   const lines = exchange && commandWordings(exchange, request).find(fits);
   if (exchange && lines) return { lines, tone: detailOf(exchange, input.texts).tone };
+  // Clients that reach both sides of a cut are drawn on both.
+  const first = request.layout.clients.find(({ names }) => name !== null && names.includes(name));
+  const { clients, sameClients } = input.texts.flow;
+  const wordings = [...(first && first.box !== box ? [sameClients] : []), [clients], [name ?? '']];
   return {
-    lines: [input.texts.flow.clients, name ?? ''].map((text) => linesOf('name', text)).find(fits) ?? [],
+    lines: wordings.map((texts) => linesOf('name', ...texts)).find(fits) ?? [],
     tone: 'ink',
   };
 }

@@ -51,11 +51,11 @@ const linesOf = ({ watching }: FlowScene): string[] =>
   watching.map(({ from, kind, to }) => `${from} ${kind} ${to}`).toSorted();
 const watched = 'sentinel replicas=2 down-after-milliseconds=2000 seed=7';
 
-test('a line shows what its sentinel knows: a frozen master is missed only after a ping', () => {
+test('a line shows what its sentinel knows: it gives way to an arrow only after a ping to a frozen master', () => {
   const lines = (wait: string) =>
     scenesOf(inputAfter(watched, 'run for=1s', 'kill s3', 'freeze n1', `run for=${wait}`)).map(linesOf);
   for (const each of lines('1ms')) expect(each).toEqual(['s1 answered n1', 's2 answered n1']);
-  for (const each of lines('1.6s')) expect(each).toEqual(['s1 unanswered n1', 's2 unanswered n1']);
+  for (const each of lines('1.6s')) expect(each).toEqual([]);
 });
 
 test.for([3, 5, 12])('among %i sentinels, a still shows who asks and who has said yes', (count) => {
@@ -70,7 +70,6 @@ test.for([3, 5, 12])('among %i sentinels, a still shows who asks and who has sai
   const nodes = calm.nodes.map((node) => ({ ...node, ...changes[node.name] }));
   for (const scene of scenesOf({ ...calm, nodes, subject: { nodes: [candidate, 'n1', 's2'] } })) {
     expect([stateOf(scene, candidate)?.tone, stateOf(scene, 's2')?.tone]).toEqual(['asking', 'agreed']);
-    expect(linesOf(scene).filter((line) => line.includes('vote'))).toEqual([`s2 vote ${candidate}`]);
   }
 });
 

@@ -1,8 +1,7 @@
 // The lines between two nodes of Flow, for arrows and for messages. Boundary: points only.
-import { between } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
-import { measured, pathBetween } from '../diagram/paths';
+import { bowThrough, measured, pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { FlowLayout } from './places';
 
@@ -10,17 +9,21 @@ const STEPS = 10;
 /** A shorter arrow could not be read, px. */
 const SHORTEST = 14;
 
-const curve = (from: Point, by: Point, to: Point): Point[] =>
-  Array.from({ length: STEPS + 1 }, (_, step) =>
-    between(between(from, by, step / STEPS), between(by, to, step / STEPS), step / STEPS),
-  );
+const curve = (from: Point, by: Point, to: Point): Point[] => bowThrough(from, by, to, STEPS);
 
 const isSentinel = ({ shard }: Seat): boolean => shard < 0;
 
-/** Where the lines of sentinels meet a server's row: at the end of its strip, or on a narrow stage at the end of its label. */
-export function portOf({ name, y }: Seat, { sizes, labels }: FlowLayout): Point {
-  const box = sizes.isWide ? undefined : labels.get(name)?.box;
-  return { x: sizes.right + 2, y: box ? box.bottom - (box.bottom - box.top) / sizes.lines / 2 : y };
+/** Where the lines of sentinels meet a server's row. From there they run above its tiles and its label. */
+function portOf({ name, y, r }: Seat, { sizes, labels }: FlowLayout): Point {
+  const top = Math.min(labels.get(name)?.box.top ?? y, y - r, y - sizes.tile / 2);
+  return { x: sizes.right + 2, y: top - (sizes.isWide ? sizes.tile * 0.45 : 3) };
+}
+
+/** From the rim of a server to its port. */
+function toPort(seat: Seat, port: Point): Point[] {
+  const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 0.95 };
+  const corner = { x: rim.x + Math.min(seat.r * 0.5, rim.y - port.y), y: port.y };
+  return curve(rim, corner, { x: corner.x + seat.r * 0.8, y: port.y });
 }
 
 /** Across, along the vertical line at `x`, and across again, with round corners. */
@@ -46,7 +49,10 @@ function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean):
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
   const [port, edge] = [portOf(server, layout), edgeOf(sentinel, layout)];
   const x = port.x + (layout.sizes.watch.left - port.x) * (isCut ? 0 : 0.35);
-  const points = elbow(port, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) });
+  const points = [
+    ...toPort(server, port),
+    ...elbow(port, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) }),
+  ];
   return measured(server === from ? points : points.toReversed());
 }
 
@@ -67,6 +73,10 @@ export function route(from: Seat, to: Seat, layout: FlowLayout): Path {
   if (isSentinel(from) === isSentinel(to)) return amongServers(from, to);
   return acrossGutter(from, to, layout, false);
 }
+
+/** An arrow between a sentinel and a server takes the line on which it watches. */
+export const lane = (from: Seat, to: Seat, layout: FlowLayout): Path | null =>
+  isSentinel(from) && !isSentinel(to) && layout.labels.has(from.name) ? route(from, to, layout) : null;
 
 /** Straight to the next row. To any other, past the left of the nodes between them. Within a row, in an arc above it. */
 function amongServers(from: Seat, to: Seat): Path {

@@ -6,7 +6,7 @@ import { withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
 import { shortened } from '../diagram/type';
-import { boxesIn, withoutClashes } from './clashes';
+import { withoutClashes } from './clashes';
 import { clientShapes } from './clients';
 import type { FlowRequest } from './clients';
 import { wallsOf } from './cuts';
@@ -15,6 +15,7 @@ import type { PlacedRow } from './places';
 import type { FlowScene, StrokeShape } from './shapes';
 import { captionOf, noteAt } from './stripNotes';
 import { pickedPill, stripShape } from './strips';
+import { valueTiles } from './values';
 import { watchLines } from './watching';
 import { absences, labelAt } from './words';
 import { zoneShapes } from './zones';
@@ -23,7 +24,7 @@ import { zoneShapes } from './zones';
 function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, request: FlowRequest): ChipShape[] {
   const { input, layout, type, measure } = request;
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
-  if (!chip || !strip) return [];
+  if (!chip || !strip || valueTiles(request)?.places.has(node)) return [];
   const [pad, height] = [type.mono * 1.1, type.mono * 1.6];
   const { isWide } = layout.sizes;
   const [from, to, middle] = layout.hasChipColumn
@@ -107,7 +108,7 @@ export function flowScene(request: FlowRequest): FlowScene {
   });
   return {
     ...scene,
-    watching: watchLines(request, world, scene.walls, boxesIn(scene, request)),
+    watching: watchLines(request, scene.walls),
     taken: titles.flatMap(({ texts }) => texts.map((text) => textBox(text, request))),
   };
 }

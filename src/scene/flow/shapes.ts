@@ -18,6 +18,8 @@ export interface TileShape extends Point {
   readonly place: number;
   /** Its key, or a sign. */
   readonly text: string;
+  /** Its text is the value of the followed key on this server. */
+  readonly valueOn?: string;
   /** It is one write, and moves as one. */
   readonly isSingle: boolean;
   /** A resync has just brought it. */
@@ -54,7 +56,7 @@ export interface StrokeShape {
   readonly tone: Tone;
 }
 
-/** A line from a sentinel to a server, or with `vote` to another sentinel. */
+/** A line from a sentinel to a server. */
 export interface WatchLine extends Tie {
   readonly tone: Tone;
   readonly path: string;

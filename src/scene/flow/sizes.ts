@@ -52,8 +52,8 @@ const within = (least: number, value: number, most: number): number => Math.max(
 /** In sizes of the letters. */
 const widths = { client: 24, beside: 42, wide: 46, watched: 56, roomy: 64, most: 84 };
 
-const isWide = (width: number, { facts }: TypeScale, { hasSentinels }: Contents): boolean =>
-  width >= (hasSentinels ? widths.watched : widths.wide) * facts;
+const isWide = (width: number, { facts }: TypeScale, { hasSentinels, hasRedirects }: Contents): boolean =>
+  width >= (hasSentinels || hasRedirects ? widths.watched : widths.wide) * facts;
 
 /** The least and the greatest height of a row, px. */
 export const pitchesOf = ({ facts }: TypeScale): readonly [number, number] => [facts * 2.7, facts * 8.6];
@@ -78,11 +78,15 @@ function clientColumn(width: number, em: number, { word, hasSentinels, hasRedire
   const spare = width / em - (hasSentinels ? 16 : 0);
   const [client, arrow] =
     spare >= widths.roomy
-      ? [7.4, 5]
+      ? [7.4, 7]
       : spare >= widths.wide
-        ? [6.4, 3.2]
-        : [4.6, width >= widths.wide * em ? 3 : 2.1];
-  return { client: Math.max(word + em * 0.7, em * client), arrow: em * (arrow + (hasRedirects ? 2 : 0)) };
+        ? [6.4, 5.4]
+        : [4.6, width >= widths.wide * em ? 5 : 2.1];
+  const forMessages = within(2, (width / em - widths.client) / 3.5, 7);
+  return {
+    client: Math.max(word + em * 0.7, em * client),
+    arrow: em * (arrow + (hasRedirects ? forMessages : 0)),
+  };
 }
 
 export function sizesOf(width: number, pitch: number, type: TypeScale, contents: Contents): Sizes {

@@ -2,7 +2,6 @@
 import { storesIn } from '../diagram/data';
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
-import { shownName } from '../diagram/marks';
 import { isServer } from '../diagram/servers';
 import type { NodeShape, TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../run';
@@ -38,7 +37,7 @@ function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest
   return { tone: catchUpTones[catchUp], tiles, wordings: input.texts.flow.catchUp[catchUp](writesOf(tiles)) };
 }
 
-/** The one thing that matters most about a strip. Lost writes are named for as long as the ring shows their pile. */
+/** The one thing that matters most about a strip. Lost writes are named for as long as the data has them. */
 function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   const [{ key, server, tiles }, { input }] = [strip, request];
   const { data, texts } = input;
@@ -46,9 +45,8 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   const own = <T extends { readonly name: string }>(all: readonly T[] = []) =>
     all.find(({ name }) => name === key);
   const [atRisk, lost, alone] = [own(data?.atRisk), own(data?.lost), own(data?.unreplicated)];
-  const name = shownName(server);
   if (atRisk) {
-    const wordings = joined(texts.data.atRisk(atRisk.writes, name, atRisk.isOnDisk));
+    const wordings = joined(texts.data.atRisk(atRisk.writes, atRisk.isOnDisk));
     return { pile: 'atRisk', tone: 'suspected', tiles: inState('at-risk'), wordings };
   }
   if (lost) {
@@ -63,7 +61,7 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   if (data?.lost.length && inState('dropped').length > 0)
     return { tone: 'failed', tiles: tiles.filter(isLost), wordings: [texts.flow.states.dropped] };
   if (alone) {
-    const wordings = joined(texts.data.unreplicated(alone.writes, name, alone.isPartial ? '+' : ''));
+    const wordings = joined(texts.data.unreplicated(alone.writes, alone.isPartial ? '+' : ''));
     return { pile: 'unreplicated', tone: 'quiet', tiles: inState('only-here'), wordings };
   }
   const pending = storesIn(input).find(({ kind }) => (kind === 'disk') === (key !== server))?.pending;
@@ -167,6 +165,7 @@ export function captionOf(strips: readonly StripShape[], { input, layout, type }
   const [first] = island?.rows ?? [];
   if (!data?.tiles || !island || !first || strips.length === 0) return [];
   const { isWide, strip, right, tile } = layout.sizes;
+  if (!isWide && layout.islands.length === 1 && island.sentinels.length > 0) return []; // their line runs there
   const isBundled =
     data.tiles.pace !== 'few' && strips.some(({ tiles }) => tiles.some(({ place }) => place >= 0));
   const text = [

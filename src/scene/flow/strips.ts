@@ -12,6 +12,7 @@ import type { Ruler } from './scale';
 import type { StripShape, TileShape } from './shapes';
 import { isLost, isSent, lossApart, stretchesOf } from './stretches';
 import type { Stretch } from './stretches';
+import { valueTiles } from './values';
 
 /** The least share of a stretch that a state gets beside others. */
 const LEAST_SHARE = 0.2;
@@ -46,7 +47,10 @@ function rulerOf(view: TilesView, request: FlowRequest): Ruler & { readonly head
   const fold = Math.min(room / 3, lengthOf('+99'));
   const named = Math.min(
     room - fold,
-    Math.max(Math.min(square, room / NAMED), lengthOf(keyText(view.longestKey))),
+    Math.max(
+      Math.min(square, room / NAMED),
+      lengthOf(valueTiles(request)?.longest ?? keyText(view.longestKey)),
+    ),
   );
   return { pace: view.pace, isPartial: view.isPartial, head, room, cell, named, fold };
 }
@@ -122,10 +126,12 @@ function shapesOf(
   const [height, told] = [box.bottom - box.top, toldOf(tile, view.isPartial && left === 0, request)];
   const isSqueezed = kind === 'single' && box.right - box.left - gap < nameWidth;
   const wordings = height < type.mono * 1.15 ? [] : wordingsOf(tile, isSqueezed ? 'bar' : kind, request);
+  const values = kind === 'single' && !isLost(tile) && state !== 'missing' ? valueTiles(request) : null;
+  const value = values?.textAt(row.name, tile);
   const upTo = (at: number): number => Math.round((writes * at) / (edges.length - 1));
   return edges.slice(1).map((end, at) => {
     const width = Math.max(1, end - (edges[at] ?? 0) - gap);
-    const text = wordings.find((each) => widthOf(each, request) <= width) ?? '';
+    const text = value ?? wordings.find((each) => widthOf(each, request) <= width) ?? '';
     return {
       key: `${bundle} ${at}`,
       bundle,
@@ -137,6 +143,7 @@ function shapesOf(
       writes: upTo(at + 1) - upTo(at),
       place,
       text,
+      ...(!row.isDisk && values?.places.get(row.name) === place && { valueOn: row.name }),
       isSingle: kind === 'single',
       isSent: isHeld && isSent(row, place),
       hasDot: isPromoted && isHeld && kind !== 'fold',

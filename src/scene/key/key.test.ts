@@ -11,7 +11,7 @@ import { createStaging, updateStaging } from '../diagram/staging';
 import { moments } from '../diagram/testdata/moments';
 import { roughly, typeScale } from '../diagram/type';
 import { ring } from '../ring';
-import { labelBox } from '../ring/chips';
+import { boxesOf } from '../diagram/gaps';
 import { stageKeyOf } from './stageKey';
 import { keyText, valueText } from './text';
 import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from './typed';
@@ -129,8 +129,14 @@ test.each([
     const view = viewIn(input);
     const key = stageKeyOf(view, en);
     const { scene } = updateStaging(createStaging({ width, height }, roughly, ring), { ...input, key }, 1);
-    const labels = scene.nodes.flatMap(({ label }) => (label ? labelBox(label, drawn) : []));
-    expect(scene.chips.length, name).toBe(Math.min(12, view.copies.length));
+    const labels = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : []));
+    // In a crowd, a value goes with the label that has no room.
+    if (input.nodes.length <= 9) expect(scene.chips.length, name).toBe(view.copies.length);
+    else
+      expect(
+        scene.chips.map(({ node }) => node),
+        name,
+      ).toContain(view.master);
     for (const { box, node } of scene.chips) {
       const others = scene.chips.flatMap((chip) => (chip.node === node ? [] : chip.box));
       expect(

@@ -13,7 +13,7 @@ import { boxesOf } from '../diagram/gaps';
 import { gapTo, overlaps, touchesCircle } from '../diagram/geometry';
 import { promptSpot } from '../diagram/promptSpot';
 import { boxAt, shownIn, spot } from '../diagram/spot';
-import { inputOf, sceneOn } from '../diagram/testdata/played';
+import { inputOf, pileAt, sceneOn } from '../diagram/testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 import { scene as sceneOf } from '../ring/scene';
 import type { RingScene } from '../ring/shapes';
@@ -30,10 +30,8 @@ const button = { width: 84, height: 34 };
 function faultsIn(scene: RingScene, master: string | null): string[] {
   const { layout, nodes, chips, data } = scene;
   const drawn = { type: typeScale(layout.width, 'light'), measure: roughly };
-  const piles = data?.piles ?? [];
   const things = [
     ...chips.map(({ node, box }) => ({ what: `the chip of ${node}`, box })),
-    ...piles.map(({ kind, name, box }) => ({ what: `the ${kind} pile of ${name}`, box })),
     ...(data?.stores ?? []).map(({ kind, box }) => ({ what: kind, box })),
   ];
   if (master !== null) {
@@ -46,19 +44,12 @@ function faultsIn(scene: RingScene, master: string | null): string[] {
   const labels = nodes.flatMap(({ name, label }) =>
     label ? boxesOf(label, drawn).map((box) => ({ what: `the label of ${name}`, box })) : [],
   );
-  const covering = things.flatMap(({ what, box }, at) => [
+  return things.flatMap(({ what, box }, at) => [
     ...[...things.slice(at + 1), ...labels].flatMap((other) =>
       overlaps(box, other.box) ? `${what} covers ${other.what}` : [],
     ),
     ...nodes.flatMap((node) => (touchesCircle(box, node) ? `${what} covers ${node.name}` : [])),
   ]);
-  const unclear = piles.flatMap(({ kind, name, box, lines }) => {
-    const own = nodes.find((node) => node.name === name);
-    const rival = nodes.find((node) => node.crowned && own && gapTo(box, node) < gapTo(box, own));
-    if (!/\p{L}/u.test(lines.join())) return `the pile of ${name} has no words`;
-    return rival && kind !== 'lost' && layout.width > 900 ? `the pile of ${name} is at ${rival.name}` : [];
-  });
-  return [...covering, ...unclear];
 }
 
 function faultsAt(simulation: Simulation, words: Catalogue): string[] {
@@ -66,10 +57,12 @@ function faultsAt(simulation: Simulation, words: Catalogue): string[] {
   const texts = simulation.config.deployment === 'cluster' ? words.stage : words.slotless.stage;
   const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, words) };
   const master = view.copies.find(({ name, value }) => name === view.master && value)?.name ?? null;
-  const piles = input.data ? Math.min(6, pilesIn(input.data, texts).length) : 0;
+  const piles = input.data ? pilesIn(input.data, texts).slice(0, 6) : [];
   return sizes.flatMap((size) => {
     const scene = sceneOn(input, size);
-    const missing = scene.data?.piles.length === piles ? [] : ['a pile is missing'];
+    const missing = piles.flatMap(({ kind, name }) =>
+      kind === 'unreplicated' || pileAt(scene, name) ? [] : `${name} does not say ${kind}`,
+    );
     return [...missing, ...faultsIn(scene, master)].map(
       (fault) => `${simulation.now} µs, ${size.width} px: ${fault}`,
     );
@@ -186,16 +179,13 @@ test.for(cutReplicas)(
       simulation.runUntil((simulation.now + 3e6) as Instant);
       const view = keyViewOf(key, simulation, simulation.survey(), new Map());
       const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, words) };
-      const { chips, data, walls, nodes, layout } = sceneOn(input, { width: 390, height: 310 });
+      const { chips, walls, nodes, layout } = sceneOn(input, { width: 390, height: 310 });
       expect(chips).toHaveLength(view.copies.length);
       const border = walls
         .flatMap(({ area = '' }) => [...area.matchAll(/([\d.]+),([\d.]+)/g)])
         .map(([, x, y]) => ({ x: Number(x), y: Number(y), r: 1 }));
       const { ring, ...middle } = layout.geometry;
-      return [
-        ...chips.map(({ node, box, text }) => ({ name: node, box, text })),
-        ...(data?.piles ?? []).map(({ name, box, lines }) => ({ name, box, text: lines.join(' ') })),
-      ].flatMap(({ name, box, text }) => {
+      return chips.flatMap(({ node: name, box, text }) => {
         const isMasterChip = name === master && text.startsWith('"'); // it stays near and keeps its TTL
         const [nearest] = nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b));
         return [
@@ -208,36 +198,3 @@ test.for(cutReplicas)(
     expect(faults).toEqual([]);
   },
 );
-
-test('above an open drawer, long values keep off the ring when both servers of a shard have lost writes', () => {
-  const simulation = create({ rate: 100, reads: 0, parameters: { 'cluster-node-timeout': '2000' } }, 7);
-  const loss = (master: string): Action[] => [
-    { type: 'cut', from: ['n1'], to: ['n4'], oneWay: false },
-    { type: 'kill', id: master },
-    { type: 'heal' },
-    { type: 'restart', id: master },
-  ];
-  const push: Action = {
-    type: 'command',
-    id: 'c1',
-    argv: ['RPUSH', '{b}:doing', 'job:101', 'job:102', 'job:103'],
-  };
-  for (const action of [...loss('n1'), ...loss('n4'), push]) {
-    simulation.act(action);
-    simulation.runUntil((simulation.now + (action.type === 'restart' ? 6e6 : 3e6)) as Instant);
-  }
-  const view = keyViewOf('{b}:doing', simulation, simulation.survey(), new Map());
-  for (const words of [en, ko])
-    for (const height of [170, 187, 200, 215, 230]) {
-      const input = { ...inputOf(simulation), texts: words.stage, key: stageKeyOf(view, words) };
-      expect(input.data?.lost).toHaveLength(2);
-      const { chips, layout } = sceneOn(input, { width: 390, height });
-      const ring = { ...layout.geometry, r: layout.geometry.ring };
-      expect
-        .soft(
-          chips.map(({ box }) => touchesCircle(box, ring)),
-          `${height} px`,
-        )
-        .toEqual([false, false]);
-    }
-});

@@ -13,7 +13,8 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
       !value ? '(nil)' : value.type === 'stream' ? words.key.entries(value.count) : valueText(value, most);
     return {
       node,
-      wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5) + sign],
+      wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5)],
+      ...(ttl === null && { value: text(9) }),
       differs: differs !== null,
       isEmpty: value === null,
       spoken: words.key.spoken({

@@ -13,8 +13,9 @@ import type { PlainScene } from './scene';
 const isPlain = (layout: Layout): layout is PlainLayout => 'app' in layout;
 
 export const plainFlow: StageView<FlowLayout, PlainScene> = {
-  name: flow.name,
-  wants: ({ tiles }) => ({ tiles }),
+  ...flow,
+  request: undefined,
+  moving: undefined,
   bareHeight: () => PLAIN_SIZE.height,
   createLayout() {
     const usual = flow.createLayout();

@@ -7,7 +7,7 @@ import type { NodeView, StageInput } from '../diagram/stage';
 import type { Arranging } from '../diagram/view';
 import { isFront, rowLabels } from '../flow/layout';
 import type { FlowLayout, PlacedRow } from '../flow/places';
-import { route } from '../flow/routes';
+import { lane, route } from '../flow/routes';
 import { placeSentinels } from '../flow/sentinels';
 import type { Sizes } from '../flow/sizes';
 
@@ -97,6 +97,7 @@ export function plainLayout(request: Arranging): PlainLayout {
     more: [],
     detail: 'labels',
     route,
+    lane,
     taken: rows.flatMap(({ strip }) => strip ?? []),
     tiles: {
       servers: [...new Set([...FIRST_SERVERS, ...names])],

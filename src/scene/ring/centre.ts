@@ -62,7 +62,7 @@ function wordCentre(text: string, { layout, type, measure }: Drawn): Pick<Centre
   const radiusFor = (size: number): number => measure(text, 'mono', size) / 2 + 3;
   const size = radiusFor(type.facts) <= client ? type.facts : leastOf(type);
   if (radiusFor(size) > ringInner) return { lines: [] };
-  return { radius: Math.max(client, radiusFor(size)), lines: [{ kind: 'command', text, size, y: 0 }] };
+  return { radius: Math.max(client * 0.62, radiusFor(size)), lines: [{ kind: 'command', text, size, y: 0 }] };
 }
 
 export function centreOf(exchange: Exchange | null, drawn: Drawn): CentreShape {

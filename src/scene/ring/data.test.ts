@@ -32,11 +32,8 @@ function counting(count: number): StageInput {
 
 test.each([laptop, { width: 390, height: 420 }])('nothing moves as numbers grow, at $width px', (size) => {
   const places = [1, 42, 999].map((count) => {
-    const { nodes, data } = sceneOn(counting(count), size);
-    return [
-      nodes.map(({ label }) => [label?.x, label?.y, label?.lines.length]),
-      data?.piles.map(({ box }) => box),
-    ];
+    const { nodes } = sceneOn(counting(count), size);
+    return nodes.map(({ label }) => [label?.x, label?.y, label?.lines.length]);
   });
   expect(places).toEqual([places[0], places[0], places[0]]);
 });
@@ -57,13 +54,13 @@ test.each([
   }
 });
 
-test('a master tells its keys and its pile, also to a screen reader and in a still', () => {
+test('a master tells its keys and the writes that it alone has, also to a screen reader and in a still', () => {
   const { scene, svg } = createStill(laptop)(counting(334), '');
-  expect(scene.nodes[0]?.described).toMatch(/^334 keys, 334 writes only on n1$/);
-  for (const part of ['334 keys', 'only on n1', 'stroke-opacity="0.4"']) expect(svg).toContain(part);
+  expect(scene.nodes[0]?.described).toMatch(/^334 keys, 334 writes only here$/);
+  for (const part of ['334 keys', 'only here']) expect(svg).toContain(part);
 });
 
-test.each([1366, 986, 390])('a pile and the red button leave a one-way cut readable, at %i px', (width) => {
+test.each([1366, 986, 390])('the red button leaves a one-way cut readable, at %i px', (width) => {
   const world = 'cluster masters=3 replicas=1 rate=100 preload=1000 seed=7';
   const input = { ...inputAfter(world, 'run until=2s', 'cut n2 -> n5', 'run for=2s'), texts };
   const scene = sceneOn(input, { width, height: 560 });
@@ -73,11 +70,11 @@ test.each([1366, 986, 390])('a pile and the red button leave a one-way cut reada
   };
   const size = { width: 80, height: 32 };
   const at = promptSpot(places, 'n2', size);
-  const boxes = [scene.data?.piles[0]?.box, at && boxAt(at, size)];
+  const boxes = [at && boxAt(at, size)];
   const marks = scene.walls.flatMap(({ signs, words }) => [signs, words ?? []].flat());
   expect(marks.length).toBeGreaterThan(0);
   for (const { x, y } of marks)
-    expect(boxes.map((box) => box && overlaps(box, boxAround({ x, y, r: 7 })))).toEqual([false, false]);
+    expect(boxes.map((box) => box && overlaps(box, boxAround({ x, y, r: 7 })))).toEqual([false]);
 });
 
 test.each([190, 215, 250])('%i px high, the red button stands at its own server or nowhere', (height) => {

@@ -1,27 +1,13 @@
-// Draws the bars of keys, the mark of a hot key, piles of writes, and memory beside disk as SVG.
+// Draws the mark of a hot key, and memory beside disk as SVG.
 // Boundary: draws shapes as they come.
 import { rounded } from '../diagram/geometry';
 import { mend, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
-import type { HistogramShape, HotShape, PileShape, StoreShape } from './dataShapes';
-import { MOST_SHEETS, SHEETS_WIDTH } from './piles';
+import type { HotShape, StoreShape } from './dataShapes';
 import type { RingScene } from './shapes';
-
-export function drawHistogram(layer: Layer, { data }: RingScene): void {
-  const paths = layer
-    .selectAll<SVGPathElement, HistogramShape>('path.hs-keys')
-    .data(data ? [data.histogram] : [])
-    .join((enter) => enter.append('path').attr('class', 'hs-keys'));
-  mend(
-    paths,
-    ({ path }) => path,
-    (bars, { path, width }) => void bars.attr('d', path).attr('stroke-width', rounded(width)),
-  );
-}
 
 export function drawData(layer: Layer, { data }: RingScene, brush: Brush): void {
   drawHot(layer, data?.hot ?? null, brush);
-  drawPiles(layer, data?.piles ?? [], brush);
   drawStores(layer, data?.stores ?? [], brush);
 }
 
@@ -46,45 +32,6 @@ function drawHot(layer: Layer, hot: HotShape | null, { type }: Brush): void {
         .attr('y', rounded(y))
         .attr('font-size', type.mono)
         .text(text);
-    },
-  );
-}
-
-/** From the ground up. A lost pile is the outline of the same sheets. */
-function sheetsPath(sheets: number, size: number): string {
-  const step = (size * 1.7) / MOST_SHEETS;
-  const [width, height] = [rounded(size), rounded(step * 0.6)];
-  return Array.from(
-    { length: sheets },
-    (_, sheet) => `M${sheet % 2},${rounded((sheets / 2 - sheet - 0.8) * step)}h${width}v${height}h${-width}Z`,
-  ).join('');
-}
-
-function drawPiles(layer: Layer, piles: readonly PileShape[], { type }: Brush): void {
-  const groups = layer
-    .selectAll<SVGGElement, PileShape>('g.hs-pile')
-    .data(piles, ({ kind, name }) => `${kind} ${name}`)
-    .join((enter) => {
-      const group = enter.append('g').attr('class', ({ kind }) => `hs-pile hs-pile-${kind}`);
-      group.append('path');
-      return group;
-    });
-  mend(
-    groups,
-    (pile) => `${type.facts} ${JSON.stringify(pile)}`,
-    (group, { box, sheets, lines }) => {
-      group
-        .attr('transform', `translate(${rounded(box.left)},${rounded((box.top + box.bottom) / 2)})`)
-        .attr('font-size', type.facts);
-      group.select('path').attr('d', sheetsPath(sheets, type.facts));
-      group
-        .selectAll<SVGTextElement, string>('text')
-        .data(lines)
-        .join('text')
-        .attr('class', 'hs-strong')
-        .attr('x', rounded(type.facts * SHEETS_WIDTH))
-        .attr('y', (_, line) => rounded((line - (lines.length - 1) / 2) * type.line * 0.9))
-        .each((line, index, texts) => write(texts[index] ?? null, line));
     },
   );
 }

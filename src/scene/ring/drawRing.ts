@@ -8,7 +8,7 @@ import type { TypeScale } from '../diagram/type';
 import { mend, setLine, settle } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import { fade } from '../draw/tween';
-import type { RingScene, SpokeShape, ZoneShape } from './shapes';
+import type { RingLayout, RingScene, SpokeShape, ZoneShape } from './shapes';
 
 /** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
 export const mostSegments = 500;
@@ -16,12 +16,12 @@ export const mostSegments = 500;
 const centre: Point = { x: 0, y: 0 };
 
 /** Track and numbers change only with the size of the stage. */
-export function drawGround(layer: Layer, geometry: Geometry, type: TypeScale): void {
+export function drawGround(layer: Layer, { geometry, track }: RingLayout, type: TypeScale): void {
   if (layer.datum() === geometry) return;
   layer.datum(geometry);
   layer
     .selectAll('circle.hs-road')
-    .data([geometry])
+    .data(track ? [geometry] : [])
     .join('circle')
     .attr('class', 'hs-road')
     .attr('cx', ({ x }) => x)
@@ -37,6 +37,17 @@ export function drawGround(layer: Layer, geometry: Geometry, type: TypeScale): v
     .attr('x', ({ x }) => x)
     .attr('y', ({ y }) => y)
     .text(({ slot }) => `${slot}`);
+}
+
+export function drawMesh(layer: Layer, { mesh = [] }: RingScene): void {
+  layer
+    .selectAll('path')
+    .data(mesh)
+    .join('path')
+    .attr('class', 'hs-mesh')
+    .attr('data-mesh', ({ names }) => names.join(' '))
+    .attr('data-mutual', ({ isMutual }) => `${isMutual}`)
+    .attr('d', ({ path }) => path);
 }
 
 // ── Segments ───────────────────────────────────────────────────────────────────────────────────────────────────

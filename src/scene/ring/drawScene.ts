@@ -7,11 +7,12 @@ import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
 import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
-import { drawData, drawHistogram } from './drawData';
+import { drawData } from './drawData';
 import {
   drawClientButton,
   drawGround,
   drawMark,
+  drawMesh,
   drawMigrations,
   drawPin,
   drawSegments,
@@ -23,13 +24,13 @@ import { drawTags } from './drawTags';
 import type { CentreLine, RingScene } from './shapes';
 
 export function drawScene(layers: Layers, picture: RingScene, brush: Brush): void {
-  drawGround(layers.ground, picture.layout.geometry, brush.type);
+  drawGround(layers.ground, picture.layout, brush.type);
   drawZones(layers.zones, picture, brush);
   drawZoneTitles(layers.tags, picture, brush);
   drawSpokes(layers.spokes, picture, brush);
   drawSegments(layers.segments, picture);
   drawMigrations(layers.segments, picture);
-  drawHistogram(layers.keys, picture);
+  drawMesh(layers.mesh, picture);
   drawWalls(layers.walls, picture, brush);
   drawLinks(layers.links, picture);
   drawPin(layers.mark, picture);
@@ -64,7 +65,7 @@ function drawClient(layer: Layer, { centre, layout }: Pick<RingScene, 'centre' |
     .data(centre.lines)
     .join('text')
     .each(function place({ kind, text, size, y }) {
-      setAttribute(this, 'class', kind === 'command' ? 'hs-client-command hs-mono' : 'hs-client-detail');
+      setAttribute(this, 'class', `hs-client-${kind}${kind === 'command' && !centre.idle ? ' hs-mono' : ''}`);
       setAttribute(this, 'font-size', size.toFixed(1));
       setAttribute(this, 'y', y.toFixed(1));
       write(this, text);

@@ -1,4 +1,4 @@
-// The ring, the view that answers "who agrees on what?": the slots as a circle, clients inside it, and the bus around it.
+// The ring, the view that answers "who agrees on what?": the slots as a circle, clients inside it, and the servers around it.
 import type { Layout } from '../diagram/layout';
 import type { StageView } from '../diagram/view';
 import { drawExchange, drawScene } from './drawScene';
@@ -6,6 +6,8 @@ import { hasBands, hasSameBands, nodeAt, paintBands } from './paintBands';
 import { createPlacing, place } from './placing';
 import { scene, withRequest } from './scene';
 import type { RingLayout, RingScene } from './shapes';
+import { boxAround, ringNumbers } from '../diagram/geometry';
+import { streamTo } from './streams';
 
 export const ring: StageView<RingLayout, RingScene> = {
   name: 'ring',
@@ -15,6 +17,13 @@ export const ring: StageView<RingLayout, RingScene> = {
   },
   scene,
   draw: drawScene,
+  streamTo,
+  occupied: ({ taken = [], centre, data, layout: { geometry } }, { type }) => [
+    ...taken,
+    boxAround({ ...geometry, r: (centre.radius ?? geometry.client) * 0.85 }),
+    ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
+    ...ringNumbers(geometry, type.mono).map((number) => boxAround({ ...number, r: number.r * 1.2 })),
+  ],
   request: { scene: withRequest, draw: drawExchange },
   backdrop: {
     isUsed: hasBands,

@@ -4,7 +4,7 @@ import { stage as texts } from '../../i18n/en/stage';
 import { cornerBox, freeCorner } from '../diagram/corner';
 import { boxesOf } from '../diagram/gaps';
 import { overlaps } from '../diagram/geometry';
-import { inputAfter, sceneOn } from '../diagram/testdata/played';
+import { inputAfter, pileAt, sceneOn } from '../diagram/testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 
 const start = (port: string): string =>
@@ -57,17 +57,14 @@ test('a replica that is removed gives up the colour of its master', () => {
   expect(after(...removed).hue).toBe(3);
 });
 
-test('a master that is cut off keeps its label clear of the key field, and its pile names it', () => {
+test('a master that is cut off keeps its label clear of the key field, and says what is at risk', () => {
   const cut = [...removed.slice(0, -2), 'workload rate=20', 'run for=2s', 'cut 7001 w1 | *', 'run for=25s'];
   const input = { ...inputAfter(...cut), texts };
   for (let width = 760; width <= 1100; width += 15) {
-    const { layout, nodes, data } = sceneOn(input, { width, height: 538 });
+    const scene = sceneOn(input, { width, height: 538 });
+    const { layout, nodes } = scene;
     const letters = { type: typeScale(width, 'light'), measure: roughly };
-    const piles = data?.piles ?? [];
-    const boxes = [
-      ...nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
-      ...piles.map(({ box }) => box),
-    ];
+    const boxes = nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
     const field = cornerBox(layout, freeCorner(layout));
     expect
       .soft(
@@ -75,6 +72,6 @@ test('a master that is cut off keeps its label clear of the key field, and its p
         `${width} px`,
       )
       .toEqual([]);
-    expect.soft(piles.map(({ lines }) => lines.join(' ')).join(), `${width} px`).toMatch(/at risk on 7001/);
+    expect.soft(pileAt(scene, '7001'), `${width} px`).toMatch(/at risk/);
   }
 });

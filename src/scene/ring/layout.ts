@@ -1,5 +1,6 @@
 // The place of everything: a pure function of the processes and the size of the stage. A promotion, a failure or a selection
 // changes the size of one node only and moves nothing.
+import { MOST_WITH_MESSAGES } from '../../engine/config';
 import { isLabName } from '../../engine/names';
 import { reservedCorner, takenCorner } from '../diagram/corner';
 import { TURN, boxAround, grown, normal, polar } from '../diagram/geometry';
@@ -300,6 +301,10 @@ function apart(
   return places.find((place) => isFree(grown(boxAround(place), 4), taken, around)) ?? seat;
 }
 
+/** In a smaller world, messages are arrows. */
+const hasTrack = ({ nodes, deployment }: LayoutRequest): boolean =>
+  nodes.length > MOST_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
+
 export function layout(request: LayoutRequest, full: Sized = sizing(request), most = Infinity): RingLayout {
   const sized = limited(request, full, most);
   const { nodes, angles, width, height, notable } = request;
@@ -324,7 +329,7 @@ export function layout(request: LayoutRequest, full: Sized = sizing(request), mo
     head: Math.min(13, Math.max(6.5, geometry.ring * 0.13)),
     dotScale: geometry.ring / 220,
     route,
-    track,
+    ...(hasTrack(request) && { track }),
     arrows: arrowsIn(seats, geometry),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
     labels,

@@ -1,22 +1,26 @@
 // The nodes of the ring with their labels: who gets one, and who comes first. Boundary: pure; wordings.ts has what a label may
 // say, and placer.ts finds its place.
+import { MOST_WITH_MESSAGES } from '../../engine/config';
 import { boxesOf } from '../diagram/gaps';
 import type { Box } from '../diagram/geometry';
 import { isLong, shownName } from '../diagram/marks';
 import { ballotBoxes, wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
 import { isServer } from '../diagram/servers';
-import type { Line, NodeLabel, NodeShape } from '../diagram/shapes';
+import type { ChipShape, Line, NodeLabel, NodeShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { isUsual, statusContextOf, toneOf, votesOf } from '../diagram/status';
 import type { Letters } from '../diagram/type';
 import type { SceneRequest } from '../diagram/view';
 import { LABELLED } from '../subject';
+import { detailsIn, withDetails } from './details';
+import type { Details } from './details';
 import { placeClaims } from './placer';
 import type { Claim, Placed } from './placer';
 import type { RingLayout } from './shapes';
 import { isBarePort, wordingsOf } from './wordings';
 import type { Wording } from './wordings';
+import { withCrownInSight } from './crowns';
 
 type Request = Omit<SceneRequest<RingLayout>, 'exchange' | 'quiet'>;
 
@@ -27,9 +31,11 @@ const LEAST_WIDTH = 220;
 /** A lower stage needs its free room for the suggested action, px. */
 const LEAST_HEIGHT = 160;
 
-/** The masters that have said yes to a replica that still asks. A sentinel's vote is part of its state. */
+/** The masters that have said yes to a replica that still asks. In a smaller world, arrows show that. */
 const votersIn = ({ nodes }: StageInput): readonly string[] =>
-  nodes.filter(isServer).flatMap((node) => (votesOf(node) && node.election?.voters) ?? []);
+  nodes.length <= MOST_WITH_MESSAGES
+    ? []
+    : nodes.filter(isServer).flatMap((node) => (votesOf(node) && node.election?.voters) ?? []);
 
 /** The ring has no room for a line from each sentinel to its master. */
 function withWatched(node: Worded, { texts }: StageInput): Worded {
@@ -42,6 +48,7 @@ const reasons = [
   'masterInTrouble',
   'trouble',
   'vote',
+  'details',
   'name',
   'sentinel',
   'master',
@@ -50,15 +57,21 @@ const reasons = [
 ] as const;
 type Reason = (typeof reasons)[number];
 
-function reasonOf(node: Worded, voters: readonly string[]): Reason {
+function reasonOf(node: Worded, voters: readonly string[], details: readonly Details[]): Reason {
   const { shape, status, states } = node;
   if (toneOf(status) !== 'quiet' && states.length > 0)
     return shape.look === 'master' ? 'masterInTrouble' : 'trouble';
   if (voters.includes(shape.name)) return 'vote';
+  if (details.length > 0) return 'details';
   if (isBarePort(node)) return 'name';
   if (shape.role !== 'replica') return shape.role;
   return isUsual(status) && !isLong(shape.name) ? 'role' : 'state';
 }
+
+const chipSize = (text: string | undefined, { type, measure }: Letters) =>
+  text === undefined
+    ? { width: 0, height: 0 }
+    : { width: measure(text, 'mono', type.mono) + type.mono * 1.1, height: type.mono * 1.7 + 2 };
 
 /** Room is kept for the widest digits and for more keys, so that nothing moves as numbers change. */
 function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['sizes'][number] {
@@ -70,9 +83,11 @@ function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['si
     aside: widest(aside),
   }));
   const boxes = boxesOf({ ...wording, lines, anchor: 'start', x: 0, y: 0 }, letters);
+  const chip = chipSize(wording.chip, letters);
   return {
-    width: Math.ceil(Math.max(...boxes.map(({ right }) => right))),
-    height: lines.length * letters.type.line,
+    width: Math.ceil(Math.max(chip.width, ...boxes.map(({ right }) => right))),
+    height: lines.length * letters.type.line + chip.height,
+    isLastResort: wording.isLastResort ?? false,
     isTight: wording.isTight ?? false,
   };
 }
@@ -81,38 +96,43 @@ function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['si
 const markedForVersion = (wording: Wording): Wording =>
   wording.lines.some(({ text }) => /[A-Z]\w+ \d+\.\d/.test(text)) ? wording : { ...wording, isTight: true };
 
-function wishOf(node: Worded, reason: Reason, isMixed: boolean, request: Request) {
+function wishOf(
+  node: Worded,
+  reason: Reason,
+  details: readonly Details[],
+  isMixed: boolean,
+  request: Request,
+) {
   const { input, layout } = request;
   const { name, x, y, r, recedes, cutOff } = node.shape;
   const named = input.subject?.nodes.indexOf(name) ?? -1;
   const isSubject = named >= 0 && named < LABELLED;
   const hasHome = layout.labels.has(name);
-  const hasLoss = Boolean(input.data?.lost.length || input.data?.atRisk.length);
   const isTiny = layout.width < LEAST_WIDTH;
   const isLeftOut =
     layout.detail !== 'labels' ||
     (layout.height < LEAST_HEIGHT && (reason === 'role' || reason === 'sentinel')) ||
     (!isMixed && reason === 'role' && (isTiny || layout.seats.size > MOST_ROLES)) ||
     (!isMixed && reason === 'master' && isTiny && recedes);
-  if (isLeftOut && !isSubject && !hasHome) return [];
-  const wordings = wordingsOf(isTiny ? { ...node, keys: null } : node, {
+  const hasData = details.some(({ chip, lines }) => chip !== undefined || lines.some(({ pile }) => pile));
+  if (isLeftOut && !isSubject && !hasHome && !hasData) return [];
+  const usual = wordingsOf(isTiny ? { ...node, keys: null } : node, {
     isSubject,
     isBrief: !isSubject && !hasHome && !isMixed && (recedes || isTiny || reason === 'role'),
-    vote: reason === 'vote' ? input.texts.says('vote', name, null) : null,
+    vote: reason === 'vote' ? `${name}: ${input.texts.says('vote', null).at(-1)}` : null,
   });
+  const wordings = withDetails(usual, details);
   const rank = reasons.indexOf(reason);
   const isFramed = cutOff || input.nodes.some(({ zone }) => zone !== null);
   const claim: Claim = {
     name,
     x,
     y,
-    r: isFramed ? Math.max(r, layout.geometry.masterRadius) : r,
+    r: isFramed ? Math.max(r, layout.geometry.masterRadius) : r * (node.shape.crownTurn ? 1.6 : 1),
     need: isSubject ? 'subject' : rank < reasons.indexOf('master') ? 'needed' : 'wanted',
-    grows: layout.labels.get(name)?.lines === 2 || (isSubject && !hasLoss),
     sizes: wordings.map((wording) => sizeOf(isMixed ? markedForVersion(wording) : wording, node, request)),
   };
-  const isEarly = isSubject || hasHome || isBarePort(node) || reason === 'masterInTrouble';
-  return [{ claim, wordings, isEarly, rank: isSubject ? named - LABELLED : rank }];
+  return [{ claim, wordings, rank: isSubject ? named - LABELLED : rank }];
 }
 
 /** The number of keys stands at the far end, so that the role stays where it is. */
@@ -122,11 +142,16 @@ function mirrored(line: Line): Line {
   return { ...line, aside, text: aside + line.text.slice(0, -aside.length) };
 }
 
-function labelAt({ anchor, box }: Placed, { lines, isWrapped = false }: Wording, isLost: boolean): NodeLabel {
+function labelAt(
+  { anchor, box }: Placed,
+  { lines, isWrapped = false }: Wording,
+  isLost: boolean,
+  { type }: Letters,
+): NodeLabel {
   return {
     anchor,
     x: { start: box.left, middle: (box.left + box.right) / 2, end: box.right }[anchor],
-    y: (box.top + box.bottom) / 2,
+    y: box.top + (lines.length * type.line) / 2,
     kept: box,
     isWrapped,
     lines: (anchor === 'end' ? lines.map(mirrored) : lines).map((line, at) =>
@@ -135,39 +160,52 @@ function labelAt({ anchor, box }: Placed, { lines, isWrapped = false }: Wording,
   };
 }
 
-interface Labelling {
-  /** With only the labels that have their places before cuts, piles and chips do. */
-  readonly early: readonly NodeShape[];
-  /** With all labels, in the room that these boxes leave. */
-  around(others: readonly Box[]): NodeShape[];
+function chipAt(
+  { anchor, box }: Placed,
+  { chip: text }: Wording,
+  name: string,
+  request: Request,
+): ChipShape[] {
+  const { key } = request.input;
+  const chip = key?.chips.find(({ node }) => node === name);
+  if (!chip || text === undefined) return [];
+  const { width, height } = chipSize(text, request);
+  const left = box.left + (box.right - box.left - width) * { start: 0, middle: 0.5, end: 1 }[anchor];
+  const { differs, isEmpty } = chip;
+  const place = { left, right: left + width, top: box.bottom - height + 2, bottom: box.bottom };
+  return [{ node: name, text, differs, isEmpty, isSource: name === key?.master, box: place }];
 }
 
 /** Labels keep off the `taken` boxes. */
-export function ringNodes(request: Request, taken: readonly Box[]): Labelling {
+export function ringNodes(
+  request: Request,
+  taken: readonly Box[],
+): { nodes: NodeShape[]; chips: ChipShape[] } {
   const { input, layout } = request;
   const world = statusContextOf(input, input.deployment);
-  const all = wordedNodes(request, world).map((node) => withWatched(node, input));
+  const all = wordedNodes(request, world).map((node) =>
+    withWatched({ ...node, shape: withCrownInSight(node.shape, layout) }, input),
+  );
   const voters = votersIn(input);
+  const detailsOf = detailsIn(input);
   const wishes = all
-    .flatMap((node) => wishOf(node, reasonOf(node, voters), world.isMixed, request))
+    .flatMap((node) => {
+      const details = detailsOf(node);
+      return wishOf(node, reasonOf(node, voters, details), details, world.isMixed, request);
+    })
     .toSorted((a, b) => a.rank - b.rank);
-  const shapesAt = (places: ReadonlyMap<string, Placed>) =>
-    all.map(({ shape }) => {
-      const place = places.get(shape.name);
-      const wording = place && wishes.find(({ claim }) => claim.name === shape.name)?.wordings[place.wording];
-      return {
-        ...shape,
-        recedes: shape.recedes && !voters.includes(shape.name),
-        label: wording ? labelAt(place, wording, shape.lost) : null,
-      };
-    });
   const fixed = [...taken, ...all.flatMap(({ shape }) => ballotBoxes(shape))];
-  const first = wishes.flatMap(({ claim, isEarly }) => (isEarly ? claim : []));
-  const early = placeClaims({ claims: first, fixed, before: [] }, layout);
-  const claims = wishes.map(({ claim }) => ({ ...claim, grows: true }));
-  return {
-    early: shapesAt(early),
-    around: (others) =>
-      shapesAt(placeClaims({ claims, fixed: [...fixed, ...others], before: [...early] }, layout)),
-  };
+  const places = placeClaims({ claims: wishes.map(({ claim }) => claim), fixed }, layout);
+  const chips: ChipShape[] = [];
+  const nodes = all.map(({ shape }) => {
+    const place = places.get(shape.name);
+    const wording = place && wishes.find(({ claim }) => claim.name === shape.name)?.wordings[place.wording];
+    if (wording) chips.push(...chipAt(place, wording, shape.name, request));
+    return {
+      ...shape,
+      recedes: shape.recedes && !voters.includes(shape.name),
+      label: wording ? labelAt(place, wording, shape.lost, request) : null,
+    };
+  });
+  return { nodes, chips };
 }

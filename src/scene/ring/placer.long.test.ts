@@ -33,7 +33,7 @@ function collisions({ nodes, layout }: RingScene): string[] {
 }
 
 const stillWrites = /still takes writes|아직 쓰기를 받음/;
-const deposed = /does not know it yet|unaware|새 마스터를 아직 감지 못함|페일오버 미감지/;
+const deposed = /(master|마스터).* epoch \d/;
 const apart = (name: string, count: number): string =>
   `cut ${name} w1 | ${Array.from({ length: count }, (_, at) => `n${at + 1}`)
     .filter((other) => other !== name)
@@ -44,7 +44,7 @@ const cases: readonly (readonly [node: string, says: RegExp, transcript: string]
   ['n1', stillWrites, `${watched('replicas=2')}; cut n1 s1 w1 | n2 n3 s2 s3; kill n3; run for=12s`],
   [
     'n1',
-    stillWrites,
+    /master.*at risk|마스터.*위험/,
     `${watched('replicas=4 sentinels=5')}; cut n1 n5 s1 s2 w1 | n2 n3 n4 s3 s4 s5; kill n4; run for=12s`,
   ],
   ['n1', /cut off|단절/, `${cluster(3)}; ${apart('n1', 6)}; kill n5; freeze n6; run for=1s`],

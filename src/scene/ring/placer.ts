@@ -1,7 +1,7 @@
 // Places the labels of the ring by priority. Each label first gets room for its shortest wording, and then grows into what is
 // left. Boundary: pure; boxes only, and it moves nothing but labels.
 import { SWITCH_BOX, hasCorner } from '../diagram/corner';
-import { TURN, distance, gapTo, grown, overlaps, polar } from '../diagram/geometry';
+import { TURN, distance, gapTo, grown, polar } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
 import { gapOf, nearest } from '../diagram/labels';
 import type { Anchor } from '../diagram/labels';
@@ -13,12 +13,10 @@ import type { RingLayout } from './shapes';
 
 export interface Claim extends Circle {
   readonly name: string;
-  /** A `subject` has a label at any price. A `needed` label has room before any other grows. */
+  /** A `subject` has a label even over the ring. A `needed` label has room before any other grows. */
   readonly need: 'subject' | 'needed' | 'wanted';
-  /** Otherwise it keeps the first wording that it got. */
-  readonly grows: boolean;
   /** Of its wordings, the fullest first. */
-  readonly sizes: readonly (Size & { readonly isTight: boolean })[];
+  readonly sizes: readonly (Size & { readonly isTight: boolean; readonly isLastResort: boolean })[];
 }
 
 interface Place {
@@ -38,8 +36,6 @@ interface Round {
   readonly claims: readonly Claim[];
   /** What labels keep off. */
   readonly fixed: readonly Box[];
-  /** The places from an earlier round, by name. */
-  readonly before: readonly (readonly [string, Placed])[];
 }
 
 /** Across much of a small stage, words seem to belong to no node. */
@@ -52,7 +48,6 @@ const MARGIN = 4.5;
 const APART = 3;
 /** Px beyond the usual gap. Further away, a label seems to belong to no node. */
 const NEAR = [-5, 3, 12];
-const FAR = [...NEAR, 24, 40, 60];
 /** Nodes that are further away cannot be in the way, px. */
 const SIGHT = 480;
 
@@ -60,14 +55,9 @@ const within = (at: number, size: number, end: number): number =>
   Math.min(Math.max(at, MARGIN + size / 2), end - MARGIN - size / 2);
 
 /** On the outer side first. A place that would leave the stage is pushed back. */
-function* placesAround(
-  node: Circle,
-  size: Size,
-  gaps: readonly number[],
-  layout: RingLayout,
-): Generator<Place> {
+function* placesAround(node: Circle, size: Size, layout: RingLayout): Generator<Place> {
   const outward = node.x > layout.geometry.x - 1 ? 1 : -1;
-  for (const gap of gaps)
+  for (const gap of NEAR)
     for (const side of [outward, -outward])
       for (const step of STEPS) {
         const away = node.r + gapOf(node.r) + gap;
@@ -83,7 +73,7 @@ function* placesAround(
 /** Gives a place for a label of this size that keeps off the boxes, or null. */
 type Search = (size: Size, taken: readonly Box[]) => Place | null;
 
-/** At its place in the layout; around its node; and as last resorts over arrows, over the ring, and nearer to another node. */
+/** At its place in the layout; around its node; and as last resorts over links and over the ring. It is never nearer to another node. */
 function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
   const { geometry, labels, seats } = layout;
   const isInSight = (circle: Circle): boolean => distance(circle, claim) < SIGHT;
@@ -91,13 +81,14 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
   // In a crowd, each label has the name of its node.
   const rivals =
     layout.detail === 'labels' ? [...seats.values()].filter(({ name }) => name !== claim.name) : [];
+  const body = seats.get(claim.name) ?? claim;
+  const isOwn = (box: Box): boolean => rivals.every((seat) => gapTo(box, seat) > gapTo(box, body) + APART);
   const around =
-    (area: Surroundings, gaps = NEAR, others = rivals): Search =>
+    (area: Surroundings): Search =>
     (size, taken) => {
-      for (const place of placesAround(claim, size, gaps, layout)) {
+      for (const place of placesAround(claim, size, layout)) {
         const { box } = place;
-        if (isFree(box, taken, area) && others.every((seat) => gapTo(box, seat) > gapTo(box, claim) + APART))
-          return place;
+        if (isFree(box, taken, area) && isOwn(box)) return place;
       }
       return null;
     };
@@ -108,7 +99,7 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
     const { anchor, x, y } = nearest(home, claim, size);
     const box = boxFrom(anchor, { x, y: isTall ? home.y : y }, size);
     const isNear = home.lines > 1 || gapTo(box, claim) < 2 * gapOf(claim.r);
-    return isNear && isFree(box, taken, outside) ? { anchor, box } : null;
+    return isNear && isOwn(box) && isFree(box, taken, outside) ? { anchor, box } : null;
   };
   const onTrack = { ...outside, disc: { ...all.disc, r: geometry.ring + APART } };
   const onArrows = { ...onTrack, circles: outside.circles.filter(({ r }) => r !== ARROW_DOT) };
@@ -117,12 +108,16 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
     atHome,
     outwards: around({ ...outside, disc: { ...all.disc, r: geometry.nodes } }),
     usual: [atHome, around(outside), around(onTrack)],
-    forced: [around(onArrows), around(onArrows, FAR), around(onRing, FAR), around(onRing, FAR, [])],
+    forced: [around(onArrows), around(onRing)],
   };
 }
 
-function placeAll({ claims, fixed, before }: Round, layout: RingLayout): Places {
-  const placed = new Map(before.filter(([, { box }]) => !fixed.some((other) => overlaps(box, other))));
+/** With all details, the shortest first. */
+const completeSizes = ({ sizes }: Claim) =>
+  [...sizes.entries()].toReversed().filter(([, { isLastResort }]) => !isLastResort);
+
+function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
+  const placed = new Map<string, Placed>();
   const surroundings = surroundingsOn(layout);
   const all = claims.map((claim) => ({ ...claim, ...searchesFor(claim, surroundings, layout) }));
   type One = (typeof all)[number];
@@ -143,13 +138,17 @@ function placeAll({ claims, fixed, before }: Round, layout: RingLayout): Places 
   };
   const reserve = (one: One): void => {
     const shortest = [...one.sizes.entries()].toReversed();
-    if (placed.has(one.name) || put(one, shortest, one.usual)) return;
+    const complete = completeSizes(one);
+    if (put(one, complete, one.usual)) return;
+    if (complete.length < shortest.length && one.forced.some((search) => put(one, complete, [search])))
+      return;
+    if (put(one, shortest, one.usual)) return;
     const resorts = one.need === 'subject' ? one.forced : one.forced.slice(0, one.need === 'needed' ? 1 : 0);
     resorts.some((search) => put(one, shortest, [search]));
   };
   const grow = (one: One): void => {
     const now = placed.get(one.name);
-    if (!now || !one.grows) return;
+    if (!now) return;
     const fullest = [...one.sizes.entries()].filter(([, { width }]) => width <= widestOn(layout));
     const whole = fullest.filter(([, { isTight }]) => !isTight);
     // A label would jump about if it left its place for each longer wording.
@@ -162,7 +161,16 @@ function placeAll({ claims, fixed, before }: Round, layout: RingLayout): Places 
     );
   };
   const those = (...needs: Claim['need'][]): One[] => all.filter(({ need }) => needs.includes(need));
-  those('subject', 'needed').forEach(reserve);
+  // One label may take the only good place of its neighbour's.
+  const fitsInTurn = (order: readonly One[]): boolean => {
+    placed.clear();
+    return order.every((one) => put(one, completeSizes(one), one.usual));
+  };
+  if (![those('subject'), those('subject').toReversed()].some(fitsInTurn)) {
+    placed.clear();
+    those('subject').forEach(reserve);
+  }
+  those('needed').forEach(reserve);
   those('subject').forEach(grow);
   those('wanted').forEach(reserve);
   those('needed', 'wanted').forEach(grow);

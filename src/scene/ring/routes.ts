@@ -1,9 +1,8 @@
 // The lines of the ring: replication links along the circle of the nodes, and the track of the cluster bus. Pure.
 import { between, distance, normal, polar, towards, turnTo } from '../diagram/geometry';
 import type { Circle, Geometry, Point } from '../diagram/geometry';
-import { CAPTION_GAP } from '../diagram/layout';
 import type { Track } from '../diagram/layout';
-import { lengthOf, measured, pathBetween } from '../diagram/paths';
+import { bowThrough, lengthOf, measured, pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { RingLayout, RingSeat } from './shapes';
 
@@ -70,22 +69,17 @@ function cornerOf(stop: Stop, angle: number, geometry: Geometry): Point[] {
   );
 }
 
-/** The places to try along the track, in radians from the best one, the nearest first. */
-const asides = Array.from(
-  { length: 29 },
-  (_, step) => Math.ceil(step / 2) * 0.06 * (step % 2 === 0 ? 1 : -1),
-);
+/** A shorter arrow could not be seen, px. */
+const SHORTEST = 8;
 
-/** Beside the track, the nearest first. */
-const alongTrack = (dot: Point, width: number, height: number, { geometry }: RingLayout): Point[] =>
-  asides.map((aside) => {
-    const angle = Math.atan2(dot.x - geometry.x, geometry.y - dot.y) + aside;
-    const on = polar(geometry, angle, geometry.road + geometry.lane + CAPTION_GAP);
-    return { x: on.x + (Math.sin(angle) * width) / 2, y: on.y - (Math.cos(angle) * height) / 2 };
-  });
-
-export const route = (from: RingSeat, to: RingSeat, { geometry }: RingLayout): Path =>
-  linkPath(from, to, geometry);
+/** Between large neighbours that nearly touch, an arrow bows towards the ring, where no label is. */
+export function route(from: RingSeat, to: RingSeat, { geometry, detail }: RingLayout): Path {
+  const r = Math.max(from.r, to.r);
+  const isTight = detail === 'labels' && distance(from, to) - from.r - to.r < 2 * inset + SHORTEST;
+  if (!isTight) return linkPath(from, to, geometry);
+  const control = towards(between(from, to, 0.55), geometry, 2.7 * r);
+  return pathBetween({ ...from, r: from.r + 2 }, bowThrough(from, control, to), { ...to, r: to.r + 2 });
+}
 
 const stubOf = (seat: RingSeat, geometry: Geometry): number =>
   Math.abs(distance(seat, geometry) - geometry.road) - seat.r;
@@ -107,5 +101,4 @@ export const track: Track = {
       (stubOf(a, geometry) + Math.min(...ahead) * geometry.road) / Math.max(1, lengthOf(path)),
     );
   },
-  beside: alongTrack,
 };

@@ -160,7 +160,7 @@ describe('a node as a button', () => {
       n1: { process: 'up', state: 'up', failed: false, suspectedBy: [], claims: [[0, 5460]] },
     });
     expect(attributes(input, 'n1')).toMatchObject({ 'data-slots': '', 'data-claims': '0-5460' });
-    expect(lineOf(input, 'n1')).toBe('n1 master: former | deposed');
+    expect(lineOf(input, 'n1')).toBe('n1 master, crowned: former | deposed | epoch 1');
   });
 });
 

@@ -6,6 +6,7 @@ import { normal, polar, slotAngle, turnTo } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { dotsFrom } from '../diagram/layout';
 import { linkShapes, threadOf } from '../diagram/links';
+import { meshLines } from '../diagram/mesh';
 import { isServer, outsidersIn, shardOf } from '../diagram/servers';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import { withSymptomTexts } from '../diagram/symptomTexts';
@@ -31,11 +32,10 @@ function footAngle(seat: RingSeat, { slots }: ServerView): number {
 
 function spokeShapes(
   { nodes, deployment }: StageInput,
-  { geometry, seats, detail }: RingLayout,
+  { geometry, seats, detail, track }: RingLayout,
 ): SpokeShape[] {
   if (detail === 'bands') return [];
   const outsiders = outsidersIn(nodes, deployment);
-  const isTracked = deployment === 'cluster' || deployment === 'sentinel';
   return nodes.flatMap((node): SpokeShape[] => {
     const seat = seats.get(node.name);
     if (!seat || outsiders.has(node.name)) return [];
@@ -47,7 +47,7 @@ function spokeShapes(
       return [{ key, kind: 'spoke', shard, from: foot, to: end(seat.r * 0.97) }];
     }
     const foot = polar(geometry, seat.angle, geometry.road + geometry.lane);
-    return isTracked && nodes.length < dotsFrom
+    return track && nodes.length < dotsFrom
       ? [{ key, kind: 'stub', shard, from: foot, to: end(seat.r) }]
       : [];
   });
@@ -77,6 +77,7 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
     spokes: spokeShapes(input, layout),
     links,
     thread: threadOf(input, layout),
+    mesh: meshLines(input, layout),
     client,
     ...words,
     ...clientShapes(

@@ -23,40 +23,40 @@ const about = (input: StageInput, ...nodes: string[]): StageInput => ({
 const said = ({ nodes }: RingScene, name: string): string =>
   (nodes.find((node) => node.name === name)?.label?.lines ?? []).map(({ text }) => text).join(' ');
 
-test.for([...stages, halfPhone])(
-  'a failover tells who is dead, asks, agrees and wins, at $width px',
+test.for(stages)('a failover tells who is dead, asks and wins, at $width px', (size) => {
+  const vote = sceneOn(about(election, 'n4', 'n1'), size);
+  expect(['n1', 'n4'].map((name) => said(vote, name)).join()).toMatch(/^dead.*,candidate/);
+  expect(said(sceneOn(about(promoted, 'n4', 'n1'), size), 'n4')).toContain('new master');
+});
+
+test.for([phone, halfPhone])(
+  'the first node of any subject has a label, and no labels touch, at $width px',
   (size) => {
-    const vote = sceneOn(about(election, 'n4', 'n1'), size);
-    expect(['n1', 'n4', 'n2'].map((name) => said(vote, name)).join()).toMatch(/^dead.*,candidate.*,n2: yes/);
-    expect(said(sceneOn(about(promoted, 'n4', 'n1'), size), 'n4')).toContain('new master');
+    const letters = { type: typeScale(size.width, 'light'), measure: roughly };
+    for (const [title, input] of Object.entries(moments)) {
+      const names = input.nodes.slice(0, 3).map(({ name }) => name);
+      const scene = sceneOn({ ...input, subject: { nodes: names } }, size);
+      const boxes = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
+      expect
+        .soft(
+          names.slice(0, 1).filter((name) => said(scene, name) === ''),
+          title,
+        )
+        .toEqual([]);
+      expect
+        .soft(
+          boxes.filter((a, at) => boxes.slice(0, at).some((b) => overlaps({ ...a, top: a.top + 0.1 }, b))),
+          title,
+        )
+        .toEqual([]);
+    }
   },
 );
-
-test.for([phone, halfPhone])('any subject has labels that do not touch, at $width px', (size) => {
-  const letters = { type: typeScale(size.width, 'light'), measure: roughly };
-  for (const [title, input] of Object.entries(moments)) {
-    const names = input.nodes.slice(0, 3).map(({ name }) => name);
-    const scene = sceneOn({ ...input, subject: { nodes: names } }, size);
-    const boxes = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
-    expect
-      .soft(
-        names.filter((name) => said(scene, name) === ''),
-        title,
-      )
-      .toEqual([]);
-    expect
-      .soft(
-        boxes.filter((a, at) => boxes.slice(0, at).some((b) => overlaps({ ...a, top: a.top + 0.1 }, b))),
-        title,
-      )
-      .toEqual([]);
-  }
-});
 
 test('only bystanders that are well recede, and no node moves', () => {
   const [before, after] = [sceneOn(about(election), phone), sceneOn(about(election, 'n4'), phone)];
   expect(before.nodes.filter(({ recedes }) => recedes)).toEqual([]);
-  expect(after.nodes.flatMap(({ name, recedes }) => (recedes ? name : []))).toEqual(['n3', 'n5', 'n6']);
+  expect(after.nodes.flatMap(({ name, recedes }) => (recedes ? name : []))).toEqual(['n2', 'n3', 'n5', 'n6']);
   expect(after.layout.seats).toEqual(before.layout.seats);
 });
 

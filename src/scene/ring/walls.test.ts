@@ -13,15 +13,15 @@ const walled = ({ nodes }: RingScene) => nodes.flatMap(({ name, cutOff }) => (cu
 test.for<[string, string[], string]>([
   ['cut n1 | n2', ['wall link n1 n2, cut'], ''],
   ['cut n1 -> n2', ['wall link n2 n1, passes "one way"'], ''],
-  ['cut n1 | *', ['wall border n1', 'wall fence n1'], 'n1'],
-  ['cut n1 | n2 n3; cut n4 n5 n6 | n1', ['wall border n1'], 'n1'],
-  ['cut n1 n2 n3 | n4 n5 n6', ['wall border n4 n5 n6'], 'n4 n5 n6'],
-  ['cut n1 n4 n5 w1 | *', ['wall border n1 n4 n5', 'wall fence n2 n3 n6'], 'n1 n4 n5'],
-  ['cut n1 n2 n3 w1 | n4 n5 n6', ['wall border n4 n5 n6', 'wall fence n4 n5 n6'], 'n4 n5 n6'],
-  ['cut n1 w1 | *', ['wall border n1', 'wall fence n2 n3 n4 n5 n6'], 'n1'],
-  ['cut n1 n4 | n2 n3 n5 n6; heal n1 | n2', ['wall border n1 n4', 'wall open n1 n2, open'], ''],
-  ['cut z1 | z2 z3', ['wall border n1 n6 "z1"'], 'n1 n6'],
-  ['cut z1 | z2', ['wall partial n1 n6 "z1 × z2"'], ''],
+  ['cut n1 | *', ['wall border n1, cut', 'wall fence n1, cut'], 'n1'],
+  ['cut n1 | n2 n3; cut n4 n5 n6 | n1', ['wall border n1, cut'], 'n1'],
+  ['cut n1 n2 n3 | n4 n5 n6', ['wall border n4 n5 n6, cut'], 'n4 n5 n6'],
+  ['cut n1 n4 n5 w1 | *', ['wall border n1 n4 n5, cut', 'wall fence n2 n3 n6, cut'], 'n1 n4 n5'],
+  ['cut n1 n2 n3 w1 | n4 n5 n6', ['wall border n4 n5 n6, cut', 'wall fence n4 n5 n6, cut'], 'n4 n5 n6'],
+  ['cut n1 w1 | *', ['wall border n1, cut', 'wall fence n2 n3 n4 n5 n6, cut'], 'n1'],
+  ['cut n1 n4 | n2 n3 n5 n6; heal n1 | n2', ['wall border n1 n4, cut', 'wall open n1 n2, open'], ''],
+  ['cut z1 | z2 z3', ['wall border n1 n6, cut "z1"'], 'n1 n6'],
+  ['cut z1 | z2', ['wall partial n1 n6, cut "z1 × z2"'], ''],
   ['cut w1 -> n2', ['wall fence n2, passes'], ''],
   ['cut n1 | *; heal', [], ''],
 ])('%s', ([lines, drawn, behind]) => {
@@ -82,7 +82,7 @@ test.for([SENTINELS, `${SIX} cluster-node-timeout=1000`])(
   (world) => {
     const lines = [world, 'run for=1s', 'cut n1 w1 | *', 'run for=6s'];
     const [n1, ...others] = sceneAfter(...lines).nodes;
-    expect(n1).toMatchObject({ look: 'master', crowned: false, r: others.find(({ crowned }) => crowned)?.r });
+    expect(n1).toMatchObject({ look: 'master', crowned: true, r: others.find(({ crowned }) => crowned)?.r });
     expect(sceneAfter(...lines, 'heal', 'run for=20s').nodes[0]?.look).toBe('replica');
   },
 );

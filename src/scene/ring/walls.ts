@@ -3,15 +3,7 @@
 import { cutTest, divisionOf } from '../diagram/cuts';
 import type { Border } from '../diagram/cuts';
 import { boxesOf, pathWithGaps } from '../diagram/gaps';
-import {
-  TURN,
-  boxAround,
-  fenceRadius,
-  overlaps,
-  pathThrough,
-  polar,
-  touchesCircle,
-} from '../diagram/geometry';
+import { TURN, fenceRadius, overlaps, pathThrough, polar, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
 import { pointAt } from '../diagram/paths';
@@ -20,6 +12,8 @@ import type { NodeView, StageInput } from '../diagram/stage';
 import { marginOf, outlineOf, rowsOf } from './outline';
 import type { Drawn } from './pill';
 import { linkPath } from './routes';
+import { cutLinkShape, cutLinksOf } from '../signs/cuts';
+import type { Ends } from '../signs/cuts';
 
 type Shape = Omit<WallShape, 'words'> & { readonly text: string };
 
@@ -68,25 +62,20 @@ function borderShapes(
       names: border.inside,
       path: closedPath(outline, gaps),
       area: `${pathThrough(outline)}Z`,
-      outline,
       fine: rows.length > mostLobes,
       crossings: rows.flatMap(({ from, to }) => [from, to]),
-      signs: letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [],
+      signs:
+        letsIn || letsOut
+          ? [arrow(first, letsIn), arrow(last, letsOut)]
+          : [{ ...arrow(first, true), kind: 'cut' }],
       text: wordsOf(border, input),
     };
   });
 }
 
-function linkShape(
-  [a, b]: readonly [string, string],
-  { cuts, texts }: StageInput,
-  { layout }: Drawn,
-): Shape[] {
-  const isCut = cutTest(cuts);
-  const names = isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b];
+function linkShape(names: Ends, { cuts, texts }: StageInput, { layout }: Drawn): Shape[] {
   const [from, to] = names.map((name) => layout.seats.get(name));
   if (!from || !to) return [];
-  const kind = isCut(from.name, to.name) ? 'cut' : isCut(to.name, from.name) ? 'passes' : 'open';
   const path = linkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
   // Half way there may be another node, to which the sign would seem to belong.
   const isClear = (share: number): boolean => {
@@ -94,19 +83,8 @@ function linkShape(
     return [...layout.seats.values()].every((seat) => Math.hypot(seat.x - x, seat.y - y) > seat.r * 2.6);
   };
   const share = [0.5, 0.6, 0.4, 0.7, 0.3].find(isClear) ?? 0.5;
-  const [at, before] = [pointAt(path, share), pointAt(path, share - 0.02)];
-  const turn = kind === 'passes' ? degrees(Math.atan2(at.y - before.y, at.x - before.x)) : 0;
-  return [
-    {
-      kind: kind === 'open' ? 'open' : 'link',
-      names,
-      path: pathThrough(path.points),
-      fine: false,
-      crossings: [],
-      signs: [{ ...at, kind, turn }],
-      text: kind === 'passes' ? texts.cut(true) : '',
-    },
-  ];
+  const wall = cutLinkShape(names, path, share, cuts);
+  return [{ ...wall, text: wall.signs[0]?.kind === 'passes' ? texts.cut(true) : '' }];
 }
 
 /** Neighbouring servers share a stretch of the fence. */
@@ -125,7 +103,7 @@ function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Dr
   });
   const signs = rows.slice(0, mostLobes).flatMap((row): WallSign[] => {
     const name = row.names.find((each) => isCut(client, each) !== isCut(each, client));
-    if (name === undefined) return [];
+    if (name === undefined) return [{ ...polar(geometry, row.from, radius), kind: 'cut', turn: 0 }];
     const angle = layout.seats.get(name)?.angle ?? 0;
     return [
       {
@@ -161,6 +139,8 @@ function placeWords(
     }),
     ...crossings.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
     ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
+    ...signs.flatMap(around),
+    ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner)),
   ];
   for (const { x, y } of places) {
     const box = { left: x - across, right: x + across, top: y - down, bottom: y + down };
@@ -190,18 +170,6 @@ interface Beside {
   readonly taken: readonly Box[];
 }
 
-/** Borders leave gaps for labels, and for piles that found no room beside them. */
-export function withGapsFor(
-  piles: readonly Box[],
-  walls: readonly WallShape[],
-  labels: readonly NodeLabel[],
-  drawn: Drawn,
-): readonly WallShape[] {
-  if (walls.length === 0) return walls;
-  const gaps = [...piles, ...labels.flatMap((label) => boxesOf(label, drawn))];
-  return walls.map((wall) => (wall.outline ? { ...wall, path: closedPath(wall.outline, gaps) } : wall));
-}
-
 export function wallsOf(
   input: StageInput,
   { client, arrows, labels, taken: tags }: Beside,
@@ -209,17 +177,18 @@ export function wallsOf(
 ): WallShape[] {
   if (input.cuts.length === 0) return [];
   const { borders, links } = divisionOf(input.cuts, input.nodes);
-  const isArrow = ({ names, signs }: Shape): boolean =>
-    signs[0]?.kind === 'cut' &&
-    arrows.some(({ key, master }) => names.includes(key) && names.includes(master));
-  const lines = [...links, ...borders.flatMap(({ open }) => open)].flatMap((pair) =>
-    linkShape(pair, input, drawn),
-  );
+  const isCut = cutTest(input.cuts);
+  const cutBothWays = arrows.filter(({ key, master }) => isCut(key, master));
+  const lines = cutLinksOf(
+    [...links, ...borders.flatMap(({ open }) => open)],
+    cutBothWays,
+    input.cuts,
+  ).flatMap((pair) => linkShape(pair, input, drawn));
   const gaps = labels.flatMap((label) => boxesOf(label, drawn));
   const taken = [...gaps, ...tags, ...[...drawn.layout.labels.values()].map(({ box }) => box)];
   return [
     ...borderShapes(borders, input, drawn, gaps),
-    ...lines.filter((line) => !isArrow(line)),
+    ...lines,
     ...(client === null ? [] : fenceShapes(client, input, drawn)),
   ].map((shape) => {
     const { text, ...wall } = shape;
@@ -227,12 +196,3 @@ export function wallsOf(
     return { ...wall, words: at && { ...at, text } };
   });
 }
-
-/** On a stage up to this width, px, chips and piles crowd around a cut. */
-export const NARROW = 560;
-
-/** The lines of the borders, unless the nodes are a crowd on a wide stage. Where there is room, chips and piles keep off them. */
-export const borderBoxes = (walls: readonly WallShape[], { layout }: Pick<Drawn, 'layout'>): Box[] =>
-  layout.width > NARROW && layout.detail !== 'labels'
-    ? []
-    : walls.flatMap(({ outline = [] }) => outline.map((point) => boxAround({ ...point, r: 1 })));

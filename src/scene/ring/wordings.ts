@@ -1,5 +1,5 @@
-// All that the label of a node in the ring could say, the fullest wording first. The last part to go is what is wrong with the
-// node, or else a master's slots. Boundary: pure; placer.ts takes the first wording that has room.
+// All that the label of a node in the ring could say, the fullest wording first. The last part to go is a master's role, or
+// what is wrong with another node. Boundary: pure; placer.ts takes the first wording that has room.
 import { isLabName } from '../../engine/names';
 import { withKeyCount } from '../diagram/keyCounts';
 import { isLong, shownName } from '../diagram/marks';
@@ -10,6 +10,9 @@ import { isUsual, toneOf } from '../diagram/status';
 export interface Wording extends Pick<NodeLabel, 'lines' | 'isWrapped'> {
   /** A part is left out or wrapped, so another place is tried first. */
   readonly isTight?: boolean;
+  readonly isLastResort?: boolean;
+  /** The value of the followed key, below the lines. */
+  readonly chip?: string | undefined;
 }
 
 interface Emphasis {
@@ -68,7 +71,7 @@ function inTrouble(node: Worded, { isSubject }: Emphasis): Wording[] {
   const tone = toneOf(status);
   const name = shownName(shape.name);
   const heads = isToldByRole && !isLong(name) ? plain.filter(([line]) => line?.text !== name) : plain;
-  const core = isToldByRole ? roles.slice(-1) : states;
+  const core = isToldByRole || (shape.look === 'master' && !needsName(node)) ? roles.slice(-1) : states;
   const full = [
     ...whole(stacked([...counted, ...heads], each(tone, states))),
     ...tight(stacked(heads.slice(-1), wrapped(tone, states))),
@@ -93,15 +96,13 @@ function withSlots(node: Worded, range: string, { isSubject, isBrief }: Emphasis
   const isScattered = shape.slots.includes(' ');
   const slots = each('quiet', isScattered ? [...texts, ...states.slice(1)] : texts);
   const count = each('quiet', keys && !isBrief ? [keys.text] : []);
-  const bare = [quiet(range), quiet(...halves(range)), ...(isScattered ? [quiet(...states.slice(1))] : [])];
-  const alone = needsName(node) ? plain : bare.filter(({ length }) => length > 0);
   return [
     ...whole(stacked(isBrief ? [] : counted, slots.slice(0, 1)), stacked(stacked(plain, slots), count)),
-    ...tight(isSubject && !shape.isPromoted ? stacked(alone, count) : []),
     ...(count.length > 0 ? tight : whole)(stacked(plain, slots)),
     ...tight(
-      stacked(plain, wrapped('quiet', [range])),
-      isSubject && shape.isPromoted ? [...plain, ...wrapped('ink', node.titles)] : alone,
+      isBrief ? [] : stacked(plain, wrapped('quiet', [range])),
+      plain,
+      isSubject ? wrapped('ink', node.titles) : [],
     ),
   ];
 }

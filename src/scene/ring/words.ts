@@ -1,20 +1,18 @@
-// All that competes for the room around the ring, in the order in which it chooses: names of zones and tags, the labels that
-// matter most, words at cuts, piles, chips, and the other labels. Pure.
-import { grown } from '../diagram/geometry';
+// All that shares the room around the ring, in the order in which it chooses: names of zones and tags, the signs of cuts,
+// labels, words at cuts, and a single server's memory and disk. Pure.
+import { slotAngle } from '../diagram/geometry';
 import { withSpokenChips } from '../diagram/nodes';
-import type { NodeShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { wallBoxes } from '../diagram/wallBoxes';
-import { keyShapes } from './chips';
-import { dataShapes } from './data';
+import { hotShape } from './hotKey';
 import { ringNodes } from './nodes';
 import type { Drawn } from './pill';
+import { pinnedSlot } from './pin';
 import type { RingScene } from './shapes';
+import { storeShapes } from './stores';
 import { tagBox, tagShapes } from './tags';
-import { wallsOf, withGapsFor } from './walls';
+import { wallsOf } from './walls';
 import { withoutZoneTexts, zoneShapes, zoneTeller } from './zones';
-
-const labelsOf = (nodes: readonly NodeShape[]) => nodes.flatMap(({ label }) => label ?? []);
 
 export function wordShapes(
   input: StageInput,
@@ -26,30 +24,29 @@ export function wordShapes(
   const tags = tagShapes(input, teller !== 'tags', drawn);
   const taken = [...tags.map((tag) => tagBox(tag, drawn)), ...zones.flatMap(({ title }) => title?.box ?? [])];
   const isZoneTold = teller === 'frames' || (teller === 'tags' && tags.length > 0);
-  const labelling = ringNodes({ ...drawn, input: isZoneTold ? withoutZoneTexts(input) : input }, taken);
-  const { early } = labelling;
-  const walls = wallsOf(
-    input,
-    { client: client?.name ?? null, arrows: links, labels: labelsOf(early), taken },
+  const beside = { client: client?.name ?? null, arrows: links, labels: [], taken };
+  const signs = wallBoxes(
+    wallsOf(input, beside, drawn).map((wall) => ({ ...wall, words: null })),
     drawn,
   );
-  const data = dataShapes(input, { nodes: early, walls, taken }, drawn);
-  const key = keyShapes(input, { nodes: early, walls, taken, links, data }, drawn);
-  const [piles = [], stores = [], chips = []] = [data?.piles, data?.stores, key.chips].map((all) =>
-    all?.map(({ box }) => box),
-  );
-  const nodes = labelling.around([
-    ...[...piles, ...stores].map((box) => grown(box, 2)),
-    ...chips,
-    ...wallBoxes(walls, drawn),
+  const { nodes, chips } = ringNodes({ ...drawn, input: isZoneTold ? withoutZoneTexts(input) : input }, [
+    ...taken,
+    ...signs,
   ]);
+  const labels = nodes.flatMap(({ label }) => label ?? []);
+  const written = [...taken, ...labels.flatMap(({ kept }) => kept ?? [])];
+  const stores = input.data?.disk
+    ? storeShapes(input, [...written, ...[...drawn.layout.labels.values()].map(({ box }) => box)], drawn)
+    : [];
+  const slot = input.deployment === 'cluster' ? pinnedSlot(input) : null;
   return {
-    ...key,
     zones,
     tags,
-    data,
+    chips,
+    pin: slot === null ? null : slotAngle(slot + 0.5),
+    data: input.data ? { hot: hotShape(input, drawn), stores } : null,
     nodes: withSpokenChips(nodes, input.key),
-    walls: withGapsFor(piles, walls, labelsOf(nodes), drawn),
-    taken: [...stores, ...piles, ...taken],
+    walls: wallsOf(input, { ...beside, labels, taken: written }, drawn),
+    taken: [...stores.map(({ box }) => box), ...taken],
   };
 }

@@ -3,18 +3,24 @@ import { SLOTS, TURN, pathThrough } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
 import type { AreaShape, PieceShape, ShardsRequest } from './shapes';
-import { slotX } from './slots';
+import { segmentAt, slotX } from './slots';
+import { shownName } from '../diagram/marks';
+import { wayTo } from './client';
+import { cardOf } from './routes';
 
 /** Of more pieces, only those at even steps are drawn. */
 const MOST_PIECES = 256;
 /** A single slot can be seen, px. */
 const LEAST_WIDTH = 3;
 
+/** The width of the way to a lower row, as in shards.css, px. */
+const CHANNEL = 10;
+
 const slotAt = (angle: number): number => Math.round((angle / TURN) * SLOTS);
 
 function titleOf(
   { first, last, shard, service, box }: Omit<PieceShape, 'title'>,
-  { input: { texts }, type, measure }: ShardsRequest,
+  { input: { texts, ring }, type, measure }: ShardsRequest,
 ): PieceShape['title'] {
   const range = `${first}–${last}`;
   const trouble =
@@ -25,10 +31,14 @@ function titleOf(
         : service === 'readOnly' || service === 'writeOnly'
           ? texts.partly[service]
           : texts.shards[service === 'slow' ? 'slow' : 'unserved'];
-  const left = box.left + type.facts * 0.45;
-  for (const text of trouble ? [`${range} · ${trouble}`, trouble] : [range]) {
-    const right = left + measure(text, 'strong', type.facts);
-    if (right < box.right - 1) return { text, left, right };
+  const owner = shownName(segmentAt(ring, first)?.owner ?? '');
+  // Funnels cross each other once a shard has several pieces.
+  const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
+  const usual = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
+  for (const text of trouble ? [`${range} · ${trouble}`, trouble] : usual) {
+    const width = measure(text, 'strong', type.facts);
+    const pad = Math.min(type.facts * 0.45, (box.right - box.left - width) / 2);
+    if (pad >= 2) return { text, left: box.left + pad, right: box.left + pad + width };
   }
   return null;
 }
@@ -46,7 +56,7 @@ export function piecesOf(bar: Box, request: ShardsRequest): PieceShape[] {
       const piece = { ...segment, first: slotAt(from), last: slotAt(to) - 1, box };
       return {
         ...piece,
-        title: right - left < request.type.facts * 3 ? null : titleOf(piece, request),
+        title: right - left < request.type.facts * 1.5 ? null : titleOf(piece, request),
       };
     });
 }
@@ -63,23 +73,29 @@ const band = (upper: Span, top: number, lower: Span, bottom: number): string =>
     { x: lower.left, y: bottom },
   ])}Z`;
 
-/** The pieces of a shard share the top of its column. */
-export function funnelsOf(pieces: readonly PieceShape[], { layout, type }: ShardsRequest): AreaShape[] {
-  const columns = new Map(
-    layout.cards.flatMap(({ name, box, isApart }) =>
-      isApart ? [] : [[layout.seats.get(name)?.shard ?? -1, box]],
-    ),
-  );
+/** The pieces of a shard share the top of their owner's card. In rows of zones, they narrow into the way to it. */
+export function funnelsOf(
+  pieces: readonly PieceShape[],
+  { input, layout, type }: ShardsRequest,
+): AreaShape[] {
   const bottom = layout.zones[0]?.box.top ?? layout.grid.top;
-  return [...columns].map(([shard, column]) => {
+  const owners = new Map(input.ring.flatMap(({ shard, owner }) => (owner ? [[shard, owner]] : [])));
+  return [...owners].flatMap(([shard, owner]): AreaShape[] => {
+    const column = cardOf(owner, layout)?.box;
+    if (!column) return [];
+    const [entry, ...rest] = wayTo(owner, layout);
+    const turn = rest.length > 0 ? entry : undefined;
     const own = pieces.flatMap((piece) => (piece.shard === shard ? piece.box : []));
     const whole = own.reduce((sum, box) => sum + widthOf(box), 0);
-    const scale = Math.min(4, (widthOf(column) - type.facts * 1.4) / whole);
-    let right = (column.left + column.right - whole * scale) / 2;
+    const scale = Math.min(4, (turn ? CHANNEL : widthOf(column) - type.facts * 1.4) / whole);
+    let right = (turn?.x ?? (column.left + column.right) / 2) - (whole * scale) / 2;
     const paths = own.map((box) =>
       band(box, box.bottom, { left: right, right: (right += widthOf(box) * scale) }, bottom),
     );
-    return { kind: 'funnel', shard, path: paths.join('') };
+    const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
+    return turn
+      ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...turn, y: bottom }, ...rest]) }]
+      : [funnel];
   });
 }
 

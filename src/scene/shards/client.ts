@@ -7,6 +7,7 @@ import {
   isMuted,
   isOutward,
   raysAlong,
+  stepBadge,
   toneOf,
   wordingsOf,
 } from '../diagram/exchange';
@@ -15,6 +16,7 @@ import type { ClientShape, PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/stage';
 import { cardOf, isClearTo, smooth } from './routes';
 import type { ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
+import { distance } from '../diagram/geometry';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
@@ -70,7 +72,7 @@ function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[
   });
 }
 
-/** Under load, the client stands above the bar. Its rays pass behind the slot numbers, and are numbered on their longer piece. */
+/** With a workload, the client stands above the bar. Its rays pass behind the slot numbers, and are numbered on their longer piece. */
 function behindBar(ray: RayShape, { bar }: ShardsLayout): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
   if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
@@ -83,6 +85,16 @@ function behindBar(ray: RayShape, { bar }: ShardsLayout): RayShape {
     stepAt: enters > 1 - leaves ? enters * stepAt : leaves + (1 - leaves) * stepAt,
   };
 }
+
+/** Where rays share a lane, a later number moves to the client's end of its ray. */
+const withStepsApart = (rays: readonly RayShape[], { type }: ShardsRequest): RayShape[] =>
+  rays.map((ray, index) => {
+    const badge = stepBadge(ray, type);
+    const isTaken = rays
+      .slice(0, index)
+      .some((other) => other.step && distance(stepBadge(other, type), badge) < 1.5 * badge.r);
+    return isTaken ? { ...ray, stepAt: isOutward(ray.kind) ? 0.1 : 0.9 } : ray;
+  });
 
 /** The longest command and answer that have room side by side. */
 function wordsOf(exchange: Exchange, room: number, { input, type, measure }: ShardsRequest) {
@@ -124,7 +136,12 @@ export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients
     ? Math.max(centred, line.left + pill + gap)
     : Math.min(centred, line.right - pill - gap - width);
   const box = { ...line, left, right: left + width };
-  const all = exchange ? raysFrom(box, exchange, layout).map((ray) => behindBar(ray, layout)) : [];
+  const all = exchange
+    ? withStepsApart(
+        raysFrom(box, exchange, layout).map((ray) => behindBar(ray, layout)),
+        request,
+      )
+    : [];
   // A request without words is not worth a way round other cards.
   const isDirect = ({ server }: RayShape): boolean =>
     layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;

@@ -1,4 +1,5 @@
 // Draws Shards into the layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as in every view.
+import { pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { NodeShape } from '../diagram/shapes';
@@ -13,7 +14,7 @@ import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
 import { drawKeys, drawPins } from './drawKeys';
-import { drawGauges, drawTraffic } from './drawLoad';
+import { drawGauges, drawEvicted } from './drawLoad';
 import type { AreaShape, ArrowShape, CardShape, PieceShape, ShardsScene } from './shapes';
 
 function drawAreas(layer: Layer, { areas }: ShardsScene): void {
@@ -26,6 +27,23 @@ function drawAreas(layer: Layer, { areas }: ShardsScene): void {
     });
 }
 
+/** As on the ring, with a gap for the title. */
+function strokesIn({ box: { left, right, top, bottom }, title }: Pick<PieceShape, 'box' | 'title'>): string {
+  const places = Array.from({ length: Math.floor((right - left) / 9) || 1 }, (_, at) =>
+    Math.max(left, right - 4 - 9 * at),
+  );
+  return places
+    .flatMap((x) =>
+      title && x < title.right + 4
+        ? []
+        : pathThrough([
+            { x, y: top + 3 },
+            { x, y: bottom - 3 },
+          ]),
+    )
+    .join('');
+}
+
 function drawBar(layer: Layer, { bar }: ShardsScene, { type }: Brush): void {
   const groups = layer
     .selectAll<SVGGElement, PieceShape>('g.hs-segment')
@@ -33,6 +51,7 @@ function drawBar(layer: Layer, { bar }: ShardsScene, { type }: Brush): void {
     .join((enter) => {
       const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
       group.append('rect').attr('class', 'hs-fill');
+      group.append('path').attr('class', 'hs-strokes');
       group.append('text').attr('class', 'hs-strong').attr('aria-hidden', true);
       return group;
     });
@@ -47,6 +66,7 @@ function drawBar(layer: Layer, { bar }: ShardsScene, { type }: Brush): void {
         'aria-pressed': `${selected}`,
       });
       setAll(group.select<SVGRectElement>('rect').node(), rectOf(box, type.facts * 0.3));
+      group.select('.hs-strokes').attr('d', service === 'unserved' ? strokesIn({ box, title }) : null);
       const text = group.select<SVGTextElement>('text').node();
       setAll(text, { x: title?.left ?? box.left, y: (box.top + box.bottom) / 2, 'font-size': type.facts });
       write(text, title?.text ?? '');
@@ -59,7 +79,8 @@ function drawCards(layer: Layer, { cards }: ShardsScene, brush: Brush): void {
     .selectAll<SVGRectElement, CardShape>('rect')
     .data(cards, ({ name }) => name)
     .join('rect')
-    .each(function mark({ look, shard }) {
+    .each(function mark({ name, look, shard }) {
+      setAttribute(this, 'data-card', name);
       setAttribute(this, 'class', `hs-card hs-card-${look} ${hueClass(shard)}`);
     })
     .call(settle, brush, ({ box }: CardShape) => rectOf(box, brush.type.facts * 0.7));
@@ -107,7 +128,7 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: Brush): vo
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
   drawGauges(layers, scene, brush);
-  drawTraffic(layers, scene, brush);
+  drawEvicted(layers, scene, brush);
   drawArrows(layers.watching, scene, brush);
   layers.links.attr('data-large', brush.type.facts >= LARGE_FROM || null);
   drawLinks(layers.links, scene);

@@ -1,35 +1,29 @@
-// Draws load as SVG: gauges, queues, and what moves with the time of the run. All dots of one kind are one path.
-import type { Point } from '../diagram/geometry';
+// Draws load as SVG: gauges, queues, and evicted keys.
 import { hueClass } from '../diagram/hues';
 import { rectOf, setAll, setLine, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import type { Layers } from '../draw/layers';
 import type { EvictedShape, GaugeShape, QueueShape, ShardsScene } from './shapes';
+import { dotsPath } from '../draw/drawTraffic';
 
-type Dots = Pick<QueueShape, 'server' | 'shard' | 'dots'>;
-
-/** Each has a round cap, and no length. */
-const dotsPath = (dots: readonly Point[], digits: number): string =>
-  dots.map(({ x, y }) => `M${x.toFixed(digits)} ${y.toFixed(digits)}h0`).join('');
-
-function drawDots(layer: Layer, kind: 'queue' | 'requests', all: readonly Dots[], width: number): void {
+function drawQueues(layer: Layer, queues: readonly QueueShape[], width: number): void {
   layer
-    .selectAll<SVGPathElement, Dots>(`path.hs-${kind}`)
-    .data(all)
+    .selectAll<SVGPathElement, QueueShape>('path')
+    .data(queues)
     .join('path')
     .each(function place({ server, shard, dots }) {
       setAll(this, {
-        class: `hs-${kind} ${hueClass(shard)}`,
+        class: `hs-queue ${hueClass(shard)}`,
         'data-to': server,
         'stroke-width': width,
-        d: dotsPath(dots, kind === 'queue' ? 1 : 0),
+        d: dotsPath(dots),
       });
     });
 }
 
 export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brush: Brush): void {
   const em = brush.type.facts;
-  drawDots(layers.spokes, 'queue', queues, em * 0.46);
+  drawQueues(layers.spokes, queues, em * 0.46);
   const groups = layers.gauges
     .selectAll<SVGGElement, GaugeShape>('g')
     .data(gauges, ({ server, kind }) => `${server} ${kind}`)
@@ -56,8 +50,8 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
     );
 }
 
-function drawEvicted(layer: Layer, evicted: readonly EvictedShape[], em: number): void {
-  layer
+export function drawEvicted(layers: Layers, { evicted }: ShardsScene, { type: { facts: em } }: Brush): void {
+  layers.tags
     .selectAll<SVGGElement, EvictedShape>('g')
     .data(evicted)
     .join((enter) => {
@@ -75,27 +69,4 @@ function drawEvicted(layer: Layer, evicted: readonly EvictedShape[], em: number)
       write(words, text);
       setLine(this.querySelector('line'), { x: box.left, y: box.bottom }, { x: box.right, y: box.top });
     });
-}
-
-const stamps = new WeakMap<Element, string>();
-
-export function drawTraffic(layers: Layers, { traffic, layout }: ShardsScene, { type }: Brush): void {
-  const [em, place] = [type.facts, layers.spokes.node()];
-  const stamp = `${traffic.stamp} ${JSON.stringify(layout.grid)}`;
-  if (!place || stamps.get(place) === stamp) return;
-  stamps.set(place, stamp);
-  drawDots(layers.spokes, 'requests', traffic.flows, em * 0.38);
-  const arm = em * 0.42;
-  const size = arm.toFixed(1);
-  const crosses = traffic.failures.map(
-    ({ x, y }) =>
-      `M${(x - arm / 2).toFixed(1)} ${(y - arm / 2).toFixed(1)}l${size} ${size}m0 -${size}l-${size} ${size}`,
-  );
-  layers.spokes
-    .selectAll('path.hs-failures')
-    .data(crosses.length > 0 ? [crosses.join('')] : [])
-    .join('path')
-    .attr('class', 'hs-failures')
-    .attr('d', (path) => path);
-  drawEvicted(layers.tags, traffic.evicted, em);
 }

@@ -1,8 +1,7 @@
-// The column and the row of each node, and which nodes are left out. Boundary: no pixels. No place depends on a role,
-// so a promotion moves no server.
+// The column and the row of each node, and which nodes are left out. Boundary: no pixels.
 import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { isServer, outsidersIn } from '../diagram/servers';
+import { hasSlots, isServer, outsidersIn } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
 import { zonesOf } from '../diagram/zones';
 import type { Zone } from '../diagram/zones';
@@ -114,6 +113,19 @@ function inOwnRows(columns: readonly Column[], most: number): Grid {
   return { cells, zones: [], rows: Math.max(used, Math.min(most, deepest + (mayGrow ? 1 : 0))) };
 }
 
+/** A promoted replica changes places with the server at the top of its column, where the slots arrive. */
+function withOwnersOnTop(cells: readonly Cell[], columns: readonly Column[]): Cell[] {
+  const owners = columns.map(({ members, isApart }) => (isApart ? undefined : members.find(hasSlots)?.name));
+  return cells.map((cell) => {
+    const owner = cells.find(({ name }) => name === owners[cell.column]);
+    return cell === owner
+      ? { ...cell, row: 0 }
+      : owner && cell.row === 0
+        ? { ...cell, row: owner.row }
+        : cell;
+  });
+}
+
 /** `most` has the limits of rows with zones and without. */
 export function gridOf(
   columns: readonly Column[],
@@ -123,7 +135,7 @@ export function gridOf(
   const zoned = inZones(columns, input);
   if (zoned && zoned.rows <= most.zoned) return zoned;
   const own = input.deployment === 'cluster' && !input.only && inOwnRows(columns, most.plain);
-  if (own && own.rows <= most.plain) return own;
+  if (own && own.rows <= most.plain) return { ...own, cells: withOwnersOnTop(own.cells, columns) };
   const names = important(input);
   const cells = packed(
     columns.map(({ members }) =>
@@ -133,5 +145,5 @@ export function gridOf(
       ]),
     ),
   );
-  return { cells, zones: [], rows: Math.max(1, rowsIn(cells)) };
+  return { cells: withOwnersOnTop(cells, columns), zones: [], rows: Math.max(1, rowsIn(cells)) };
 }

@@ -23,7 +23,7 @@ export type GaugeSize = keyof typeof gaugeHeights;
 
 export interface Heights {
   readonly head: Head;
-  /** Above the bar. Under heavy traffic, the client stands there, too. */
+  /** Above the bar. With a workload, the client stands there, too. */
   readonly pins: number;
   readonly bar: number;
   /** From the bar to the first row. */
@@ -45,6 +45,8 @@ export interface Room {
   readonly hasArrows: boolean;
   readonly hasZones: boolean;
   readonly isHeavy: boolean;
+  /** Its requests come from a client above the bar. */
+  readonly hasWorkload: boolean;
   /** Of each server. */
   readonly gauges: readonly GaugeKind[];
 }
@@ -75,7 +77,7 @@ function spare(
   head: Head,
   { pins, funnel, gauges: [first, others] }: Wish,
 ): number {
-  const above = funnel + titleOf(room) + (room.isSlotted ? pins + bands.bar : room.isHeavy ? pins : 0);
+  const above = funnel + titleOf(room) + (room.isSlotted ? pins + bands.bar : room.hasWorkload ? pins : 0);
   const gauges = room.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
   return room.height - above - gauges - rows * headHeight(head) - (rows - 1) * gapOf(room);
 }
@@ -107,19 +109,37 @@ const firstFitting = (wishes: readonly Wish[], room: Room, rows: number) =>
     .flatMap((wish) => headsFor(room).map((head) => ({ ...wish, head, left: spare(room, rows, head, wish) })))
     .reduce((best, next) => (best.left >= best.lines * KEY_LINE ? best : next));
 
-function usualHeights(room: Room, rows: number): Heights {
+/** The client stays as long as it can, at last without a line for pins. */
+function wishesWithWorkload(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
+  const pins = aboveBar(room);
+  const fewest = room.hasZones ? rows : 1;
+  return [
+    { pins: pins + 1.5, funnel: 3, lines: rows + 2 },
+    ...[rows, fewest, 0].map((lines) => ({ pins, funnel: 2.2, lines })),
+    { pins, funnel: bands.funnel, lines: 0 },
+    { pins: CLIENT_HEIGHT + 0.3, funnel: 0.7, lines: 0 },
+  ];
+}
+
+function wishesWithout(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
   const fewest = room.hasZones ? rows : 1;
   // With many rows, a run is about its replicas, so their keys matter more than the client.
   const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
   const withArrows = room.hasArrows ? [rows + 2, rows + 1] : [];
-  const wishes = [
+  return [
     ...withArrows.map((lines) => ({ pins: bands.pins + bands.arrows, funnel: bands.client, lines })),
     ...withClient.map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
     ...[rows, fewest, 0].map((lines) => ({ pins: bands.pins, funnel: bands.funnel, lines })),
-  ].flatMap((wish): Wish[] => [
-    { ...wish, gauges: ['full', 'full'] },
-    { ...wish, gauges: ['full', 'thin'] },
-  ]);
+  ];
+}
+
+function usualHeights(room: Room, rows: number): Heights {
+  const wishes = (room.hasWorkload ? wishesWithWorkload : wishesWithout)(room, rows).flatMap(
+    (wish): Wish[] => [
+      { ...wish, gauges: ['full', 'full'] },
+      { ...wish, gauges: ['full', 'thin'] },
+    ],
+  );
   const { head, pins, funnel, gauges, left } = firstFitting([...wishes, least], room, rows);
   const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE)), rows, room);
   const rest = Math.max(0, left - KEY_LINE * keyLines.reduce((sum, lines) => sum + lines));
@@ -128,10 +148,10 @@ function usualHeights(room: Room, rows: number): Heights {
     head,
     keyLines,
     gauges,
-    pins: room.isSlotted ? pins : 0,
+    pins: room.isSlotted || room.hasWorkload ? pins : 0,
     bar: room.isSlotted ? bands.bar + air / 2 : 0,
     funnel: funnel + titleOf(room) + 3 * air,
-    hasClient: funnel === bands.client,
+    hasClient: room.hasWorkload ? pins > 0 : funnel === bands.client,
     gap: gapOf(room) + air,
     unused: rest - air * (rows + 2.5),
   };

@@ -1,25 +1,32 @@
 // Shards, the view that answers "where is this key?": the slots as a bar, and under it a column of servers for each shard.
 import type { StageView } from '../diagram/view';
 import { drawShards } from './draw';
-import { drawTraffic } from './drawLoad';
+import { drawEvicted } from './drawLoad';
 import { createLayout } from './layout';
 import { shardsScene } from './scene';
 import type { ShardsLayout, ShardsScene } from './shapes';
-import { trafficShapes } from './traffic';
+import { evictedShapes } from './evictions';
+import { streamTo } from './streams';
+import { textBox } from '../diagram/gaps';
 
 export const shards: StageView<ShardsLayout, ShardsScene> = {
   name: 'shards',
   wants: ({ seats, cards }) => ({
-    ...(cards.some(({ gauges }) => gauges.length > 0) && { traffic: true }),
+    ...(cards.some(({ gauges }) => gauges.length > 0) && { evictions: true }),
     placement: { servers: [...seats.values()].flatMap(({ name, shard }) => (shard < 0 ? [] : name)) },
   }),
   createLayout,
   scene: shardsScene,
   draw: drawShards,
-  traffic: {
+  streamTo,
+  occupied: ({ cards, texts, clients, pins, bar }, letters) => [
+    ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar].flatMap(({ box }) => box ?? []),
+    ...texts.map((text) => textBox(text, letters)),
+  ],
+  moving: {
     scene: (request, before) =>
-      request.input.data?.traffic ? { ...before, traffic: trafficShapes(before.queues, request) } : null,
-    draw: drawTraffic,
+      request.input.data?.evictions?.length ? { ...before, evicted: evictedShapes(request) } : null,
+    draw: drawEvicted,
   },
   bareHeight: () => 380,
 };

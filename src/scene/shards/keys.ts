@@ -131,7 +131,7 @@ export function contentsOf(
   if (!held || process === 'dead') return { count: null, keys: [], chips: [], texts: [] };
   const { count } = held;
   // Evicted keys leave along the last line.
-  const isEvicting = input.data?.traffic?.evicted.some((each) => each.server === server);
+  const isEvicting = input.data?.evictions?.some((each) => each.server === server);
   const left =
     votes && ballots === 1 ? node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) : whole.keys.left;
   const card = {

@@ -4,9 +4,10 @@ import { boxesOf } from '../diagram/gaps';
 import type { Label } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
 import { isLong } from '../diagram/marks';
-import { loadOf } from '../diagram/metrics';
+import { loadOf, memoryOf } from '../diagram/metrics';
 import { wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
+import { refusingIn } from '../diagram/requests';
 import { isServer } from '../diagram/servers';
 import type { NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsual } from '../diagram/status';
@@ -27,12 +28,21 @@ function migrationTitles(name: string, request: ShardsRequest): readonly string[
   return open.to === name ? texts.shards.takes(open.slot) : texts.shards.gives(open.slot);
 }
 
-/** Under heavy traffic: its response time, or its load if its gauge has no room for that. Null if it answers no requests. */
+/** Under heavy traffic: its response time, or its higher reading if the gauges have no room for that. Null if it answers no requests. */
 function loadStates(name: string, { input, layout }: ShardsRequest): readonly string[] | null {
   const node = input.nodes.filter(isServer).find((each) => each.name === name);
   const gauge = cardOf(name, layout)?.gauges.find(({ kind }) => kind === 'load');
   if (!node || !gauge) return null;
   const [{ share, responseTime }, { shards }] = [loadOf(node, input.metrics), input.texts];
+  const memory = gauge.isThin ? memoryOf(node, input.metrics) : null;
+  if (memory !== null && memory > share)
+    return [
+      ...shards
+        .memory(node.maxmemory, false)
+        .slice(1)
+        .map((name) => `${name} ${shards.percent(memory)}`),
+      shards.percent(memory),
+    ];
   if (responseTime === null) return node.role === 'replica' && node.linkUp ? shards.noReads : null;
   return gauge.isThin
     ? [`${shards.load(0).at(-1)} ${shards.percent(share)}`, shards.percent(share)]
@@ -54,6 +64,7 @@ function reworded(worded: Worded, request: ShardsRequest): Worded {
     keys: null,
     titles: [...migrationTitles(shape.name, request), ...titles],
     states:
+      (shape.look === 'master' && refusingIn(input).has(shape.name) ? input.texts.refusing : null) ??
       loadStates(shape.name, request) ??
       (isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : []),
   };
@@ -87,7 +98,7 @@ export function labelledNodes(request: ShardsRequest, world: StatusContext): Nod
     return {
       ...worded.shape,
       label: place ? labelOf(worded, place, request) : null,
-      ballots: place?.beside ? 1 : 0,
+      ballots: place?.beside ? -1 : 0,
     };
   });
 }

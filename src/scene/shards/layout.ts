@@ -4,6 +4,7 @@ import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
 import type { Seat } from '../diagram/layout';
+import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../diagram/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
 import type { Arranging } from '../diagram/view';
@@ -108,6 +109,7 @@ function plan(request: Arranging, stage: Box) {
       isSlotted,
       hasArrows,
       isHeavy: isHeavy(input),
+      hasWorkload: hasWorkload(input),
       gauges,
     };
   };
@@ -177,7 +179,7 @@ function layoutOf(request: Arranging): ShardsLayout {
   const [em, stage] = [type.facts, stageBox(request)];
   const { columns, grid, x, gauges, heights, hidden } = plan(request, stage);
   const { head, keyLines } = heights;
-  const y = down(stage, heights, { gauges: gauges.length, isAbove: isHeavy(input) }, em);
+  const y = down(stage, heights, { gauges: gauges.length, isAbove: hasWorkload(input) }, em);
   const cards = grid.cells.map((cell): Card => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
@@ -209,7 +211,7 @@ function layoutOf(request: Arranging): ShardsLayout {
     isHeavy: isHeavy(input),
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
-    pins: bar && heights.pins > 0 ? { ...stage, ...y.pins } : null,
+    pins: bar && heights.pins >= bands.pins ? { ...stage, ...y.pins } : null,
     client: heights.hasClient ? { ...stage, ...y.client } : null,
     zones: grid.zones.map(({ first, last, ...zone }) => ({
       ...zone,
@@ -241,6 +243,7 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     only,
     hasField,
     isHeavy(input),
+    hasWorkload(input),
     gaugesIn(input).length,
   ];
 }

@@ -1,26 +1,25 @@
-// The lines between cards besides replication: migrating keys, votes, what sentinels watch, and cuts. Pure.
+// The lines between cards besides replication: migrating keys, what sentinels watch, and cuts. Pure.
 import { cutTest, divisionOf } from '../diagram/cuts';
-import { grown, overlaps, pathThrough } from '../diagram/geometry';
+import { grown, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { pathOf } from '../diagram/motion';
-import { pointAt } from '../diagram/paths';
 import { isSentinel } from '../diagram/servers';
-import type { LinkShape, WallShape } from '../diagram/shapes';
-import type { StatusContext } from '../diagram/status';
+import type { ClientShape, LinkShape, WallShape } from '../diagram/shapes';
 import { tieTones, tiesOf } from '../diagram/ties';
 import type { Tie } from '../diagram/ties';
 import { arrowAlong, outline } from './routes';
 import type { ArrowShape, ShardsRequest } from './shapes';
+import { MOST_CUT_LINKS, cutLinkShape, cutLinksOf, plainWall } from '../signs/cuts';
 
-type Line = Pick<Tie, 'from' | 'to'> & { readonly kind: Tie['kind'] | 'keys' };
+type Line = Pick<Tie, 'from' | 'to'> & Pick<ArrowShape, 'kind'>;
 
-export function arrowsOf({ input, layout }: ShardsRequest, world: StatusContext): ArrowShape[] {
+export function arrowsOf({ input, layout }: ShardsRequest): ArrowShape[] {
   const { nodes, data, subject, hidesConditions } = input;
   const lines = nodes
     .filter(({ name }) => layout.seats.has(name))
     .flatMap((node): Line[] => {
-      if (isSentinel(node)) return tiesOf(node, world);
-      const { name, process, election, movesSlotsTo, migrations = [] } = node;
+      if (isSentinel(node)) return tiesOf(node, input);
+      const { name, process, movesSlotsTo, migrations = [] } = node;
       if (process === 'dead' || hidesConditions) return [];
       const keys =
         node.role === 'master' ? data?.placement?.servers.find((each) => each.name === name)?.keys : [];
@@ -30,10 +29,7 @@ export function arrowsOf({ input, layout }: ShardsRequest, world: StatusContext)
         subject?.message === 'migration' && subject.link?.[0] === name ? subject.link[1] : [],
       ].flat();
       const targets = new Set([...present, ...(keys ?? []).flatMap(({ to }) => to ?? [])]);
-      return [
-        ...[...targets].map((to): Line => ({ kind: 'keys', from: name, to })),
-        ...(election?.voters ?? []).map((from): Line => ({ kind: 'vote', from, to: name })),
-      ];
+      return [...targets].map((to): Line => ({ kind: 'keys', from: name, to }));
     });
   return lines.flatMap(({ kind, from, to }) => {
     const path = pathOf(from, to, 'ping', layout);
@@ -42,11 +38,6 @@ export function arrowsOf({ input, layout }: ShardsRequest, world: StatusContext)
       : [];
   });
 }
-
-/** More lines would hide the picture. The labels name every cut. */
-const MOST_LINKS = 6;
-
-const plain = { fine: false, crossings: [], words: null } as const;
 
 /** One box around all of them if that holds no other card, else one around each. */
 function boxesAround(names: readonly string[], { layout: { cards, gap } }: ShardsRequest): Box[] {
@@ -62,20 +53,37 @@ function boxesAround(names: readonly string[], { layout: { cards, gap } }: Shard
     : boxes;
 }
 
-export function wallsOf(request: ShardsRequest, arrows: readonly LinkShape[]): WallShape[] {
+/** A client that reaches only the nodes inside a border has the same border. */
+function clientBoxes(
+  inside: readonly string[],
+  clients: readonly ClientShape[],
+  { input, type }: ShardsRequest,
+): Box[] {
+  const isCut = cutTest(input.cuts);
+  const isInside = (client: string) =>
+    input.nodes.every(({ name }) => isCut(client, name) !== inside.includes(name));
+  return clients
+    .filter(({ names }) => names.length > 0 && names.every(isInside))
+    .map(({ box }) => grown(box, type.facts / 4));
+}
+
+export function wallsOf(
+  request: ShardsRequest,
+  arrows: readonly LinkShape[],
+  clients: readonly ClientShape[],
+): WallShape[] {
   const { input, layout, type } = request;
   const { borders, links } = divisionOf(input.cuts, input.nodes);
-  const isCut = cutTest(input.cuts);
   const around = borders.flatMap(({ inside, against, open, letsIn, letsOut }) =>
     boxesAround(inside, request).map((box): WallShape => ({
-      ...plain,
+      ...plainWall,
       kind: against || open.length > 0 ? 'partial' : 'border',
       names: inside,
       path: outline(box),
       area: outline(box),
       signs: [
         {
-          x: box.right - type.facts,
+          x: box.right - Math.min(4 * type.facts, (box.right - box.left) / 4),
           y: box.top,
           kind: letsIn || letsOut ? 'passes' : 'cut',
           turn: letsIn ? 90 : -90,
@@ -83,31 +91,18 @@ export function wallsOf(request: ShardsRequest, arrows: readonly LinkShape[]): W
       ],
     })),
   );
-  const single = links
-    .filter(
-      (names) =>
-        !arrows.some(
-          ({ key, master, state }) => state === 'parted' && names.includes(key) && names.includes(master),
-        ),
-    )
-    .flatMap(([a, b]): WallShape[] => {
-      const path = isCut(a, b) ? pathOf(b, a, 'ping', layout) : pathOf(a, b, 'ping', layout);
-      if (!path) return [];
-      const [at, next] = [pointAt(path, 0.5), pointAt(path, 0.51)];
-      const turn = (Math.atan2(next.y - at.y, next.x - at.x) * 180) / Math.PI;
-      const sign =
-        isCut(a, b) && isCut(b, a)
-          ? ({ kind: 'cut', turn: 0 } as const)
-          : ({ kind: 'passes', turn } as const);
-      return [
-        {
-          ...plain,
-          kind: 'link',
-          names: [a, b],
-          path: pathThrough(path.points),
-          signs: [{ ...at, ...sign }],
-        },
-      ];
-    });
-  return [...around, ...single.slice(0, MOST_LINKS)];
+  const fences = borders.flatMap(({ inside }) =>
+    clientBoxes(inside, clients, request).map((box): WallShape => ({
+      ...plainWall,
+      kind: 'fence',
+      names: input.nodes.flatMap(({ name }) => (inside.includes(name) ? [] : name)),
+      path: outline(box),
+      signs: [{ x: box.right + type.facts / 2, y: (box.top + box.bottom) / 2, kind: 'cut', turn: 0 }],
+    })),
+  );
+  const single = cutLinksOf(links, arrows, input.cuts).flatMap((ends) => {
+    const path = pathOf(...ends, 'ping', layout);
+    return path ? cutLinkShape(ends, path, 0.5, input.cuts) : [];
+  });
+  return [...around, ...fences, ...single.slice(0, MOST_CUT_LINKS)];
 }

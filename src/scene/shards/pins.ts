@@ -172,7 +172,17 @@ export function pinShapes(
       pins: [],
       texts: layout.isHeavy
         ? []
-        : [note('bar', input.texts.shards.bar, { x: bar.left + 2, y: bar.top - type.facts }, type)],
+        : [
+            note(
+              'bar',
+              input.texts.shards.bar,
+              {
+                x: bar.left + 2,
+                y: Math.min(bar.top - type.facts, (layout.client?.bottom ?? Infinity) + type.facts * 0.2),
+              },
+              type,
+            ),
+          ],
     };
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;

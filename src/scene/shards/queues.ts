@@ -60,7 +60,7 @@ export function queueOf(
   const left = isWide ? room.right - box.right - em * 0.4 : width;
   const said = [
     input.texts.shards.waiting(waiting),
-    ...(isWide && failed >= 1 && height >= 2.4 * em ? [input.texts.shards.failing(Math.round(failed))] : []),
+    ...(isWide && failed >= 1 && height >= 2.4 * em ? [input.texts.failing(Math.round(failed))] : []),
   ].flatMap((wordings) => wordings.find((text) => measure(text, 'strong', em) <= left) ?? []);
   const texts = said.map((text, at): TextShape => {
     const place = isWide

@@ -18,7 +18,7 @@ import { queueOf } from './queues';
 import { cardOf } from './routes';
 import type { CardShape, KeyShape, ShardsRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
-import { trafficShapes } from './traffic';
+import { evictedShapes } from './evictions';
 
 function withSpokenContents(
   node: NodeShape,
@@ -83,19 +83,19 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     links,
     queues,
     gauges: gauges.map(({ gauge }) => gauge),
-    traffic: trafficShapes(queues, request),
+    evicted: evictedShapes(request),
     nodes: filled.map(({ node, keys }) => {
       const readings = gauges.flatMap(({ gauge, spoken }) => (gauge.server === node.name ? spoken : []));
       return withSpokenContents(node, keys, readings, input);
     }),
     chips: filled.flatMap(({ chips }) => chips),
     thread: threadOf(input, layout),
-    walls: wallsOf(request, links),
+    walls: wallsOf(request, links, client.clients),
     areas: [
       ...zones.map(({ area }) => area),
       ...(layout.bar ? [...funnelsOf(bar, request), ...copiesOf(layout.bar, request)] : []),
     ],
-    arrows: arrowsOf(request, world),
+    arrows: arrowsOf(request),
     texts: [...pinTexts, ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),

@@ -38,7 +38,7 @@ export interface ShardsLayout extends Layout {
   /** The line of the pins, and that of the client. A low stage has neither. */
   readonly pins: Box | null;
   readonly client: Box | null;
-  /** The client stands above the bar, and its requests are dots. */
+  /** Servers have queues. */
   readonly isHeavy: boolean;
   /** The number of nodes that have no place. */
   readonly hidden: number;
@@ -70,9 +70,9 @@ export interface PieceShape extends Omit<SegmentShape, 'from' | 'to'> {
   readonly title: { readonly text: string; readonly left: number; readonly right: number } | null;
 }
 
-/** A `funnel` leads from slots to their shard. An atomic migration is a `range` under the bar that fills with `copied`. */
+/** A `funnel` leads from slots to their shard, and a `channel` on to an owner in a lower row. An atomic migration is a `range` under the bar that fills with `copied`. */
 export interface AreaShape {
-  readonly kind: 'funnel' | 'range' | 'copied' | 'zone' | 'lost-zone';
+  readonly kind: 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone';
   readonly shard: number;
   readonly path: string;
 }
@@ -120,16 +120,6 @@ export interface EvictedShape extends Pick<KeyShape, 'server' | 'text' | 'box'> 
   readonly opacity: number;
 }
 
-/** What moves with the time of the run. */
-export interface TrafficShapes {
-  /** It is drawn again when this changes. */
-  readonly stamp: string;
-  /** The requests on their way to each server. */
-  readonly flows: readonly Pick<QueueShape, 'server' | 'shard' | 'dots'>[];
-  readonly failures: readonly Point[];
-  readonly evicted: readonly EvictedShape[];
-}
-
 export interface ShardsScene extends Scene<ShardsLayout> {
   readonly bar: readonly PieceShape[];
   readonly areas: readonly AreaShape[];
@@ -138,7 +128,7 @@ export interface ShardsScene extends Scene<ShardsLayout> {
   readonly arrows: readonly ArrowShape[];
   readonly gauges: readonly GaugeShape[];
   readonly queues: readonly QueueShape[];
-  readonly traffic: TrafficShapes;
+  readonly evicted: readonly EvictedShape[];
   readonly texts: readonly TextShape[];
   readonly clients: readonly ClientShape[];
 }

@@ -31,6 +31,7 @@ import { NoCourse } from '../ui/NoCourse';
 import { Notices, Problem } from '../ui/Trouble';
 import { CommonMenu } from './menus';
 import { LanguageProvider, useWords } from '../ui/words';
+import { shownView } from '../store/views';
 
 const ServedNotices = part(() => import('../panels/served').then((parts) => parts.ServedNotices), null);
 const Course = part(() => import('../panels/learn').then((parts) => parts.Course), <NoCourse />);
@@ -62,6 +63,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
+  const shown = useStore(shownView);
   const panel = useShownPanel();
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
@@ -88,6 +90,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-wide={isWide}
       data-presenting={presenting}
       data-view={view}
+      data-compared-in={comparing ? shown : undefined}
       style={{ '--chosen': `${width}px` } as CSSProperties}
     >
       <a className="skip" href="#panel" onClick={toPanel}>

@@ -60,6 +60,7 @@ kill n1
 
 const figure: Figure = {
   step: 2,
+  view: 'flow',
   headline: 'n4 is "new" & <master>',
   line: 'Since 2 s.',
   seen: 'n1: dead. n4: master.',
@@ -115,7 +116,7 @@ test('headings are in order, and there is one title', () => {
 });
 
 test('the figure has a picture for readers without JavaScript', () => {
-  expect(page).toMatch(/<hashslot-player run="d1:4.abcd" until="8s" lang="en" loading="click"/);
+  expect(page).toMatch(/<hashslot-player run="d1:4.abcd" until="8s" view="flow" lang="en" loading="click"/);
   expect(page).toContain('alt="n1: dead. n4: master."');
   expect(page).toContain('title="n4 is &quot;new&quot; &amp; &lt;master&gt;"');
 });

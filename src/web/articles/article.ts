@@ -14,6 +14,7 @@ import type { Site } from './frame';
 import { wideSize } from './picture';
 import type { Picture } from './picture';
 import { escapeHtml } from '../../runs/share/escapeHtml';
+import type { StageViewName } from '../../runs/share/query';
 
 /** The picture at the end of a step, and what the live figure plays in its place. */
 export interface Figure extends Picture {
@@ -23,7 +24,8 @@ export interface Figure extends Picture {
   readonly run: string;
   readonly until: string | null;
   readonly follows?: string | null;
-  readonly isShards?: boolean;
+  readonly view: StageViewName;
+  readonly hasMesh?: boolean;
 }
 
 export interface SolutionStep {
@@ -145,15 +147,15 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
 
 /** Everything is where the live figure has it, so that nothing moves when that comes. */
 function figureOf(
-  { step, run, until, follows, isShards, headline, line, seen }: Figure,
+  { step, run, until, follows, view, hasMesh, headline, line, seen }: Figure,
   article: Article,
 ): string {
   const { language } = article;
   const { width, height } = wideSize;
   const end = until === null ? '' : ` until="${until}"`;
   const key = follows ? ` follow="${escapeHtml(follows)}"` : '';
-  const view = isShards ? ' view="shards"' : '';
-  return `<hashslot-player run="${run}"${end}${key}${view} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
+  const mesh = hasMesh ? ' mesh="yes"' : '';
+  return `<hashslot-player run="${run}"${end}${key} view="${view}"${mesh} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
 <figcaption><b>${escapeHtml(headline)}</b> ${escapeHtml(line)}</figcaption>
 <picture>
 <source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" />

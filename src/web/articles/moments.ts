@@ -10,6 +10,8 @@ import type { Move } from '../../lessons/play/solution';
 import { toBytes } from '../../runs/transcript/bytes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
 import type { Mistake, Triple } from '../../runs/transcript';
+import { defaultView } from '../../runs/share/defaultView';
+import type { StageViewName } from '../../runs/share/query';
 
 export interface Moment extends Seen {
   /** The run up to here, and the instant at which the step began. */
@@ -17,7 +19,8 @@ export interface Moment extends Seen {
   readonly from: Instant;
   /** The key that the step follows. */
   readonly follows: string | null;
-  readonly isShards: boolean;
+  readonly view: StageViewName;
+  readonly hasMesh: boolean;
   /** The solution of the step's task. */
   readonly moves: readonly Move[];
 }
@@ -37,12 +40,15 @@ export function momentsOf(part: Part): readonly Moment[] {
     const moments: Moment[] = [];
     for (const [i, step] of steps.slice(1).entries()) {
       const seen = yield* watcher.momentAt(step.end, step.timeline);
-      const isShards = part.steps[i]?.isShards === true;
-      const placement = { servers: seen.nodes.map(({ name }) => name) };
+      const view =
+        part.steps[i]?.view ?? defaultView({ config: { deployment: seen.known.run.config.deployment } });
+      const servers = seen.known.nodes.map(({ name }) => name);
+      const wanted = { ring: {}, shards: { placement: { servers } }, flow: { tiles: { servers, keys: 1 } } };
       moments.push({
         ...seen,
-        ...(isShards && { data: yield* watcher.dataWith({ placement }) }),
-        isShards,
+        data: yield* watcher.dataWith(wanted[view]),
+        view,
+        hasMesh: part.steps[i]?.hasMesh === true,
         ...(i < first ? { keyView: null, follows: null } : { follows: key }),
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,

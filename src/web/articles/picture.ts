@@ -19,15 +19,12 @@ export interface Picture {
 export const wideSize = { width: 640, height: 430 } as const;
 const narrowSize = { width: 350, height: 390 } as const;
 
-/** For the moments of one part, in which nodes keep their places. */
 export function createPainter(words: Catalogue): (moment: Moment) => Picture {
   const painterOf = (size: typeof wideSize | typeof narrowSize) => {
     const printer = stagePrinter('target');
-    const ring = createDrawer(size, printer, stageViews.ring);
-    const shards = createDrawer(size, printer, stageViews.shards);
     return (moment: Moment, title: string) => {
-      const input = inputFrom(moment, words);
-      const { layers, scene } = (moment.isShards ? shards : ring)(input);
+      const input = { ...inputFrom(moment, words), hasMesh: moment.hasMesh };
+      const { layers, scene } = createDrawer(size, printer, stageViews[moment.view])(input);
       return {
         seen: seenIn(scene, input),
         svg: printer.file({ ...size, title, body: layers.flat().join('') }),

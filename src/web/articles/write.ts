@@ -90,7 +90,8 @@ async function figuresOf(
       return {
         step: i + 1,
         follows: moment.follows,
-        isShards: moment.isShards,
+        view: moment.view,
+        hasMesh: moment.hasMesh,
         ...paint(moment),
         ...(await liveOf(moment)),
       };

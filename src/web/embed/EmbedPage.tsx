@@ -2,7 +2,7 @@
 // has the focus.
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
-import { viewForKeys } from '../../runs/share/followedKeys';
+import { defaultView } from '../../runs/share/defaultView';
 import { NO_HEADLINE, parseQuery, stageViewIn } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { checkedFields, selectedIn } from '../../scene/figureMistakes';
@@ -13,7 +13,6 @@ import { TrafficRow } from '../panels/scene/TrafficRow';
 import { RefusedPage } from '../panels/share/RefusedPage';
 import { controls, useStore } from '../store';
 import { useEnding } from '../store/ending';
-import { figureViewOf } from '../store/views';
 import { MissingNotice } from '../ui/Missing';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useKeys } from '../ui/keys';
@@ -70,11 +69,18 @@ function Layout(props: Props) {
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
   const shown = query.controls ?? (query.bare ? 'none' : 'full');
-  const ofKeys = useRunState(
-    ({ run, opened }) =>
-      run && viewForKeys(query.follow, { config: run.config, timeline: opened?.world.timeline ?? [] }),
+  const usual = useRunState(({ run, opened }) =>
+    defaultView(
+      {
+        config: run?.config,
+        scenario: query.scenario,
+        timeline: opened?.world.timeline,
+        follow: run && query.follow,
+      },
+      'released',
+    ),
   );
-  const view = query.view ?? ofKeys ?? figureViewOf(query.scenario);
+  const view = query.view ?? usual;
   const { isEnd } = useEnding();
   const isThere = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');

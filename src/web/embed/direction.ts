@@ -5,9 +5,9 @@ import { useDirection } from '../store/direction';
 import { followMarks } from '../store/marks';
 
 /** Returns how to stop. */
-export function followDirection({ only, headline, bare }: Query): () => void {
+export function followDirection({ only, headline, bare, mesh }: Query): () => void {
   const given = headline === NO_HEADLINE ? null : headline;
-  useDirection.setState({ only, isBare: bare === true, headline: given });
+  useDirection.setState({ only, isBare: bare === true, hasMesh: mesh === true, headline: given });
   document.documentElement.toggleAttribute('data-bare', bare === true);
   return followMarks(given);
 }

@@ -25,6 +25,7 @@ export const parameters = [
   'only',
   'headline',
   'bare',
+  'mesh',
   'width',
 ] as const;
 

@@ -1,9 +1,10 @@
-// What the author of a figure has chosen. The embedded page sets it; the sentence and the stage read it.
+// What the author of a figure has chosen. The embedded page or a lesson sets it; the sentence and the stage read it.
 import { create } from 'zustand';
 
 interface Direction {
   readonly only: readonly string[] | null;
   readonly isBare: boolean;
+  readonly hasMesh: boolean;
   /** The author's words for the present instant. */
   readonly headline: string | null;
   /** The headline that is shown, whoever wrote it. The sentence sets it. */
@@ -13,6 +14,7 @@ interface Direction {
 export const useDirection = create<Direction>()(() => ({
   only: null,
   isBare: false,
+  hasMesh: false,
   headline: null,
   shown: '',
 }));

@@ -75,6 +75,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     metrics: frame.metrics,
     data: frame.data ?? frames.current()?.data ?? null,
     flights: frame.flights,
+    requests: frame.requests,
     processes: frame.processes ?? frames.current()?.processes ?? [],
     nodes,
     ring,

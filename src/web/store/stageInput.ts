@@ -25,6 +25,7 @@ export function stageInputOf(
     draftKeys: state.draftKeys,
     // No process sees the data of the others, and that of a pasted deployment is not known.
     data: belief || verdict ? null : latest.data,
+    requests: belief || verdict ? undefined : latest.requests,
     settings: { heartbeats: settings.heartbeats, theme: settings.theme, reducedMotion },
     ...belief?.(latest),
   };

@@ -179,6 +179,8 @@ export interface Latest extends Live {
   readonly data: DataView | null;
   /** See protocol.ts: FLIGHT_STRIDE numbers per message. */
   readonly flights: Float64Array;
+  /** The workload's latest requests: see worker/frames/requests.ts. */
+  readonly requests?: Float64Array;
   readonly selection: string | null;
   readonly highlight: Highlight | null;
   readonly settings: Settings;

@@ -4,8 +4,7 @@ import { pointer, select } from 'd3';
 import { createBands, createDots } from './canvases';
 import type { Bands, Dots } from './canvases';
 import type { Brush } from '../../scene/draw/brush';
-import { captionsOf, drawCaptions } from '../../scene/draw/captions';
-import type { Caption } from '../../scene/draw/captions';
+import { drawSigns } from '../../scene/draw/drawSigns';
 import { moverAt } from '../../scene/draw/paintDots';
 import type { StageView } from '../../scene/diagram/view';
 import { isCrowd } from '../../scene/diagram/flights';
@@ -53,8 +52,6 @@ interface Running extends Staging {
   input: StageInput | null;
   pickedTile: PickedTile | null;
   showsRawReply: boolean;
-  /** The words beside messages. */
-  captions: readonly Caption[];
   palette: Palette | null;
   /** Wall ms of the last frame of motion; 0 while at rest. */
   movedAt: number;
@@ -66,7 +63,6 @@ function draw(running: Running, now: StageInput): void {
   const { size, surface, drawn, view, scene: before } = running;
   if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
   const { scene, changed } = updateStaging(running, now, performance.now());
-  if (changed === 'nothing') return;
   const { layout } = scene;
   const resized = before?.layout.width !== size.width || before.layout.height !== size.height;
   const brush: Brush = {
@@ -74,8 +70,10 @@ function draw(running: Running, now: StageInput): void {
     head: layout.head,
     still: resized || now.generation !== drawn?.generation || now.settings.reducedMotion,
   };
+  drawSigns(surface.root, surface.layers, running, brush);
+  if (changed === 'nothing') return;
   if (changed === 'client') return view.request?.draw(surface.layers, scene, brush);
-  if (changed === 'traffic') return view.traffic?.draw(surface.layers, scene, brush);
+  if (changed === 'moving') return view.moving?.draw(surface.layers, scene, brush);
   const moved = layout !== before?.layout;
   if (!drawn || !sameSettings(now, drawn)) running.palette = null;
   if (moved) running.options.onWanted(view.wants?.(layout) ?? null);
@@ -98,17 +96,14 @@ const paletteOf = (running: Running): Palette => (running.palette ??= readPalett
 
 /** Draws one frame of motion. It asks for the next one only while something moves. */
 function move(running: Running, wall: number): void {
-  const { input, motion, surface, dots, size, scene, measure } = running;
+  const { input, motion, dots, scene } = running;
   running.request = 0;
   if (!input || !scene) return;
   const { layout } = scene;
   const elapsed = running.movedAt === 0 ? 16 : Math.min(100, wall - running.movedAt);
   const still = input.settings.reducedMotion;
   const moves = advance(motion, elapsed, still);
-  const type = typeScale(size.width, input.settings.theme);
   dots.paint(motion, paletteOf(running), stageOf(input, layout));
-  running.captions = captionsOf(motion, { input, layout, type, measure, scene, before: running.captions });
-  drawCaptions(surface.layers.sayings, running.captions);
   running.movedAt = moves ? wall : 0;
   if (moves) wake(running);
 }
@@ -198,7 +193,6 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
     input: null,
     pickedTile: null,
     showsRawReply: false,
-    captions: [],
     palette: null,
     movedAt: 0,
     request: 0,

@@ -1,24 +1,27 @@
 // A message is drawn once, long enough to be seen, in the order of cause and effect; and it stands still when time does.
 import { describe, expect, test } from 'vitest';
 import { FLIGHT_STRIDE, METRIC_STRIDE, flightKinds } from '../../worker/protocol';
-import { captionsOf } from '../../scene/draw/captions';
 import { metricStride } from '../../scene/diagram/metrics';
 import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
-import { distance, gapTo } from '../../scene/diagram/geometry';
+import { distance } from '../../scene/diagram/geometry';
 import { advance, createMotion, isCarried, takeIn } from '../../scene/diagram/motion';
 import type { Motion } from '../../scene/diagram/motion';
 import { pointAt } from '../../scene/diagram/paths';
 import { trackPath } from '../../scene/ring/routes';
 import { createPlacing, place } from '../../scene/ring/placing';
-import { boxAt } from '../../scene/ring/room';
 import type { StageInput } from '../../scene/diagram/stage';
 import { clusterOf, flightsOf, moment } from '../../scene/diagram/testdata/cluster';
 import type { Sent } from '../../scene/diagram/testdata/cluster';
-import { election, promoted, redirect, suspicion } from '../../scene/diagram/testdata/moments';
-import { inputAfter } from '../../scene/diagram/testdata/played';
-import { roughly, typeScale } from '../../scene/diagram/type';
+import { election, redirect, suspicion } from '../../scene/diagram/testdata/moments';
+import { roughly } from '../../scene/diagram/type';
 
-const layout = place(createPlacing(), redirect, { width: 1092, height: 768 }, roughly);
+/** Only a large cluster has a track. */
+const layout = place(
+  createPlacing(),
+  moment({ nodes: clusterOf({ masters: 7, replicas: 1 }) }),
+  { width: 1092, height: 768 },
+  roughly,
+);
 
 const playing = (input: StageInput, sent: readonly Sent[], at = input.at): StageInput => ({
   ...input,
@@ -39,14 +42,6 @@ function pass(motion: Motion, ms: number, still = false): void {
 }
 
 const told = ({ movers }: Motion) => movers.map(({ from, to, kind }) => `${from} ${to} ${kind}`);
-const wordsOf = (motion: Motion, input: StageInput, on = layout) =>
-  captionsOf(motion, {
-    input,
-    layout: on,
-    type: typeScale(1092, 'light'),
-    measure: roughly,
-    before: [],
-  }).map(({ text }) => text);
 
 test('the view reads flights and figures as the protocol writes them', () => {
   expect(kindsByNumber).toEqual(flightKinds);
@@ -97,7 +92,7 @@ describe('a message', () => {
 
   test('that nothing delivers fades at the cut', () => {
     const input = playing(redirect, [{ from: 'n1', to: 'n2', kind: 'fail', lost: true }]);
-    const seats = [layout.seats.get('n1'), layout.seats.get('n4')];
+    const seats = [layout.seats.get('n1'), layout.seats.get('n8')];
     const angle = ((seats[0]?.angle ?? 0) + (seats[1]?.angle ?? 0)) / 2;
     const motion = createMotion();
     takeIn(motion, input, layout, [{ names: ['n1'], crossings: [angle] }]);
@@ -144,64 +139,12 @@ describe('a request for votes', () => {
     expect(motion.movers.filter((mover) => !isCarried(mover))).toHaveLength(2);
   });
 
-  test('says so once, beside at most one other word', () => {
-    const motion = set(asked);
-    expect(wordsOf(motion, asked)).toEqual(['n4: voteRequest']);
-    const votes = playing(election, [
-      { from: 'n2', to: 'n4', kind: 'vote' },
-      { from: 'n3', to: 'n4', kind: 'vote', ago: 90 },
-    ]);
-    takeIn(motion, votes, layout);
-    expect(wordsOf(motion, asked)).toEqual(['n4: voteRequest', 'n2: vote']);
-  });
-
-  test('has no words once there is a new master, and neither has the news of the old one', () => {
-    const late: Sent[] = [
-      { from: 'n4', to: 'n5', kind: 'voteRequest' },
-      { from: 'n3', to: 'n6', kind: 'fail' },
-      { from: 'n3', to: 'n4', kind: 'vote' },
-    ];
-    const motion = set(playing(promoted, late));
-    expect(told(motion)).toHaveLength(3);
-    expect(wordsOf(motion, promoted)).toEqual(['n3: vote']);
-  });
-
-  test('has no words on a phone, where the nodes have no labels', () => {
-    const phone = place(createPlacing(), election, { width: 390, height: 410 }, roughly);
-    const motion = createMotion();
-    takeIn(motion, asked, phone);
-    expect(motion.movers).not.toEqual([]);
-    expect(wordsOf(motion, asked, phone)).toEqual([]);
-  });
-
   test('makes heartbeats and data step back', () => {
     const motion = set(playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]));
     takeIn(motion, playing(election, [{ from: 'n3', to: 'n6', kind: 'stream' }]), layout);
     pass(motion, 500);
     expect(motion.movers).toEqual([]);
   });
-});
-
-test.each([
-  ['sentinel', 1020, 690],
-  ['cluster', 1092, 768],
-  ['cluster', 986, 560],
-])('the words of a moving message stand beside its sender: %s, %i px', (deployment, width, height) => {
-  const input = inputAfter(deployment, 'run until=2s');
-  const on = place(createPlacing(), input, { width, height }, roughly);
-  const seats = [...on.seats.values()];
-  for (const { name: from } of seats)
-    for (const { name: to } of seats.filter(({ name }) => name !== from)) {
-      const processes = seats.map(({ name }) => name);
-      const sent = playing({ ...input, processes }, [{ from, to, kind: 'vote' }]);
-      const motion = createMotion();
-      takeIn(motion, sent, on);
-      const type = typeScale(width, 'light');
-      const [word] = captionsOf(motion, { input: sent, layout: on, type, measure: roughly, before: [] });
-      const box = word && boxAt(word.at, { width: word.width, height: word.size });
-      const nearest = box && seats.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0];
-      expect(nearest?.name, `${from} to ${to}`).toBe(from);
-    }
 });
 
 describe('a live run does not wait for its picture', () => {
@@ -211,11 +154,10 @@ describe('a live run does not wait for its picture', () => {
   ];
   const live = { ...playing(election, sent), isLive: true };
 
-  test('so a request and its vote are both seen within a second, too briefly for words', () => {
+  test('so a request and its vote are both seen within a second', () => {
     const motion = set(live);
     pass(motion, 700);
     expect(told(motion)).toEqual(['n2 n4 vote']);
-    expect(wordsOf(motion, live)).toEqual([]);
     pass(motion, 300);
     expect(motion.movers).toEqual([]);
   });
@@ -228,13 +170,12 @@ describe('a live run does not wait for its picture', () => {
 });
 
 describe('a still', () => {
-  test('has messages under way on the track, with their word, and nothing moves', () => {
+  test('has messages under way on the track, and nothing moves', () => {
     const motion = set(election);
     const before = motion.movers.map(({ progress }) => progress);
     expect(advance(motion, 10_000, false)).toBe(false);
     expect(motion.movers.map(({ progress }) => progress)).toEqual(before);
     expect(Math.min(...before)).toBeGreaterThan(0.1);
-    expect(wordsOf(motion, election)).toEqual(['n4: voteRequest', 'n3: vote']);
   });
 
   test('with reduced motion is what is seen of a message, for long enough to read it', () => {

@@ -1,5 +1,6 @@
 // Builds frames: what changed since the last one, what is on the wire, what stands in the middle of the stage.
 // Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
+import { requestsIn } from '../../engine';
 import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { DataWanted, Survey, Totals } from '../../engine/survey/view';
@@ -14,6 +15,7 @@ import type { Request } from '../messages/requests';
 import type { Served } from '../served';
 import { isTurnComing, situationOf } from '../director/situation';
 import { beginsDeployment, isShown, ofPresentDeployment } from './story';
+import { packRequests } from './requests';
 import { createStrip, markConditions, markNote, paint, printStrip } from './strip';
 import type { StripLog } from './strip';
 import { ageTraffic, createTraffic, onNote, printTraffic } from '../messages/traffic';
@@ -227,6 +229,7 @@ export function frame(
     ...changes,
     ...countsOf(framing, player, survey),
     metrics: metricsOf(survey, processes.length),
+    requests: packRequests(player.simulation.read(({ run }) => requestsIn(run))),
     ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
     ...followedIn(framing, player, survey),
     strip: changedStrip(framing, served?.acted ?? player.actions),

@@ -1,5 +1,5 @@
 // The data that a view has asked for besides the usual frame. Boundary: reads only; frames.ts decides when.
-import { createPlacementReader, createTileReader, trafficIn } from '../../engine';
+import { createPlacementReader, createTileReader, evictionsIn } from '../../engine';
 import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
 
 export interface Asked {
@@ -29,11 +29,11 @@ export function readAsked(
   followed: readonly string[],
 ): Pick<DataView, keyof DataWanted> {
   const { wanted, elapsedMs } = asked;
-  const { tiles, placement, traffic } = wanted;
+  const { tiles, placement, evictions } = wanted;
   asked.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
     ...(tiles && { tiles: asked.readTiles(run, nodes, tiles, config) }),
     ...(placement && { placement: asked.readPlacement(run, { ...placement, followed, elapsedMs }) }),
-    ...(traffic && { traffic: trafficIn(run) }),
+    ...(evictions && { evictions: evictionsIn(run) }),
   }));
 }

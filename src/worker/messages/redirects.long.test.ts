@@ -61,10 +61,11 @@ function redirectsIn(tick: () => Frame, ms: number): Held[] {
 }
 
 describe('a redirect', () => {
-  test('is met by the client of the first page within half a minute, and by no second one soon after', () => {
+  test('is over when the first page opens, and is held for a person who plays that run from its start', () => {
     const first = presets.find(({ name }) => name === 'three-masters');
     if (!first) throw new Error('there is no first page');
-    const held = redirectsIn(play(first).tick, 60_000);
+    expect(redirectsIn(play(first).tick, 20_000)).toEqual([]);
+    const held = redirectsIn(play({ ...first, from: 0 }).tick, 60_000);
     expect(held).toHaveLength(1);
     expect(held[0]?.after).toBeLessThan(30_000);
     expect(held[0]?.after, 'the first picture is read before').toBeGreaterThan(1000);

@@ -9,16 +9,11 @@ import { failUndoTime } from '../../cluster/failure';
 import { peerAddress } from '../../cluster/links';
 import { FAIL, hasFlag, isVoter, knows } from '../../cluster/table';
 import { hasCut, isCut, isWhole } from '../../kernel/paths';
-import { addressText, listenerAt } from '../../kernel/state';
+import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
-import { toMs } from '../../kernel/time';
 import { hasSeat } from '../../names';
-import type { Note, NoteContext, NoteType, UnfitReplica } from '../../record';
-import type { SentinelProcess } from '../../sentinel';
+import type { Note, NoteContext, NoteType } from '../../record';
 import { promotedOf } from '../../sentinel/addresses';
-import { linkOf } from '../../sentinel/links';
-import { unfitness } from '../../sentinel/select';
-import type { AnyInstance, Master } from '../../sentinel/state';
 import { holdsKey } from '../../server/keyspace/lookup';
 import { keySlot } from '../../server/keyspace/slot';
 import type { ServerProcess } from '../../server/state';
@@ -36,25 +31,15 @@ import { keysEvictedIn } from '../load/load';
 import { ledgerOf, monitorOf, pastOf } from '../observers';
 import { fullResync, partialResync } from './resyncContext';
 import { shortageAt } from '../load/shortage';
-import { whySilent } from '../failover/silence';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
 import { strandedSlots } from '../failover/stranded';
 import { askedKey } from './askedKey';
 import { census } from './census';
 import { isIdleBesideWorkload, isOnlooker } from '../slotless/writers';
+import { stateOf } from './reader';
+import type { Reader } from './reader';
+import { nameAt, noLongerDown, quorums, subjectivelyDown, unfitReplicas, watcher } from './sentinelContext';
 
-/** `previous` is the note before this one. */
-type Reader<K extends NoteType> = (
-  run: RunState,
-  note: Note & { readonly type: K },
-  previous: Note | null,
-) => NoteContext;
-
-/** n7 is usually the seventh process. A partition of a large cluster makes too many notes to search for each. */
-function stateOf({ processes }: RunState, name: string): unknown {
-  const likely = processes[Number(name.slice(1)) - 1];
-  return (likely?.name === name ? likely : processes.find((each) => each.name === name))?.state;
-}
 const clusterOf = (run: RunState, { process }: Note): ClusterState =>
   (stateOf(run, process) as NodeState).cluster;
 const nameOf = (run: RunState, id: number): string => run.processes[run.claims.get(id) ?? -1]?.name ?? '';
@@ -177,79 +162,6 @@ const assignment: Reader<'slotsAssigned'> = (run, note) => {
     isOperating: isOperating(run),
     ...rivalOf(run, note.process, previousOwner, slot),
   };
-};
-
-const nameAt = (run: RunState, { address }: AnyInstance): string =>
-  run.processes[listenerAt(run, address)]?.name ?? addressText(address);
-
-/** The sentinel's state and clock, and the group whose master the note is about. */
-function watcher(run: RunState, { process, about, at }: Note & { readonly about: string }) {
-  const { sentinel, server } = stateOf(run, process) as SentinelProcess;
-  const master = [...sentinel.masters.values()].find((each) => nameAt(run, each) === about);
-  return { sentinel, master, now: server.startTimeMs + toMs(at) };
-}
-
-const instancesOf = (master: Master): AnyInstance[] => [
-  master,
-  ...master.replicas.values(),
-  ...master.sentinels.values(),
-];
-
-function quorums({ processes }: RunState, master: Master | undefined): NoteContext {
-  const differs = ({ sentinel }: SentinelProcess): boolean =>
-    (sentinel.masters.get(master?.name ?? '')?.quorum ?? master?.quorum) !== master?.quorum;
-  return processes.some(({ kind, state }) => kind === 'sentinel' && differs(state as SentinelProcess))
-    ? { quorumsDiffer: true }
-    : {};
-}
-
-function otherVerdicts(run: RunState, about: string): NoteContext {
-  const agrees = ({ sentinel }: SentinelProcess): boolean =>
-    [...sentinel.masters.values()].some((each) => each.sdown && nameAt(run, each) === about);
-  return run.processes.some(
-    ({ kind, status, state }) => kind === 'sentinel' && status === 'up' && agrees(state as SentinelProcess),
-  )
-    ? { othersAgree: true }
-    : {};
-}
-
-const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
-  const { sentinel, master, now } = watcher(run, note);
-  const instance = [...sentinel.masters.values()]
-    .flatMap(instancesOf)
-    .find((each) => !each.sdown && nameAt(run, each) === note.about);
-  if (!instance) return {};
-  // In the lab no server moves, so none has been started there.
-  if (listenerAt(run, instance.address) < 0) return { symptom: run.machine ? 'silence' : 'oldAddress' };
-  const { pongAt } = linkOf(sentinel, instance);
-  const answers = now - pongAt <= instance.downAfter;
-  const isReplica = master?.roleReported === 'slave';
-  return {
-    ...(answers
-      ? { symptom: isReplica ? 'isReplica' : 'error' }
-      : whySilent(run, note.process, listenerAt(run, instance.address))),
-    ...(instance.role !== 'master' && instance.role !== 'sentinel' && { isListedAsReplica: true }),
-    ...(master && { quorum: master.quorum, ...quorums(run, master), ...otherVerdicts(run, note.about) }),
-  };
-};
-
-/** SDOWN also ends without an answer, when down-after-milliseconds is raised. */
-const noLongerDown: Reader<'-sdown'> = (run, note) => {
-  const { sentinel } = watcher(run, note);
-  const instance = [...sentinel.masters.values()]
-    .flatMap(instancesOf)
-    .find(({ sdownNote }) => note.causes.includes(sdownNote));
-  return instance && linkOf(sentinel, instance).pongAt < instance.sdownSince ? { symptom: 'silence' } : {};
-};
-
-const unfitReplicas: Reader<'-failover-abort-no-good-slave'> = (run, note) => {
-  const { sentinel, master, now } = watcher(run, note);
-  if (!master) return {};
-  const unfit = [...master.replicas.values()].map((replica): UnfitReplica => {
-    const why = unfitness(sentinel, master, replica, now);
-    return { node: nameAt(run, replica), why: why === 'priority' || why === 'linkDown' ? why : 'silent' };
-  });
-  return { unfit };
 };
 
 /** The master of a running replica. */

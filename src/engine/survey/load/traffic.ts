@@ -2,12 +2,12 @@
 import { serverOf } from '../../availability/condition';
 import { isServer } from '../../checkers/world';
 import { workloadIn } from '../../client/observe';
-import type { ClientState } from '../../client/state';
-import { ENTRY, TRACED_US } from '../../client/trace';
+import type { Link } from '../../client/state';
+import { ENTRY, MOST_RATE, TRACED_US, sampleRank } from '../../client/trace';
 import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
-import type { TracedRequest, TrafficView } from '../view';
-import { meterOf } from '../observers';
+import type { EvictedKey, TracedRequest } from '../view';
+import { meterOf, monitorOf } from '../observers';
 
 /** A server is slow from this command time on, µs. */
 const SLOW_US = 1000;
@@ -24,21 +24,50 @@ export function isHeavy(run: RunState): boolean {
   return client.pool !== null || slowest >= SLOW_US || slowest * client.workload.rate >= MUCH_US;
 }
 
-function requestsOf(run: RunState, { trace, nodes }: ClientState): TracedRequest[] {
-  const names = nodes.map((link) => run.processes[listenerAt(run, link)]?.name ?? link.name);
+/** Those that were due, or have failed, in the last second. */
+export function requestsIn(run: RunState): TracedRequest[] {
+  const client = workloadIn(run);
+  if (!client?.workload) return [];
+  const { trace, nodes, exchanges } = client;
+  const { rate } = client.workload;
+  const weight = Math.max(1, rate / MOST_RATE);
+  const resumedAt = monitorOf(run).writes.ended.at(-1)?.[1] ?? -1;
+  const servers = new Map<number, number>();
+  const serverAt = (node: number): number => {
+    if (!servers.has(node)) servers.set(node, processOf(run, nodes[node]));
+    return servers.get(node) ?? -1;
+  };
   const requests: TracedRequest[] = [];
+  const add = (dueAt: number, number: number, node: number, slot: number, failedAt: number): void => {
+    const rank = sampleRank(number, rate);
+    if (rank < MOST_RATE && run.now - Math.max(dueAt, failedAt) < TRACED_US)
+      requests.push({
+        dueAt,
+        failedAt,
+        isOver: failedAt >= 0 && failedAt <= resumedAt,
+        server: serverAt(node),
+        slot,
+        rank,
+        weight,
+      });
+  };
   for (let entry = 0; entry < trace.length; entry += ENTRY) {
-    const [at = 0, node = 0, slot = 0, failure] = trace.slice(entry, entry + ENTRY);
-    if (run.now - at <= TRACED_US)
-      requests.push({ at, server: names[node] ?? '', slot, hasFailed: failure === 1 });
+    const [endedAt = 0, dueAt = 0, number = 0, node = 0, slot = 0, failure] = trace.slice(
+      entry,
+      entry + ENTRY,
+    );
+    add(dueAt, number, node, slot, failure === 1 ? endedAt : -1);
   }
+  for (const { askedAt, number, meantFor, slot } of exchanges) add(askedAt, number, meantFor, slot, -1);
   return requests;
 }
 
-export function trafficIn(run: RunState): TrafficView {
-  const client = workloadIn(run);
-  return {
-    requests: client && isHeavy(run) ? requestsOf(run, client) : [],
-    evicted: meterOf(run).samples.flatMap(({ evicted }) => evicted),
-  };
+/** A server that has moved to another address is still known by its name. */
+function processOf(run: RunState, link: Link | undefined): number {
+  if (!link) return -1;
+  const listener = listenerAt(run, link);
+  return listener >= 0 ? listener : run.processes.findIndex(({ name }) => name === link.name);
 }
+
+export const evictionsIn = (run: RunState): readonly EvictedKey[] =>
+  meterOf(run).samples.flatMap(({ evicted }) => evicted);

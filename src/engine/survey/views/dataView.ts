@@ -1,17 +1,15 @@
 // Where the data of a run is, as the picture shows it. Source: SPEC W13, V5. Boundary: types only.
-import type { TrafficView } from './loadView';
+import type { EvictedKey } from './loadView';
 import type { PlacementView, PlacementWanted } from './placementView';
 
 /** What a view needs besides the usual data. */
 export interface DataWanted {
   readonly tiles?: TilesWanted;
   readonly placement?: PlacementWanted;
-  readonly traffic?: true;
+  readonly evictions?: true;
 }
 
 export interface DataView {
-  /** The keys in the memory of slot owners and importing nodes, for each 64 slots. Empty without a cluster. */
-  readonly bins: readonly number[];
   readonly hot: HotKey | null;
   readonly unreplicated: readonly Unreplicated[];
   /** By a server that has them, if possible the one that acknowledged them. They add up to all writes at risk. */
@@ -27,7 +25,7 @@ export interface DataView {
   /** Only if they were asked for. */
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;
-  readonly traffic?: TrafficView;
+  readonly evictions?: readonly EvictedKey[];
 }
 
 export interface WritesAtRisk extends Writes {

@@ -25,11 +25,18 @@ export interface WorkloadView {
 }
 
 export interface TracedRequest {
-  /** When it was due, or when it failed, µs. */
-  readonly at: number;
-  readonly server: string;
+  /** µs. `failedAt` is -1 unless the client has counted it as an error. */
+  readonly dueAt: number;
+  readonly failedAt: number;
+  /** It has failed in an outage that has ended. */
+  readonly isOver: boolean;
+  /** The process that has answered it, or should have; -1 if the client knows none. */
+  readonly server: number;
   readonly slot: number;
-  readonly hasFailed: boolean;
+  /** Those below n are an even sample of n requests a second. */
+  readonly rank: number;
+  /** How many requests it stands for. */
+  readonly weight: number;
 }
 
 export interface EvictedKey {
@@ -37,14 +44,6 @@ export interface EvictedKey {
   readonly server: string;
   /** As bytes. */
   readonly key: string;
-}
-
-/** What has happened in the last moment. */
-export interface TrafficView {
-  /** Only if the traffic is heavy. */
-  readonly requests: readonly TracedRequest[];
-  /** A sample. */
-  readonly evicted: readonly EvictedKey[];
 }
 
 /** V10. A period in which a server cannot keep up with the workload's pool, or is full and evicts keys. */

@@ -119,14 +119,11 @@ export const stage: StageTexts = {
   state: withTimer(states, timers),
   segment: (_, owner, isServed) =>
     `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
-  idle: 'client',
-  says: (kind, from, about) =>
-    kind === 'voteRequest'
-      ? 'may I lead?'
-      : kind === 'update'
-        ? about === null
-          ? 'be the master'
-          : `follow ${about}`
-        : cluster.says(kind, from, about),
+  idle: 'clients',
+  says(kind, about) {
+    if (kind === 'voteRequest') return ['may I lead?', 'lead?'];
+    if (kind !== 'update') return cluster.says(kind, about);
+    return about === null ? cluster.says('promote', null) : [`follow ${about}`];
+  },
   slot: () => '',
 };

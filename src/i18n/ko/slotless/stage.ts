@@ -108,13 +108,10 @@ export const stage: StageTexts = {
   segment: (_, owner, isServed) =>
     `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   idle: '클라이언트',
-  says: (kind, from, about) =>
-    kind === 'voteRequest'
-      ? '리더 투표 요청'
-      : kind === 'update'
-        ? about === null
-          ? '승격 지시'
-          : `${about} 복제 지시`
-        : cluster.says(kind, from, about),
+  says(kind, about) {
+    if (kind === 'voteRequest') return ['리더 투표 요청', '투표 요청', '투표?'];
+    if (kind !== 'update') return cluster.says(kind, about);
+    return about === null ? cluster.says('promote', null) : [`${about} 복제 지시`, `${about} 복제`];
+  },
   slot: () => '',
 };

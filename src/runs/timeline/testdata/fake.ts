@@ -114,7 +114,6 @@ export function createFake(config: Config, seed: number, options: { listener: Li
     },
     survey: () => survey,
     data: () => ({
-      bins: [],
       hot: null,
       unreplicated: [],
       atRisk: [],

@@ -1,15 +1,17 @@
 // The stage at the end of a transcript, from a real run.
-import { create } from '../../../engine';
+import { create, requestsIn } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
 import { createPlacing, place } from '../../ring/placing';
 import { scene } from '../../ring/scene';
 import type { RingScene } from '../../ring/shapes';
+import { packRequests } from '../../../worker/frames/requests';
+import type { Scene } from '../shapes';
 import type { StageInput } from '../stage';
 import { roughly, typeScale } from '../type';
 import { moment } from './cluster';
 
-export function inputAfter(...lines: readonly string[]): StageInput {
+function runAfter(lines: readonly string[]): Simulation {
   const script = parseTranscript(lines.join('\n'));
   const made: Simulation[] = [];
   const done = isMistake(script)
@@ -18,7 +20,16 @@ export function inputAfter(...lines: readonly string[]): StageInput {
         create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
       });
   if (isMistake(done)) throw new Error(describeMistake(done));
-  return inputOf(made[0] as Simulation);
+  return made[0] as Simulation;
+}
+
+export const inputAfter = (...lines: readonly string[]): StageInput => inputOf(runAfter(lines));
+
+/** With the workload's requests. */
+export function trafficAfter(...lines: readonly string[]): StageInput {
+  const simulation = runAfter(lines);
+  const { now, processes, state } = simulation;
+  return { ...inputOf(simulation), at: now, processes, requests: packRequests(requestsIn(state)) };
 }
 
 export function inputOf(simulation: Simulation): StageInput {
@@ -37,3 +48,9 @@ export function sceneOn(input: StageInput, size: { width: number; height: number
 
 export const sceneAfter = (...lines: readonly string[]): RingScene =>
   sceneOn(inputAfter(...lines), { width: 985, height: 538 });
+
+/** What a node's label says about endangered or lost writes. */
+export const pileAt = ({ nodes }: Scene, name: string): string =>
+  (nodes.find((node) => node.name === name)?.label?.lines ?? [])
+    .flatMap(({ pile, text }) => (pile ? text : []))
+    .join(' ');

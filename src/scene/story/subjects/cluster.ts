@@ -14,8 +14,12 @@ const voters = ({ nodes }: Known) => namesOf(nodes.filter((node) => isUp(node) &
 const replicasOf = (masters: readonly string[], { nodes }: Known) =>
   namesOf(nodes.filter(({ master }) => masters.includes(master ?? '')));
 
-const promotion = (nodes: readonly string[], known: Known): Subject =>
-  about(nodes, ...nodes.map((name) => predecessorOf(name, known)));
+const promotion = (nodes: readonly string[], known: Known): Subject => ({
+  ...about(nodes, ...nodes.map((name) => predecessorOf(name, known))),
+  message: 'redirect',
+});
+
+const gossip: typeof about = (...names) => ({ ...about(...names), message: 'gossip' });
 
 function move({ from, to }: { from: string | null; to: string | null }, { nodes }: Known): Subject {
   const all = nodes.flatMap(({ name, movesSlotsTo }) => (movesSlotsTo ? [name, movesSlotsTo] : []));
@@ -31,7 +35,7 @@ export const clusterSubjects: Subjects<Situation> = {
   ...sharedSubjects,
   quiet: () => wholeWorld,
   ready: () => wholeWorld,
-  unformed: () => wholeWorld,
+  unformed: () => gossip(),
   unowned: () => wholeWorld,
   recovered: () => wholeWorld,
   nobodyLeft: () => wholeWorld,
@@ -58,7 +62,7 @@ export const clusterSubjects: Subjects<Situation> = {
   replicaCutOff: ({ replica, node }) => about(replica, node),
   dataTooOld: ({ replica, node }) => about(replica, node),
   forbidden: ({ replica, node }) => about(replica, node),
-  forgotten: ({ node, by }) => about(node, by),
+  forgotten: ({ node, by }) => gossip(node, by),
   switchover: ({ nodes }, known) => promotion(nodes, known),
   promoted: ({ nodes }, known) => promotion(nodes, known),
   returning: ({ node }) => about(node),
@@ -73,7 +77,7 @@ export const clusterSubjects: Subjects<Situation> = {
   astray: atRisk,
   drained: link,
   reset: ({ node, heir }) => about(node, heir),
-  newcomer: ({ node }) => about(node),
+  newcomer: ({ node }) => gossip(node),
   follows: link,
   redirected: ({ by, to }) => request(by, to),
   doubted: ({ nodes }) => about(nodes),

@@ -90,6 +90,13 @@ function Words({ design: { options, choices }, onChange }: ChoiceProps) {
         isOn={choices.bare}
         onChange={(isOn) => onChange({ bare: isOn ? 'yes' : null })}
       />
+      {choices.view === 'ring' && (
+        <Check
+          label={texts.mesh}
+          isOn={choices.mesh}
+          onChange={(isOn) => onChange({ mesh: isOn ? 'yes' : null })}
+        />
+      )}
       <label>
         {texts.language}
         <Select

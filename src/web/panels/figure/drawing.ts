@@ -7,7 +7,7 @@ import type { EngineQueue } from './engineQueue';
 import type { Design } from './options';
 
 async function optionsOf({ run, choices }: Design, at: number): Promise<FigureOptions> {
-  const { language, only, follow, headline, bare, width, theme, from } = choices;
+  const { language, only, follow, headline, bare, mesh, width, theme, from } = choices;
   const words = withProgramsOf(run.config.version, await loadCatalogue(language));
   return {
     words,
@@ -15,6 +15,7 @@ async function optionsOf({ run, choices }: Design, at: number): Promise<FigureOp
     follow,
     headline,
     bare,
+    mesh,
     width,
     theme,
     at,

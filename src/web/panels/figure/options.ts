@@ -1,11 +1,12 @@
 // The choices for a figure. They are the options of a code block, as text, so every export can write them as they are. Pure.
 import type { Config } from '../../../engine/config';
-import { defaultView, figureThemes, startOf, viewNames } from '../../../export/figure';
+import { figureThemes, startOf, viewNames } from '../../../export/figure';
 import type { FigureTheme, ViewName } from '../../../export/figure';
 import type { Language } from '../../../i18n';
 import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { markNamed, parseTime } from '../../../runs/transcript';
+import { defaultView } from '../../../runs/share/defaultView';
 
 export type Options = Readonly<Record<string, string>>;
 
@@ -39,6 +40,7 @@ export interface Choices {
   readonly follow: string | null;
   readonly headline: string | null;
   readonly bare: boolean;
+  readonly mesh: boolean;
   readonly width: number;
   readonly theme: FigureTheme;
   readonly language: Language;
@@ -87,7 +89,7 @@ function usualStart(run: SharedRun, until: number): number {
 function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choices {
   const query = parseQuery(new URLSearchParams(options).toString());
   const follow = parseKey(options['follow']?.trim() ?? null);
-  const usual = run.config.deployment === 'cluster' ? defaultView(run, follow) : 'flow';
+  const usual = defaultView({ ...run, follow });
   const view = viewNames.find((name) => name === query.view) ?? usual;
   const only = serversOf(run).filter((name) => query.only?.includes(name));
   const until = instantOf(options['until'], run) ?? run.at;
@@ -98,6 +100,7 @@ function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choice
     only: only.length > 0 ? only : null,
     follow,
     headline: query.headline,
+    mesh: query.mesh === true,
     bare: query.bare === true,
     width: query.width ?? USUAL_WIDTH,
     theme: figureThemes.find((name) => name === query.theme) ?? defaults.theme,

@@ -19,7 +19,7 @@ import {
 import { serverNamed } from '../../../scene/offers/offer';
 import type { OfferContext } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
-import { pinnedSlot } from '../../../scene/ring/chips';
+import { pinnedSlot } from '../../../scene/ring/pin';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { whyFixed } from '../act/gesturing';

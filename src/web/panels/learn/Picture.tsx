@@ -1,11 +1,13 @@
 // The picture of a step. It is laid out for a small stage and scaled up as a whole, so that its letters grow with the page's.
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { useStore as useValue } from 'zustand';
+import type { Config } from '../../../engine/config';
 import type { Layout } from '../../../scene/diagram/layout';
 import { PLAIN_SIZE } from '../../../scene/plain/layout';
 import { controls, front, nodeByName, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
-import { viewFor } from '../../store/views';
+import { useDirection } from '../../store/direction';
+import { defaultView } from '../../../runs/share/defaultView';
 import { subjectAttributes, subjectIn, subjects } from '../story/subjects';
 import { ErrorBoundary } from '../../ui/part';
 import { NodeMenu } from '../act/NodeMenu';
@@ -82,15 +84,23 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
 }
 
 /** A run that is being opened has sent no frame yet, so the opening is asked. */
-const useDeployment = (): string =>
-  useStore(({ opened }) => (opened?.world.config as { deployment?: string } | undefined)?.deployment ?? '');
+const useDeployment = (): Config['deployment'] | '' =>
+  useStore(({ opened }) => (opened?.world.config as Partial<Config> | undefined)?.deployment ?? '');
+
+function useMesh(hasMesh: boolean): void {
+  useLayoutEffect(() => {
+    useDirection.setState({ hasMesh });
+    return () => useDirection.setState({ hasMesh: false });
+  }, [hasMesh]);
+}
 
 export function Picture(props: Props) {
   const { located, state } = props;
   const { isTour = false, step } = located;
   const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
-  const usual = step.isShards ? 'shards' : viewFor(deployment);
+  const usual = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
+  useMesh(step.hasMesh === true);
   // A question or a task needs the servers, and a case must not be explained.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   // Two diagrams in a row do not repeat each other.

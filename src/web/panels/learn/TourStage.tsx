@@ -16,6 +16,7 @@ import { isReduced } from '../scene/Stage';
 import { stageViews } from '../../../scene/views';
 import type { StageViewName } from '../../../runs/share/query';
 import { createBend } from '../../view/bend';
+import { useDirection } from '../../store/direction';
 
 interface Props {
   readonly deployment: string;
@@ -72,6 +73,7 @@ export function TourStage({ deployment, view }: Props) {
         settings,
         exchanges,
         selection: null,
+        hasMesh: useDirection.getState().hasMesh,
         subject: subjectIn(front),
         key: stageKeyOf(now.keyView, words),
       });
@@ -81,8 +83,10 @@ export function TourStage({ deployment, view }: Props) {
       draw(latest);
     });
     const stopSubjects = subjects.subscribe(() => draw(frames.current()));
+    const stopDirection = useDirection.subscribe(() => draw(frames.current()));
     return () => {
       stop();
+      stopDirection();
       stopSubjects();
       diagram.destroy();
       still?.remove();

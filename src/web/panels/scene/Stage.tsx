@@ -46,10 +46,20 @@ function inputFrom(
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, words);
   const largestRing = ringBeside(stores, input.deployment);
-  const { only, isBare } = useDirection.getState();
+  const { only, isBare, hasMesh } = useDirection.getState();
   const covered = stores === front ? promptBox.getState() : null;
   const hidesConditions = useStepScene.getState().isStoryHidden;
-  return { ...input, key, only, isBare, largestRing, covered, hidesConditions, subject: subjectIn(stores) };
+  return {
+    ...input,
+    key,
+    only,
+    isBare,
+    hasMesh,
+    largestRing,
+    covered,
+    hidesConditions,
+    subject: subjectIn(stores),
+  };
 }
 
 /** What changes the picture without a new frame. */
@@ -120,7 +130,8 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
       if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
     });
     const stopDirection = useDirection.subscribe((now, before) => {
-      if (now.only !== before.only || now.isBare !== before.isBare) drawAgain();
+      if (now.only !== before.only || now.isBare !== before.isBare || now.hasMesh !== before.hasMesh)
+        drawAgain();
     });
     const stopOthers = [
       onSlideChange(drawAgain),

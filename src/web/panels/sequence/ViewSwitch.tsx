@@ -7,7 +7,8 @@ import { stageViewNames } from '../../../runs/share/query';
 
 function useViews() {
   const [shown, usual] = [useStore(shownView), useStore(usualView)];
-  const hasRing = usual !== 'flow' || shown === 'ring';
+  const hasSlots = useStore(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
+  const hasRing = hasSlots || shown === 'ring';
   const offered = ([...stageViewNames, 'sequence'] as const).filter((view) => view !== 'ring' || hasRing);
   const show = (view: typeof shown = usual) => controls.showView(view === usual ? null : view);
   return { shown, offered, show };

@@ -12,7 +12,7 @@ import { setUpIn } from '../../../runs/share/sharedView';
 import { beside, controls, front, later, whenMissing, useStore } from '../../store';
 import type { RunRecord } from '../../store';
 import { authoredNow } from '../../store/marks';
-import { pageViewOf, shownView } from '../../store/views';
+import { shownView } from '../../store/views';
 import { yoursEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { isPlaying } from '../../ui/pausing';
@@ -21,6 +21,7 @@ import type { Replay } from '../../store/replay';
 import { presetOf } from './config';
 import { ledgerOf, notesOf, transcriptInParts } from './texts';
 import { printKey, printQuery } from '../../../runs/share/query';
+import { defaultView } from '../../../runs/share/defaultView';
 
 /** The present run, the one that is compared with it, and how they are shown; null when there is none. */
 export async function currentRun(): Promise<SharedRun | null> {
@@ -54,7 +55,7 @@ export async function currentRun(): Promise<SharedRun | null> {
 
 /** An address leaves the ring out where it is shown anyway. */
 function namedOnPage(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
-  const usual = config.lab ? 'ring' : pageViewOf(presetOf(config, timeline), config.deployment);
+  const usual = config.lab ? 'ring' : defaultView({ config, scenario: presetOf(config, timeline) });
   return view === 'ring' && view === usual ? null : view;
 }
 

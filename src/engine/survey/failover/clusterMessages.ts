@@ -1,0 +1,68 @@
+// The messages of a cluster's failovers: pings without an answer and reports until a replica asks, then requests and votes.
+// Source: SPEC V11. Boundary: reads only.
+import type { SeenNode } from '../../checkers/world';
+import { myMaster } from '../../cluster/cluster';
+import { FAIL, FAILING, hasFlag, isVoter, knows } from '../../cluster/table';
+import { NO_NOTE } from '../../kernel/process';
+import type { RunState } from '../../kernel/state';
+import { electionsOf } from '../observers';
+import type { SentMessage, Survey } from '../view';
+import { nodeTimeoutUs } from './bus';
+import { toInstant } from './candidacy';
+import type { ElectionRecord } from './elections';
+
+export type Message = SentMessage & { readonly from: string };
+
+export type OpenElection = ElectionRecord & { readonly candidate: string };
+
+/** A lost election stays until the next one, since it explains the wait. */
+export function openElections(run: RunState, nodes: readonly SeenNode[], survey: Survey): OpenElection[] {
+  return nodes.flatMap(({ name, status, cluster }) => {
+    const record = electionsOf(run).get(name);
+    if (!record || status !== 'up' || myMaster(cluster) !== record.master) return [];
+    const isWanted = hasFlag(cluster.table, record.master, FAIL) || cluster.attempt !== null;
+    return isWanted && survey.ring.some(({ owner }) => owner === record.about)
+      ? { ...record, candidate: name }
+      : [];
+  });
+}
+
+export const votesIn = ({ candidate, about, answers }: OpenElection): Message[] =>
+  [...answers].flatMap(([voter, answer]): Message | [] => {
+    if (answer === 'yes') return { kind: 'vote', from: voter, to: candidate };
+    return voter === about ? [] : { kind: 'voteRequest', from: candidate, to: voter };
+  });
+
+const isRunningVoter = ({ status, cluster }: SeenNode): boolean =>
+  status === 'up' && isVoter(cluster.table, cluster.id);
+
+/** From half the node timeout on, when Redis itself gives up the link. */
+function isUnanswered({ now }: RunState, observer: SeenNode, id: number): boolean {
+  const { table } = observer.cluster;
+  const ping = knows(table, id) ? (table.pingSent[id] ?? 0) : 0;
+  const since = toInstant(Math.max(ping, table.dataReceived[id] ?? 0));
+  return ping !== 0 && 2 * (now - since) > nodeTimeoutUs(observer);
+}
+
+/** Gossip tells every node in turn. The first master that has heard it stands for them all. */
+function firstToHear(reporter: SeenNode, about: number, nodes: readonly SeenNode[]): string | undefined {
+  const heard = nodes.flatMap(({ name, cluster }) => {
+    const reports = cluster.table.reports.get(about);
+    const note = reports?.notes[reports.by.indexOf(reporter.cluster.id)] ?? NO_NOTE;
+    return note === NO_NOTE ? [] : { name, note };
+  });
+  return heard.toSorted((a, b) => a.note - b.note)[0]?.name;
+}
+
+/** What the other masters have to say about one that has slots. */
+export function suspicionsOf(run: RunState, suspect: SeenNode, nodes: readonly SeenNode[]): Message[] {
+  const { id } = suspect.cluster;
+  const voters = nodes.filter((node) => node !== suspect && isRunningVoter(node));
+  return voters.flatMap((voter): Message[] => {
+    if (!isUnanswered(run, voter, id)) return [];
+    const from = voter.name;
+    const to = hasFlag(voter.cluster.table, id, FAILING) && firstToHear(voter, id, voters);
+    const silence: Message = { kind: 'noAnswer', from, to: suspect.name };
+    return to ? [silence, { kind: 'report', from, to, about: suspect.name }] : [silence];
+  });
+}

@@ -1,0 +1,19 @@
+// The processes that send commands. Boundary: reads only.
+import type { ClientState } from '../client/state';
+import type { RunState } from '../kernel/state';
+import type { TerminalState } from '../terminal/state';
+
+/** The counters that every kind of client has. */
+type Counting = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'> & {
+  readonly kind: string;
+};
+
+export const clientsOf = (run: RunState): Counting[] =>
+  run.processes.flatMap(({ kind, state }) =>
+    kind === 'client' || kind === 'plain' || kind === 'workload' || kind === 'sockets'
+      ? [state as Counting]
+      : [],
+  );
+
+export const terminalsOf = (run: RunState): TerminalState[] =>
+  run.processes.flatMap(({ kind, state }) => (kind === 'terminal' ? [state as TerminalState] : []));

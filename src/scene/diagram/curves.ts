@@ -1,0 +1,91 @@
+// The curves that an arrow may take from one node to another, the best first. Boundary: knows only the layout, so an arrow stays
+// where it is while labels change.
+import { between, distance, touchesCircle } from './geometry';
+import type { Point } from './geometry';
+import { footprint } from './layout';
+import type { Layout, Seat } from './layout';
+import { lengthOf, pathBetween } from './paths';
+import type { Path } from './paths';
+
+export interface Curve {
+  readonly path: Path;
+  /** In px of a detour. */
+  readonly cost: number;
+}
+
+const STEPS = 32;
+/** How far a curve swings to its right at each end, in units that grow with its length. */
+const swings = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((swing) => [swing, -swing]);
+/** For each px of the curve within such a thing. */
+const costs = { outside: 60, node: 40, client: 6, label: 1.5, taken: 0.5 };
+
+/** Clear of the ring of suspicion. */
+const rimOf = (seat: Seat) => ({ ...seat, r: seat.r * 1.25 + 2 });
+
+function cubic(from: Seat, to: Seat, first: number, second: number): Path {
+  const length = distance(from, to) || 1;
+  const unit = Math.max(1.5 * Math.max(from.r, to.r), 34, length / 7) / length;
+  const control = (share: number, swing: number): Point => {
+    const { x, y } = between(from, to, share);
+    return { x: x - (to.y - from.y) * swing * unit, y: y + (to.x - from.x) * swing * unit };
+  };
+  // A wide swing leaves its node sideways.
+  const a = control(Math.max(0, 1 / 3 - Math.abs(first) / 9), first);
+  const b = control(Math.min(1, 2 / 3 + Math.abs(second) / 9), second);
+  const points = Array.from({ length: STEPS + 1 }, (_, step) => {
+    const share = step / STEPS;
+    const middle = between(a, b, share);
+    return between(
+      between(between(from, a, share), middle, share),
+      between(middle, between(b, to, share), share),
+      share,
+    );
+  });
+  return pathBetween(rimOf(from), points, rimOf(to));
+}
+
+function costOf(path: Path, ends: readonly Seat[], layout: Layout): number {
+  const { width, height, seats, labels, taken = [], geometry } = layout;
+  const others = [...seats.values()].flatMap((seat) =>
+    ends.includes(seat) ? [] : footprint(seat, seat.front),
+  );
+  const boxes = [...labels.values()].map(({ box }) => box);
+  const step = lengthOf(path) / path.points.length;
+  let cost = lengthOf(path);
+  for (const { x, y } of path.points) {
+    const dot = { x, y, r: 3 };
+    if (x < 4 || y < 4 || x > width - 4 || y > height - 4) cost += costs.outside * step;
+    if (others.some((other) => distance(dot, other) < other.r + 7)) cost += costs.node * step;
+    if (geometry && distance(dot, geometry) < geometry.client + 4) cost += costs.client * step;
+    if (boxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
+    if (taken.some((box) => touchesCircle(box, dot))) cost += costs.taken * step;
+  }
+  return cost;
+}
+
+function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
+  const curves = swings.flatMap((first) =>
+    swings
+      .filter((second) => first * second > 0 && Math.abs(first - second) < 2.5)
+      .map((second) => {
+        const path = cubic(from, to, first, second);
+        // Even curves look calmer, and opposite arrows pass each other on the right.
+        return {
+          path,
+          cost: costOf(path, [from, to], layout) + 8 * Math.abs(first - second) + (first < 0 ? 1 : 0),
+        };
+      }),
+  );
+  const lane = layout.lane?.(from, to, layout);
+  return lane ? [{ path: lane, cost: 0 }] : curves.toSorted((a, b) => a.cost - b.cost);
+}
+
+const known = new WeakMap<Layout, Map<string, readonly Curve[]>>();
+
+export function curvesBetween(from: Seat, to: Seat, layout: Layout): readonly Curve[] {
+  const all = known.get(layout) ?? new Map<string, readonly Curve[]>();
+  const key = `${from.name} ${to.name}`;
+  const curves = all.get(key) ?? allCurves(from, to, layout);
+  known.set(layout, all.set(key, curves));
+  return curves;
+}

@@ -1,0 +1,48 @@
+// Who knows whom, as lines between nodes. Pure.
+import { cutTest } from './cuts';
+import { between, distance, pathThrough, towards } from './geometry';
+import type { Layout, Seat } from './layout';
+import { bowThrough, pathBetween } from './paths';
+import type { Path } from './paths';
+import type { MeshLine } from './shapes';
+import type { NodeView, StageInput } from './stage';
+
+export const showsMesh = ({ hasMesh, subject }: StageInput): boolean =>
+  hasMesh === true || subject?.message === 'gossip';
+
+/** Without a cluster, only sentinels watch. */
+const knows = (node: NodeView, other: NodeView): boolean =>
+  node.peers ? node.peers.includes(other.name) : other.role === 'sentinel' && node.process === 'up';
+
+/** Straight, or in a bow around the client: a line that passes behind it would seem to end there. */
+export function meshPath(from: Seat, to: Seat, { geometry }: Layout): Path {
+  const middle = between(from, to, 0.5);
+  const lacking = geometry ? geometry.client * 1.2 - distance(middle, geometry) : 0;
+  if (!geometry || lacking <= 0) return pathBetween(from, [], to);
+  const side = from.name < to.name ? 1 : -1;
+  const across = { x: middle.x + side * (to.y - from.y), y: middle.y - side * (to.x - from.x) };
+  const control =
+    distance(middle, geometry) < 1
+      ? towards(middle, across, 2 * lacking)
+      : towards(middle, geometry, -2 * lacking);
+  return pathBetween(from, bowThrough(from, control, to), to);
+}
+
+export function meshLines(input: StageInput, layout: Layout): MeshLine[] {
+  const { seats } = layout;
+  const { nodes, cuts } = input;
+  if (!showsMesh(input) || !nodes.some(({ peers }) => peers)) return [];
+  const isCut = cutTest(cuts);
+  return nodes.flatMap((a, index) =>
+    nodes.slice(index + 1).flatMap((b): MeshLine | [] => {
+      const from = seats.get(a.name);
+      const to = seats.get(b.name);
+      if (!from || !to || !(a.peers?.includes(b.name) || b.peers?.includes(a.name))) return [];
+      return {
+        names: [a.name, b.name],
+        path: pathThrough(meshPath(from, to, layout).points),
+        isMutual: knows(a, b) && knows(b, a) && !isCut(a.name, b.name) && !isCut(b.name, a.name),
+      };
+    }),
+  );
+}

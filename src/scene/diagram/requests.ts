@@ -1,0 +1,46 @@
+// The workload's latest requests, by the server that they are meant for. Pure.
+import { isWorkloadName } from '../../engine/names';
+import type { TracedRequest } from '../../engine/survey/view';
+import { unpackRequests } from '../../worker/frames/requests';
+import type { NodeView, StageInput } from './stage';
+import { MOST_WITH_MESSAGES } from '../../engine/config';
+
+type Input = Pick<StageInput, 'requests' | 'hidesConditions'>;
+
+/** By process index. */
+type Grouped = ReadonlyMap<number, readonly TracedRequest[]>;
+
+const none: Grouped = new Map();
+const grouped = new WeakMap<Float64Array, Grouped>();
+
+/** A student who looks for a fault gets none, since failures point at it. */
+export function requestsByServer({ requests, hidesConditions }: Input): Grouped {
+  if (!requests || hidesConditions) return none;
+  const known = grouped.get(requests);
+  if (known) return known;
+  const groups = new Map<number, TracedRequest[]>();
+  for (const request of unpackRequests(requests)) {
+    const group = groups.get(request.server);
+    if (group) group.push(request);
+    else groups.set(request.server, [request]);
+  }
+  grouped.set(requests, groups);
+  return groups;
+}
+
+/** The requests that have failed because of this server in the last second. */
+export function failingAt({ index }: NodeView, input: Input): number {
+  const requests = requestsByServer(input).get(index) ?? [];
+  return Math.round(requests.reduce((sum, { failedAt, weight }) => sum + (failedAt >= 0 ? weight : 0), 0));
+}
+
+export const hasWorkload = ({ processes, whatIf }: StageInput): boolean =>
+  !whatIf && processes.findLast(isWorkloadName) !== undefined;
+
+/** The few masters at which requests stop only because the cluster is down. */
+export function refusingIn(input: StageInput): ReadonlySet<string | null> {
+  if (input.nodes.length > MOST_WITH_MESSAGES || requestsByServer(input).size === 0) return new Set();
+  return new Set(
+    input.ring.flatMap(({ owner, readBlocker }) => (readBlocker?.cause === 'clusterDown' ? owner : [])),
+  );
+}

@@ -1,0 +1,26 @@
+// What decides between rivals in a cluster: the rank of two replicas, or the config epoch of two masters. Pure.
+import { isServer } from './servers';
+import type { NodeView, Range, ServerView } from './stage';
+
+export type Rivalry = { readonly by: 'rank' | 'epoch'; readonly value: number };
+
+const overlap = (a: readonly Range[], b: readonly Range[]): boolean =>
+  a.some(([first, last]) => b.some(([from, to]) => first <= to && from <= last));
+
+/** By name. */
+export function rivalriesIn(nodes: readonly NodeView[]): ReadonlyMap<string, Rivalry> {
+  const rivals = new Map<string, Rivalry>();
+  const servers = nodes.filter((node): node is ServerView => isServer(node) && node.process !== 'dead');
+  for (const node of servers) {
+    const { name, election, claims, master } = node;
+    if (election && servers.some((other) => other !== node && other.election && other.master === master))
+      rivals.set(name, { by: 'rank', value: election.rank });
+    // Between shards, tables differ for a moment with each slot that moves.
+    const owner =
+      claims &&
+      servers.find((other) => other !== node && other.shard === node.shard && overlap(claims, other.slots));
+    for (const each of owner ? [node, owner] : [])
+      rivals.set(each.name, { by: 'epoch', value: each.configEpoch });
+  }
+  return rivals;
+}

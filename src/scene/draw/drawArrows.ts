@@ -1,0 +1,80 @@
+// Draws messages as arrows with their words. A new arrow grows from its sender.
+import { pathThrough } from '../diagram/geometry';
+import { arrowHead, lengthOf, pointAt, stretch } from '../diagram/paths';
+import type { Tone } from '../diagram/shapes';
+import type { ArrowKind } from '../diagram/stage';
+import { arrowKey } from '../signs/arrows';
+import type { ArrowShape } from '../signs/arrows';
+import { mend, rectOf, setAll, setAttribute } from './brush';
+import type { Brush, Layer } from './brush';
+import { arriving, stopTween, tween } from './tween';
+
+const looks: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = {
+  noAnswer: ['no-answer', 'suspected'],
+  report: ['report', 'failed'],
+  voteRequest: ['vote-request', 'asking'],
+  vote: ['vote', 'agreed'],
+  promote: ['promote', 'asking'],
+  handover: ['handover', 'asking'],
+  update: ['update', 'ink'],
+};
+
+const growing = { duration: 450, ease: arriving };
+/** The words appear when the arrow has grown to this share. */
+const WORDS_FROM = 0.6;
+
+function reach(group: Element, { path }: ArrowShape, share: number, size: number): void {
+  const neck = Math.max(0, share - (size * 0.8) / lengthOf(path));
+  const line = pathThrough(stretch(path, 0, neck));
+  setAttribute(group.querySelector('.hs-casing'), 'd', line);
+  setAttribute(group.querySelector('.hs-shaft'), 'd', line);
+  setAttribute(
+    group.querySelector('.hs-head'),
+    'd',
+    arrowHead(pointAt(path, share), pointAt(path, neck), size),
+  );
+  for (const part of ['rect', 'text'])
+    setAttribute(group.querySelector(part), 'opacity', share < WORDS_FROM ? '0' : null);
+}
+
+export function drawArrows(layer: Layer, arrows: readonly ArrowShape[], { type, head, still }: Brush): void {
+  const em = type.facts;
+  const groups = layer
+    .selectAll<SVGGElement, ArrowShape>('g.hs-arrow')
+    .data(arrows.toReversed(), arrowKey) // shared words lie above the lines of the later arrows
+    .join('g');
+  mend(
+    groups,
+    ({ path, words }) => JSON.stringify([em, path.points, words]),
+    (group, arrow) => {
+      const element = group.node();
+      if (!element) return;
+      const { kind, from, to, words, isBlocked } = arrow;
+      const [name, tone] = looks[kind];
+      const isNew = element.firstChild === null;
+      group.text('');
+      setAll(element, {
+        class: `hs-arrow hs-tone-${isBlocked ? 'failed hs-blocked' : tone}`,
+        'data-arrow': name,
+        'data-from': from,
+        'data-to': to,
+      });
+      setAll(group.append('path').node(), { class: 'hs-casing', 'stroke-width': em * 0.45 });
+      setAll(group.append('path').node(), { class: 'hs-shaft', 'stroke-width': em * 0.18 });
+      group.append('path').attr('class', 'hs-head');
+      if (words) {
+        const { left, right, top, bottom } = words.box;
+        setAll(group.append('rect').node(), rectOf(words.box, em));
+        setAll(group.append('text').text(words.text).node(), {
+          x: (left + right) / 2,
+          y: (top + bottom) / 2,
+          'font-size': em,
+        });
+      }
+      const draw = (share: number): void => reach(element, arrow, share, Math.max(head, em * 0.75));
+      stopTween(element, 'reach');
+      if (still || !isNew) draw(1);
+      else tween(element, 'reach', growing, draw);
+    },
+  );
+}

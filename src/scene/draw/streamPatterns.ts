@@ -1,0 +1,41 @@
+// Streams for a moving picture: rows of dots that repeat, as dense as the real requests. Single dots would need a frame for each move.
+import { pathThrough } from '../diagram/geometry';
+import { lengthOf, measured } from '../diagram/paths';
+import type { StreamShape } from '../signs/traffic';
+import { setAll } from './brush';
+import type { Brush, Layer } from './brush';
+import { drawTraffic } from './drawTraffic';
+
+/** A pattern repeats after so many px. Each gap divides it. */
+const PERIOD = 240;
+const gaps = [8, 10, 12, 15, 20, 24, 30, 40, 60, 80, 120, 240];
+const STEPS = 12;
+
+export const PATTERN_CSS =
+  '@media screen and (prefers-reduced-motion:no-preference){path[stroke-dashoffset]{animation:flow 4s linear infinite}}' +
+  `@keyframes flow{from{stroke-dashoffset:${PERIOD}px}}\n`;
+
+function patternOf({ course, dots, isStopped }: StreamShape): { d: string; gap: number } {
+  const end = isStopped ? course.stop : 1;
+  const rows = (dots.length > 6 ? [0, -0.36, 0.36] : [0]).map((lane, row) =>
+    Array.from({ length: STEPS + 1 }, (_, step) => course.at((end * (step || row * 0.4)) / STEPS, lane)),
+  );
+  const wanted = rows.reduce((sum, row) => sum + lengthOf(measured(row)), 0) / dots.length;
+  return { d: rows.map(pathThrough).join(''), gap: gaps.find((gap) => gap * 1.12 >= wanted) ?? PERIOD };
+}
+
+/** Into an empty layer. */
+export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[], brush: Brush): void {
+  for (const stream of streams) {
+    const group = layer.append('g');
+    drawTraffic(group, [stream], brush);
+    if (stream.dots.length === 0) continue;
+    const { d, gap } = patternOf(stream);
+    for (const part of stream.course.crossesSlots ? ['.hs-casing', '.hs-requests'] : ['.hs-requests'])
+      setAll(group.select<SVGPathElement>(part).node(), {
+        d,
+        'stroke-dasharray': `0 ${gap}`,
+        'stroke-dashoffset': 0,
+      });
+  }
+}

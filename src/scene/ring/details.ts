@@ -1,0 +1,73 @@
+// What a label of the ring says below role and state: a rival's rank or epoch, failing requests, endangered or lost writes, and
+// the value of the followed key. Pure.
+import { pilesIn } from '../diagram/data';
+import type { Pile } from '../diagram/data';
+import type { Worded } from '../diagram/nodes';
+import type { Line, Tone } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import type { Wording } from './wordings';
+import { refusingIn } from '../diagram/requests';
+
+export type Details = Pick<Wording, 'lines' | 'chip'>;
+
+/** In a crowd, more would hide the picture. The accessible descriptions have all. */
+const MOST_PILES = 6;
+const MOST_CHIPS = 12;
+const MOST_LINES = 4;
+const LENGTHS = 4;
+
+const tones: Readonly<Record<Pile['kind'], Tone>> = {
+  unreplicated: 'quiet',
+  atRisk: 'suspected',
+  lost: 'failed',
+};
+
+const nth = <T>(all: readonly T[], index: number): T | undefined => all[index] ?? all.at(-1);
+
+/** For each node, its details from the longest to the shortest; none if it has nothing more to say. */
+export function detailsIn(input: StageInput): (node: Worded) => Details[] {
+  const { data, key, texts } = input;
+  const refusing = refusingIn(input);
+  const piles = data ? pilesIn(data, texts).slice(0, MOST_PILES) : [];
+  const chips = (key?.chips ?? [])
+    .toSorted(
+      (a, b) => Number(b.node === key?.master || b.differs) - Number(a.node === key?.master || a.differs),
+    )
+    .slice(0, MOST_CHIPS);
+  return ({ shape: { name, failing, look }, status, rivalry }) => {
+    const own = piles.filter((pile) => pile.name === name);
+    const chip = chips.find(({ node }) => node === name);
+    const cause = 'blocker' in status ? status.blocker?.cause : undefined;
+    const counted = failing > 0 && cause ? texts.failing(failing) : [];
+    const failures = look === 'master' && refusing.has(name) ? texts.refusing : counted;
+    if (own.length + failures.length === 0 && !chip && !rivalry) return [];
+    return Array.from({ length: LENGTHS }, (_, length) => ({
+      lines: [
+        ...(rivalry ? [{ text: rivalry, tone: 'ink' } as const] : []),
+        ...failures.slice(length, length + 1).map((text): Line => ({ text, tone: 'failed' })),
+        ...own.flatMap(({ kind, wordings }) =>
+          (nth(wordings, length) ?? []).map((text): Line => ({ text, tone: tones[kind], pile: kind })),
+        ),
+      ],
+      chip: chip && nth(chip.wordings, length),
+    }));
+  };
+}
+
+/** Each wording with each length of the details. The last resort is the shortest wording alone. */
+export function withDetails(wordings: readonly Wording[], details: readonly Details[]): readonly Wording[] {
+  if (details.length === 0) return wordings;
+  const all = wordings
+    .filter(({ isWrapped }) => !isWrapped)
+    .flatMap((wording) =>
+      details.map(({ lines, chip }) => ({ ...wording, chip, lines: [...wording.lines, ...lines] })),
+    );
+  const most = Math.max(
+    MOST_LINES - (details[0]?.chip ? 1 : 0),
+    Math.min(...all.map(({ lines }) => lines.length)),
+  );
+  return [
+    ...all.filter(({ lines }) => lines.length <= most),
+    ...wordings.slice(-1).map((wording) => ({ ...wording, isTight: true, isLastResort: true })),
+  ];
+}

@@ -1,0 +1,24 @@
+// A triangle at the slot of a hot key. Pure.
+import { polar, slotAngle } from '../diagram/geometry';
+import { arrowHead } from '../diagram/paths';
+import type { StageInput } from '../diagram/stage';
+import type { HotShape } from './dataShapes';
+import type { Drawn } from './pill';
+
+export function hotShape(
+  { data }: StageInput,
+  { layout: { geometry }, texts, type, measure }: Drawn,
+): HotShape | null {
+  if (!data?.hot) return null;
+  const { ring, ringInner, client } = geometry;
+  const angle = slotAngle(data.hot.slot + 0.5);
+  const size = Math.max(8, ring * 0.06);
+  const half = measure(texts.data.hot, 'strong', type.mono) / 2;
+  const reach = Math.abs(Math.sin(angle)) * half + Math.abs(Math.cos(angle)) * type.mono * 0.6;
+  const middle = ringInner - size - 6 - reach;
+  return {
+    path: arrowHead(polar(geometry, angle, ringInner - 2), geometry, size),
+    text: middle - reach > client ? texts.data.hot : '',
+    ...polar(geometry, angle, middle),
+  };
+}

@@ -1,0 +1,27 @@
+// Where requests run on the ring: from the clients in the middle, across the slots, to their server. Pure.
+import { distance, fenceRadius, towards } from '../diagram/geometry';
+import { bandAlong, straight } from '../diagram/paths';
+import type { StreamCourse } from '../diagram/view';
+import type { RingScene } from './shapes';
+
+export function streamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
+  const { geometry, seats } = layout;
+  const seat = seats.get(server);
+  if (!seat) return null;
+  const { client, ring, ringInner, masterRadius } = geometry;
+  const start = client * 0.55;
+  const end = distance(geometry, seat) - masterRadius * 1.25;
+  const at = bandAlong(
+    straight(towards(geometry, seat, start), towards(geometry, seat, end)),
+    masterRadius * 0.9,
+  );
+  const shareAt = (radius: number): number => (radius - start) / (end - start);
+  const isFenced = walls.some(({ kind, names }) => kind === 'fence' && names.includes(server));
+  return {
+    at,
+    stop: shareAt(isFenced ? fenceRadius(geometry) : ringInner - 5),
+    failures: (share, lane) => at(shareAt(ring + share * (end - ring)), lane * 1.15),
+    mostRate: ring * 0.7,
+    crossesSlots: true,
+  };
+}

@@ -1,0 +1,31 @@
+// Keys that are evicted, as they move with the time of the run. Pure.
+import { keyText } from '../key/text';
+import { KEY_HEIGHT, KEY_LINE } from './heights';
+import { chipWidth } from './keys';
+import { cardOf } from './routes';
+import type { EvictedShape, ShardsRequest } from './shapes';
+
+const SECOND = 1_000_000;
+/** The page gets them five times a second, so the picture is this much behind, µs. */
+const DELAY_US = 250_000;
+
+/** A key slides out of its card, along the last line. Of the four in a second, as many are shown as have room. */
+export function evictedShapes(request: ShardsRequest): EvictedShape[] {
+  const { input, layout, type } = request;
+  const em = type.facts;
+  const isStill = input.settings.reducedMotion && input.playing;
+  const now = input.at - DELAY_US - (isStill ? input.at % SECOND : 0);
+  return (input.data?.evictions ?? []).flatMap(({ at, server, key }) => {
+    const card = cardOf(server, layout);
+    if (!card || card.lines === 0) return [];
+    const room = card.keys.right - card.keys.left;
+    const [every, lasts] = room > 18 * em ? [2, 1.5 * SECOND] : [4, 0.98 * SECOND];
+    const [share, text] = [(now - at) / lasts, keyText(key)];
+    if (share < 0 || share >= 1 || Math.floor((4 * at) / SECOND) % every !== 0) return [];
+    const width = chipWidth(text, request);
+    const left = card.keys.left + share * Math.max(em, room + em - Math.min(room, 6 * em));
+    const top = card.keys.top + (card.lines - 1) * KEY_LINE * em;
+    const box = { left, right: left + width, top, bottom: top + KEY_HEIGHT * em };
+    return width > room ? [] : { server, text, box, opacity: Math.min(1, 3 * (1 - share)) };
+  });
+}

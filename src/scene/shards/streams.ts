@@ -1,0 +1,63 @@
+// Where requests run in Shards: from the client through their slot to their server. Pure.
+import { SLOTS, between } from '../diagram/geometry';
+import type { Point } from '../diagram/geometry';
+import { bandAlong, measured } from '../diagram/paths';
+import type { Letters } from '../diagram/type';
+import type { StreamCourse } from '../diagram/view';
+import { wayTo } from './client';
+import { cardOf } from './routes';
+import type { ShardsScene } from './shapes';
+import { slotX } from './slots';
+
+/** The share of the way to the grid that leads to the bar. To a lower row, the share that leads to the grid. */
+const TO_BAR = 0.55;
+const TO_GRID = 0.6;
+
+export function streamTo(
+  server: string,
+  { layout, queues, bar: pieces }: ShardsScene,
+  { type }: Letters,
+): StreamCourse | null {
+  const { bar, client, grid, seats, isHeavy, gap } = layout;
+  const card = cardOf(server, layout);
+  const way = wayTo(server, layout);
+  const [entry] = way;
+  if (!card || !entry) return null;
+  const em = type.facts;
+  const rest =
+    way.length > 1
+      ? bandAlong(
+          measured(way),
+          Math.max(0.5, Math.min(em, gap.x / 2, ...way.map(({ x }) => 2 * (layout.width - x - 3.5)))),
+        )
+      : null;
+  const queue = rest ? undefined : queues.find((each) => each.server === server && each.dots.length > 8)?.box;
+  const width = rest ? em : Math.min(5 * em, (card.box.right - card.box.left) / 2);
+  const { first = 0, last = SLOTS } = pieces.find(({ shard }) => shard === seats.get(server)?.shard) ?? {};
+  const middle = (grid.left + grid.right) / 2;
+  function toGrid(share: number, lane: number, slot = first + (lane + 0.5) * (last - first)): Point {
+    const across = Math.max(-0.5, Math.min(0.5, bar ? (slot - first) / (last - first + 1) - 0.5 : lane));
+    const end = {
+      x: (queue ? (queue.left + queue.right) / 2 : (entry?.x ?? 0)) + across * width,
+      y: queue?.top ?? entry?.y ?? 0,
+    };
+    if (!bar) return between({ x: middle + lane * 3 * em, y: client?.bottom ?? 0 }, end, share);
+    const x = slotX(bar, slot);
+    if (!client) return between({ x, y: bar.bottom }, end, share);
+    return share < TO_BAR
+      ? between({ x: middle, y: client.bottom }, { x, y: bar.top - 3 }, share / TO_BAR)
+      : between({ x, y: bar.bottom + 3 }, end, (share - TO_BAR) / (1 - TO_BAR));
+  }
+  const { left, right, top } = card.box;
+  const spread = Math.min(3.2 * em, (right - left) / 3);
+  const x = queue ? Math.max(left + spread, queue.left - spread - em / 2) : (left + right) / 2;
+  return {
+    at: (share, lane, slot) =>
+      rest && share > TO_GRID
+        ? rest((share - TO_GRID) / (1 - TO_GRID), lane)
+        : toGrid(rest ? share / TO_GRID : share, lane, slot),
+    stop: rest ? 0.95 : client && bar ? 0.76 : 0.5,
+    failures: (share, lane) => ({ x: x + lane * spread, y: top - em * (1.75 - 1.5 * share) }),
+    mostRate: isHeavy ? Infinity : 150,
+  };
+}

@@ -1,0 +1,224 @@
+// A message as an arrow from its sender to its receiver, with its words on it. The same in every view. Pure.
+import { curvesBetween } from '../diagram/curves';
+import { boxesOf, pillBox } from '../diagram/gaps';
+import { grown, overlaps, touchesCircle } from '../diagram/geometry';
+import type { Box, Circle } from '../diagram/geometry';
+import { footprint } from '../diagram/layout';
+import { ballotBoxes } from '../diagram/nodes';
+import { lengthOf, pointAt } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
+import type { Scene } from '../diagram/shapes';
+import type { StageTexts } from '../diagram/stage';
+import type { Letters } from '../diagram/type';
+import { wallBoxes } from '../diagram/wallBoxes';
+import { wordingsOf } from './messages';
+import type { Message } from './messages';
+
+interface Words {
+  readonly text: string;
+  readonly box: Box;
+}
+
+export interface ArrowShape extends Message {
+  readonly path: Path;
+  /** Null if it runs through the same words of another arrow, or has no room for any. */
+  readonly words: Words | null;
+  /** It has no room, and the suspect's label says the same. */
+  readonly isLeftOut: boolean;
+}
+
+interface Room extends Letters {
+  readonly scene: Scene;
+  readonly texts: StageTexts;
+  readonly circles: readonly Circle[];
+  /** Lines avoid labels. Words avoid all boxes. */
+  readonly labels: readonly Box[];
+  readonly boxes: readonly Box[];
+  /** Words lie there only if nothing else is free: on a dead server's card, they would seem to be its own. */
+  readonly avoided: readonly Box[];
+  readonly isBrief?: boolean;
+  readonly placed: readonly (ArrowShape & { readonly dots: readonly Circle[] })[];
+}
+
+/** Places on a line, from its middle outwards. */
+const shares = Array.from({ length: 21 }, (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04));
+/** In px of a detour. */
+const costs = {
+  noWords: 3000,
+  throughWords: 1500,
+  shorterWords: 90,
+  avoided: 250,
+  onLabel: 60,
+  onBox: 15,
+  onArrow: 8,
+};
+const MOST_FOR_REPORT = 550;
+const DOT_PX = 6;
+/** Above a label, words may sit this share of half their height above their line. */
+const MOST_LIFT = 0.7;
+/** So much of a line should stay in sight beside its words, em. */
+const LEAST_SHOWN = 3;
+const MOST_RETRIED = 4;
+
+function dotsOn(path: Path): Circle[] {
+  const count = Math.ceil(lengthOf(path) / DOT_PX);
+  return Array.from({ length: count + 1 }, (_, dot) => ({
+    ...pointAt(path, dot / (count || 1)),
+    r: DOT_PX / 2,
+  }));
+}
+
+const crosses = (dots: readonly Circle[], box: Box): boolean => dots.some((dot) => touchesCircle(box, dot));
+
+function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: Room): boolean {
+  return (
+    box.left > 1 &&
+    box.top > 1 &&
+    box.right < layout.width - 1 &&
+    box.bottom < layout.height - 1 &&
+    !boxes.some((other) => overlaps(box, other)) &&
+    !circles.some((circle) => touchesCircle(box, circle)) &&
+    !placed.some(({ words, dots }) => (words && overlaps(grown(box, 2), words.box)) || crosses(dots, box))
+  );
+}
+
+/** The longest wording that has room on the line, and leaves both of its ends in sight. */
+function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0): Words | null {
+  const { type, measure, scene } = room;
+  const ends = [
+    { ...pointAt(path, 0), r: 7 },
+    { ...pointAt(path, 1), r: scene.layout.head + 6 },
+  ];
+  for (const text of wordings.slice(room.isBrief && wordings.length > 1 ? 1 : 0)) {
+    const across = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
+    const down = type.facts * 0.72;
+    for (const share of shares) {
+      const { x, y } = pointAt(path, share);
+      const box = {
+        left: x - across,
+        right: x + across,
+        top: y - down * (1 + lift),
+        bottom: y + down * (1 - lift),
+      };
+      if (!crosses(ends, box) && isFree(box, room)) return { text, box };
+    }
+  }
+  return null;
+}
+
+function tryPath(message: Message, path: Path, isLane: boolean, room: Room) {
+  const { labels, boxes, avoided, placed, texts } = room;
+  const wordings = wordingsOf(message, texts);
+  const dots = dotsOn(path);
+  const crossed = placed.filter(({ words }) => words && crosses(dots, words.box));
+  const isShared = isLane && crossed.some(({ kind, to }) => kind === message.kind && to === message.to);
+  const clear = isShared ? null : wordsOn(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
+  const words = isShared
+    ? null
+    : (clear ?? wordsOn(path, wordings, room) ?? (isLane ? wordsOn(path, wordings, room, MOST_LIFT) : null));
+  const countOn = (all: readonly Box[]): number =>
+    dots.filter((dot) => all.some((box) => touchesCircle(box, dot))).length;
+  const isOnArrow = ({ x, y }: Circle): boolean =>
+    placed.some((other) =>
+      other.dots.some((dot) => Math.abs(dot.x - x) + Math.abs(dot.y - y) < 1.5 * DOT_PX),
+    );
+  const cost =
+    (words ? costs.shorterWords * wordings.indexOf(words.text) : costs.noWords) +
+    costs.throughWords * crossed.length +
+    (clear && (dots.length - countOn([clear.box])) * DOT_PX > LEAST_SHOWN * room.type.facts
+      ? 0
+      : costs.avoided) +
+    costs.onLabel * countOn(labels) +
+    costs.onBox * countOn(boxes) +
+    costs.onArrow * dots.filter(isOnArrow).length;
+  const isLeftOut =
+    message.kind === 'report'
+      ? !words || cost > MOST_FOR_REPORT
+      : message.kind === 'noAnswer' && !words && !isShared;
+  return {
+    arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
+    cost,
+  };
+}
+
+/** Words right beside a third node would seem to be that node's. */
+const aroundOthers = ({ from, to }: Message, { scene, type }: Room): Box[] =>
+  scene.nodes
+    .filter(({ name }) => name !== from && name !== to)
+    .map(({ x, y, r }) => grown({ left: x, right: x, top: y, bottom: y }, r + type.facts * 0.7));
+
+function bestArrow(message: Message, all: Room): ReturnType<typeof tryPath> | undefined {
+  const room = { ...all, avoided: [...all.avoided, ...aroundOthers(message, all)] };
+  const { layout } = room.scene;
+  const from = layout.seats.get(message.from);
+  const to = layout.seats.get(message.to);
+  const curves = from && to ? curvesBetween(from, to, layout) : [];
+  let best: ReturnType<typeof tryPath> | undefined;
+  for (const curve of curves) {
+    if (best && best.cost <= curve.cost) break;
+    const { arrow, cost } = tryPath(message, curve.path, curves.length === 1, room);
+    if (!best || curve.cost + cost < best.cost) best = { arrow, cost: curve.cost + cost };
+  }
+  return best;
+}
+
+function placeInTurn(messages: readonly Message[], room: Room) {
+  const placed = [...room.placed];
+  let cost = 0;
+  for (const message of messages) {
+    const best = bestArrow(message, { ...room, placed });
+    if (best) placed.push(best.arrow);
+    cost += best?.cost ?? 0;
+  }
+  return { placed, cost };
+}
+
+/** The first arrow may take the only good place of another, so a few are also tried in reverse, and with shorter words. */
+function placeAll(messages: readonly Message[], room: Room): Room['placed'] {
+  if (messages.length < 2 || messages.length > MOST_RETRIED) return placeInTurn(messages, room).placed;
+  const tries = [false, true].flatMap((isBrief) =>
+    [messages, messages.toReversed()].map((order) => placeInTurn(order, { ...room, isBrief })),
+  );
+  return tries.reduce((best, next) => (next.cost < best.cost - 1 ? next : best)).placed;
+}
+
+export const arrowKey = ({ kind, from, to, about, isBlocked }: Message): string =>
+  [kind, from, to, about, isBlocked].join();
+
+interface Request extends Letters, Pick<Room, 'scene' | 'texts'> {
+  /** The view's own texts and shapes. */
+  readonly occupied: readonly Box[];
+  /** These arrows keep their places while their words have room. */
+  readonly before: readonly ArrowShape[];
+}
+
+export function arrowShapes(
+  messages: readonly Message[],
+  { occupied, before, ...request }: Request,
+): ArrowShape[] {
+  const { nodes, chips, pills, walls, layout, clients = [] } = request.scene;
+  const labels = [
+    ...nodes.flatMap(({ label }) => (label ? (label.kept ?? boxesOf(label, request)) : [])),
+    ...nodes.flatMap(ballotBoxes),
+    ...chips.map(({ box }) => box),
+    ...clients.map(({ box }) => box),
+  ];
+  const placed: Room['placed'][number][] = [];
+  const room: Room = {
+    ...request,
+    labels,
+    placed,
+    avoided: nodes.flatMap(({ name, look }) => {
+      const card = look === 'dead' && layout.cards?.find((each) => each.name === name);
+      return card ? { ...card.box, top: card.box.top - 1.6 * request.type.facts } : [];
+    }),
+    boxes: [...labels, ...occupied, ...pills.map(pillBox), ...wallBoxes(walls, request)],
+    circles: nodes.flatMap((node) => footprint(node, node.crowned)),
+  };
+  const waiting = new Map(messages.map((message) => [arrowKey(message), message]));
+  const isSame = before.length === waiting.size && before.every((arrow) => waiting.has(arrowKey(arrow)));
+  for (const arrow of before)
+    if ((arrow.words ? isFree(arrow.words.box, room) : isSame) && waiting.delete(arrowKey(arrow)))
+      placed.push({ ...arrow, dots: arrow.isLeftOut ? [] : dotsOn(arrow.path) });
+  return placeAll([...waiting.values()], room).map(({ dots: _, ...arrow }) => arrow);
+}

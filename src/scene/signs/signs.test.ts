@@ -1,0 +1,127 @@
+// A failover has the same streams and the same arrows in every view.
+import { describe, expect, test } from 'vitest';
+import { catalogue } from '../../i18n/en';
+import { meshLines } from '../diagram/mesh';
+import type { StageInput } from '../diagram/stage';
+import { createStaging, updateStaging } from '../diagram/staging';
+import { trafficAfter } from '../diagram/testdata/played';
+import { roughly } from '../diagram/type';
+import type { StageView } from '../diagram/view';
+import { flow } from '../flow';
+import { ring } from '../ring';
+import { shards } from '../shards';
+import { standingStill } from './traffic';
+
+const calm = 'cluster masters=3 replicas=1 rate=90 cluster-node-timeout=3000 seed=7; run until=2s';
+const killed = `${calm}; kill n1`;
+const watched = 'sentinel replicas=2 rate=20 down-after-milliseconds=1000 seed=7; run until=2s; kill n1';
+
+const after = (transcript: string): StageInput => ({
+  ...trafficAfter(...transcript.split('; ')),
+  texts: catalogue.stage,
+});
+
+function drawn(transcript: string, view: StageView = ring) {
+  const staging = createStaging({ width: 1060, height: 670 }, roughly, view);
+  const { scene } = updateStaging(staging, after(transcript), 1);
+  const { streams, arrows } = staging;
+  return {
+    scene,
+    streams,
+    flowing: streams.flatMap(({ server, dots, isStopped }) => (dots.length > 0 && !isStopped ? server : [])),
+    crossed: streams.flatMap(({ server, crosses }) => (crosses.length > 0 ? server : [])),
+    arrows: arrows
+      .filter(({ isLeftOut }) => !isLeftOut)
+      .map(({ from, kind, to, isBlocked }) => `${from} ${kind} ${to}${isBlocked ? ' in vain' : ''}`)
+      .toSorted(),
+    labelOf: (name: string) =>
+      scene.nodes
+        .find((node) => node.name === name)
+        ?.label?.lines.map(({ text }) => text)
+        .join(' '),
+  };
+}
+
+describe.for<StageView>([ring, shards, flow])('$name', (view) => {
+  test('[V9] one stream breaks at the dead master, then all stop, then the first turns to the new master', () => {
+    expect(drawn(calm, view)).toMatchObject({ flowing: ['n1', 'n2', 'n3'], crossed: [] });
+    expect(drawn(`${killed}; run for=2s`, view)).toMatchObject({ flowing: ['n2', 'n3'], crossed: ['n1'] });
+    expect(drawn(`${killed}; run until=electionStarted`, view).flowing).toEqual([]);
+    expect(drawn(`${killed}; run until=promoted; run for=2s`, view)).toMatchObject({
+      flowing: ['n2', 'n3', 'n4'],
+      crossed: [],
+    });
+  });
+
+  test('[V11] silence and reports give way to requests, these to votes, and the promotion ends them', () => {
+    const arrowsAt = (note: string) => drawn(`${killed}; run until=${note}`, view).arrows;
+    expect(arrowsAt('fail')).toEqual(
+      expect.arrayContaining(['n2 noAnswer n1', 'n3 noAnswer n1', expect.stringContaining('report')]),
+    );
+    expect(arrowsAt('electionStarted')).toEqual(['n4 voteRequest n2', 'n4 voteRequest n3']);
+    expect(arrowsAt('voteCounted')).toEqual(['n2 vote n4', 'n3 vote n4']);
+    expect(arrowsAt('promoted; run for=1s')).toEqual([]);
+  });
+
+  test('[V11] sentinels point at the silent master, and then at their leader', () => {
+    expect(drawn(`${watched}; run until=+sdown`, view).arrows).toEqual(
+      ['s1', 's2', 's3'].map((name) => `${name} noAnswer n1`),
+    );
+    expect(drawn(`${watched}; run until=+elected-leader`, view).arrows.join()).toMatch(
+      /^s\d vote (s\d),s\d vote \1$/,
+    );
+  });
+
+  test('two replicas show their rank, and two masters their epoch', () => {
+    const replicas = drawn(
+      `${killed.replace('replicas=1', 'replicas=2')}; run until=fail; run for=200ms`,
+      view,
+    );
+    for (const name of ['n4', 'n5']) expect(replicas.labelOf(name)).toMatch(/rank \d/);
+    const masters = drawn(`${calm}; cut n1 | *; run for=7s`, view);
+    expect(masters.labelOf('n1')).toMatch(/master.*epoch 1/);
+    expect(masters.labelOf('n4')).toMatch(/master.*epoch 7/);
+  });
+});
+
+test('[V11] a vote that a cut prevents is seen to be missing', () => {
+  const { arrows } = drawn(`${killed}; run until=fail; run for=50ms; cut n4 | n3; run for=2s`);
+  expect(arrows).toEqual(['n2 vote n4', 'n4 voteRequest n3 in vain']);
+});
+
+test('[V11] a master that refuses sends nothing, and its label says why', () => {
+  const twice = `${calm.replace('replicas=1', 'replicas=2')}; node n4 CLUSTER FAILOVER FORCE; node n5 CLUSTER FAILOVER FORCE`;
+  const { labelOf } = drawn(
+    `${twice.replace('seed=7', 'latency=200ms seed=7')}; run until=voteRefused; run for=100ms`,
+  );
+  expect(labelOf('n2')).toContain('no vote: voted recently');
+});
+
+test('above twelve nodes, votes are counted', () => {
+  const { arrows, scene } = drawn(`${killed.replace('masters=3', 'masters=7')}; run until=voteCounted`);
+  expect(arrows).toEqual([]);
+  expect(scene.nodes.flatMap(({ votes }) => votes ?? [])).toEqual([{ have: 1, need: 4 }]);
+});
+
+test('a screen reader hears of failing requests and of arrows', () => {
+  const [n1, n2] = drawn(`${killed}; run until=pfail`).scene.nodes;
+  expect(n1?.described).toMatch(/\d+ requests\/s fail/);
+  expect(n2?.described).toContain('arrow to n1: no answer');
+});
+
+test('with reduced motion, a stream keeps its dots until it breaks', () => {
+  const before = drawn(calm).streams;
+  const later = standingStill(before, drawn(`${killed}; run for=2s`).streams);
+  expect(later.map((stream) => before.includes(stream))).toEqual([false, true, true]);
+});
+
+test('the lines of a MEET spread from one node to all', () => {
+  const met = `${calm}; add; run for=1s; node n7 CLUSTER MEET 127.0.0.1 7000`;
+  const linesAfter = (wait: string) => {
+    const transcript = `${met}; run for=${wait}`;
+    const lines = meshLines({ ...after(transcript), hasMesh: true }, drawn(transcript).scene.layout);
+    return lines.filter(({ names }) => names.includes('n7')).length;
+  };
+  expect(linesAfter('1us')).toBe(0);
+  expect(linesAfter('10s')).toBe(6);
+});

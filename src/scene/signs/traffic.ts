@@ -1,0 +1,97 @@
+// The workload as streams: a dot for each sampled request, and crosses for failures, at the server that is their cause. Pure.
+// Boundary: a view says where a stream runs. A real request arrives far sooner than its dot, which only begins when it does.
+import { isWorkloadName } from '../../engine/names';
+import type { TracedRequest } from '../../engine/survey/view';
+import { cutTest } from '../diagram/cuts';
+import type { Point } from '../diagram/geometry';
+import { requestsByServer } from '../diagram/requests';
+import { isServer } from '../diagram/servers';
+import type { ServerView, StageInput } from '../diagram/stage';
+import type { StreamCourse } from '../diagram/view';
+
+export interface StreamShape {
+  readonly server: string;
+  readonly shard: number;
+  readonly course: StreamCourse;
+  readonly dots: readonly Point[];
+  readonly crosses: readonly Point[];
+  /** No request gets through, so the stream ends at a bar. */
+  readonly isStopped: boolean;
+}
+
+/** How long a dot is under way, µs. */
+export const FLIGHT_US = 1_000_000;
+
+/** -0.5…0.5, fixed for each request. */
+const laneOf = ({ dueAt }: TracedRequest): number => ((dueAt * 37) % 101) / 100 - 0.5;
+
+/** The places of the crosses, in the order in which they fill: along the stream, and across it. */
+const crossPlaces = [
+  [0.3, 0],
+  [0.75, 0.3],
+  [0.75, -0.3],
+  [0.3, 0.6],
+  [0.3, -0.6],
+  [0.75, 0.9],
+  [0.75, -0.9],
+] as const;
+
+/** Their number shows how much of the stream fails. The node has the exact rate. */
+function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now: number): Point[] {
+  const failed = requests.filter(({ failedAt }) => failedAt >= 0).length;
+  const sent = requests.filter(({ dueAt }) => now - dueAt < FLIGHT_US).length;
+  const most = course.mostCrosses ?? crossPlaces.length;
+  const count = Math.min(most, failed, Math.ceil((1.3 * most * failed) / Math.max(failed, sent, 1)));
+  return crossPlaces.slice(0, count).map(([share, lane]) => course.failures(share, lane));
+}
+
+function isStopped(node: ServerView, { ring, cuts, processes }: StageInput): boolean {
+  if (node.process !== 'up') return true;
+  const client = node.cutOff ? (processes.findLast(isWorkloadName) ?? '') : null;
+  if (client !== null && cutTest(cuts)(client, node.name)) return true;
+  return (
+    node.clusterState === 'fail' &&
+    ring.some(({ shard, readBlocker }) => shard === node.shard && readBlocker !== undefined)
+  );
+}
+
+export function streamShapes(
+  input: StageInput,
+  courseTo: (server: string) => StreamCourse | null,
+): StreamShape[] {
+  const all = requestsByServer(input);
+  if (all.size === 0) return [];
+  const isFailing = input.ring.some(({ blocker }) => blocker);
+  return input.nodes.flatMap((node) => {
+    const requests = all.get(node.index)?.filter(({ isOver }) => !isOver || isFailing);
+    const course = requests && isServer(node) && courseTo(node.name);
+    if (!course) return [];
+    const stopped = isStopped(node, input);
+    const dots = requests.flatMap((request) => {
+      const share = (input.at - request.dueAt) / FLIGHT_US;
+      const end = stopped || request.failedAt >= 0 ? course.stop : 1;
+      return request.rank < course.mostRate && share < end
+        ? course.at(share, laneOf(request), request.slot)
+        : [];
+    });
+    const crosses = crossesOf(requests, course, input.at);
+    return { server: node.name, shard: node.shard, course, dots, crosses, isStopped: stopped };
+  });
+}
+
+const isAbout = (a: number, b: number): boolean => a <= 2 * b + 4 && b <= 2 * a + 4;
+
+/** With reduced motion, a stream keeps its dots until it says something else. */
+export const standingStill = (before: readonly StreamShape[], now: readonly StreamShape[]): StreamShape[] =>
+  now.map(
+    (stream) =>
+      before.find(
+        ({ server, isStopped: wasStopped, dots, crosses }) =>
+          server === stream.server &&
+          wasStopped === stream.isStopped &&
+          dots.length > 0 === stream.dots.length > 0 &&
+          crosses.length > 0 === stream.crosses.length > 0 &&
+          isAbout(dots.length, stream.dots.length) &&
+          isAbout(crosses.length, stream.crosses.length),
+      ) ?? stream,
+  );

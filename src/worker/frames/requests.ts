@@ -1,0 +1,27 @@
+// The workload's latest requests as one buffer, since each frame has up to a thousand. Pure.
+import type { TracedRequest } from '../../engine/survey/view';
+
+const STRIDE = 7;
+
+export function packRequests(requests: readonly TracedRequest[]): Float64Array {
+  const packed = new Float64Array(requests.length * STRIDE);
+  requests.forEach(({ dueAt, failedAt, server, slot, rank, weight, isOver }, index) =>
+    packed.set([dueAt, failedAt, server, slot, rank, weight, Number(isOver)], index * STRIDE),
+  );
+  return packed;
+}
+
+export function unpackRequests(packed: Float64Array): TracedRequest[] {
+  const requests: TracedRequest[] = [];
+  for (let at = 0; at < packed.length; at += STRIDE)
+    requests.push({
+      dueAt: packed[at] ?? 0,
+      failedAt: packed[at + 1] ?? -1,
+      server: packed[at + 2] ?? -1,
+      slot: packed[at + 3] ?? 0,
+      rank: packed[at + 4] ?? 0,
+      weight: packed[at + 5] ?? 1,
+      isOver: packed[at + 6] === 1,
+    });
+  return requests;
+}
