@@ -172,6 +172,17 @@ test('the frame rate of a reshard under traffic in Shards', async ({ page }) => 
   await expect(progress).toContainText('of 5,000 slots'); // it has lasted all the while
 });
 
+for (const slower of [1, 4])
+  test(`the frame rate of the first screen, on 1/${slower} of the processor`, async ({ page }) => {
+    const name = slower > 1 ? 'first-screen-slow' : 'first-screen';
+    await openPage(page, '?scenario=three-masters&seed=7');
+    const cdp = await page.context().newCDPSession(page);
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: slower });
+    await reportFrames(page, name);
+    await page.getByRole('button', { name: 'Kill n1' }).first().click();
+    await reportFrames(page, `${name}-failover`);
+  });
+
 for (const scenario of ['too-busy', 'too-big', 'scale-out', 'hot-key'])
   for (const slower of [1, 4])
     test(`the frame rate of ${scenario} at the slider's end, on 1/${slower} of the processor`, async ({

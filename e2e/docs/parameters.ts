@@ -48,6 +48,7 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   traffic: ['shows the Traffic slider; by default, if servers are slowed or have a pool', FLAG, 'figure'],
   only: ['the servers that it is about', 'names, such as `n1 n4`', 'figure'],
   headline: ['your own words', 'a text, or `none`', 'figure'],
+  mesh: ['lines between nodes that know each other, on a ring of up to 12', FLAG, 'figure'],
   bare: ['[no box and no bar](../articles.md#show-less)', FLAG, 'figure'],
   width: ['its greatest width, in px', `${MIN_WIDTH} to ${MAX_WIDTH}`, 'figure'],
   present: ['opens as a slide', FLAG, 'page'],

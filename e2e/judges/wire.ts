@@ -1,5 +1,5 @@
 // The messages of a run: all that were sent, for claims, and what the worker makes of them for the stage.
-import type { Flight } from '../../src/engine';
+import type { BusMessage, Flight } from '../../src/engine';
 import type { Exchange } from '../../src/scene/run';
 import { playingRequest, reportRequest } from '../../src/worker/messages/exchanges';
 import { createTraffic, onFlight, onNote, printTraffic } from '../../src/worker/messages/traffic';
@@ -7,7 +7,7 @@ import { inWords } from '../../src/worker/messages/wording';
 import type { RandomRun } from './randomRun';
 
 export interface Wire {
-  /** The truth: what one process has sent to another so far, without the bus's heartbeats. */
+  /** The truth: what one process has sent to another so far, without heartbeats that report no failure. */
   sent(from: string, to: string): readonly Flight[];
   /** What the stage gets. The requests are those of the playing and of the paused picture. */
   frame(): { readonly flights: Float64Array; readonly requests: readonly (Exchange | null)[] };
@@ -25,7 +25,8 @@ export function tapWire(run: RandomRun): () => Wire {
     note: (note) => onNote(traffic, note),
     flight(flight) {
       onFlight(traffic, flight);
-      if (flight.message.kind === 'ping' || flight.message.kind === 'pong') return;
+      const message = flight.message as BusMessage;
+      if ((message.kind === 'ping' || message.kind === 'pong') && !message.aside.failing) return;
       const { processes } = simulation.state;
       const way = `${processes[flight.from]?.name} ${processes[flight.to]?.name}`;
       if (!log.get(way)?.push(flight)) log.set(way, [flight]);

@@ -70,7 +70,29 @@ export interface SubjectItem {
   readonly isLabelled: boolean;
 }
 
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The nodes and the arrows of one picture. */
+export interface Drawing {
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly box: Box;
+    readonly label: Box | null;
+    readonly card: Box | null;
+  }[];
+  readonly arrows: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly points: readonly Point[];
+    readonly words: Box | null;
+  }[];
+}
+
 export interface Geometry {
+  readonly drawings: readonly Drawing[];
   readonly subjects: readonly SubjectItem[];
   /** The message, link or key that a headline is about, where its picture lacks it. */
   readonly missing: readonly string[];

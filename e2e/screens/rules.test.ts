@@ -43,7 +43,15 @@ const cover = (more?: Partial<Cover>): Cover => ({
 
 const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device: Device = phone): string =>
   judge(
-    { texts: [], needed: [], subjects: [], missing: [], picture: box(0, 0, 640, 300), ...screen },
+    {
+      texts: [],
+      needed: [],
+      subjects: [],
+      missing: [],
+      drawings: [],
+      picture: box(0, 0, 640, 300),
+      ...screen,
+    },
     device,
     circumstances,
   )
@@ -103,4 +111,31 @@ test('the main button must be in sight, also in a pane that may scroll', () => {
   expect(found({ needed: [text({ clips: [edge(112)] })] })).toBe('');
   expect(found({ needed: [text({ clips: [edge(106, log)] })] })).toBe('needs-scrolling');
   expect(found({ needed: [text({ covers: [cover({ isSticky: true })] })] })).toBe('needs-scrolling');
+});
+
+const n1 = { name: 'n1', box: box(0, 0, 40, 40), label: null, card: null };
+const n2 = { ...n1, name: 'n2', box: box(300, 0, 40, 40) };
+
+test('a label is nearest to its own node, or in its card', () => {
+  const withLabel = (label: Box, card: Box | null = null) =>
+    found({ drawings: [{ nodes: [{ ...n1, label, card }, n2], arrows: [] }] });
+  expect(withLabel(box(50, 14))).toBe('');
+  expect(withLabel(box(190, 14))).toBe('label inside');
+  expect(withLabel(box(190, 14), box(0, 0, 295, 40))).toBe('');
+});
+
+test('an arrow runs from its sender to its receiver, through its own words', () => {
+  const through = (y: number) => [
+    { x: 45, y: 20 },
+    { x: 170, y },
+    { x: 295, y: 20 },
+  ];
+  const vote = { from: 'n1', to: 'n2', points: through(20), words: box(120, 14) };
+  const withArrows = (...arrows: Geometry['drawings'][number]['arrows']) =>
+    found({ drawings: [{ nodes: [n1, n2], arrows }] });
+  expect(withArrows(vote)).toBe('');
+  expect(withArrows({ ...vote, points: through(20).slice(1) })).toBe('arrow inside');
+  expect(withArrows({ ...vote, from: 'n2', to: 'n1' })).toContain('arrow inside');
+  expect(withArrows({ ...vote, words: null })).toBe('arrow inside');
+  expect(withArrows(vote, { ...vote, points: through(90) })).toContain('label inside');
 });

@@ -11,6 +11,7 @@ import {
   widthOf,
 } from './geometry';
 import type { Box, Clip, Geometry, Item, SubjectItem, TextItem } from './geometry';
+import { judgeOwners } from './owners';
 
 export const kinds = [
   'overlap',
@@ -22,6 +23,8 @@ export const kinds = [
   'moving-picture',
   'needs-scrolling',
   'subject',
+  'label',
+  'arrow',
 ] as const;
 
 export interface Finding {
@@ -167,7 +170,7 @@ export interface Circumstances {
 }
 
 export const judge = (
-  { texts, needed, picture, subjects, missing }: Geometry,
+  { texts, needed, picture, subjects, missing, drawings }: Geometry,
   device: Device,
   { isTextOnly, trail = [] }: Circumstances = {},
 ): Finding[] => [
@@ -176,5 +179,6 @@ export const judge = (
   ...needed.flatMap(judgeNeeded),
   ...(picture ? subjects.flatMap((subject) => judgeSubject(subject, picture)) : []),
   ...(picture ? missing.map((name) => notDrawn(name, picture)) : []),
+  ...drawings.flatMap(judgeOwners).map((fault) => ({ ...fault, isInPicture: true })),
   ...judgeTexts(texts, device),
 ];

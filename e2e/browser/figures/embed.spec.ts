@@ -40,17 +40,17 @@ for (const [width, height] of [
     site,
   }) => {
     await page.setViewportSize({ width, height });
-    await page.goto(`${site}embed.html?scenario=sentinel&autoplay=0`);
+    await page.goto(`${site}embed.html?scenario=sentinel&view=ring&autoplay=0`);
     await firstFrame(page);
     const kill = await page.getByRole('button', { name: 'Kill n1' }).boundingBox();
-    const road = await page.locator('.hs-road').boundingBox();
+    const nodes = await page.locator('.hs-layer-nodes').boundingBox();
     const body = await page.locator('[data-node="n1"] .hs-body').boundingBox();
-    if (!kill || !road || !body) throw new Error('not drawn');
+    if (!kill || !nodes || !body) throw new Error('not drawn');
     const isBeside = kill.x >= body.x + body.width || kill.x + kill.width <= body.x;
     expect(isBeside || kill.y >= body.y + body.height || kill.y + kill.height <= body.y).toBe(true);
-    expect(road.y).toBeGreaterThanOrEqual(0);
-    expect(road.y + road.height).toBeLessThanOrEqual(height);
-    expect(road.height).toBeGreaterThan(height * 0.38);
+    expect(nodes.y).toBeGreaterThanOrEqual(0);
+    expect(nodes.y + nodes.height).toBeLessThanOrEqual(height);
+    expect(nodes.height).toBeGreaterThan(height * 0.38);
   });
 }
 

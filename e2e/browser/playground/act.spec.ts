@@ -129,16 +129,17 @@ test.describe('under a finger', () => {
 
   test('the menu lies at the foot of the scene and moves nothing', async ({ page }) => {
     await openPage(page, '?scenario=three-masters&seed=7');
-    const ring = await boxOf(page.locator('.hs-road'));
+    const ring = await boxOf(page.locator('.hs-layer-segments'));
     await node(page, 'n1').tap();
     await expectBeside(page, 'n1');
     expect(
       (await boxOf(page.locator('.stage-frame'))).bottom - (await boxOf(menu(page))).bottom,
     ).toBeLessThan(12);
-    expect(await boxOf(page.locator('.hs-road'))).toEqual(ring);
+    expect(await boxOf(page.locator('.hs-layer-segments'))).toEqual(ring);
     await menu(page).getByRole('button', { name: 'Kill n1' }).tap();
     await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
-    expect(await boxOf(page.locator('.hs-road'))).toEqual(ring);
+    const { left, bottom } = await boxOf(page.locator('.hs-layer-segments')); // the edges of n3 and n2
+    expect(Math.hypot(left - ring.left, bottom - ring.bottom)).toBeLessThan(0.01);
   });
 });
 

@@ -4,7 +4,7 @@ import { expect, firstFrame, node, openPage, nightlyUnless, test } from '../fixt
 
 interface Seen {
   frames: number;
-  /** Width of the ring's track, px. */
+  /** Width of the ring, px. */
   least: number;
   most: number;
   /** What was wrong, each thing once. */
@@ -30,6 +30,10 @@ function watch(): void {
       if (over && !over.closest('.stage-frame')) fault(`over the ring: ${tagOf(over)}`);
     }
   };
+  const lookAtNode = (body: Element) => {
+    const { left, top, width, height } = body.getBoundingClientRect();
+    if (!hit(left + width / 2, top + height / 2)?.closest('.stage-frame')) fault(`hidden: ${tagOf(body)}`);
+  };
   const lookAtSentence = (sentence: Element) => {
     if (sentence.scrollHeight > sentence.clientHeight + 1) fault(`too long: ${sentence.textContent}`);
     const text = new Range();
@@ -41,13 +45,14 @@ function watch(): void {
   };
   const look = () => {
     requestAnimationFrame(look);
-    const ring = document.querySelector('.stage .hs-road')?.getBoundingClientRect();
+    const ring = document.querySelector('.stage .hs-layer-segments')?.getBoundingClientRect();
     const sentence = document.querySelector('.sentence');
     if (!ring || ring.width === 0 || !sentence) return;
     seen.frames++;
     seen.least = Math.min(seen.least, ring.width);
     seen.most = Math.max(seen.most, ring.width);
     lookAtRing(ring);
+    document.querySelectorAll('.stage .hs-body').forEach(lookAtNode);
     lookAtSentence(sentence);
   };
   requestAnimationFrame(look);
@@ -58,7 +63,7 @@ async function failOver(page: Page, address: string): Promise<Seen> {
   await page.addInitScript(watch);
   await page.goto(`${address}?scenario=three-masters&seed=7&speed=10`);
   await firstFrame(page);
-  await page.locator('.hs-road').evaluate((ring) => ring.scrollIntoView({ block: 'center' })); // a small window scrolls
+  await page.locator('.hs-layer-segments').evaluate((ring) => ring.scrollIntoView({ block: 'center' })); // a small window scrolls
   await page.evaluate(() => (window as Watched).seen?.faults.splice(0)); // from then on it stays whole
   const kill = page.locator('.scene').getByRole('button', { name: 'Kill n1' });
   await expect(kill).toBeInViewport({ ratio: 1 });
@@ -128,7 +133,7 @@ test('the first screen has at most 12 things to press outside the scene, and 20 
 
 test('a tool stands in the place of the story, and the ring keeps its size', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
-  const ring = page.locator('.hs-road');
+  const ring = page.locator('.hs-layer-segments');
   const before = await ring.boundingBox();
   await page.getByRole('button', { name: 'Tools' }).click();
   await page.getByRole('button', { name: 'Network' }).click();

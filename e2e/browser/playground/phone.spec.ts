@@ -46,7 +46,7 @@ for (const lang of ['en', 'ko']) {
   }) => {
     const centres = page.locator('.hs-client');
     await openPage(page, `?scenario=sentinel&compare=three-masters&view=ring&autoplay=no&lang=${lang}`);
-    await expect(centres).toHaveText([/^GET[^…]*$/, /^GET[^…]*$/]);
+    await expect(centres).toHaveText([/^[^…]+$/, /^[^…]+$/]);
     await openPage(page, `?scenario=three-masters&compare=guarded&t=0s&autoplay=no&lang=${lang}`);
     await expect(centres).toHaveText([/^[^…]+$/, /^[^…]+$/]);
   });

@@ -45,7 +45,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
     .toBeGreaterThanOrEqual(330);
   await expect(page.locator('.present-totals')).toContainText('without service');
 
-  await expect(page.locator('.hs-layer-pills text').first()).toBeVisible();
+  await expect(page.locator('[data-stream="n1"]')).toBeVisible();
   const box = await page.locator('.stage').boundingBox();
   await clickThrough(page, 'Kill n1');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');

@@ -91,7 +91,9 @@ test('two worlds on a phone show their whole sentences', async ({ page }) => {
 
 test('two worlds on a phone show their whole names, and no answer covers a ring', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
-  await openPage(page, '?scenario=partition&compare=guarded&t=3s&autoplay=no');
+  await openPage(page, '?scenario=partition&compare=guarded&view=ring&t=3s&autoplay=no');
+  await page.getByPlaceholder(/^Try a key/).fill('SET name Ada');
+  await page.keyboard.press('Enter');
   await expect(page.locator('.other-pane')).toContainText(/[GS]ET/);
   const hidden = await page
     .locator('.world-name')

@@ -52,6 +52,7 @@ test('on a phone, the run is offered after a reload while the terminal is open',
   await line(page).fill('echo kept$((1 + 1))');
   await line(page).press('Enter');
   await expect(page.getByRole('log')).toContainText('kept2');
+  await expect.poll(() => page.evaluate(() => JSON.stringify(sessionStorage))).toContain('echo kept');
   await page.reload();
   const back = page.getByRole('button', { name: 'Back to your run' });
   await expect(line(page)).toBeInViewport({ ratio: 1 });

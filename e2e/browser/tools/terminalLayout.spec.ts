@@ -40,7 +40,7 @@ const room = (page: Page) =>
 const cutOff = (page: Page) =>
   page.locator('.stage-frame').evaluate((frame) => {
     const stage = frame.getBoundingClientRect();
-    const outside = [...frame.querySelectorAll('.hs-road, .hs-body, .hs-label')].filter((part) => {
+    const outside = [...frame.querySelectorAll('.hs-layer-segments, .hs-body, .hs-label')].filter((part) => {
       const { left, right, top, bottom, width } = part.getBoundingClientRect();
       return (
         width > 0 &&

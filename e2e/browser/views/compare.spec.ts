@@ -105,18 +105,17 @@ for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'val
   });
 
 for (const address of [
-  'scenario=partition&version=valkey&compare=redis-8.8&t=25s',
+  'scenario=partition&version=valkey&compare=redis-8.8&view=ring&t=25s',
   'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a box below it
 ])
   test(`both rings have the same size: ${address}`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openPage(page, `?${address}&autoplay=no`);
-    const roads = page.locator('.hs-road');
-    const radii = () =>
-      roads.evaluateAll((all) => all.map((road) => Number(road.getAttribute('r')).toFixed(1)));
-    await expect(roads).toHaveCount(2);
+    const rings = page.locator('.hs-layer-segments');
+    const widths = () => rings.evaluateAll((all) => all.map((ring) => ring.getBoundingClientRect().width));
+    await expect(rings).toHaveCount(2);
     await expect(page.locator('.progress, .compare-why')).toBeVisible();
-    await expect.poll(async () => new Set(await radii()).size).toBe(1);
+    await expect.poll(() => widths().then(([a = 0, b = 0]) => a / b)).toBeCloseTo(1, 2);
   });
 
 test('a reshard and an atomic migration both end with their result', async ({ page }) => {

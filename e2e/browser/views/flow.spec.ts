@@ -54,3 +54,10 @@ test('a cluster and a figure keep the ring, and the address chooses either view'
   await button(page, 'Kill n1').click();
   await expect(page.locator('[data-strip="n1"]')).toHaveAttribute('data-dead', 'true');
 });
+
+test('a partition opens in Flow, and a cluster keeps its ring', async ({ page }) => {
+  await openPage(page, '?scenario=partition&t=5s&autoplay=no');
+  await expect(page.locator('.hs-stage')).toHaveAttribute('data-view', 'flow');
+  await page.getByRole('button', { name: 'Ring' }).click();
+  await expect(page.locator('.hs-stage')).toHaveAttribute('data-view', 'ring');
+});

@@ -25,11 +25,21 @@ async function expectRedirect(page: Page, kind: 'moved' | 'ask', text: RegExp): 
   await expect(pill(page)).toHaveCount(1);
 }
 
-test('every visitor sees a client that asks the wrong server, is told MOVED, and goes to the right one', async ({
+test('the page opens on three streams; one fails at the dead master, and then leads to the new one', async ({
   page,
 }) => {
+  const streams = () =>
+    page
+      .locator('[data-stream]:has(.hs-requests[d^="M"])')
+      .evaluateAll((all) => all.map((each) => each.getAttribute('data-stream') ?? '').toSorted());
   await openPage(page);
-  await expectRedirect(page, 'moved', /^MOVED to n\d$/);
+  await expect.poll(streams).toEqual(['n1', 'n2', 'n3']);
+  await expect(pill(page)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-failing', /^[1-9]/);
+  await expect(node(page, 'n2')).toHaveAttribute('data-failing', '0');
+  await expect(node(page, 'n2')).toHaveAttribute('data-failing', /^[1-9]/, told); // the cluster is down
+  await expect.poll(streams, told).toEqual(['n2', 'n3', 'n4']);
 });
 
 test('a click on a redirect shows the raw reply', async ({ page }) => {
@@ -75,11 +85,10 @@ test('during a vote only the vote speaks, also with reduced motion', async ({ pa
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await jumpTo(page, 'n4 asks for votes');
-  const said = page.locator('.hs-said');
-  await expect(said.filter({ hasText: 'vote for me?' })).toBeAttached(told);
-  expect(await said.count()).toBeLessThanOrEqual(2);
+  await expect(page.locator('[data-arrow][data-from="n4"]')).toHaveText(['vote for me?', 'vote for me?']);
+  await expect(page.locator('[data-arrow]')).toHaveCount(2);
   await expect(page.locator('.hs-ray, .hs-pill')).toHaveCount(0);
   await page.getByRole('button', { name: 'Play', exact: true }).click(); // at the director's pace
-  await expect(said.filter({ hasText: /^n[23]: yes$/ }).first()).toBeAttached(told);
+  await expect(page.locator('[data-arrow="vote"][data-to="n4"]').first()).toContainText('yes', told);
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', told);
 });

@@ -1,6 +1,6 @@
 // All judges of the page's words, in the order in which a screen is read.
 import { aheadJudge } from './ahead';
-import { captions } from './captions';
+import { arrows } from './arrows';
 import { centre } from './centre';
 import { chapterJudge } from './chapters';
 import type { ClaimJudge } from './claim';
@@ -8,6 +8,7 @@ import { clusterJudge } from './cluster';
 import { outlookJudge } from './cluster/outlook';
 import { dataJudge } from './data';
 import { details } from './details';
+import { failures } from './failures';
 import { figureEnd } from './figureEnd';
 import { gestures } from './gestures';
 import { initialKeysJudge } from './initialKeys';
@@ -35,7 +36,8 @@ export const claimJudges: readonly ClaimJudge[] = [
   dataJudge,
   initialKeysJudge,
   centre,
-  captions,
+  arrows,
+  failures,
   details,
   opening,
   chapterJudge,

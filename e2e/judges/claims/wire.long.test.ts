@@ -1,13 +1,14 @@
-// Captions, the centre and details in runs that random ones rarely reach. The judges agree with each screen.
+// Arrows, the centre and details in runs that random ones rarely reach. The judges agree with each screen.
 import { expect, test } from 'vitest';
 import type { Config, Duration, Instant } from '../../../src/engine';
 import { checkClaims } from '../checkClaims';
 import { actionOf } from '../randomRun';
 import type { RandomRun } from '../randomRun';
 import { replay } from '../replay';
-import { captions } from './captions';
+import { arrows, checkArrow } from './arrows';
 import { centre } from './centre';
 import { details } from './details';
+import { screensOf } from '../screens';
 
 /** One line every two seconds; an empty one waits. */
 function scripted(config: Partial<Config>, lines: readonly string[]): RandomRun {
@@ -21,16 +22,13 @@ function scripted(config: Partial<Config>, lines: readonly string[]): RandomRun 
 const slow = { latency: 100_000 as Duration, 'cluster-node-timeout': 1500 };
 
 test.each<[kind: string, config: Partial<Config>, lines: string[]]>([
-  ['captions/handover', {}, ['link n4 n1 latency=1s', 'node n4 CLUSTER FAILOVER']],
-  ['captions/update', slow, ['kill n1', '', '', 'cut n1 | n4', 'restart n1']],
-  [
-    'captions/fail',
-    slow,
-    ['link n2 n6 latency=5s', 'link n3 n6 latency=5s', 'freeze n4', '', 'thaw n4', 'kill n5', '', ''],
-  ],
+  ['arrows/handover', {}, ['link n4 n1 latency=1s', 'node n4 CLUSTER FAILOVER']],
+  ['arrows/update', slow, ['kill n1', '', '', 'cut n1 | n4', 'restart n1']],
+  ['arrows/report', slow, ['kill n1', '', '']],
+  ['arrows/vote', slow, ['kill n1', '', '']],
   // Each sentinel votes for itself, so no answer is a yes.
   [
-    'captions/sentinel:voteRequest',
+    'arrows/sentinel:voteRequest',
     { deployment: 'sentinel', latency: 300_000 as Duration, 'down-after-milliseconds': 2000 },
     ['kill n1', '', '', ''],
   ],
@@ -38,6 +36,18 @@ test.each<[kind: string, config: Partial<Config>, lines: string[]]>([
   ['details/writesTo', { deployment: 'replication' }, ['unplug n1', 'restart n1 port=7200']],
 ])('%s is said, and true', (kind, config, lines) => {
   const reached = new Map<string, number>();
-  expect(checkClaims(scripted(config, lines), [captions, centre, details], reached)).toEqual([]);
+  expect(checkClaims(scripted(config, lines), [arrows, centre, details], reached)).toEqual([]);
   expect([...reached.keys()]).toContain(kind);
+});
+
+test.each([
+  ['vote', 'n1', 'n4'],
+  ['vote', 'n4', 'n2'],
+  ['voteRequest', 'n5', 'n2'],
+  ['report', 'n1', 'n2'],
+] as const)('a made-up %s from %s to %s is false at every screen of a failover', (kind, from, to) => {
+  const verdicts = new Set<string | null | undefined>();
+  for (const { run, wire } of screensOf(scripted(slow, ['kill n1', '', ''])))
+    verdicts.add(wire && checkArrow({ kind, from, to, about: 'n1' }, run, wire));
+  expect([...verdicts]).toEqual(['no such message says that']);
 });

@@ -106,7 +106,7 @@ test('the frames of a failover are the paused page, and the vote is slow', () =>
     page.press({ type: 'seek', at });
     expectAsOn(page, svg(), en, at === run.at);
   }
-  const votes = made.frames.filter(({ svg }) => />(?:vote for me\?|n\d: yes)</.test(svg()));
+  const votes = made.frames.filter(({ svg }) => />(?:vote for me\?|✓ votes yes)</.test(svg()));
   const voting = votes.reduce((sum, { ms }) => sum + ms, 0);
   expect(voting).toBeGreaterThan(1500);
   expect(made.frames.at(-1)).toMatchObject({ at: run.at, ms: expect.toSatisfy((ms: number) => ms >= 4000) });

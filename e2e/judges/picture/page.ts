@@ -4,15 +4,13 @@ import { catalogue } from '../../../src/i18n/en';
 import { advance, isCarried } from '../../../src/scene/diagram/motion';
 import { pointAt } from '../../../src/scene/diagram/paths';
 import { createStaging, updateStaging } from '../../../src/scene/diagram/staging';
-import { roughly, typeScale } from '../../../src/scene/diagram/type';
+import { roughly } from '../../../src/scene/diagram/type';
 import { stageKeyOf } from '../../../src/scene/key/stageKey';
 import { receive } from '../../../src/web/store/receive';
 import { stageInputOf } from '../../../src/web/store/stageInput';
 import { defaultSettings } from '../../../src/web/store/state';
 import { createRunStores } from '../../../src/web/store/stores';
 import type { RunStores } from '../../../src/web/store/stores';
-import { captionsOf } from '../../../src/scene/draw/captions';
-import type { Caption } from '../../../src/scene/draw/captions';
 import { createHost } from '../../../src/worker/host';
 import type { FromWorker, RunSoFar, ToWorker } from '../../../src/worker/protocol';
 import type { RingScene } from '../../../src/scene/ring/shapes';
@@ -31,30 +29,23 @@ function watchStage({ frames, state }: RunStores, hasShards: boolean) {
   const beside = hasShards ? createStaging(size, roughly, shards) : null;
   const staging = createStaging(size, roughly, ring);
   const { motion } = staging;
-  let [generation, wall, captions] = [0, 0, [] as Caption[]];
+  let [generation, wall] = [0, 0];
   frames.subscribe((latest) => {
     if (latest.reset) generation++;
     const texts =
       state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
     const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
     const key = stageKeyOf(state.getState().keyView, catalogue);
-    const { scene } = updateStaging(staging, { ...input, key }, (wall += TICK_MS));
+    updateStaging(staging, { ...input, key }, (wall += TICK_MS));
     if (beside) updateStaging(beside, { ...input, key }, wall);
     advance(motion, TICK_MS, false);
-    captions = captionsOf(motion, {
-      input,
-      layout: scene.layout,
-      type: typeScale(size.width, 'light'),
-      measure: roughly,
-      scene,
-      before: captions,
-    });
   });
   return () => ({
     scene: staging.scene as RingScene,
     shards: beside?.scene,
     request: staging.showcase.shown,
-    captions: captions.map(({ text, at }) => ({ text, at })),
+    arrows: staging.arrows,
+    streams: staging.streams.map(({ course: _, ...stream }) => stream),
     routine: motion.routine,
     dots: motion.movers.map((mover) => {
       const { from, to, kind, arrivesAt, fading, path, progress } = mover;

@@ -73,16 +73,13 @@ test('a request into a cut ends at the fence', () => {
   const { act, play, picture } = paused();
   act('cut w1 | n1');
   play(5, { ticks: 2 });
-  const {
-    rays,
-    layout: { geometry },
-  } = picture().scene;
-  expect(
-    rays.map(({ server, to }) => [
-      server,
-      Math.hypot(to.x - geometry.x, to.y - geometry.y) < geometry.ringInner,
-    ]),
-  ).toEqual([['n1', true]]);
+  const { streams, scene } = picture();
+  const { x, y, ringInner } = scene.layout.geometry;
+  const stopped = streams.filter(({ isStopped }) => isStopped);
+  expect(stopped.map(({ server }) => server)).toEqual(['n1']);
+  const ends = stopped.flatMap(({ dots }) => dots);
+  expect(ends).not.toEqual([]);
+  expect(Math.max(...ends.map((end) => Math.hypot(end.x - x, end.y - y)))).toBeLessThan(ringInner);
 });
 
 test('requests for votes travel during the vote, and not after fast play', () => {
@@ -90,7 +87,7 @@ test('requests for votes travel during the vote, and not after fast play', () =>
   act('kill n1');
   for (let step = 0; step < 3; step++) press({ type: 'step', by: 'event', back: false });
   const during = picture();
-  expect(during.captions.map(({ text }) => text)).toEqual(['vote for me?']);
+  expect(during.arrows.map(({ words }) => words?.text)).toEqual(['vote for me?', 'vote for me?']);
   checkInstant(during, triple());
   play(50, { ticks: 2 });
   expect(picture().dots.filter(({ kind }) => kind.startsWith('vote'))).toEqual([]);

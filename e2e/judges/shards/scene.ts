@@ -75,7 +75,21 @@ export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): 
         ? []
         : `${name} is not in the column of ${note.master}`;
     const old = boxIn(before, name);
-    return old?.left === box.left && (isRezoned || old.top === box.top)
+    // Without zones, a new owner changes places with the top of its column.
+    const isSwapped =
+      now.layout.zones.length === 0 &&
+      box.left === boxIn(now, note.process)?.left &&
+      note.type !== 'replicaMigrated';
+    const isOwner = now.nodes.some((node) => node.name === name && node.slots !== '');
+    if (
+      isSwapped &&
+      isOwner &&
+      note.type === 'promoted' &&
+      name === note.process &&
+      now.cards.some((card) => card.box.top < box.top)
+    )
+      return `${name} is not at the top after its promotion`;
+    return old?.left === box.left && (isRezoned || isSwapped || old.top === box.top)
       ? []
       : `${name} moves at ${note.type} of ${note.process}`;
   });

@@ -3,6 +3,7 @@
 import { clipped, hasArea, intersection, union } from '../geometry';
 import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry';
 import { LABELLED } from '../../../src/scene/subject';
+import { drawingOf } from './drawings';
 import { signsOf } from './signs';
 
 const plain = ({ left, top, right, bottom }: Box): Box => ({ left, top, right, bottom });
@@ -279,6 +280,7 @@ export function collect(marks: Landmarks): Geometry {
     texts: pieces.map(textOf).filter(({ boxes }) => boxes.length > 0),
     needed: rendered(marks.needed).map((element) => itemOf(element, nameOf(element), [boxOf(element)])),
     picture: pictureBox(marks),
+    drawings: rendered('.hs-stage').map(drawingOf),
     missing: missingSigns(marks),
     subjects: subjectsIn(marks, pieces, (node) => itemOf(node, '', [boxOf(node)])),
   }));

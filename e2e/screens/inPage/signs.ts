@@ -1,4 +1,5 @@
 // What a picture must show besides the nodes of its subject: the message, the link and the key, each as a selector.
+import { MOST_WITH_MESSAGES } from '../../../src/engine/config';
 import type { Subject } from '../../../src/scene/subject';
 
 type Sign = readonly [name: string, selector: string];
@@ -8,7 +9,9 @@ const messages: Readonly<Record<NonNullable<Subject['message']>, readonly Sign[]
     ['the client', '.hs-client'],
     ['the request', '.hs-ray, .hs-requests'],
   ],
-  vote: [['the vote', '.hs-ballots > g, .hs-arcs > path, [data-watch="vote"]']],
+  redirect: [],
+  gossip: [],
+  vote: [['the vote', '.hs-ballots > g, .hs-arcs > path, [data-arrow^="vote"]']],
   sync: [['the sync', '.hs-link']],
   migration: [['the slots', '.hs-segment']],
 };
@@ -18,8 +21,14 @@ export function signsOf({ dataset }: HTMLElement, stage: Element): Sign[] {
   const signs = message ? [...messages[message]] : [];
   if (message === 'request' && stage.querySelector('.hs-ray-moved, .hs-ray-ask'))
     signs.push(['the reply', '.hs-pill']);
+  if (
+    message === 'gossip' &&
+    stage.matches('[data-view="ring"]') &&
+    stage.querySelectorAll('[data-node]').length <= MOST_WITH_MESSAGES
+  )
+    signs.push(['who knows whom', '[data-mesh]']);
   const [from, to] = dataset['subjectLink']?.split(' ') ?? [];
-  if (from)
+  if (from && !stage.querySelector(`[data-process="dead"]:is([data-node="${from}"], [data-node="${to}"])`))
     signs.push([
       `the link from ${from} to ${to}`,
       message === 'migration'

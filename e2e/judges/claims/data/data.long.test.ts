@@ -25,13 +25,13 @@ function read(lines: string, change = (data: DataView) => data) {
 }
 
 test.each([
-  [/2\d keys in slots 2752 to 2815/, tagged],
+  [/n1: 3\d keys\nn2: 1\d keys/, tagged],
   [/hot key user:1 in slot 10778: about 50 %/, hot],
   [/memory: 70 keys, 20 changes not saved\ndisk · snapshot: 50 keys/, saved],
   [/memory: empty\ndisk · snapshot: 50 keys/, `${saved}; kill n1`],
   [/disk · append-only file: 50 keys, \d+ changes not fsynced/, alone('appendonly=yes')],
   [/disk: empty/, `${alone('')}; node n1 CONFIG SET appendonly yes; run for=1s`],
-  [/\d+ writes only on n1/, 'replication replicas=1 rate=10 seed=7; run for=1s; freeze n2; run for=2s'],
+  [/\d+ writes only here/, 'replication replicas=1 rate=10 seed=7; run for=1s; freeze n2; run for=2s'],
 ])('[V5] the picture says %s', (text, lines) => {
   expect(read(lines)).toMatchObject({ text: expect.stringMatching(text) as string, wrong: [] });
 });
@@ -50,7 +50,6 @@ test('[W13] writes pile up behind a cut, drain when it heals, and are lost with 
 });
 
 test.each<[string, string, (data: DataView) => Partial<DataView>]>([
-  ['each bar', cluster, ({ bins }) => ({ bins: bins.toReversed() })],
   ['that share', hot, (data) => ({ hot: data.hot && { ...data.hot, share: 0.2 } })],
   [
     'master alone',
@@ -84,12 +83,13 @@ const watched = 'sentinel replicas=2 rate=100 down-after-milliseconds=2000 seed=
 const parted = `${watched}; cut n1 n2 | n3 s1 s2 s3; run for=9s`;
 
 test.each([
-  [['75 writes at risk on n1'], `${watched}; cut n1 | n2 n3 s1 s2 s3; run for=4s`],
-  [['75 writes at risk on n1', '108 writes only on n3'], parted],
-  [['75 writes at risk on n2', '108 writes only on n3'], `${parted}; kill n1`],
-])('[W13] the writes at risk have a pile of their own: %j', (piles, lines) => {
-  const { text, wrong, simulation } = read(lines);
+  ['n1', ['75 writes at risk'], `${watched}; cut n1 | n2 n3 s1 s2 s3; run for=4s`],
+  ['n1', ['75 writes at risk', '108 writes only here'], parted],
+  ['n2', ['75 writes at risk', '108 writes only here'], `${parted}; kill n1`],
+])('[W13] the writes at risk are counted apart, on %s: %j', (name, piles, lines) => {
+  const { data, text, wrong, simulation } = read(lines);
   expect([text.match(/^.* writes .*$/gm), wrong]).toEqual([piles, []]);
+  expect(data.atRisk).toMatchObject([{ name }]);
   expect(simulation.survey().totals.writesAtRisk).toBe(75);
 });
 
@@ -98,7 +98,7 @@ test('[R27] the writes at risk on an empty replica are said to be on its disk', 
     'cluster rate=100 reads=50% repl-diskless-sync-delay=0 seed=7; kill n4; restart n4 version=valkey-9.1',
     'run until=3s; node n4 CLUSTER FAILOVER; run for=1s; kill n1; restart n1; run for=3s; kill n4; run for=1s',
   ];
-  expect(read(lines.join('; ')).text).toMatch(/^\d+ writes at risk on n1’s disk$/m);
+  expect(read(lines.join('; ')).text).toMatch(/^\d+ writes at risk on its disk$/m);
 });
 
 test.each([

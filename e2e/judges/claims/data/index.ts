@@ -1,4 +1,4 @@
-// The judge of data in the picture: key counts, the bars in the ring, a hot key, piles of writes, memory and disk.
+// The judge of data in the picture: key counts, a hot key, piles of writes, memory and disk.
 // It counts the keys one by one, and restarts a single server in a fork of the run.
 import type { Instant, ServerMessage, Simulation } from '../../../../src/engine';
 import { serversOf } from '../../../../src/engine/checkers/world';
@@ -7,8 +7,6 @@ import { eachEntry } from '../../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { DataView, HotKey, Unreplicated } from '../../../../src/engine/survey/view';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { binsIn } from '../../../../src/scene/ring/histogram';
-import { ringFacts } from '../../../../src/scene/diagram/slotFacts';
 import { countHidden } from '../../../../src/engine/server/keyspace/imports';
 import { keyCountOf } from '../../../../src/scene/diagram/keyCounts';
 import { pileText, pilesIn, storeText, storesIn } from '../../../../src/scene/diagram/data';
@@ -18,7 +16,6 @@ import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { diskClauses, valuesIn } from './disk';
-import { openMarks } from '../../openMarks';
 
 const serversOn = ({ run }: Screen): readonly SeenServer[] => serversOf(run.simulation.state);
 const figureIn = (text: string): number => Number(text.replaceAll(/\D/g, ''));
@@ -28,27 +25,6 @@ function keysOn(screen: Screen, name: string): number {
   let keys = 0;
   eachEntry(serverOf(screen, name).dataset, () => void keys++);
   return keys - countHidden(serverOf(screen, name).dataset);
-}
-
-function barClauses(bars: readonly number[], screen: Screen): Clauses {
-  const owners = new Set(screen.look.ring.map(({ owner }) => owner));
-  const holders = serversOn(screen).filter(
-    ({ name, cluster }) => owners.has(name) || (cluster && openMarks(cluster).importing.size),
-  );
-  const counted = bars.map(() => 0);
-  let keys = 0;
-  for (const { server } of holders)
-    eachEntry(server.dataset, ({ key }) => {
-      const bar = Math.floor((keySlot(key) / 16_384) * bars.length);
-      counted[bar] = (counted[bar] ?? 0) + 1;
-      keys++;
-    });
-  return screen.run.simulation.config.deployment === 'cluster'
-    ? { 'each bar has the keys of its slots': counted.join() === bars.join() }
-    : {
-        'there is a bar for each key, as far as they go':
-          bars.filter(Boolean).length === Math.min(keys, bars.length),
-      };
 }
 
 const DRAWS = 300;
@@ -169,7 +145,6 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
     checkInFork: () => firstFalse(clauses()),
   });
   const { hot, disk, unreplicated } = data;
-  const bars = binsIn(input());
   return [
     ...nodes.flatMap((node) => {
       const count = keyCountOf(node, input());
@@ -180,21 +155,15 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
         ? said('keys', (words) => `${node.name}: ${keyCountOf(node, input(words))?.text}`, clauses)
         : [];
     }),
-    said(
-      'bars',
-      () => 'bars in the ring',
-      () => barClauses(bars, screen),
-    ),
-    ...ringFacts(data, en.stage).map(({ kind, slot, text }, place) =>
-      said(
-        kind,
-        (words) => ringFacts(data, words.stage)[place]?.text ?? '',
-        () =>
-          kind === 'hotKey' && hot
-            ? hotClauses(hot, screen)
-            : { 'those slots have so many': Number.parseInt(text.replace(',', '')) === bars[slot / 64] },
-      ),
-    ),
+    ...(hot
+      ? [
+          said(
+            'hotKey',
+            ({ stage }) => stage.data.hotKey(hot.key, hot.slot, Math.round(hot.share * 100)),
+            () => hotClauses(hot, screen),
+          ),
+        ]
+      : []),
     ...pilesIn(data, en.stage).map(({ kind, name }, place) =>
       said(
         kind,
@@ -222,6 +191,6 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
 export const dataJudge: ClaimJudge = {
   name: 'data',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: ['keys', 'bars', 'spike', 'hotKey', 'unreplicated', 'atRisk', 'lost', 'memory', 'disk'],
+  kinds: ['keys', 'hotKey', 'unreplicated', 'atRisk', 'lost', 'memory', 'disk'],
   statements: (screen) => dataStatements(screen, screen.run.simulation.data(screen.look.nodes)),
 };

@@ -131,6 +131,11 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
       'it is not agreed yet': accusers(name, truth, true).length === 0,
     };
   },
+  refusesVote: ({ name, node: { refusedVote }, screen }) => ({
+    'it has refused a vote for that reason': screen.run.notes.some(
+      (note) => note.type === 'voteRefused' && note.process === name && note.why === refusedVote,
+    ),
+  }),
   failed: ({ name }, truth) => ({ 'it is marked as failed': accusers(name, truth, true).length > 0 }),
   loading: ({ name }, truth) => ({ 'it loads': truth.server(name).persistence.loading !== null }),
   diskStalled: ({ name }, truth) => ({

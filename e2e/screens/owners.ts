@@ -1,0 +1,69 @@
+// Whether each label stands at its owner, and each arrow runs between its two nodes. Pure.
+import { TOLERANCE_PX, intersection, isSameBox, widthOf } from './geometry';
+import type { Box, Drawing, Point } from './geometry';
+
+interface Fault {
+  readonly kind: 'label' | 'arrow';
+  readonly what: string;
+  readonly box: Box;
+}
+
+type Node = Drawing['nodes'][number];
+type Arrow = Drawing['arrows'][number];
+
+/** An arrow leaves room for the rings around a node: half of its radius, and this much. */
+const REACH_PX = 14;
+
+const middleOf = ({ left, right, top, bottom }: Box): Point => ({
+  x: (left + right) / 2,
+  y: (top + bottom) / 2,
+});
+const boxAt = ({ x, y }: Point): Box => ({ left: x, right: x, top: y, bottom: y });
+
+const gapTo = ({ left, right, top, bottom }: Box, { x, y }: Point): number =>
+  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+const gapToNode = (box: Box, node: Node): number => gapTo(box, middleOf(node.box)) - widthOf(node.box) / 2;
+const gapToArrow = (box: Box, { points }: Arrow): number =>
+  Math.min(...points.map((point) => gapTo(box, point)));
+
+const nearerNode = (box: Box, own: Node, { nodes }: Drawing): Node | undefined =>
+  nodes.find((other) => gapToNode(box, other) < gapToNode(box, own) - TOLERANCE_PX);
+
+/** Within a server's card, a label can be nobody else's. */
+function judgeLabel(node: Node, drawing: Drawing): Fault[] {
+  const { name, label, card } = node;
+  if (!label || (card && isSameBox(label, intersection(label, card)))) return [];
+  const other = nearerNode(label, node, drawing);
+  return other
+    ? [{ kind: 'label', what: `the label of ${name} is nearer to ${other.name}`, box: label }]
+    : [];
+}
+
+function* judgeArrow(arrow: Arrow, drawing: Drawing): Generator<Fault> {
+  const { from, to, points, words } = arrow;
+  const what = `the arrow from ${from} to ${to}`;
+  const start = boxAt(points[0] ?? { x: 0, y: 0 });
+  const end = boxAt(points.at(-1) ?? { x: 0, y: 0 });
+  for (const [name, box] of [
+    [from, start],
+    [to, end],
+  ] as const) {
+    const node = drawing.nodes.find((each) => each.name === name);
+    if (!node || gapToNode(box, node) > widthOf(node.box) / 4 + REACH_PX || nearerNode(box, node, drawing))
+      yield { kind: 'arrow', what: `${what} does not end at ${name}`, box };
+  }
+  // Arrows that join share their words.
+  const hasWords = drawing.arrows.some(
+    (other) => other.to === to && other.words && gapToArrow(other.words, arrow) === 0,
+  );
+  if (!hasWords) yield { kind: 'arrow', what: `${what} has no words on it`, box: words ?? end };
+  if (!words) return;
+  const middle = boxAt(middleOf(words));
+  if (drawing.arrows.some((other) => gapToArrow(middle, other) < gapToArrow(middle, arrow) - TOLERANCE_PX))
+    yield { kind: 'label', what: `the words of ${what} are nearer to another arrow`, box: words };
+}
+
+export const judgeOwners = (drawing: Drawing): Fault[] => [
+  ...drawing.nodes.flatMap((node) => judgeLabel(node, drawing)),
+  ...drawing.arrows.flatMap((arrow) => [...judgeArrow(arrow, drawing)]),
+];
