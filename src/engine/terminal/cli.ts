@@ -34,6 +34,7 @@ import {
 import type { Outcome, OutputLine } from './session';
 import { abandon, linesOf, resume, say, scopeOf, write } from './sh/context';
 import type { Context } from './sh/context';
+import { isBefore } from './sh/job';
 import type { Wait } from './sh/job';
 import { refuse } from './sh/limits';
 import { createSession } from './state';
@@ -113,7 +114,7 @@ export function outboxOf(context: Context): Outbox {
 
 /** T15. */
 function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type: 'answered' }>): void {
-  const onPeer = context.job.shellRules === undefined && hintOnPeer(argv.slice(0, 5).join(' '));
+  const onPeer = !isBefore(6, context.job) && hintOnPeer(argv.slice(0, 5).join(' '));
   if (onPeer && systemOf(context.out)) say(context, onPeer);
   if (reply.type !== 'error') return;
   const [system, program] = [systemOf(context.out), programOf(context)];

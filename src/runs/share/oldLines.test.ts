@@ -10,6 +10,7 @@ import { printLink, readLink } from './codec';
 import { printFile, readFile } from './file';
 import { printKept, readKept } from './kept';
 import type { KeptRun } from './kept';
+import { asWrittenUnder } from './oldLines';
 import { RULES } from './rules';
 import type { SharedRun } from './run';
 import { replayed } from './testdata/replayed';
@@ -63,4 +64,34 @@ test("a line that is typed into an old run gets today's shell", async () => {
 test('a line may end in words that look like its rules', () => {
   const timed = typed(0, 'echo shell-rules=4');
   expect(parseTimed(printTimed(timed))).toEqual(timed);
+});
+
+describe('a stored transcript', () => {
+  const text = [
+    'lab seed=7',
+    '# A script',
+    '$ cat > f <<EOF show=printed,answered',
+    '>   printf "é\\n" show=a b',
+    '>',
+    '> EOF',
+    'at 1s terminal t2 sh f show=none',
+    'run for=2s',
+  ].join('\n');
+  const meaningOf = (transcript: string) =>
+    (parseTranscript(transcript) as Script).lines.map(({ statement, show }) => ({ statement, show }));
+
+  test('[T19] gets the mark on each typed line, and nothing else changes', () => {
+    const expected = meaningOf(text);
+    for (const { statement } of expected)
+      if (statement && 'action' in statement) Object.assign(statement.action, { shellRules: 6 });
+    expect(meaningOf(asWrittenUnder(6, text))).toEqual(expected);
+  });
+
+  test.each([
+    [7, text],
+    [6, text.replace('printf', 'echo')],
+    [6, 'cluster\r\ncut n1 | n2 \r\n$ redis-cli info | head -3'],
+  ])('keeps its bytes if it means the same: %#', (rules, same) => {
+    expect(asWrittenUnder(rules, same)).toBe(same);
+  });
 });

@@ -2,11 +2,15 @@
 // Boundary: the mark is part of the action, so it is shared again with it. Lines that are typed later have none.
 import type { Config } from '../../engine/config';
 import type { Action } from '../../engine/record';
-import type { Script, Triple } from '../transcript/script';
+import { printAction } from '../transcript/actions';
+import { linesOf, parseTranscript } from '../transcript/parse';
+import { isMistake } from '../transcript/script';
+import { printTimed } from '../transcript/timed';
+import type { Line, Script, Triple } from '../transcript/script';
 
-/** Rules 5 run lines that were refused before. Rules 6 added only to the lab's logs and hints. */
-export function asTypedUnder(rules: number, { lab }: Config, action: Action): Action {
-  if (action.type !== 'type' || action.shellRules !== undefined || rules > (lab ? 5 : 4)) return action;
+/** Rules 5 and 7 run lines that were refused before. Rules 6 added only to the lab's logs and hints. */
+export function asTypedUnder(rules: number, action: Action): Action {
+  if (action.type !== 'type' || action.shellRules !== undefined || rules > 6) return action;
   return { ...action, shellRules: Math.max(4, rules) };
 }
 
@@ -21,7 +25,41 @@ export function asBegunIn({ seed, timeline }: Pick<Triple, 'seed' | 'timeline'>,
   const lines = script.lines.map((line) => {
     const { statement } = line;
     if (rules === undefined || !statement || !('action' in statement)) return line;
-    return { ...line, statement: { ...statement, action: asTypedUnder(rules, config, statement.action) } };
+    return { ...line, statement: { ...statement, action: asTypedUnder(rules, statement.action) } };
   });
   return { ...script, world: { config, seed }, lines };
+}
+
+/** The programs, options and paths that came with rules 7, and the ways to write a null byte, which $(...) drops since. */
+const SINCE_RULES_7 =
+  /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0/;
+
+function mayHaveChanged({ statement }: Line): boolean {
+  if (!statement || !('action' in statement)) return false;
+  const { action } = statement;
+  const text = action.type === 'type' ? action.line : action.type === 'save' ? action.text : '';
+  return SINCE_RULES_7.test(text.replaceAll(/["']/g, ''));
+}
+
+function lineUnder(rules: number, { statement, show }: Line): string | null {
+  if (!statement || !('action' in statement)) return null;
+  const action = asTypedUnder(rules, statement.action);
+  if (action === statement.action) return null;
+  const printed =
+    statement.type === 'actAt' ? `at ${printTimed({ at: statement.at, action })}` : printAction(action);
+  const text = printed.replaceAll(/(?<=\s)show=/g, 'show\\x3d'); // it is in quotes, and is not the line's own
+  if (show === null) return text;
+  return `${text} show=${show === 'all' ? show : [...show].join() || 'none'}`;
+}
+
+/**
+ * A stored transcript of rules 6 or later, as a text that does the same today. Most stay as they are. If one names anything
+ * that the shell has got since, all its typed lines are marked, because one line may run what another has written.
+ */
+export function asWrittenUnder(rules: number, text: string): string {
+  const script = rules > 6 ? null : parseTranscript(text);
+  if (script === null || isMistake(script) || !script.lines.some(mayHaveChanged)) return text;
+  const texts = linesOf(text);
+  for (const line of script.lines) texts[line.number - 1] = lineUnder(rules, line) ?? line.text;
+  return texts.join('\n');
 }

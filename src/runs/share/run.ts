@@ -95,7 +95,7 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
     seed: seed as number,
     timeline: timeline.actions.map((timed) => ({
       ...timed,
-      action: asTypedUnder(rules as number, config, timed.action),
+      action: asTypedUnder(rules as number, timed.action),
     })),
     at: at as number,
     hash: typeof hash === 'string' && /^[0-9a-f]{1,64}$/.test(hash) ? hash : null,

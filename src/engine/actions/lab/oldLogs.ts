@@ -12,7 +12,7 @@ export function printedUnder(
   entries: readonly LogEntry[],
   now: Pick<LogEntry, 'unixMs' | 'role'>,
 ): readonly LogEntry[] {
-  if (rules === undefined) return entries;
+  if (rules === undefined || rules > 5) return entries;
   if (rules === 5) return entries.filter(({ isAttempt }) => !isAttempt);
   return entries.flatMap((entry) => {
     const text = OF_RULES_4.exec(entry.text)?.[0];

@@ -10,6 +10,7 @@ import { stopJob } from '../cli';
 import { hintOnDaemon, hintOnPeer } from '../hints';
 import { resume, say, scopeOf, systemFor, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
+import { isBefore } from '../sh/job';
 import type { Wait } from '../sh/job';
 import { STEPS_PER_SECOND, refuse, spend } from '../sh/limits';
 import { compile, search } from '../sh/regex';
@@ -56,7 +57,7 @@ export function server(call: Call): number | Wait {
   if (launched.type === 'exited' && launched.untold !== undefined && streams.errors.to === 'screen')
     say(call, hintOnDaemon(launched.untold));
   const hint = launched.peers?.map(hintOnPeer).find(Boolean);
-  if (hint && shellRules === undefined && streams.errors.to === 'screen') say(call, hint);
+  if (hint && !isBefore(6, job) && streams.errors.to === 'screen') say(call, hint);
   return launched.type === 'exited' ? launched.status : { for: 'server', program: name, pid: launched.pid };
 }
 

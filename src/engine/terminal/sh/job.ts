@@ -116,3 +116,9 @@ export interface ShellJob {
   /** The note of its line. */
   readonly cause: NoteNumber;
 }
+
+/** T19. Whether the line was typed in a release before those rules. */
+export const isBefore = (
+  rules: number,
+  { shellRules }: { readonly shellRules?: number | undefined },
+): boolean => shellRules !== undefined && shellRules < rules;
