@@ -97,6 +97,8 @@ export const claims: Readonly<Record<string, Claim>> = {
   'N (?:is|are) not running at the end': isGone,
   'No log shows that N came back': (it, name, ...rest) =>
     isGone(it, name, ...rest) || !it.lines.some(({ at }) => it.absences.every(({ to }) => at > to)),
+  'A leader needs a majority of all known sentinels, and that counts the silent sentinels? N': (it, name) =>
+    name.startsWith('s') && it.wasGone(name),
   'N fell silent': (it, name) => it.wasGone(name),
   'The log of N gives no reason for its silence': (it, name) =>
     it.logs.has(name) &&

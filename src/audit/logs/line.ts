@@ -27,6 +27,8 @@ const UNSTAMPED = /=== \w+ BUG REPORT START|\*\*\* FATAL CONFIG FILE ERROR|>>> '
 const LOGFMT = /pid=(\d{1,10}) role=(\S{1,10}) timestamp="?([^"=]{1,40}?)"? level=(\w{1,10}) message="/;
 // oxlint-disable-next-line no-control-regex -- the colours of a terminal
 const COLOURS = /\x1b\[[\d;]{0,20}[mK]/g;
+/** A line as code or in bold, perhaps in a list or a quote, and with a remark. */
+const MARKED_UP = /^(?:[ >-]|\* ){0,8}(`{1,3}|\*\*)(?![*`])(.*?)\1.*/;
 
 /** Without a terminal's colours, and the spaces and apostrophes of a web page or a ticket. */
 export const undecorated = (text: string): string =>
@@ -53,9 +55,13 @@ export function createLineParser(whole: string, { timeIn }: Calendar): LineParse
     };
   }
   return (entry) => {
-    const text = undecorated(entry.text);
+    const text = undecorated(entry.text).replace(MARKED_UP, '$2');
     if (text === '') return null;
-    const line = ofStamped(text, entry, timeIn) ?? ofSyslog(text, entry) ?? ofUnstamped(text, entry);
+    const line =
+      ofStamped(text, entry, timeIn) ??
+      (text.includes('  ') ? ofStamped(text.replaceAll(/ +/g, ' '), entry, timeIn) : null) ??
+      ofSyslog(text, entry) ??
+      ofUnstamped(text, entry);
     return Number.isNaN(line?.at) ? null : line;
   };
 }

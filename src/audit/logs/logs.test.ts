@@ -47,6 +47,7 @@ describe('the cases', () => {
       '22213, 22214 and 22215 fell silent',
     ]);
     expect(saidOf(story)).toContain('could not fail over (3 times): not elected.');
+    expect(saidOf(story)).toMatch(/majority of all known sentinels.* sentinels 22213, 22214 and 22215\./);
     expect(saidOf(story)).toContain('22211 and 22212 got no answer from 22213, 22214 and 22215.');
   });
 

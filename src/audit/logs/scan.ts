@@ -3,11 +3,12 @@
 import type { LogEvent } from '../../engine/log/table';
 import { isTopology, readTopology } from '../read';
 import { latestOutput } from './around';
+import { eventOfEdited } from './forms/edited';
 import { entriesIn } from './forms/entries';
 import type { Entry } from './forms/entries';
 import type { Flaw } from './forms/flaws';
 import { headingIn } from './forms/labels';
-import { eventOf, isOfChild, letterOf } from './forms/older';
+import { isOfChild, letterOf } from './forms/older';
 import { COMMON_PID, createOrderCheck, createSorter, JUMP_MS } from './forms/order';
 import { createCalendar, horizonOf } from './forms/time';
 import { createLineParser, NO_PID, undecorated } from './line';
@@ -131,7 +132,7 @@ const quoted = ({ input, count }: Scan, { number, text }: Entry, secret: RegExp)
 
 function readLine(state: Scan, entry: Entry, given: LogLine | null): void {
   const { text } = entry;
-  const event = given && eventOf(given.message);
+  const event = given && eventOfEdited(given.message);
   if (/\sBUG\sREPORT\s/.test(text)) state.isInReport = /REPORT\sSTART/.test(text);
   if (!given && !state.isInReport) return setAside(state, entry);
   if (text === '') return;

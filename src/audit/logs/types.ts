@@ -54,6 +54,7 @@ export interface Finding {
     | 'noReason'
     | 'noLog'
     | 'noSuccessor'
+    | 'needsMajority'
     | 'notBack'
     | 'notSynced'
     | 'loggedAt'
@@ -67,6 +68,7 @@ export interface Finding {
     | 'emptyStart'
     | 'emptyCopy';
   readonly name?: string;
+  readonly names?: readonly string[];
   /** The time of its line, or the two ends of its duration. */
   readonly from?: number;
   readonly to?: number;

@@ -10,14 +10,17 @@ import type { LogEvent } from './table';
 /** Returns null if the table does not have the message. Blanks at its end do not matter. */
 export function readMessage(message: string): LogEvent | null {
   const text = message.trimEnd();
-  for (const pattern of patterns.get(firstWord(text)) ?? patterns.get(ANY_WORD) ?? []) {
+  for (const pattern of patternsFor(text)) {
     const event = match(pattern, text);
     if (event) return event;
   }
   return null;
 }
 
-interface Pattern {
+export const patternsFor = (text: string): readonly Pattern[] =>
+  patterns.get(firstWord(text)) ?? patterns.get(ANY_WORD) ?? [];
+
+export interface Pattern {
   readonly type: string;
   readonly start: string;
   /** Each field, with the words after it. */

@@ -1,14 +1,31 @@
 // What the nodes last reported about the cluster's state. Boundary: that is not how long requests failed.
 import { isLater, latest, since } from '../seen';
+import type { Seen } from '../seen';
 import type { Outcome } from '../types';
 import { outcome, STARTS } from './ending';
 import type { Ending } from './ending';
 
-export function ofCluster({ did, all, present }: Ending): Outcome[] {
+/** A master waits up to 5 s before it reports the cluster as ok again. */
+const REJOIN_MS = 6000;
+
+/** A later promotion has replaced what had failed, and the writer's log ends before it could say so. */
+function isOutdated(down: Seen, { failovers, absent, replaced, process, life, did }: Ending): boolean {
+  const later = failovers.filter(({ first }) => first.at >= down.until);
+  const last = later.at(-1);
+  if (!last || life(down.by).wroteAt > last.first.at + REJOIN_MS || replaced.has(down.by)) return false;
+  if (since(did(down.by, 'inMinority'), latest(did(down.by, 'clusterUp'))).length > 0) return false;
+  const missing = [...absent.keys()].filter(
+    (name) => !replaced.has(name) && process(name)?.role !== 'replica',
+  );
+  return missing.length <= later.filter(({ old }) => !absent.has(old ?? '')).length;
+}
+
+export function ofCluster(ending: Ending): Outcome[] {
+  const { did, all, present } = ending;
   const views = present.flatMap(({ name }) => {
     const down = latest(did(name, 'clusterDown'));
     const up = latest(did(name, 'clusterUp', ...STARTS));
-    return down ? [{ name, down, up, isDown: isLater(down, up) }] : [];
+    return down ? [{ name, down, up, isDown: isLater(down, up) && !isOutdated(down, ending) }] : [];
   });
   const downs = views.filter(({ isDown }) => isDown);
   if (downs.length > 0) {

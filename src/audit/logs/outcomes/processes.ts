@@ -77,13 +77,22 @@ function ofDown(ending: Ending, kind: OutcomeKind, name: string, { ends, marks }
     kind === 'ended'
       ? []
       : all('givesUp').filter(({ about, until }) => until >= from && (about ?? name) === name);
-  const findings = end ? [] : silenceOf(ending, name);
+  const findings = [...missingVoters(ending, attempts), ...(end ? [] : silenceOf(ending, name))];
   if (kind !== 'ended' && missed.length > 0) findings.push({ kind: 'noSuccessor' });
   return outcome(kind, [name], [...withSignal(ending, name, ends), ...repeats, ...missed, ...attempts], {
     findings,
     warnings: warningsOfStart(ending, end),
     ...((end?.kind === 'crashed' || end?.kind === 'startFailed') && { end: end.kind }),
   });
+}
+
+/** The sentinels that were silent when one was not elected. */
+function missingVoters({ absent, process }: Ending, attempts: readonly Seen[]): Finding[] {
+  const attempt = latest(attempts.filter(({ cause }) => cause === 'notElected'));
+  const names = [...absent]
+    .filter(([, { marks }]) => attempt && marks.some(({ at }) => at <= attempt.until))
+    .flatMap(([name]) => (process(name)?.role === 'sentinel' ? name : []));
+  return names.length > 0 ? [{ kind: 'needsMajority', names }] : [];
 }
 
 function warningsOfStart({ did, life }: Ending, end: Seen | undefined): Warning[] {

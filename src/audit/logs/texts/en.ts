@@ -122,6 +122,8 @@ export const english: LogTexts = {
     noReason: ({ name }) => `The log of ${name} gives no reason for its silence.`,
     noLog: ({ name }) => `No log of ${name} was found, so its side is unknown.`,
     noSuccessor: () => 'No log names a successor.',
+    needsMajority: ({ names: all }) =>
+      `A leader needs a majority of all known sentinels, and that counts the silent ${all.length > 1 ? 'sentinels' : 'sentinel'} ${names(all)}.`,
     notBack: ({ name }) => `No log shows that ${name} came back.`,
     notSynced: ({ name, from }) => `No line after ${from} shows that ${name} synced again.`,
     loggedAt: ({ from }) => `This failover had happened by ${from}.`,

@@ -54,8 +54,15 @@ export function textOf(outcome: Outcome, texts: LogTexts): string {
       .map((told) => sentenceOf(told, texts))
       .filter((text) => text !== title),
     ...warnings.map(({ name, at, gist }) => texts.warning(name, clock(at), gist)),
-    ...findings.map(({ kind, name = '', from = 0, to = from, keys = 0 }) =>
-      texts.findings[kind]({ name, from: clock(from), to: clock(to), ms: to - from, keys }),
+    ...findings.map(({ kind, name = '', names = [], from = 0, to = from, keys = 0 }) =>
+      texts.findings[kind]({
+        name,
+        names: inOrder(names),
+        from: clock(from),
+        to: clock(to),
+        ms: to - from,
+        keys,
+      }),
     ),
   );
 }

@@ -127,6 +127,8 @@ export const korean: LogTexts = {
     noReason: ({ name }) => `${name}의 로그에는 응답이 끊긴 원인이 없습니다.`,
     noLog: ({ name }) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
     noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
+    needsMajority: ({ names: all }) =>
+      `리더가 되려면 응답이 없는 센티널(${names(all)})까지 포함한 전체 센티널 중 과반수의 표가 필요합니다.`,
     notBack: ({ name }) => `${who(name)} 복귀했다는 기록은 없습니다.`,
     notSynced: ({ name, from }) => `${from} 이후 ${who(name)} 다시 동기화됐다는 기록은 없습니다.`,
     loggedAt: ({ from }) => `이 페일오버의 첫 기록은 ${from}입니다.`,

@@ -8,6 +8,7 @@ type Names = readonly string[];
 /** A finding with its times as text. `ms` is the time between them. */
 interface Found {
   readonly name: string;
+  readonly names: readonly string[];
   readonly from: string;
   readonly to: string;
   readonly ms: number;

@@ -30,7 +30,7 @@ const SAVED_RUN = /^\s*\{[^]*"format": ?"hashslot /;
 export function isLog(text: string): boolean {
   const beginning = text.slice(0, BEGINNING);
   if (SAVED_RUN.test(beginning) || isTranscript(unfenced(beginning))) return false;
-  return [beginning.replaceAll('\u00a0', ' '), text].some(
+  return [beginning.replaceAll(/[ \u00a0]+/g, ' '), text].some(
     (part) => hasStamp(part) || WITHOUT_STAMP.test(part),
   );
 }
